@@ -9,7 +9,7 @@ from wizard.model.layout import CephLayout
 from wizard.model.units import TIB
 
 
-def report():
+def accuracy_report_lines():
     rows = json.loads((Path(__file__).parent / "data" / "ceph-placements.json").read_bytes())["rows"]
     deviations, usable = {"Equal capacity": [], "Unequal hosts or sites": []}, []
     for _, hosts, sites, pool, lost, _, _, reference in rows:
@@ -38,4 +38,4 @@ def report():
 
 
 if __name__ == "__main__":
-    print(*report(), sep="\n")
+    print(*accuracy_report_lines(), sep="\n")

@@ -1,4 +1,4 @@
-"""What all tests share."""
+"""Fixtures and hooks shared by all tests."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from wizard.persistence.home import FOLDER_VARIABLE
 
 @pytest.fixture(scope="session", autouse=True)
 def _quick_disk() -> Iterator[None]:
-    """Do not wait for the disk with every file: nobody pulls the plug on the tests. The file has to be open still."""
+    """Skip the slow disk sync in tests, but still require an open file descriptor."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(os, "fsync", lambda handle: os.fstat(handle) and None)
         yield

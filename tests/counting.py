@@ -1,4 +1,4 @@
-"""How much work something is, counted instead of timed: the same on every machine, however busy."""
+"""Measure work by counting executed lines, which is independent of machine speed and load."""
 
 from __future__ import annotations
 
@@ -8,13 +8,13 @@ from types import FrameType
 from typing import Any
 
 
-class Work:
-    """Counts the lines of Python that run in this thread, each turn of a loop anew: ``with Work() as work``."""
+class LineCounter:
+    """Count the Python lines executed in this thread, per loop iteration: ``with LineCounter() as counter``."""
 
     def __init__(self) -> None:
         self.lines = 0
 
-    def __enter__(self) -> Work:
+    def __enter__(self) -> LineCounter:
         self._before = sys.gettrace()
         sys.settrace(self._note)
         return self
@@ -27,8 +27,8 @@ class Work:
         return self._note
 
 
-def lines_run(function: Callable[[], Any]) -> int:
-    """Return how many lines of Python run until the function returns."""
-    with Work() as work:
+def count_executed_lines(function: Callable[[], Any]) -> int:
+    """Return the number of Python lines executed by a call to the function."""
+    with LineCounter() as counter:
         function()
-    return work.lines
+    return counter.lines

@@ -1,10 +1,10 @@
-"""How many examples a property is tried on: few by default, ``RACKWRIGHT_EXAMPLES`` of each where that is set."""
+"""Number of Hypothesis examples per property test: small by default, or ``RACKWRIGHT_EXAMPLES`` if set."""
 
 import os
 
-ASKED = os.environ.get("RACKWRIGHT_EXAMPLES")
+EXAMPLES_OVERRIDE = os.environ.get("RACKWRIGHT_EXAMPLES")
 
 
-def examples(few: int) -> int:
-    """Return the number of examples of a property that is tried on few by default."""
-    return few if ASKED is None else int(ASKED)
+def example_count(default: int) -> int:
+    """Return ``RACKWRIGHT_EXAMPLES`` if it is set, otherwise ``default``."""
+    return default if EXAMPLES_OVERRIDE is None else int(EXAMPLES_OVERRIDE)

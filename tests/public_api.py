@@ -22,11 +22,11 @@ MODULES = (
 COMMANDS = ("size", "quote", "import", "capacity", "schema", "prices", "tender", "handover", "examples", "names")
 
 
-def parameters(function):
+def describe_parameters(function):
     """Return the parameters as text: ``*`` marks a keyword-only one, ``=`` one with a default."""
     return [
-        f"{'*' * (each.kind is each.KEYWORD_ONLY)}{each.name}{'=' * (each.default is not each.empty)}"
-        for each in inspect.signature(function).parameters.values()
+        f"{'*' * (param.kind is param.KEYWORD_ONLY)}{param.name}{'=' * (param.default is not param.empty)}"
+        for param in inspect.signature(function).parameters.values()
     ]
 
 
@@ -38,8 +38,7 @@ def field_names(cls):
     return list(getattr(cls, "model_fields", None) or getattr(cls, "_fields", ()))
 
 
-def flags(command):
-    """Return the options of a command."""
+def command_options(command):
     from wizard.cli import main
 
     stop = patch.object(argparse.ArgumentParser, "parse_known_args", autospec=True, side_effect=KeyError)
@@ -50,32 +49,34 @@ def flags(command):
     return sorted(parser._option_string_actions)
 
 
-def _public(module, is_kind):
+def _public_members(module, is_kind):
     members = inspect.getmembers(import_module(module), is_kind)
-    return {f"{module}.{name}": each for name, each in members if name[0] != "_" and each.__module__ == module}
+    return {f"{module}.{name}": member for name, member in members if name[0] != "_" and member.__module__ == module}
 
 
 def _is_function(value):
     return callable(value) and inspect.isfunction(inspect.unwrap(value))
 
 
-def describe():
+def describe_api():
     models = [f"wizard.model.{info.name}" for info in pkgutil.iter_modules(import_module("wizard.model").__path__)]
     functions = {path: pkgutil.resolve_name(":".join(path.rsplit(".", 1))) for path in FUNCTIONS}
     classes = {}
     for module in MODULES:
-        functions |= _public(module, _is_function)
-        for path, cls in _public(module, inspect.isclass).items():
-            methods = {name: each for name, each in vars(cls).items() if name[0] != "_" and inspect.isfunction(each)}
+        functions |= _public_members(module, _is_function)
+        for path, cls in _public_members(module, inspect.isclass).items():
+            methods = {
+                name: member for name, member in vars(cls).items() if name[0] != "_" and inspect.isfunction(member)
+            }
             functions |= {f"{path}.{name}": method for name, method in methods.items()}
     for module in (*MODULES, *models):
-        classes |= _public(module, inspect.isclass)
+        classes |= _public_members(module, inspect.isclass)
     return {
-        "commands": {command: " ".join(flags(command)) for command in COMMANDS},
-        "functions": {path: " ".join(parameters(function)) for path, function in functions.items()},
+        "commands": {command: " ".join(command_options(command)) for command in COMMANDS},
+        "functions": {path: " ".join(describe_parameters(function)) for path, function in functions.items()},
         "classes": {path: " ".join(field_names(cls)) for path, cls in classes.items()},
     }
 
 
 if __name__ == "__main__":
-    print(json.dumps(describe(), indent=1))
+    print(json.dumps(describe_api(), indent=1))

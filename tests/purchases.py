@@ -1,4 +1,4 @@
-"""Price lists as distributors give them: they know what a part costs the vendor."""
+"""Test catalogues that resemble distributor price lists, which include purchase prices."""
 
 from __future__ import annotations
 
@@ -6,14 +6,14 @@ from wizard.model.catalogue import Catalogue
 from wizard.model.money import to_cents
 
 
-def bought(catalogue: Catalogue, tenths: int, *, sold: bool = False) -> Catalogue:
-    """Return a catalogue whose parts cost the vendor so many tenths of a round price.
+def with_purchase_prices(catalogue: Catalogue, tenths: int, *, sold: bool = False) -> Catalogue:
+    """Return a catalogue whose purchase prices are ``tenths`` tenths of a rounded base price.
 
-    ``sold`` says whether the list knows selling prices too. Eight tenths and a markup of 25 % make the same prices as
-    four tenths and one of 150 %, to the cent.
+    With ``sold``, the catalogue also has selling prices. Eight tenths with a 25 % markup give the same prices, to the
+    cent, as four tenths with a 150 % markup.
     """
 
-    def priced(part):
+    def reprice_part(part):
         tenth = to_cents(part.price.net / 10)
         cost = tenth * tenths
         price = part.price.model_copy(
@@ -21,16 +21,16 @@ def bought(catalogue: Catalogue, tenths: int, *, sold: bool = False) -> Catalogu
         )
         return part.model_copy(update={"price": price})
 
-    groups = {name: tuple(priced(part) for part in parts) for name, parts in catalogue.groups.items()}
+    groups = {name: tuple(reprice_part(part) for part in parts) for name, parts in catalogue.groups.items()}
     return catalogue.replaced(groups, label=f"Distributor {tenths}.csv", indicative=False)
 
 
-def real(catalogue: Catalogue) -> Catalogue:
-    """Return a catalogue of which everything can be ordered: invented products, whole and under warranty."""
+def with_orderable_parts(catalogue: Catalogue) -> Catalogue:
+    """Return a catalogue in which every part can be ordered: fictitious products, complete and with warranty."""
 
-    def named(part):
-        said = {"number": f"EX-{part.id.upper()}", "sold_as": f"Example {part.id}" if part.generic else ""}
-        whole = {"includes": part.needs, "warranty": "3 years, next business day"} if part.needs else {}
-        return part.model_copy(update=said | whole)
+    def make_orderable(part):
+        identity = {"number": f"EX-{part.id.upper()}", "sold_as": f"Example {part.id}" if part.generic else ""}
+        extras = {"includes": part.needs, "warranty": "3 years, next business day"} if part.needs else {}
+        return part.model_copy(update=identity | extras)
 
-    return catalogue.replaced({name: tuple(map(named, parts)) for name, parts in catalogue.groups.items()})
+    return catalogue.replaced({name: tuple(map(make_orderable, parts)) for name, parts in catalogue.groups.items()})

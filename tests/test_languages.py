@@ -1,4 +1,4 @@
-"""Every sentence of the program is said in every language, at its place, with the same values in it."""
+"""Every message is translated into every language, in the right section and with the same placeholders."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ from wizard.model.text import ENGLISH, Text
 from wizard.persistence import languages
 from wizard.persistence.languages import LANGUAGES, language
 
-_FILES = sorted(translate.LOCALE_DIR.glob("*.json"))
-_WHOLE = [path for path in _FILES if path.stem in LANGUAGES]
-_NAMES = ("catalogue", "countries", "sources", "templates")
-"""Places of names, which are often the same."""
-_SAME = {"Uplink", "Word", "ideal", "nearfull"}
-"""Words that are German as well, and stand in no other sentence."""
-_NOT_COUNTED = {"answers", "times"}
-"""Words that stand behind a number or a name in another sense as well."""
+_LOCALE_FILES = sorted(translate.LOCALE_DIR.glob("*.json"))
+_COMPLETE_LOCALE_FILES = [path for path in _LOCALE_FILES if path.stem in LANGUAGES]
+_NAME_SECTIONS = ("catalogue", "countries", "sources", "templates")
+"""Sections that hold proper names, which are often identical across languages."""
+_SAME_IN_GERMAN = {"Uplink", "Word", "ideal", "nearfull"}
+"""Words that are identical in German and occur in no other message."""
+_NOT_PLURAL_NOUNS = {"answers", "times"}
+"""Words that also follow a number or a name without being a plural noun."""
 _WORD = re.compile(r"[^\W\d_]{2,}")
 
 
@@ -34,74 +34,86 @@ def places() -> dict[str, str]:
     return translate.collect_strings()
 
 
-def _content(path: Path) -> dict[str, dict[str, Any]]:
-    found: dict[str, dict[str, Any]] = json.loads(path.read_text(encoding="utf-8"))
-    return found
+def _load_locale(path: Path) -> dict[str, dict[str, Any]]:
+    locale: dict[str, dict[str, Any]] = json.loads(path.read_text(encoding="utf-8"))
+    return locale
 
 
-def _pairs(path: Path) -> Iterator[tuple[str, str, str]]:
-    """Yield place, English and translation."""
-    for place, words in _content(path).items():
-        if place != translate.HEADER_KEY:
-            yield from ((place, english, own) for english, own in words.items())
+def _iter_translations(path: Path) -> Iterator[tuple[str, str, str]]:
+    """Yield (section, English text, translation) for each entry."""
+    for section, translations in _load_locale(path).items():
+        if section != translate.HEADER_KEY:
+            yield from ((section, english, translated) for english, translated in translations.items())
 
 
-@pytest.mark.parametrize("path", _FILES, ids=lambda path: path.name)
-def test_a_file_is_as_the_command_writes_it(path: Path, places: dict[str, str]) -> None:
-    renewed = translate.sync_translations(_content(path), places, complete=path in _WHOLE)
-    assert translate.serialise_locale(renewed) == path.read_text(encoding="utf-8"), "run: python installer/translate.py"
+@pytest.mark.parametrize("path", _LOCALE_FILES, ids=lambda path: path.name)
+def test_locale_file_is_in_sync_with_the_source(path: Path, places: dict[str, str]) -> None:
+    synced = translate.sync_translations(_load_locale(path), places, complete=path in _COMPLETE_LOCALE_FILES)
+    assert translate.serialise_locale(synced) == path.read_text(encoding="utf-8"), "run: python installer/translate.py"
 
 
-@pytest.mark.parametrize("path", _FILES, ids=lambda path: path.name)
+@pytest.mark.parametrize("path", _LOCALE_FILES, ids=lambda path: path.name)
 def test_nothing_is_left_to_translate(path: Path) -> None:
-    assert [english for _, english, own in _pairs(path) if not own] == []
+    assert [english for _, english, translated in _iter_translations(path) if not translated] == []
 
 
-@pytest.mark.parametrize("path", _FILES, ids=lambda path: path.name)
-def test_a_translation_has_the_same_values(path: Path) -> None:
-    assert [english for _, english, own in _pairs(path) if _fields(english) != _fields(own)] == []
+@pytest.mark.parametrize("path", _LOCALE_FILES, ids=lambda path: path.name)
+def test_translation_has_the_same_placeholders(path: Path) -> None:
+    assert [
+        english
+        for _, english, translated in _iter_translations(path)
+        if _normalised_placeholders(english) != _normalised_placeholders(translated)
+    ] == []
 
 
-def _fields(template: str) -> set[tuple[str, str]]:
-    """Return the values of a sentence and how they are written; one language may count what another only numbers."""
-    return {(name, re.sub(r"number|[^+]*\|.*", "", kind)) for name, kind in _kinds(template)}
+def _normalised_placeholders(template: str) -> set[tuple[str, str]]:
+    """Return placeholder names and formats, ignoring plural forms, which may differ between languages."""
+    return {(name, re.sub(r"number|[^+]*\|.*", "", kind)) for name, kind in _placeholders(template)}
 
 
-def test_german_is_not_english_by_mistake() -> None:
-    pairs = list(_pairs(translate.LOCALE_DIR / "de.json"))
-    german = _SAME.union(*(_words(own) for _, english, own in pairs if own != english))
-    same = [english for place, english, own in pairs if own == english and place not in _NAMES]
+def test_german_locale_has_no_untranslated_english() -> None:
+    pairs = list(_iter_translations(translate.LOCALE_DIR / "de.json"))
+    german = _SAME_IN_GERMAN.union(
+        *(_literal_words(translated) for _, english, translated in pairs if translated != english)
+    )
+    same = [
+        english for section, english, translated in pairs if translated == english and section not in _NAME_SECTIONS
+    ]
     # A word with capitals inside, such as NFS, is a name.
-    foreign = {one: {word for word in _words(one) - german if word[1:].islower()} for one in same}
-    assert {one: words for one, words in foreign.items() if words} == {}
+    foreign = {text: {word for word in _literal_words(text) - german if word[1:].islower()} for text in same}
+    assert {text: words for text, words in foreign.items() if words} == {}
 
 
-def _words(template: str) -> set[str]:
-    return {word for between, *_ in Formatter().parse(template) for word in _WORD.findall(between)}
+def _literal_words(template: str) -> set[str]:
+    return {word for literal, *_ in Formatter().parse(template) for word in _WORD.findall(literal)}
 
 
 @pytest.mark.parametrize("code", LANGUAGES)
-def test_one_is_not_several(code: str, places: dict[str, str]) -> None:
-    words = language(code)
-    counted = [kind.split("|") for one in places for _, kind in _kinds(words.translate(one)) if "|" in kind]
-    several = {word for one, *_, many in counted for word in set(many.split()) - set(one.split())}
-    nouns = [word for word in several - _NOT_COUNTED if word.endswith("s") or word[0].isupper()]
-    wrong = re.compile(
+def test_count_of_one_is_never_followed_by_a_plural(code: str, places: dict[str, str]) -> None:
+    lang = language(code)
+    plural_forms = [
+        kind.split("|") for template in places for _, kind in _placeholders(lang.translate(template)) if "|" in kind
+    ]
+    plural_words = {
+        word for singular, *_, plural in plural_forms for word in set(plural.split()) - set(singular.split())
+    }
+    nouns = [word for word in plural_words - _NOT_PLURAL_NOUNS if word.endswith("s") or word[0].isupper()]
+    mismatch = re.compile(
         rf"(?<![\d.,])1 (?:(?:more|other|new|weitere|andere|neue) )?({'|'.join(map(re.escape, nouns))})\b"
     )
-    said = {one: _of_one(one).render(words) for one in places}
-    assert {one: text for one, text in said.items() if wrong.search(text)} == {}
+    rendered = {template: _text_with_count_one(template).render(lang) for template in places}
+    assert {template: text for template, text in rendered.items() if mismatch.search(text)} == {}
 
 
-def _of_one(template: str) -> Text:
-    return Text.of(template, **{name: "1" if kind == "part" else 1 for name, kind in _kinds(template)})
+def _text_with_count_one(template: str) -> Text:
+    return Text.of(template, **{name: "1" if kind == "part" else 1 for name, kind in _placeholders(template)})
 
 
-def _kinds(template: str) -> list[tuple[str, str]]:
+def _placeholders(template: str) -> list[tuple[str, str]]:
     return [(name, kind or "") for _, name, kind, _ in Formatter().parse(template) if name is not None]
 
 
-def test_a_sentence_is_a_literal(tmp_path: Path) -> None:
+def test_translatable_text_must_be_a_string_literal(tmp_path: Path) -> None:
     module = tmp_path / "module.py"
     module.write_text('Text("one" if n == 1 else "several")\ntr("{n} left", n=2)\n', encoding="utf-8")
     assert list(translate.extract_literals(module)) == ["one", "several", "{n} left"]
@@ -110,7 +122,7 @@ def test_a_sentence_is_a_literal(tmp_path: Path) -> None:
         list(translate.extract_literals(module))
 
 
-def test_words_stay_with_their_sentence_wherever_it_moves() -> None:
+def test_translation_follows_its_message_to_another_section() -> None:
     before = {"language": {"name": "Français"}, "old": {"kept": "gardé", "gone": "parti"}}
     places = {"kept": "new", "fresh": "new", "{n} ({m})": "new"}
     assert translate.sync_translations(before, places, complete=True) == {
@@ -123,21 +135,21 @@ def test_words_stay_with_their_sentence_wherever_it_moves() -> None:
     }
 
 
-def test_one_file_makes_a_language(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_adding_a_locale_file_adds_a_language(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     months = "janvier février mars avril mai juin juillet août septembre octobre novembre décembre"
-    head = {"name": "Français", "thousands": "\u202f", "decimal": ",", "forms": "[01]", "months": months}
-    words = {"{n:node|nodes}": "{n:nœud|nœuds}", "until {day}": "jusqu’au {day}"}
-    (tmp_path / "fr.json").write_text(json.dumps({"language": head, "here": words}), encoding="utf-8")
+    header = {"name": "Français", "thousands": "\u202f", "decimal": ",", "forms": "[01]", "months": months}
+    translations = {"{n:node|nodes}": "{n:nœud|nœuds}", "until {day}": "jusqu’au {day}"}
+    (tmp_path / "fr.json").write_text(json.dumps({"language": header, "here": translations}), encoding="utf-8")
     monkeypatch.setattr(languages, "_LOCALE_FOLDER", tmp_path)
     assert languages._discover_languages() == {"en": "English", "fr": "Français"}
-    french = language.__wrapped__("fr")  # Nothing of it is kept for other tests.
+    french = language.__wrapped__("fr")  # Bypass the cache so that other tests are unaffected.
     assert french.number(Decimal("1234.5")) == "1\u202f234,5"
     assert Text("until {day}", day=date(2026, 2, 1)).render(french) == "jusqu’au 1 février 2026"
     assert [Text("{n:node|nodes}", n=n).render(french) for n in (0, 1, 2)] == ["0 nœud", "1 nœud", "2 nœuds"]
     assert Text("not translated").render(french) == "not translated"
 
 
-def test_a_language_is_begun_by_the_command(
+def test_translate_command_creates_a_new_locale_file(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(translate, "ROOT", tmp_path)
@@ -145,23 +157,23 @@ def test_a_language_is_begun_by_the_command(
     monkeypatch.setattr(translate, "collect_strings", lambda: {"Nodes": "ui/panel", "Guests": "ui/panel"})
     (tmp_path / "mine.fr.json").write_text('{"Nodes": "Nœuds"}', encoding="utf-8")
     assert translate.main(["fr"]) == 0
-    # What is translated stands, whatever lies beside it.
+    # Existing translations take precedence over other files in the folder.
     (tmp_path / "old.fr.json").write_text('{"Nodes": "Serveurs"}', encoding="utf-8")
     capsys.readouterr()
     assert translate.main(["fr"]) == 0
-    made = _content(tmp_path / "fr.json")
-    assert made["ui/panel"] == {"Nodes": "Nœuds", "Guests": ""}
-    assert made["language"]["name"] == ""
+    locale = _load_locale(tmp_path / "fr.json")
+    assert locale["ui/panel"] == {"Nodes": "Nœuds", "Guests": ""}
+    assert locale["language"]["name"] == ""
     assert capsys.readouterr().out == "fr.json: 1 to translate\n  ui/panel: Guests\n"
     assert [path.name for path in tmp_path.iterdir()] == ["fr.json"]
 
 
-def test_languages_are_known_by_their_own_names() -> None:
+def test_languages_are_listed_by_their_native_names() -> None:
     assert LANGUAGES == {"en": "English", "de": "Deutsch"}
 
 
-def test_a_date_in_a_sentence_is_written_as_its_reader_writes_it() -> None:
-    ended = Text("the price was valid until {until}", until=date(2026, 1, 1))
-    assert ended.render() == "the price was valid until 1 January 2026"
+def test_dates_in_messages_use_the_locale_format() -> None:
+    message = Text("the price was valid until {until}", until=date(2026, 1, 1))
+    assert message.render() == "the price was valid until 1 January 2026"
     assert ENGLISH.day_in_figures(date(2026, 1, 31)) == "2026-01-31"
-    assert ended.render(language("de")) == "der Preis galt bis 01.01.2026"
+    assert message.render(language("de")) == "der Preis galt bis 01.01.2026"

@@ -1,4 +1,4 @@
-"""An input that cannot be used says which one it is and why, in the reader's language, whoever found it."""
+"""Input errors name their source and reason in the user's language, regardless of where they are raised."""
 
 from __future__ import annotations
 
@@ -23,30 +23,30 @@ GROUP = {"name": "a", "count": 1, "vcpus": 1, "memory": "1 GiB", "disk": "1 GiB"
 GERMAN = Language("de", {"is too large": "ist zu groß", "cannot be read": "ist nicht lesbar"})
 
 
-def written(path: Path, **fields: Any) -> Path:
+def write_project_file(path: Path, **fields: Any) -> Path:
     path.write_text(json.dumps({"format": "rackwright-project/1", "workload": {"groups": [GROUP]}, **fields}))
     return path
 
 
-def refused(capsys: pytest.CaptureFixture[str], *words: str | Path) -> list[str]:
-    assert main([str(word) for word in words]) == 2
+def cli_error_lines(capsys: pytest.CaptureFixture[str], *args: str | Path) -> list[str]:
+    assert main([str(arg) for arg in args]) == 2
     return capsys.readouterr().err.splitlines()
 
 
-def test_each_reason_is_a_line_with_the_source_in_the_readers_language() -> None:
+def test_each_reason_is_a_translated_line_prefixed_with_the_source() -> None:
     fault = FileFault("offers/brand.toml", [Text("is too large"), Text("cannot be read")])
     assert fault.lines == ("offers/brand.toml: is too large", "offers/brand.toml: cannot be read")
     assert fault.lines_in(GERMAN) == ("offers/brand.toml: ist zu groß", "offers/brand.toml: ist nicht lesbar")
     assert fault.lines_in(GERMAN, "brand.toml cannot be opened.") == ("ist zu groß", "ist nicht lesbar")
 
 
-def test_the_source_is_named_by_the_first_who_knows_it() -> None:
+def test_innermost_fault_source_wins() -> None:
     with pytest.raises(InputFault) as caught, with_fault_source("project.json"), with_fault_source("price list"):
         raise InputFault(Text("is too large"))
     assert str(caught.value) == "price list: is too large"
 
 
-def test_what_was_promised_is_caught_as_before() -> None:
+def test_fault_hierarchy_is_backwards_compatible() -> None:
     assert FileFaultOfOld is FileFault
     assert issubclass(InputFault, ValueError)
     assert issubclass(BrandError, ValueError)
@@ -55,56 +55,56 @@ def test_what_was_promised_is_caught_as_before() -> None:
         assert issubclass(kind, Fault)
 
 
-def test_every_wrong_rule_of_a_project_is_named(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    path = written(tmp_path / "p.json", rules={"default.years": "4", "no.such": 1})
-    size, unknown = refused(capsys, "size", path)
+def test_every_invalid_rule_override_is_reported(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    path = write_project_file(tmp_path / "p.json", rules={"default.years": "4", "no.such": 1})
+    size, unknown = cli_error_lines(capsys, "size", path)
     assert size.startswith(f'{path}: rules.default.years: "4" is not a valid size')
     assert unknown == f"{path}: rules.no.such: there is no such rule"
 
 
-def test_a_missing_file_is_said_in_the_language_that_was_asked_for(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_missing_file_is_reported_in_the_requested_language(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     missing = tmp_path / "p.json"
     project = f"{missing}: kann nicht gelesen werden: Datei oder Ordner nicht gefunden"
-    assert refused(capsys, "size", missing, "--language", "de") == [project]
-    assert refused(capsys, "import", missing, "--language", "de") == ["p.json: nicht gefunden: Namen und Ordner prüfen"]
+    assert cli_error_lines(capsys, "size", missing, "--language", "de") == [project]
+    assert cli_error_lines(capsys, "import", missing, "--language", "de") == [
+        "p.json: nicht gefunden: Namen und Ordner prüfen"
+    ]
 
 
-def test_a_layout_that_cannot_be_is_refused_in_german(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_impossible_layout_is_rejected_in_german(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "layout.json"
     layout = {"format": "rackwright-layout/1", "storage": "zfs", "layout": "raidz2", "disks": 1, "disk": "3.84 TB"}
     path.write_text(json.dumps(layout))
-    said = f"{path}: disks: raidz2 hält 2-fache Parität und braucht mehr als 1 Laufwerk"
-    assert refused(capsys, "capacity", path, "--language", "de") == [said]
+    expected = f"{path}: disks: raidz2 hält 2-fache Parität und braucht mehr als 1 Laufwerk"
+    assert cli_error_lines(capsys, "capacity", path, "--language", "de") == [expected]
 
 
-def test_an_argument_that_cannot_be_used_has_a_name(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_invalid_argument_is_named_in_the_error(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     prices = tmp_path / "list.csv"
     prices.write_text("part;price\n")
-    lines = refused(capsys, "prices", prices, "--out", tmp_path / "c.json", "--markup", "much")
+    lines = cli_error_lines(capsys, "prices", prices, "--out", tmp_path / "c.json", "--markup", "much")
     assert lines == ['prices: markup_percent: "much" is not a number']
 
 
-def test_the_window_names_a_file_that_its_heading_does_not(tmp_path: Path) -> None:
+def test_error_lines_name_the_file_unless_the_heading_does(tmp_path: Path) -> None:
     template = tmp_path / "own.xlsx"
     fault = FileFault(template, [Text("is too large for a template")])
     assert error_lines(fault, ENGLISH, "The files cannot be written.") == (f"{template}: is too large for a template",)
     assert error_lines(fault, ENGLISH, "own.xlsx cannot be opened.") == ("is too large for a template",)
 
 
-def test_the_window_says_places_as_people_do() -> None:
+def test_error_lines_show_field_paths_as_readable_labels() -> None:
     fault = FileFault("p.json", [Text("{place}: {message}", place="workload.groups.0.memory", message="is missing")])
     assert error_lines(fault, ENGLISH) == ("p.json: Workload, VMs, row 1, Memory / VM: is missing",)
     assert error_lines(fault, language("de"), exact=True) == ("p.json: workload.groups.0.memory: is missing",)
 
 
-def test_what_the_system_refuses_is_said_like_any_other_fault() -> None:
+def test_os_error_is_formatted_like_other_faults() -> None:
     error = FileNotFoundError(2, "No such file or directory", "logo.png")
     assert error_lines(error, ENGLISH) == ("logo.png: No such file or directory",)
 
 
-def test_what_was_typed_is_refused_in_the_language_of_the_moment_it_is_shown(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_input_error_is_translated_when_displayed(monkeypatch: pytest.MonkeyPatch) -> None:
     with pytest.raises(InputFault) as caught:
         NumberCodec().parse("soon", ENGLISH)
     monkeypatch.setattr(i18n, "_current", [language("de")])

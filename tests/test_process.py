@@ -1,4 +1,4 @@
-"""Work in a process of its own: the same answer, the same faults, and an end when nobody awaits it."""
+"""A worker process returns the same results and errors as a local call, and stops when cancelled."""
 
 from __future__ import annotations
 
@@ -16,30 +16,30 @@ from wizard.persistence.faults import FileFault, SaveFault
 from wizard.process import WorkerProcess
 
 
-class Ended(BaseException):
-    """What the work here ends with."""
+class Cancelled(BaseException):
+    """Raised to cancel the work in these tests."""
 
 
-def count(to: int, tell: object = None) -> int:
-    for number in range(to):
-        if callable(tell):
-            tell(number)
-    return to
+def count_up(limit: int, on_progress: object = None) -> int:
+    for number in range(limit):
+        if callable(on_progress):
+            on_progress(number)
+    return limit
 
 
 def raising(error: Exception) -> None:
     raise error
 
 
-def unreadable() -> None:
+def raise_file_fault() -> None:
     raise FileFault("brand.toml", [Text("no colour called {name}", name="grün & <blau>")])
 
 
-def unsaved() -> None:
+def raise_save_fault() -> None:
     raise SaveFault("offer.pdf", "disk full")
 
 
-def missing() -> bytes:
+def read_missing_file() -> bytes:
     return Path("nowhere/offer.pdf").read_bytes()
 
 
@@ -50,13 +50,13 @@ def own_bug() -> None:
     raise LocalError
 
 
-def endless(left: Path) -> None:
-    left.write_text("begun", encoding="utf-8")
+def run_until_cancelled(marker: Path) -> None:
+    marker.write_text("begun", encoding="utf-8")
     try:
         while True:
             checkpoint()
     finally:
-        left.unlink()
+        marker.unlink()
 
 
 @pytest.fixture(scope="module")
@@ -64,51 +64,55 @@ def other() -> WorkerProcess:
     return WorkerProcess()
 
 
-def test_work_is_done_in_another_process_and_its_answer_comes_back(other: WorkerProcess) -> None:
+def test_work_runs_in_another_process_and_returns_its_result(other: WorkerProcess) -> None:
     first, second = other.run(os.getpid), other.run(os.getpid)
     assert first == second != os.getpid()
 
 
-def test_what_it_tells_is_heard_here_in_order(other: WorkerProcess) -> None:
-    heard: list[int] = []
-    assert other.run(partial(count, 5), heard.append) == 5
-    assert heard == [0, 1, 2, 3, 4]
+def test_progress_is_delivered_in_order(other: WorkerProcess) -> None:
+    received: list[int] = []
+    assert other.run(partial(count_up, 5), received.append) == 5
+    assert received == [0, 1, 2, 3, 4]
 
 
-def test_a_fault_says_the_same_as_here(other: WorkerProcess) -> None:
-    for work, kind in ((unreadable, FileFault), (unsaved, SaveFault), (missing, FileNotFoundError)):
-        with pytest.raises(kind) as here:
+def test_worker_error_matches_the_local_error(other: WorkerProcess) -> None:
+    for work, kind in (
+        (raise_file_fault, FileFault),
+        (raise_save_fault, SaveFault),
+        (read_missing_file, FileNotFoundError),
+    ):
+        with pytest.raises(kind) as local:
             work()
-        with pytest.raises(kind) as there:
+        with pytest.raises(kind) as remote:
             other.run(work)
-        assert str(there.value) == str(here.value)
-        assert {key: value for key, value in vars(there.value).items() if key != "__notes__"} == vars(here.value)
+        assert str(remote.value) == str(local.value)
+        assert {key: value for key, value in vars(remote.value).items() if key != "__notes__"} == vars(local.value)
 
 
-def test_a_bug_comes_with_its_trace(other: WorkerProcess) -> None:
-    with pytest.raises(KeyError) as known:
+def test_unexpected_exception_includes_the_worker_traceback(other: WorkerProcess) -> None:
+    with pytest.raises(KeyError) as caught:
         other.run(partial(raising, KeyError("x")))
-    assert "in raising" in known.value.__notes__[0]
+    assert "in raising" in caught.value.__notes__[0]
     with pytest.raises(RuntimeError, match="in own_bug"):
         other.run(own_bug)
 
 
-def test_work_that_nobody_awaits_ends_there_and_cleans_up(other: WorkerProcess, tmp_path: Path) -> None:
-    left, before = tmp_path / "offer.pdf.part", other.run(os.getpid)
+def test_cancelled_work_stops_and_cleans_up(other: WorkerProcess, tmp_path: Path) -> None:
+    marker, worker_pid = tmp_path / "offer.pdf.part", other.run(os.getpid)
 
-    def end_once_begun() -> None:
-        if left.exists():
-            raise Ended
+    def cancel_once_started() -> None:
+        if marker.exists():
+            raise Cancelled
 
-    with checkpoint_callback(end_once_begun), pytest.raises(Ended):
-        other.run(partial(endless, left))
-    assert not left.exists()
-    assert other.run(os.getpid) == before
+    with checkpoint_callback(cancel_once_started), pytest.raises(Cancelled):
+        other.run(partial(run_until_cancelled, marker))
+    assert not marker.exists()
+    assert other.run(os.getpid) == worker_pid
 
 
-def test_a_killed_process_is_made_up_for(other: WorkerProcess) -> None:
-    before = other.run(os.getpid)
-    os.kill(before, signal.SIGTERM if os.name == "nt" else signal.SIGKILL)
+def test_killed_worker_is_restarted(other: WorkerProcess) -> None:
+    old_pid = other.run(os.getpid)
+    os.kill(old_pid, signal.SIGTERM if os.name == "nt" else signal.SIGKILL)
     time.sleep(0.1)
-    assert other.run(partial(count, 3)) == 3
-    assert other.run(os.getpid) not in (before, os.getpid())
+    assert other.run(partial(count_up, 3)) == 3
+    assert other.run(os.getpid) not in (old_pid, os.getpid())

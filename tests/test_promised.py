@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.public_api import field_names, flags, parameters
+from tests.public_api import command_options, describe_parameters, field_names
 
 RELEASES = {path.stem: json.loads(path.read_bytes()) for path in (Path(__file__).parent / "data/api").glob("*.json")}
 DROPPED_FIELDS = {
@@ -14,7 +14,7 @@ DROPPED_FIELDS = {
     "wizard.model.running.ExpansionPart": {"change"},
     "wizard.model.tender.Answer": {"anchor", "target", "reached"},
 }
-"""Fields of the first build that the second no longer had."""
+"""Fields of the first build that were removed in the second."""
 
 
 def resolve(path):
@@ -25,13 +25,13 @@ def resolve(path):
 @pytest.mark.parametrize("release", sorted(RELEASES))
 def test_commands_keep_their_options(release):
     for command, options in RELEASES[release]["commands"].items():
-        assert set(options.split()) <= set(flags(command)), command
+        assert set(options.split()) <= set(command_options(command)), command
 
 
 @pytest.mark.parametrize("release", sorted(RELEASES))
 def test_functions_accept_the_same_calls(release):
     for path, recorded in RELEASES[release]["functions"].items():
-        before, now = recorded.split(), parameters(resolve(path))
+        before, now = recorded.split(), describe_parameters(resolve(path))
         positional = [name.rstrip("=") for name in before if name[0] != "*"]
         assert [name.rstrip("=") for name in now[: len(positional)]] == positional, path
         assert {name.strip("*=") for name in before} <= {name.strip("*=") for name in now}, path

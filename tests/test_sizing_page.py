@@ -1,4 +1,4 @@
-"""The worked example in docs/sizing.md matches what its command prints."""
+"""The worked example in docs/sizing.md matches the output of its command."""
 
 import contextlib
 import io
@@ -28,7 +28,7 @@ def code_block(language):
     return re.search(rf"```{language}\n(.*?)```", EXAMPLE, re.DOTALL)[1]
 
 
-def formatted(value, unit="bytes"):
+def format_value(value, unit="bytes"):
     if unit != "bytes":
         return f"{value:g}"
     name, size = ("TiB", 2**40) if value >= 4 * 2**40 else ("GiB", 2**30)
@@ -58,24 +58,24 @@ def test_steps_show_the_calculated_inputs_results_and_rules(assessment, design):
     for key in keys:
         step = calculations[key]
         _, numbers, result, rules = ROWS[key]
-        assert result == formatted(step["result"], step["unit"]), key
+        assert result == format_value(step["result"], step["unit"]), key
         assert all(f"`{rule}`" in rules for rule in step["rules"]), key
         shown = re.findall(r"[\d.]+(?: [GT]iB)?", numbers)
         for name, value in step["inputs"].items():
             if name not in OMITTED_INPUTS and (key, name) != ("compute.reserved_memory", "raw"):
                 for number in value if isinstance(value, list) else [value]:
-                    assert formatted(number, step["units"].get(name)) in shown, (key, name)
+                    assert format_value(number, step["units"].get(name)) in shown, (key, name)
 
 
 def test_text_describes_the_selected_design(design):
     node, compute, storage = design["nodes"][0], design["compute"], design["storage"]
     (osds,) = (drive for drive in node["drives"] if drive["use"] == "osd")
     for phrase in (
-        f"{node['count']} nodes, each with {node['cores']} cores, {formatted(node['memory_bytes'])} of memory",
-        f"{osds['count']} SATA OSDs of {formatted(osds['bytes'])} ({osds['bytes'] / 10**12:.2f} TB)",
+        f"{node['count']} nodes, each with {node['cores']} cores, {format_value(node['memory_bytes'])} of memory",
+        f"{osds['count']} SATA OSDs of {format_value(osds['bytes'])} ({osds['bytes'] / 10**12:.2f} TB)",
         f"{compute['cores_after_failure']} cores remain for the {compute['cores_needed']} needed",
-        f"{formatted(compute['memory_after_failure_bytes'])} for the {formatted(compute['memory_needed_bytes'])}",
-        f"usable {formatted(storage['usable_bytes'])} cover the {formatted(storage['needed_bytes'])} needed",
+        f"{format_value(compute['memory_after_failure_bytes'])} for the {format_value(compute['memory_needed_bytes'])}",
+        f"usable {format_value(storage['usable_bytes'])} cover the {format_value(storage['needed_bytes'])} needed",
     ):
         assert phrase in PROSE
 

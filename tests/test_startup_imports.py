@@ -1,4 +1,4 @@
-"""A start is quick as long as it reads no more than it needs: each of these modules costs a part of it."""
+"""Startup imports only the modules it needs; each module listed here would slow it down."""
 
 from __future__ import annotations
 
@@ -11,11 +11,19 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).resolve().parents[1]
-SIZED = "templates/examples/small-company-ha.json"
-WINDOW = {"PySide6", "shiboken6", "wizard.ui", "wizard.app"}
-READERS = {"openpyxl", "python_calamine", "wizard.importers"}
-WRITERS = {"reportlab", "pikepdf", "xlsxwriter", "docx", "PIL", "wizard.documents.pdf", "wizard.documents.workbook"}
-RARE = {
+EXAMPLE_PROJECT = "templates/examples/small-company-ha.json"
+GUI_MODULES = {"PySide6", "shiboken6", "wizard.ui", "wizard.app"}
+IMPORTER_MODULES = {"openpyxl", "python_calamine", "wizard.importers"}
+DOCUMENT_MODULES = {
+    "reportlab",
+    "pikepdf",
+    "xlsxwriter",
+    "docx",
+    "PIL",
+    "wizard.documents.pdf",
+    "wizard.documents.workbook",
+}
+RARELY_USED_MODULES = {
     "jinja2",
     "cryptography",
     "pyhanko",
@@ -23,8 +31,8 @@ RARE = {
     "wizard.flow.results.exploring",
     "multiprocessing",
 }
-"""Brands, signatures, what other answers would change, and the second process of the window."""
-_READ = """
+"""Branding, signatures, exploration of alternative answers, and the GUI's worker process."""
+_CLI_SCRIPT = """
 import sys
 from wizard.cli import main
 status = main(sys.argv[1:])
@@ -32,7 +40,7 @@ print(*sys.modules, sep="\\n", file=sys.stderr)
 sys.exit(status)
 """
 
-_PAGE = """
+_START_PAGE_SCRIPT = """
 import os, sys
 from wizard.cli import main
 from wizard.ui.widgets.graphics.drawing import Pictogram
@@ -42,41 +50,46 @@ def drawn(picture, event):
 Pictogram.paintEvent = drawn
 main([])
 """
-"""The program ends when the picture of the first example is drawn."""
-MODELS = {"pydantic", "pydantic_core", "wizard.engine", "wizard.ui.shell.workbench"}
-MOST_FOR_THE_PAGE = 50
-"""Modules of the program, without packages; it has more than 500."""
+"""The script exits when the first example's pictogram is painted."""
+MODEL_MODULES = {"pydantic", "pydantic_core", "wizard.engine", "wizard.ui.shell.workbench"}
+MAX_START_PAGE_MODULES = 50
+"""Counts the application's modules, excluding packages; there are more than 500 in total."""
 
 
 @pytest.mark.parametrize(
     ("words", "needless"),
     [
-        (["size", SIZED], WINDOW | READERS | WRITERS | RARE),
-        (["quote", SIZED, "--out", "{out}"], WINDOW | READERS | RARE),
-        (["capacity", "templates/layouts/three-hosts-ceph.json"], WINDOW | READERS | WRITERS | RARE),
-        (["examples"], WINDOW | READERS | WRITERS | RARE | {"wizard.engine"}),
+        (["size", EXAMPLE_PROJECT], GUI_MODULES | IMPORTER_MODULES | DOCUMENT_MODULES | RARELY_USED_MODULES),
+        (["quote", EXAMPLE_PROJECT, "--out", "{out}"], GUI_MODULES | IMPORTER_MODULES | RARELY_USED_MODULES),
+        (
+            ["capacity", "templates/layouts/three-hosts-ceph.json"],
+            GUI_MODULES | IMPORTER_MODULES | DOCUMENT_MODULES | RARELY_USED_MODULES,
+        ),
+        (["examples"], GUI_MODULES | IMPORTER_MODULES | DOCUMENT_MODULES | RARELY_USED_MODULES | {"wizard.engine"}),
     ],
     ids=lambda value: value[0] if isinstance(value, list) else "",
 )
-def test_a_command_reads_only_what_it_needs(words: list[str], needless: set[str], tmp_path: Path) -> None:
-    said = [word.format(out=tmp_path / "offer") for word in words]
-    assert not modules_of(_READ, tmp_path, *said) & needless
+def test_command_imports_only_the_modules_it_needs(words: list[str], needless: set[str], tmp_path: Path) -> None:
+    args = [word.format(out=tmp_path / "offer") for word in words]
+    assert not imported_modules(_CLI_SCRIPT, tmp_path, *args) & needless
 
 
-def test_the_start_page_stands_before_the_rest_is_read(tmp_path: Path) -> None:
-    settings = {"language": "de", "theme": "dark", "recent": [str(ROOT / SIZED)]}
+def test_start_page_is_drawn_before_heavy_modules_are_imported(tmp_path: Path) -> None:
+    settings = {"language": "de", "theme": "dark", "recent": [str(ROOT / EXAMPLE_PROJECT)]}
     (tmp_path / "settings.json").write_text(json.dumps(settings), encoding="utf-8")
-    read = modules_of(_PAGE, tmp_path)
-    assert not read & (READERS | WRITERS | RARE | MODELS)
-    own = sorted(name for name in read if name.startswith("wizard") and not ROOT.joinpath(*name.split(".")).is_dir())
-    assert len(own) <= MOST_FOR_THE_PAGE, own
+    modules = imported_modules(_START_PAGE_SCRIPT, tmp_path)
+    assert not modules & (IMPORTER_MODULES | DOCUMENT_MODULES | RARELY_USED_MODULES | MODEL_MODULES)
+    app_modules = sorted(
+        name for name in modules if name.startswith("wizard") and not ROOT.joinpath(*name.split(".")).is_dir()
+    )
+    assert len(app_modules) <= MAX_START_PAGE_MODULES, app_modules
 
 
-def modules_of(code: str, settings: Path, *words: str) -> set[str]:
-    """Return what a program has read that writes it on standard error."""
+def imported_modules(code: str, settings: Path, *args: str) -> set[str]:
+    """Run a script that prints its imported modules to standard error and return their names."""
     environment = os.environ | {"RACKWRIGHT_CONFIG": str(settings), "PYTHONPATH": str(ROOT)}
-    command = [sys.executable, "-c", code, *words]
-    done = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, check=True)
-    read = set(done.stderr.split())
-    assert "wizard" in read
-    return read
+    command = [sys.executable, "-c", code, *args]
+    result = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, check=True)
+    modules = set(result.stderr.split())
+    assert "wizard" in modules
+    return modules

@@ -1,4 +1,4 @@
-"""A report for those who mend the program: it says where, and nothing of what a customer has."""
+"""Crash reports show code locations but contain no customer data."""
 
 from __future__ import annotations
 
@@ -16,37 +16,37 @@ def stumble(over: str) -> None:
     {}[over]
 
 
-def fault_of(function: partial[None]) -> Exception:
+def capture_exception(function: partial[None]) -> Exception:
     with pytest.raises(Exception) as caught:  # noqa: PT011 - of whichever kind it is
         function()
     return caught.value
 
 
-def again() -> None:
+def raise_chained_error() -> None:
     try:
         stumble(SECRET)
     except KeyError as error:
         raise ValueError(f"{SECRET} costs {PRICE}") from error
 
 
-def test_values_are_left_out_and_places_are_named() -> None:
-    said = format_trace(fault_of(partial(again)))
-    assert SECRET not in said
-    assert str(PRICE) not in said
-    first, second = said.split("\n\n")
+def test_trace_omits_values_and_shows_code_locations() -> None:
+    trace = format_trace(capture_exception(partial(raise_chained_error)))
+    assert SECRET not in trace
+    assert str(PRICE) not in trace
+    first, second = trace.split("\n\n")
     assert first.endswith("KeyError")
     assert "in stumble\n    {}[over]\n" in first
     assert second.endswith("ValueError")
-    assert "/home/" not in said
-    assert "tests/test_traces.py:" in said
+    assert "/home/" not in trace
+    assert "tests/test_traces.py:" in trace
 
 
-def test_words_that_name_only_code_stay() -> None:
-    assert format_trace(fault_of(partial(stumble))).endswith("missing 1 required positional argument: 'over'")
+def test_trace_keeps_messages_that_mention_only_code() -> None:
+    assert format_trace(capture_exception(partial(stumble))).endswith("missing 1 required positional argument: 'over'")
 
 
-def test_a_fault_of_the_other_process_says_where_it_was_there() -> None:
-    said = format_trace(fault_of(partial(WorkerProcess().run, partial(stumble, SECRET))))
-    assert "In another process:\n" in said
-    assert "in stumble" in said
-    assert SECRET not in said
+def test_trace_includes_the_worker_process_traceback() -> None:
+    trace = format_trace(capture_exception(partial(WorkerProcess().run, partial(stumble, SECRET))))
+    assert "In another process:\n" in trace
+    assert "in stumble" in trace
+    assert SECRET not in trace

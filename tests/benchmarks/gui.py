@@ -1,4 +1,4 @@
-"""What the benchmarks that drive the real window have in common: how long it was held, and when it is at rest."""
+"""Shared helpers for GUI benchmarks: measure event-loop stalls and wait for the window to be idle."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from wizard.ui.shell.window import MainWindow
 
 
 @dataclass
-class Pulse(QObject):
-    """Beats in the event loop as often as it can; the longest pause between two beats is how long it was held.
+class StallMonitor(QObject):
+    """A fast timer whose longest gap between ticks shows how long the event loop was blocked.
 
-    ``work`` is the processor time of the GUI thread in each pause: what others on the machine take is not in it.
+    ``work`` is the GUI thread's CPU time in each gap, which excludes other load on the machine.
     """
 
     gaps: list[float] = field(default_factory=list)
@@ -30,20 +30,20 @@ class Pulse(QObject):
         self._timer.start(1)
 
     def _beat(self) -> None:
-        now, worked = perf_counter(), thread_time()
+        now, cpu_time = perf_counter(), thread_time()
         self.gaps.append((now - self._last) * 1000)
-        self.work.append((worked - self._worked) * 1000)
-        self._last, self._worked = now, worked
+        self.work.append((cpu_time - self._worked) * 1000)
+        self._last, self._worked = now, cpu_time
 
     def stop(self) -> None:
         self._timer.stop()
 
 
-def settle(window: MainWindow) -> None:
+def wait_for_sizing(window: MainWindow) -> None:
     while window.session.busy:
         QApplication.processEvents(QEventLoop.ProcessEventsFlag.AllEvents, 20)
     QApplication.processEvents()
 
 
-def at(values: list[float], share: float) -> float:
-    return sorted(values)[min(int(len(values) * share), len(values) - 1)]
+def quantile(values: list[float], fraction: float) -> float:
+    return sorted(values)[min(int(len(values) * fraction), len(values) - 1)]

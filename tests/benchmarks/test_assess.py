@@ -1,14 +1,14 @@
-"""How long an assessment takes, and the search beside trying everything, in one run."""
+"""Benchmarks of an assessment, and of the search against exhaustive enumeration in the same run."""
 
 from fractions import Fraction
 from itertools import count
 
 import pytest
 
-from tests.engine.choice.test_search import every_price
+from tests.engine.choice.test_search import enumerate_prices
 from tests.engine.conftest import DAY, group, make_context, make_project
-from tests.engine.larger import larger
-from tests.test_work_done import crowd
+from tests.engine.larger import enlarge_catalogue
+from tests.test_work_done import build_large_guest_set
 from wizard.engine.assess import assess
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.search_cache import SearchCache
@@ -43,68 +43,68 @@ TWENTY_GROUPS = make_project(
 @pytest.mark.benchmark(group="assessment of 20 guest groups")
 @pytest.mark.parametrize("times", [1, 3, 10, 30])
 def test_assessment(benchmark, times):
-    """Each one of another number of guests, as a remembered answer costs nothing; with so many times the parts."""
-    catalogue, rules = larger(bundled_catalogue(), times), bundled_rulebook()
+    """Vary the guest count in each round to avoid cache hits; ``times`` scales the catalogue."""
+    catalogue, rules = enlarge_catalogue(bundled_catalogue(), times), bundled_rulebook()
     first, *others = TWENTY_GROUPS.workload.groups
-    numbers = count(first.count)
+    guest_counts = count(first.count)
 
-    def another():
-        groups = (first.model_copy(update={"count": next(numbers)}), *others)
+    def next_arguments():
+        groups = (first.model_copy(update={"count": next(guest_counts)}), *others)
         workload = TWENTY_GROUPS.workload.model_copy(update={"groups": groups})
         return (TWENTY_GROUPS.model_copy(update={"workload": workload}), catalogue, rules, DAY), {}
 
-    found = benchmark.pedantic(assess, setup=another, rounds=20, warmup_rounds=1)
+    assessment = benchmark.pedantic(assess, setup=next_arguments, rounds=20, warmup_rounds=1)
     benchmark.extra_info["parts"] = len(catalogue.parts)
-    benchmark.extra_info["candidates"] = sum(judged.candidates for judged in found.topologies)
-    benchmark.extra_info["topologies"] = len(found.topologies)
-    assert found.best is not None
+    benchmark.extra_info["candidates"] = sum(topology.candidates for topology in assessment.topologies)
+    benchmark.extra_info["topologies"] = len(assessment.topologies)
+    assert assessment.best is not None
 
 
 @pytest.mark.benchmark(group="assessment of 20 guest groups")
-def test_floor_reading_the_catalogue(benchmark):
-    """The floor beside it: validating the same catalogue's JSON once."""
+def test_baseline_catalogue_validation(benchmark):
+    """Baseline: validate the same catalogue's JSON once."""
     text = bundled_catalogue().model_dump_json()
     assert benchmark(Catalogue.model_validate_json, text).parts
 
 
-def _small():
-    """A corner of the catalogue that can be tried in full, and the shapes of a switched Ceph cluster."""
+def _small_problem():
+    """Return a context whose catalogue is small enough to enumerate, and the switched Ceph topology."""
     full = bundled_catalogue()
-    few = full.model_copy(
+    subset = full.model_copy(
         update={"platforms": full.platforms[5:7], "cpus": full.cpus[16:26], "drives": full.drives[:4]}
     )
-    context = make_context(make_project(preferences={"max_nodes_per_site": 6}), few)
+    context = make_context(make_project(preferences={"max_nodes_per_site": 6}), subset)
     kind = next(kind for kind in TOPOLOGY_SPECS if kind.id is Topology.HCI_CEPH)
     return context, kind
 
 
 @pytest.mark.benchmark(group="cheapest Ceph cluster of a small catalogue")
 def test_search(benchmark):
-    context, kind = _small()
-    found = benchmark(lambda: find_cheapest_design(list(kind.shapes(context)), SearchCache(context)))
-    benchmark.extra_info["candidates"] = found.evaluated
+    context, kind = _small_problem()
+    result = benchmark(lambda: find_cheapest_design(list(kind.shapes(context)), SearchCache(context)))
+    benchmark.extra_info["candidates"] = result.evaluated
 
 
 @pytest.mark.benchmark(group="cheapest Ceph cluster of a small catalogue")
-def test_trying_everything(benchmark):
-    context, kind = _small()
+def test_exhaustive_enumeration(benchmark):
+    context, kind = _small_problem()
     prices = benchmark.pedantic(
-        lambda: [price for shape in kind.shapes(context) for price in every_price(shape, context)], rounds=3
+        lambda: [price for shape in kind.shapes(context) for price in enumerate_prices(shape, context)], rounds=3
     )
     benchmark.extra_info["candidates"] = len(prices)
-    found = find_cheapest_design(list(kind.shapes(context)), SearchCache(context)).candidate
-    assert found is not None
-    assert min(prices) == found.cents
+    cheapest = find_cheapest_design(list(kind.shapes(context)), SearchCache(context)).candidate
+    assert cheapest is not None
+    assert min(prices) == cheapest.cents
 
 
 @pytest.mark.benchmark(group="placement of 5,000 guests on 32 nodes, for every loss of one or two of them")
 @pytest.mark.parametrize("sizes", [20, 500, 5000])
 def test_placement(benchmark, sizes):
-    guests = crowd(sizes)
+    guests = build_large_guest_set(sizes)
     memory = 7 * TIB
-    found = benchmark(
+    results = benchmark(
         lambda: [
             place_on_equal_nodes.__wrapped__(guests, nodes, memory, Fraction(1700), 5000) for nodes in (32, 31, 30)
         ]
     )
-    assert found == [None, None, None]
+    assert results == [None, None, None]

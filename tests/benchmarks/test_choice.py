@@ -1,24 +1,25 @@
-"""How long the search takes beside a solver from a library, for the same projects and the same prices, in one run.
+"""Benchmarks of the search against a library solver, on the same projects and prices in one run.
 
-Both build what they need: the search its sorted parts, the solver its model. Compare the medians of a group.
+Both timings include setup: sorting parts for the search, building the model for the solver. Compare the medians within
+a group.
 """
 
 import pytest
 
 from tests.engine.choice import oracle
-from tests.engine.choice.choices import CHOICES, prepared, searched
+from tests.engine.choice.choices import SEARCH_CASES, prepare_search, search_price_cents
 
 
-@pytest.mark.parametrize("name", CHOICES)
+@pytest.mark.parametrize("name", SEARCH_CASES)
 def test_search(benchmark, name):
     benchmark.group = f"cheapest design: {name}"
-    context, shapes, once = prepared(name)
-    assert benchmark(searched, context, shapes, once)
+    context, shapes, once = prepare_search(name)
+    assert benchmark(search_price_cents, context, shapes, once)
 
 
-@pytest.mark.parametrize("name", CHOICES)
+@pytest.mark.parametrize("name", SEARCH_CASES)
 def test_highs(benchmark, name):
     benchmark.group = f"cheapest design: {name}"
-    context, shapes, once = prepared(name)
-    found = benchmark.pedantic(oracle.cheapest, args=(shapes, context, once), rounds=1)
-    assert found == searched(context, shapes, once)
+    context, shapes, once = prepare_search(name)
+    result = benchmark.pedantic(oracle.solve_cheapest_cents, args=(shapes, context, once), rounds=1)
+    assert result == search_price_cents(context, shapes, once)

@@ -1,4 +1,4 @@
-"""An offer of thirty pages, beside drawing the same flowables with bare reportlab."""
+"""Benchmark of a thirty-page offer against drawing the same flowables with plain reportlab."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from typing import Any
 import pikepdf
 from reportlab.platypus import SimpleDocTemplate
 
-from tests.documents.test_examples import DAY, EXAMPLES, assessed
+from tests.documents.test_examples import DAY, EXAMPLES, assess_example
 from wizard.documents.blocks import Document
 from wizard.documents.offer.document import offer_document
 from wizard.documents.page_theme import BOTTOM_MARGIN, DEFAULT_THEME, MARGIN, TOP_MARGIN
@@ -30,16 +30,16 @@ _PAGES = 30
 _ROUNDS = 5
 
 
-def seconds(function: Callable[[], Any]) -> float:
-    """Return the processor time of one run."""
-    begin = time.process_time()
+def cpu_seconds(function: Callable[[], Any]) -> float:
+    """Return the CPU time of one call."""
+    start = time.process_time()
     function()
-    return time.process_time() - begin
+    return time.process_time() - start
 
 
 def long_document(example: Path) -> Document:
-    """Return the offer of an example, with its annex once more if it is short of thirty pages."""
-    document = offer_document(make_offer(*assessed(example), on=DAY), ENGLISH)
+    """Return an example's offer, with its tables repeated if it has fewer than thirty pages."""
+    document = offer_document(make_offer(*assess_example(example), on=DAY), ENGLISH)
     with pikepdf.open(io.BytesIO(render_pdf(document))) as file:
         pages = len(file.pages)
     if pages >= _PAGES:
@@ -48,14 +48,14 @@ def long_document(example: Path) -> Document:
     return replace(document, blocks=(*document.blocks, *tables, *tables))
 
 
-def bare(document: Document) -> Callable[[], None]:
-    """Return what draws the flowables of a document that were made before, as reportlab does by itself."""
+def prepare_baseline(document: Document) -> Callable[[], None]:
+    """Return a function that draws the document's prebuilt flowables with plain reportlab."""
     stories = [StoryBuilder(document.language, DEFAULT_THEME).build_story(document.blocks) for _ in range(_ROUNDS)]
-    for each in gc.get_objects():
-        if isinstance(each, TaggedParagraph):
-            each._wrapped = None  # lines are broken when a paragraph is drawn, not when it is made
-        elif isinstance(each, LayoutRow):
-            each._height = None
+    for flowable in gc.get_objects():
+        if isinstance(flowable, TaggedParagraph):
+            flowable._wrapped = None  # count line breaking as part of drawing, not construction
+        elif isinstance(flowable, LayoutRow):
+            flowable._height = None
 
     def draw() -> None:
         margins = {
@@ -69,15 +69,15 @@ def bare(document: Document) -> Callable[[], None]:
     return draw
 
 
-def test_thirty_pages_beside_bare_reportlab() -> None:
+def test_thirty_pages_against_plain_reportlab() -> None:
     example = next(path for path in EXAMPLES if path.stem == "two-sites")
     document = long_document(example)
-    attachment = project_attachment(make_offer(*assessed(example), on=DAY), ENGLISH)
+    attachment = project_attachment(make_offer(*assess_example(example), on=DAY), ENGLISH)
     with pikepdf.open(io.BytesIO(render_pdf(document, attachment))) as file:
         assert len(file.pages) >= _PAGES
-    draw = bare(document)
-    with infrequent_gc():  # as the command has it
-        # In turn, so that both have the same share of a machine that others use too.
-        pairs = [(seconds(draw), seconds(lambda: render_pdf(document, attachment))) for _ in range(_ROUNDS)]
-    alone, whole = sorted(pairs, key=lambda pair: pair[1] / pair[0])[_ROUNDS // 2]
-    print(f"bare {alone:.3f} s, whole {whole:.3f} s: {whole / alone:.2f} times")
+    draw = prepare_baseline(document)
+    with infrequent_gc():  # as in the CLI
+        # Alternate the two, so that other load on the machine affects both equally.
+        pairs = [(cpu_seconds(draw), cpu_seconds(lambda: render_pdf(document, attachment))) for _ in range(_ROUNDS)]
+    baseline, full = sorted(pairs, key=lambda pair: pair[1] / pair[0])[_ROUNDS // 2]
+    print(f"bare {baseline:.3f} s, whole {full:.3f} s: {full / baseline:.2f} times")

@@ -1,4 +1,4 @@
-"""Reading, beside what is the least that it can take: the same bytes read by the library underneath."""
+"""Benchmarks of file reading against a baseline: the underlying library reading the same bytes."""
 
 from __future__ import annotations
 
@@ -22,29 +22,29 @@ from wizard.persistence.projects import read_project
 _ROUNDS = 5
 
 
-def _taken(function: Callable[[], Any]) -> tuple[float, float]:
-    """Return the seconds on the clock, and those of the processors, for child processes too."""
-    begin, worked = time.perf_counter(), time.process_time() + sum(os.times()[2:4])
+def _measure_seconds(function: Callable[[], Any]) -> tuple[float, float]:
+    """Return wall-clock seconds and CPU seconds, including child processes."""
+    wall_start, cpu_start = time.perf_counter(), time.process_time() + sum(os.times()[2:4])
     function()
-    return time.perf_counter() - begin, time.process_time() + sum(os.times()[2:4]) - worked
+    return time.perf_counter() - wall_start, time.process_time() + sum(os.times()[2:4]) - cpu_start
 
 
-def _told(benchmark: Any, function: Callable[[], Any], floor: Callable[[], Any]) -> None:
-    """Measure both in turn, so that other work hits them alike, and say how many times the floor it takes."""
+def _compare_with_baseline(benchmark: Any, function: Callable[[], Any], baseline: Callable[[], Any]) -> None:
+    """Time both functions alternately, so that other load affects them equally, and report the ratio."""
     benchmark.pedantic(function, rounds=_ROUNDS)
-    rounds = [(*_taken(function), *_taken(floor)) for _ in range(_ROUNDS)]
-    clock, work, least_clock, least_work = map(min, zip(*rounds, strict=True))
-    benchmark.extra_info["times the floor"] = round(clock / least_clock, 2)
+    rounds = [(*_measure_seconds(function), *_measure_seconds(baseline)) for _ in range(_ROUNDS)]
+    wall, cpu, baseline_wall, baseline_cpu = map(min, zip(*rounds, strict=True))
+    benchmark.extra_info["times the floor"] = round(wall / baseline_wall, 2)
     print(
-        f"\n{benchmark.name}: {clock / least_clock:.2f} times the floor, {clock:.3f} s beside {least_clock:.3f} s;"
-        f" CPU time {work:.3f} s beside {least_work:.3f} s"
+        f"\n{benchmark.name}: {wall / baseline_wall:.2f} times the floor, {wall:.3f} s beside {baseline_wall:.3f} s;"
+        f" CPU time {cpu:.3f} s beside {baseline_cpu:.3f} s"
     )
 
 
 def test_catalogue(benchmark: Any) -> None:
-    """The bundled catalogue is checked field by field; the floor is the bare JSON."""
+    """The bundled catalogue is validated field by field; the baseline only parses the JSON."""
     path = asset_folder(AssetKind.RESOURCES) / "catalogue" / BUNDLED_CATALOGUE_FILE
-    _told(benchmark, lambda: read_catalogue(path), lambda: json.loads(path.read_bytes()))
+    _compare_with_baseline(benchmark, lambda: read_catalogue(path), lambda: json.loads(path.read_bytes()))
 
 
 HEADINGS = """VM,Powerstate,Template,SRM Placeholder,Config status,DNS Name,Connection state,Guest state,Heartbeat,
@@ -59,10 +59,10 @@ EFI Secure boot,Firmware,HW version,HW upgrade status,HW upgrade policy,HW targe
 Suspend directory,Annotation,Datacenter,Cluster,Host,OS according to the configuration file,
 OS according to the VMware Tools,Customization Info,Guest Detailed Data,VM ID,SMBIOS UUID,VM UUID,VI SDK Server type,
 VI SDK API Version,VI SDK Server,VI SDK UUID""".replace("\n", "").split(",")
-"""Of vInfo, as RVTools 4 writes them."""
+"""The vInfo column headings of RVTools 4."""
 
 
-_BESIDE = {
+_OTHER_SHEETS = {
     "vCPU": ("CPUs", "Sockets", "Cores p/s", "Max", "Overall"),
     "vMemory": ("Size MiB", "Consumed", "Swapped", "Ballooned"),
     "vDisk": ("Disk", "Capacity MiB", "Raw", "Disk Mode", "Sharing mode"),
@@ -70,63 +70,70 @@ _BESIDE = {
     "vTools": (),
     "vCD": (),
 }
-"""The other sheets with a row for each guest; half of them are read."""
+"""The other sheets with one row per guest; half of them are imported."""
 
 
-def _row(headings: Sequence[str], at: int) -> list[Any]:
-    known = {
-        "VM": f"vm{at}",
+def _guest_row(headings: Sequence[str], index: int) -> list[Any]:
+    values = {
+        "VM": f"vm{index}",
         "Powerstate": "poweredOn",
         "Template": False,
-        "CPUs": 1 + at % 8,
+        "CPUs": 1 + index % 8,
         "Disks": 1,
-        "VM ID": f"vm-{at}",
-        "VM UUID": f"4203{at:028x}",
-        "Path": f"[store-{at % 9}] vm{at}/vm{at}.vmx",
+        "VM ID": f"vm-{index}",
+        "VM UUID": f"4203{index:028x}",
+        "Path": f"[store-{index % 9}] vm{index}/vm{index}.vmx",
         "VI SDK UUID": "one",
-        **dict.fromkeys(("Memory", "Size MiB"), 1024 * (1 + at % 16)),
-        **dict.fromkeys(("Total disk capacity MiB", "Capacity MiB", "Provisioned MiB"), 20_480 + at),
-        "In Use MiB": 9_000 + at,
+        **dict.fromkeys(("Memory", "Size MiB"), 1024 * (1 + index % 16)),
+        **dict.fromkeys(("Total disk capacity MiB", "Capacity MiB", "Provisioned MiB"), 20_480 + index),
+        "In Use MiB": 9_000 + index,
     }
-    return [known.get(heading, (f"{heading[:9]} {at % 40}", at % 90, False)[len(heading) % 3]) for heading in headings]
+    return [
+        values.get(heading, (f"{heading[:9]} {index % 40}", index % 90, False)[len(heading) % 3])
+        for heading in headings
+    ]
 
 
 @pytest.mark.parametrize("guests", [10_000, 50_000])
 def test_guests_of_one_sheet(benchmark: Any, tmp_path: Path, guests: int) -> None:
-    """All columns of vInfo, of which a quarter is read; the floor is the bare workbook, in this process."""
-    path = books.long_workbook(tmp_path / "export.xlsx", [HEADINGS, *(_row(HEADINGS, at) for at in range(guests))])
+    """All vInfo columns, a quarter of them imported; the baseline only reads the workbook, in this process."""
+    path = books.write_large_workbook(
+        tmp_path / "export.xlsx", [HEADINGS, *(_guest_row(HEADINGS, index) for index in range(guests))]
+    )
 
-    def floor() -> None:
+    def baseline() -> None:
         CalamineWorkbook.from_path(str(path)).get_sheet_by_name("vInfo").to_python()
 
-    _told(benchmark, lambda: read.import_files([path]), floor)
+    _compare_with_baseline(benchmark, lambda: read.import_files([path]), baseline)
 
 
 def test_guests_of_a_whole_export(benchmark: Any, tmp_path: Path) -> None:
-    """The same with the other sheets that have a row for each guest; the floor reads them as well."""
+    """Add the other sheets with one row per guest; the baseline reads them too."""
     sheets = {"vInfo": HEADINGS}
-    for name, own in _BESIDE.items():
-        sheets[name] = ["VM", "Powerstate", "Template", *own, *HEADINGS[-20:]]
-    rows = {name: [headings, *(_row(headings, at) for at in range(10_000))] for name, headings in sheets.items()}
-    path = books.workbook(tmp_path / "export.xlsx", rows)
+    for name, columns in _OTHER_SHEETS.items():
+        sheets[name] = ["VM", "Powerstate", "Template", *columns, *HEADINGS[-20:]]
+    rows = {
+        name: [headings, *(_guest_row(headings, index) for index in range(10_000))] for name, headings in sheets.items()
+    }
+    path = books.write_workbook(tmp_path / "export.xlsx", rows)
 
-    def floor() -> None:
+    def baseline() -> None:
         book = CalamineWorkbook.from_path(str(path))
         for name in book.sheet_names:
             book.get_sheet_by_name(name).to_python()
 
-    _told(benchmark, lambda: read.import_files([path]), floor)
+    _compare_with_baseline(benchmark, lambda: read.import_files([path]), baseline)
 
 
 def test_very_many_faults(benchmark: Any, tmp_path: Path) -> None:
-    """A project in which every one of 20,000 groups is at fault; the floor is the same without a fault."""
+    """All 20,000 groups of the project are invalid; the baseline is the same project without errors."""
     group = {"name": "web", "count": 1, "vcpus": 2, "memory": "8 GiB", "disk": "80 GiB"}
-    right, wrong = tmp_path / "right.json", tmp_path / "wrong.json"
-    for path, groups in ((right, [group] * 20_000), (wrong, [{**group, "memroy": 1}] * 20_000)):
+    valid, invalid = tmp_path / "right.json", tmp_path / "wrong.json"
+    for path, groups in ((valid, [group] * 20_000), (invalid, [{**group, "memroy": 1}] * 20_000)):
         path.write_text(json.dumps({"format": "rackwright-project/1", "workload": {"groups": groups}}))
 
-    def refused() -> None:
+    def read_invalid() -> None:
         with pytest.raises(FileFault):
-            read_project(wrong)
+            read_project(invalid)
 
-    _told(benchmark, refused, lambda: read_project(right))
+    _compare_with_baseline(benchmark, read_invalid, lambda: read_project(valid))

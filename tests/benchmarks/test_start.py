@@ -1,8 +1,7 @@
-"""How long until the start page is drawn, beside a bare window of Qt, in processes of their own and in turn.
+"""Time until the start page is painted, against an empty Qt window, in alternating processes.
 
-Until the rest is read too, a click waits for it. Both times are told.
-``RACKWRIGHT_STARTS=15 pytest tests/benchmarks/test_start.py -s`` prints the ratios of the medians; nothing is asserted
-about seconds.
+``RACKWRIGHT_STARTS=15 pytest tests/benchmarks/test_start.py -s`` prints the ratios of the medians. No timing is
+asserted.
 """
 
 from __future__ import annotations
@@ -17,15 +16,15 @@ from time import perf_counter
 import pytest
 
 STARTS = int(os.environ.get("RACKWRIGHT_STARTS", "3"))
-_DRAWN = """
+_EXIT_ON_PAINT = """
 import os
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QMainWindow
 def drawn(window, event):
     QTimer.singleShot(0, lambda: os._exit(0))
 """
-"""The process ends when the window and all in it have been drawn."""
-_BARE = """
+"""Exits the process once the window and its contents are painted."""
+_EMPTY_WINDOW = """
 class Bare(QMainWindow):
     paintEvent = drawn
 app = QApplication([])
@@ -34,12 +33,12 @@ window.resize(1440, 900)
 window.show()
 app.exec()
 """
-_PAGE = """
+_START_PAGE = """
 from wizard.cli import main
 QMainWindow.paintEvent = drawn
 main([])
 """
-_REST = """
+_FULL_WINDOW = """
 from wizard.cli import main
 from wizard.ui.shell.content import WindowContent
 WindowContent.attach = drawn
@@ -47,30 +46,36 @@ main([])
 """
 
 
-def _start(code: str, folder: Path) -> float:
+def _measure_startup_ms(code: str, folder: Path) -> float:
     environment = os.environ | {"QT_QPA_PLATFORM": "offscreen", "RACKWRIGHT_CONFIG": str(folder)}
     environment.pop("PYTHONDONTWRITEBYTECODE", None)  # users have compiled bytecode
-    began = perf_counter()
-    # Without pipes to wait on, the end would be looked for every 50 ms only.
+    start = perf_counter()
+    # Without pipes to wait on, the exit would be polled only every 50 ms.
     subprocess.run([sys.executable, "-c", code], check=True, env=environment, timeout=60, capture_output=True)
-    return (perf_counter() - began) * 1000
+    return (perf_counter() - start) * 1000
 
 
 @pytest.mark.benchmark(group="first window")
 def test_first_window(benchmark, tmp_path):  # type: ignore[no-untyped-def]
-    ways = {"bare": _DRAWN + _BARE, "start page": _DRAWN + _PAGE, "the rest": _DRAWN + _REST}
-    times: dict[str, list[float]] = {name: [] for name in ways}
+    scripts = {
+        "bare": _EXIT_ON_PAINT + _EMPTY_WINDOW,
+        "start page": _EXIT_ON_PAINT + _START_PAGE,
+        "the rest": _EXIT_ON_PAINT + _FULL_WINDOW,
+    }
+    times: dict[str, list[float]] = {name: [] for name in scripts}
 
-    def each() -> None:
-        for name, code in ways.items():
-            times[name].append(_start(code, tmp_path))
+    def run_round() -> None:
+        for name, code in scripts.items():
+            times[name].append(_measure_startup_ms(code, tmp_path))
 
-    each()
-    for taken in times.values():
-        taken.clear()
-    benchmark.pedantic(each, rounds=STARTS)
-    figures = {f"{name} [ms]": round(median(taken)) for name, taken in times.items()}
-    ratios = {name: round(median(taken) / median(times["bare"]), 2) for name, taken in times.items() if name != "bare"}
+    run_round()
+    for samples in times.values():
+        samples.clear()
+    benchmark.pedantic(run_round, rounds=STARTS)
+    figures = {f"{name} [ms]": round(median(samples)) for name, samples in times.items()}
+    ratios = {
+        name: round(median(samples) / median(times["bare"]), 2) for name, samples in times.items() if name != "bare"
+    }
     benchmark.extra_info.update(figures, **{f"{name} to bare": ratio for name, ratio in ratios.items()})
     print(f"\n{figures}, to the bare window: {ratios}")
-    assert all(len(taken) == STARTS for taken in times.values())
+    assert all(len(samples) == STARTS for samples in times.values())

@@ -1,7 +1,7 @@
-"""How long from a keystroke to the updated panel, and how long the GUI thread is held, in the real window.
+"""Latency from a keystroke to the updated panel, and GUI thread stalls, in the real window.
 
-``pytest tests/benchmarks/test_typing.py -s`` prints the figures; ``RACKWRIGHT_KEYS=400`` types more. They mean
-something on a machine that does nothing else, the processor's time for a key on any; nothing is asserted about seconds.
+``pytest tests/benchmarks/test_typing.py -s`` prints the figures; ``RACKWRIGHT_KEYS=400`` types more keys. Wall-clock
+times need an idle machine; CPU time per key is meaningful on any. No timing is asserted.
 """
 
 from __future__ import annotations
@@ -18,8 +18,8 @@ from PySide6.QtCore import QEvent, QEventLoop, QObject, Qt, QTimer
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
-from tests.benchmarks.gui import Pulse, at, settle
-from tests.ui.person import come_to_rest
+from tests.benchmarks.gui import StallMonitor, quantile, wait_for_sizing
+from tests.ui.person import wait_for_pending_steps
 from wizard.app import build_services
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.project import Project
@@ -33,19 +33,19 @@ from wizard.ui.widgets.fields.form import FormField
 GUESTS = 2_000
 KEYS = int(os.environ.get("RACKWRIGHT_KEYS", "40"))
 _PAUSE_MS = 120
-"""Between two keys: a fast typist."""
+"""Pause between keys, as for a fast typist."""
 
 
-def project(groups: int = GUESTS) -> Project:
-    """Return 2,000 guests as an inventory gives them, each with a name and disk of its own."""
-    draw = random.Random(4)
+def inventory_project(groups: int = GUESTS) -> Project:
+    """Return a project of 2,000 guests as from an inventory, each with its own name and disk size."""
+    rng = random.Random(4)
     rows = [
         {
             "name": f"vm{number:04}",
             "count": max(GUESTS // groups, 1),
-            "vcpus": draw.choice([1, 2, 2, 4, 4, 8]),
-            "memory": f"{draw.choice([2, 4, 8, 8, 16, 32])} GiB",
-            "disk": f"{draw.randint(20, 400)} GiB",
+            "vcpus": rng.choice([1, 2, 2, 4, 4, 8]),
+            "memory": f"{rng.choice([2, 4, 8, 8, 16, 32])} GiB",
+            "disk": f"{rng.randint(20, 400)} GiB",
         }
         for number in range(groups)
     ]
@@ -62,9 +62,9 @@ def project(groups: int = GUESTS) -> Project:
 
 
 class Typist(QObject):
-    """Presses keys in a running event loop, and measures until the panel has drawn the answer.
+    """Presses keys in a running event loop and measures the time until the panel is repainted.
 
-    Every measured key leads to a project that was never sized before.
+    Every measured key produces a project that has not been sized before.
     """
 
     def __init__(self, window: MainWindow, target: QWidget, start: str) -> None:
@@ -72,7 +72,7 @@ class Typist(QObject):
         self.window, self.target, self.start = window, target, start
         self.milliseconds: list[float] = []
         self.work: list[float] = []
-        """Processor time of all threads for each key [ms]."""
+        """CPU time of all threads per key [ms]."""
         self.numbers = (number for number in count(11) if number % 10)
         self.key = Qt.Key.Key_0
         self._pressed = self._worked = 0.0
@@ -84,9 +84,9 @@ class Typist(QObject):
         window.view.panel.time_label.installEventFilter(self)
 
     def press(self) -> None:
-        """Type all but the last key, then that one, and stay in the event loop until its answer is on the screen."""
+        """Type all but the last key, then press it and run the event loop until the result is displayed."""
         self.prepare(next(self.numbers))
-        settle(self.window)
+        wait_for_sizing(self.window)
         self._assessed = False
         QTimer.singleShot(_PAUSE_MS, self._press)
         self._guard.start()
@@ -100,9 +100,9 @@ class Typist(QObject):
         self.write("".join(first))
         self.key = Qt.Key(ord(last))
 
-    def write(self, words: str) -> None:
-        """Type letter by letter: no hand has the next one ready before the window has its turn."""
-        for letter in words:
+    def write(self, text: str) -> None:
+        """Type one character at a time, processing events in between as with real typing."""
+        for letter in text:
             QTest.keyClicks(self.target, letter)
             QApplication.processEvents()
 
@@ -116,7 +116,7 @@ class Typist(QObject):
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if event.type() == QEvent.Type.Paint and self._assessed:
             self._assessed = self._armed = False
-            # The time always changes, and the rest of the panel is drawn in the same pass.
+            # The time label always changes, and the rest of the panel is painted in the same pass.
             QTimer.singleShot(0, self._on_drawn)
         return False
 
@@ -131,18 +131,18 @@ def window(qapp: QApplication, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path))
     load_fonts(qapp)
     i18n.set_language(ENGLISH)
-    back = prioritise_gui()
-    made = MainWindow(build_services(), Theme(qapp, ThemeMode.LIGHT))
-    made.session.open(project(), None)
-    made.show()
-    yield made
-    made.session.open(project(), None)
-    made.session.shut_down()
-    made.files.shut_down()
-    made.close()
-    made.deleteLater()
+    restore = prioritise_gui()
+    main_window = MainWindow(build_services(), Theme(qapp, ThemeMode.LIGHT))
+    main_window.session.open(inventory_project(), None)
+    main_window.show()
+    yield main_window
+    main_window.session.open(inventory_project(), None)
+    main_window.session.shut_down()
+    main_window.files.shut_down()
+    main_window.close()
+    main_window.deleteLater()
     QApplication.processEvents()
-    back()
+    restore()
 
 
 class CellTypist(Typist):
@@ -164,9 +164,9 @@ class CellTypist(Typist):
         self.write(f"{number} GiB")
 
 
-def typist_of(window: MainWindow, step: StepId, path: str, start: str) -> Typist:
-    window.view.go_to([one.id for one in WIZARD_STEPS].index(step))
-    come_to_rest(window)
+def create_typist(window: MainWindow, step: StepId, path: str, start: str) -> Typist:
+    window.view.go_to([spec.id for spec in WIZARD_STEPS].index(step))
+    wait_for_pending_steps(window)
     if path == "workload.groups":
         return CellTypist(window)
     line = window.findChild(FormField, path).findChild(QLineEdit)
@@ -185,23 +185,23 @@ def typist_of(window: MainWindow, step: StepId, path: str, start: str) -> Typist
     ],
 )
 def test_typing(benchmark, window, step, path, start):  # type: ignore[no-untyped-def]
-    typist = typist_of(window, step, path, start)
-    settle(window)
+    typist = create_typist(window, step, path, start)
+    wait_for_sizing(window)
     for _ in range(4):
         typist.press()
     typist.milliseconds.clear()
     typist.work.clear()
-    pulse = Pulse()
+    monitor = StallMonitor()
     benchmark.pedantic(typist.press, rounds=KEYS)
-    pulse.stop()
+    monitor.stop()
     typist.deleteLater()
     figures = {
-        "median [ms]": round(at(typist.milliseconds, 0.5), 1),
-        "p95 [ms]": round(at(typist.milliseconds, 0.95), 1),
-        "processor, median [ms]": round(at(typist.work, 0.5), 1),
-        "processor, p95 [ms]": round(at(typist.work, 0.95), 1),
-        "held at most [ms]": round(max(pulse.gaps), 1),
-        "held, p99.9 [ms]": round(at(pulse.gaps, 0.999), 1),
+        "median [ms]": round(quantile(typist.milliseconds, 0.5), 1),
+        "p95 [ms]": round(quantile(typist.milliseconds, 0.95), 1),
+        "processor, median [ms]": round(quantile(typist.work, 0.5), 1),
+        "processor, p95 [ms]": round(quantile(typist.work, 0.95), 1),
+        "held at most [ms]": round(max(monitor.gaps), 1),
+        "held, p99.9 [ms]": round(quantile(monitor.gaps, 0.999), 1),
     }
     benchmark.extra_info.update(figures)
     print(f"\n{path}: {figures}")

@@ -1,4 +1,4 @@
-"""The commands of the contract, run with real files: mostly through ``main``, and a few as processes."""
+"""The documented commands, run on real files: mostly through ``main``, a few as subprocesses."""
 
 import io
 import json
@@ -19,20 +19,20 @@ EXAMPLES = sorted(Path("templates/examples").glob("*.json"))
 PROJECT = Path("templates/examples/vmware-replacement.json")
 
 
-def run(*words):
+def run_command(*args):
     """Run a command in this process, and return the result in the same form as ``run_process``."""
-    arguments = [str(word) for word in words]
+    arguments = [str(word) for word in args]
     with redirect_stdout(io.StringIO()) as stdout, redirect_stderr(io.StringIO()) as stderr:
         try:
             status = main(arguments)
-        except SystemExit as stop:
-            status = stop.code
+        except SystemExit as exit_error:
+            status = exit_error.code
     return subprocess.CompletedProcess(arguments, status, stdout.getvalue(), stderr.getvalue())
 
 
-def run_process(*words):
+def run_process(*args):
     return subprocess.run(
-        [sys.executable, "-m", "wizard", *map(str, words)],
+        [sys.executable, "-m", "wizard", *map(str, args)],
         capture_output=True,
         text=True,
         encoding="utf-8",
@@ -42,50 +42,52 @@ def run_process(*words):
     )
 
 
-def size(project, *words):
-    result = run("size", project, "--json", "--on", "2026-11-22", *words)
+def size_as_json(project, *options):
+    result = run_command("size", project, "--json", "--on", "2026-11-22", *options)
     assert result.returncode == 0, result.stderr
     return json.loads(result.stdout)
 
 
-def write(path, **parts):
-    plain = {
+def write_minimal_project(path, **sections):
+    minimal = {
         "format": "rackwright-project/1",
         "workload": {"groups": [{"vcpus": 2, "memory": "4 GiB", "disk": "20 GiB"}]},
     }
-    path.write_text(json.dumps({**plain, **parts}), encoding="utf-8")
+    path.write_text(json.dumps({**minimal, **sections}), encoding="utf-8")
     return path
 
 
-def test_the_module_of_the_commands_runs_as_the_package_does():
-    done = subprocess.run([sys.executable, "-m", "wizard.cli", "--version"], capture_output=True, text=True, check=True)
-    assert done.stdout.strip() == f"rackwright {__version__}"
+def test_cli_module_is_executable():
+    result = subprocess.run(
+        [sys.executable, "-m", "wizard.cli", "--version"], capture_output=True, text=True, check=True
+    )
+    assert result.stdout.strip() == f"rackwright {__version__}"
 
 
 def test_version_and_help():
     assert run_process("--version").stdout.strip() == f"rackwright {__version__}"
-    text = run("--help").stdout
+    text = run_command("--help").stdout
     assert all(word in text for word in ("size", "quote", "import", "capacity", "schema", "wizard"))
     for command in ("size", "quote", "import", "capacity", "schema"):
-        result = run(command, "--help")
+        result = run_command(command, "--help")
         assert result.returncode == 0
         assert len(result.stdout.splitlines()) > 5
 
 
 @pytest.mark.parametrize("project", EXAMPLES, ids=lambda path: path.stem)
 def test_every_example_has_a_recommendation(project):
-    found = size(project)
-    assert found["format"] == "rackwright-assessment/1"
-    assert found["recommended"]
-    best = next(one for one in found["topologies"] if one["id"] == found["recommended"])
+    assessment = size_as_json(project)
+    assert assessment["format"] == "rackwright-assessment/1"
+    assert assessment["recommended"]
+    best = next(topology for topology in assessment["topologies"] if topology["id"] == assessment["recommended"])
     assert best["design"]["price"]["total_net"].count(".") == 1
 
 
 def test_the_assessment_has_the_fields_of_the_contract():
-    found = size(PROJECT)
-    assert [one["id"] for one in found["topologies"]] == [str(one) for one in Topology]
-    assert set(found["demand"]) >= {"guests", "vcpus", "memory_bytes", "disk_bytes", "iops", "largest_guest"}
-    design = next(one["design"] for one in found["topologies"] if one["id"] == "hci-ceph")
+    assessment = size_as_json(PROJECT)
+    assert [topology["id"] for topology in assessment["topologies"]] == [str(topology) for topology in Topology]
+    assert set(assessment["demand"]) >= {"guests", "vcpus", "memory_bytes", "disk_bytes", "iops", "largest_guest"}
+    design = next(topology["design"] for topology in assessment["topologies"] if topology["id"] == "hci-ceph")
     fields = {
         "compute": "failures_tolerated cores_needed cores_available cores_after_failure memory_needed_bytes "
         "memory_available_bytes memory_after_failure_bytes placement_after_failure",
@@ -111,8 +113,8 @@ def test_the_assessment_has_the_fields_of_the_contract():
     assert design["compute"]["placement_after_failure"] == "every guest placed"
 
 
-def test_the_texts_are_german_where_german_is_asked_for():
-    english, german = size(PROJECT), size(PROJECT, "--language", "de")
+def test_language_option_translates_the_texts():
+    english, german = size_as_json(PROJECT), size_as_json(PROJECT, "--language", "de")
     assert german["demand"] == english["demand"]
     assert german["topologies"][0]["reasons"][0]["text"] != english["topologies"][0]["reasons"][0]["text"]
 
@@ -120,7 +122,7 @@ def test_the_texts_are_german_where_german_is_asked_for():
 def test_plain_output_names_the_recommendation():
     result = run_process("size", PROJECT)
     assert result.returncode == 0
-    assert f"Recommended: {size(PROJECT)['recommended']}" in result.stdout
+    assert f"Recommended: {size_as_json(PROJECT)['recommended']}" in result.stdout
 
 
 def test_quote_writes_both_files(tmp_path):
@@ -133,18 +135,18 @@ def test_quote_writes_both_files(tmp_path):
     assert not list((tmp_path / "offer").glob("*.part"))
 
 
-def test_the_layout_that_the_readme_names_is_answered():
+def test_capacity_example_from_the_readme_works():
     readme = Path("README.md").read_text(encoding="utf-8")
     (command,) = re.findall(r"rackwright capacity examples/([\w-]+\.json)", readme)
-    result = run("capacity", f"templates/layouts/{command}", "--json")
+    result = run_command("capacity", f"templates/layouts/{command}", "--json")
     assert result.returncode == 0, result.stderr
-    held = json.loads(result.stdout)
-    # 3 hosts with 4 drives of 3.84 TB each, and every piece of data three times.
-    assert (held["raw_bytes"], held["nominal_bytes"]) == (46_080_000_000_000, 15_360_000_000_000)
-    assert 0 < held["usable_bytes"] < held["nominal_bytes"]
+    capacity = json.loads(result.stdout)
+    # 3 hosts with 4 drives of 3.84 TB each, and three replicas.
+    assert (capacity["raw_bytes"], capacity["nominal_bytes"]) == (46_080_000_000_000, 15_360_000_000_000)
+    assert 0 < capacity["usable_bytes"] < capacity["nominal_bytes"]
 
 
-def test_capacity_of_the_contracts_layouts(tmp_path):
+def test_capacity_of_ceph_and_zfs_layouts(tmp_path):
     ceph = {
         "format": "rackwright-layout/1",
         "storage": "ceph",
@@ -165,16 +167,16 @@ def test_capacity_of_the_contracts_layouts(tmp_path):
     for kind, layout in (("ceph", ceph), ("zfs", zfs)):
         path = tmp_path / f"{kind}.json"
         path.write_text(json.dumps(layout))
-        held = json.loads(run("capacity", path, "--json").stdout)
-        sizes = [held[f"{name}_bytes"] for name in names[kind].split()]
+        capacity = json.loads(run_command("capacity", path, "--json").stdout)
+        sizes = [capacity[f"{name}_bytes"] for name in names[kind].split()]
         assert all(isinstance(size, int) for size in sizes)
         assert sizes == sorted(sizes, reverse=True)
-        assert held["limited_by"]
+        assert capacity["limited_by"]
 
 
 @pytest.mark.parametrize("name", ["project", "assessment", "layout", "import", "bill"])
-def test_schemas(name):
-    schema = json.loads(run("schema", name).stdout)
+def test_schema_command_prints_a_json_schema(name):
+    schema = json.loads(run_command("schema", name).stdout)
     assert schema["$schema"].startswith("https://json-schema.org/")
 
 
@@ -189,9 +191,9 @@ def test_schemas(name):
         ({"sites": [{"name": "A"}], "site_links": [{"between": ["A", "B"]}]}, ["site_links.0.between"]),
     ],
 )
-def test_what_cannot_be_used_is_named(tmp_path, parts, lines):
-    path = write(tmp_path / "project.json", **parts)
-    result = run("size", path, "--json")
+def test_invalid_project_fields_are_named_in_the_error(tmp_path, parts, lines):
+    path = write_minimal_project(tmp_path / "project.json", **parts)
+    result = run_command("size", path, "--json")
     assert result.returncode == 2
     assert str(path) in result.stderr
     assert all(line in result.stderr for line in lines)
@@ -200,62 +202,62 @@ def test_what_cannot_be_used_is_named(tmp_path, parts, lines):
 
 
 @pytest.mark.parametrize("content", [b"", b"{", b"\xff\xfe\x00", b"[" * 100_000, b'{"format": NaN}', b"null"])
-def test_files_that_are_no_projects(tmp_path, content):
+def test_malformed_files_are_rejected_without_a_traceback(tmp_path, content):
     path = tmp_path / "broken.json"
     path.write_bytes(content)
-    for words in (("size", path), ("quote", path, "--out", tmp_path), ("capacity", path)):
-        result = run(*words)
-        assert result.returncode == 2, words
+    for args in (("size", path), ("quote", path, "--out", tmp_path), ("capacity", path)):
+        result = run_command(*args)
+        assert result.returncode == 2, args
         assert "Traceback" not in result.stderr
         assert result.stderr.count("\n") >= 1
 
 
-def test_a_missing_file_is_named(tmp_path):
-    for words in (("size", tmp_path / "no.json"), ("import", tmp_path / "no.xlsx"), (tmp_path / "no.json",)):
-        result = run_process(*words)
+def test_a_missing_file_is_reported(tmp_path):
+    for args in (("size", tmp_path / "no.json"), ("import", tmp_path / "no.xlsx"), (tmp_path / "no.json",)):
+        result = run_process(*args)
         assert result.returncode == 2
         assert "no." in result.stderr
         assert "Traceback" not in result.stderr
 
 
-def test_a_folder_that_cannot_be_written_is_named(tmp_path):
+def test_an_unwritable_folder_is_reported(tmp_path):
     blocked = tmp_path / "file"
     blocked.write_text("")
-    result = run("quote", PROJECT, "--out", blocked / "offer")
+    result = run_command("quote", PROJECT, "--out", blocked / "offer")
     assert result.returncode == 2
     assert str(blocked) in result.stderr
 
 
-def test_an_own_catalogue_replaces_the_bundled(tmp_path):
-    own = json.loads(Path("resources/catalogue/indicative-2026-11.json").read_text(encoding="utf-8"))
-    own["label"], own["indicative"] = "Beispielhändler, Preisliste 1", False
+def test_a_custom_catalogue_replaces_the_bundled_one(tmp_path):
+    catalogue = json.loads(Path("resources/catalogue/indicative-2026-11.json").read_text(encoding="utf-8"))
+    catalogue["label"], catalogue["indicative"] = "Beispielhändler, Preisliste 1", False
     for group in ("platforms", "cpus", "memory"):
-        for part in own[group]:
+        for part in catalogue[group]:
             part["price"]["net"] = f"{float(part['price']['net']) * 2:.2f}"
     path = tmp_path / "own.json"
-    path.write_text(json.dumps(own), encoding="utf-8")
-    ours, theirs = size(PROJECT), size(PROJECT, "--catalogue", path)
-    assert theirs["catalogue_label"] == own["label"]
-    assert float(price(theirs)) > float(price(ours))
-    assert theirs["fingerprint"] != ours["fingerprint"]
+    path.write_text(json.dumps(catalogue), encoding="utf-8")
+    bundled, custom = size_as_json(PROJECT), size_as_json(PROJECT, "--catalogue", path)
+    assert custom["catalogue_label"] == catalogue["label"]
+    assert float(recommended_total(custom)) > float(recommended_total(bundled))
+    assert custom["fingerprint"] != bundled["fingerprint"]
 
 
-def price(assessment):
-    best = next(one for one in assessment["topologies"] if one["id"] == assessment["recommended"])
+def recommended_total(assessment):
+    best = next(topology for topology in assessment["topologies"] if topology["id"] == assessment["recommended"])
     return best["design"]["price"]["total_net"]
 
 
-def test_prices_are_judged_for_a_day():
+def test_price_expiry_depends_on_the_given_date():
     early, late = (
-        json.loads(run("size", PROJECT, "--json", "--on", day).stdout) for day in ("2026-10-01", "2030-01-01")
+        json.loads(run_command("size", PROJECT, "--json", "--on", day).stdout) for day in ("2026-10-01", "2030-01-01")
     )
 
-    def stale(assessment):
-        best = next(one for one in assessment["topologies"] if one["id"] == assessment["recommended"])
+    def count_stale_lines(assessment):
+        best = next(topology for topology in assessment["topologies"] if topology["id"] == assessment["recommended"])
         return sum(line["price_stale"] for line in best["design"]["bill"])
 
-    assert stale(late) > stale(early)
-    assert price(early) == price(late)
+    assert count_stale_lines(late) > count_stale_lines(early)
+    assert recommended_total(early) == recommended_total(late)
     assert early["fingerprint"] == late["fingerprint"]
 
 
@@ -271,81 +273,83 @@ def test_from_an_inventory_to_an_offer(tmp_path):
         + "golden,poweredOff,True,2,4096,40960,2048,40960,t1,vc\n"
     )
     project = tmp_path / "project.json"
-    read = json.loads(run_process("import", folder, "--out", project, "--json").stdout)
-    assert read["totals"]["guests"] == 60
-    assert read["excluded"]["template"] == 1
-    demand = size(project)["demand"]
+    inventory = json.loads(run_process("import", folder, "--out", project, "--json").stdout)
+    assert inventory["totals"]["guests"] == 60
+    assert inventory["excluded"]["template"] == 1
+    demand = size_as_json(project)["demand"]
     assert demand["guests"] == 60
-    assert demand["vcpus"] == read["totals"]["vcpus"]
-    assert demand["memory_bytes"] == read["totals"]["memory_bytes"]
+    assert demand["vcpus"] == inventory["totals"]["vcpus"]
+    assert demand["memory_bytes"] == inventory["totals"]["memory_bytes"]
     assert demand["disk_bytes"] == sum((40960 + n) * 2**20 for n in range(60))
-    result = run("quote", project, "--out", tmp_path / "offer")
+    result = run_command("quote", project, "--out", tmp_path / "offer")
     assert result.returncode == 0, result.stderr
     assert len(result.stdout.splitlines()) == 2
 
 
-def test_explore_adds_what_other_answers_would_change(tmp_path):
+def test_explore_adds_variants_relaxations_and_sensitivities(tmp_path):
     shop = {"groups": [{"count": 60, "vcpus": 4, "memory": "16 GiB", "disk": "200 GiB"}]}
-    project = write(tmp_path / "shop.json", workload=shop)
-    assert size(project)["exploration"] is None
-    found = size(project, "--explore")["exploration"]
-    assert set(found) >= {"variants", "relaxation", "relaxations", "sensitivities", "recommended"}
-    assert all(one["figures"]["total_net"].count(".") == 1 for one in found["variants"])
-    lines = run("size", project, "--explore", "--language", "de").stdout
+    project = write_minimal_project(tmp_path / "shop.json", workload=shop)
+    assert size_as_json(project)["exploration"] is None
+    exploration = size_as_json(project, "--explore")["exploration"]
+    assert set(exploration) >= {"variants", "relaxation", "relaxations", "sensitivities", "recommended"}
+    assert all(variant["figures"]["total_net"].count(".") == 1 for variant in exploration["variants"])
+    lines = run_command("size", project, "--explore", "--language", "de").stdout
     assert "Eine Anforderung weniger:" in lines
     assert "Was den Preis beeinflusst, wenn ein Wert um 10 % sinkt oder steigt:" in lines
-    assert "Eine Anforderung weniger:" not in run("size", project, "--language", "de").stdout
+    assert "Eine Anforderung weniger:" not in run_command("size", project, "--language", "de").stdout
 
 
 def test_quote_writes_the_bill_for_other_systems(tmp_path):
-    result = run("quote", PROJECT, "--out", tmp_path / "offer", "--formats", "json,csv")
+    result = run_command("quote", PROJECT, "--out", tmp_path / "offer", "--formats", "json,csv")
     assert result.returncode == 0, result.stderr
     paths = [Path(line) for line in result.stdout.splitlines()]
     assert [path.suffix for path in paths] == [".json", ".csv"]
     bill = json.loads(paths[0].read_text(encoding="utf-8"))
     assert bill["format"] == "rackwright-bill/1"
-    assert bill["total_net"] == price(size(PROJECT))
-    assert run("quote", PROJECT, "--out", tmp_path, "--formats", "odt").returncode == 2
+    assert bill["total_net"] == recommended_total(size_as_json(PROJECT))
+    assert run_command("quote", PROJECT, "--out", tmp_path, "--formats", "odt").returncode == 2
 
 
-def test_a_price_list_becomes_a_catalogue_that_sizes(tmp_path):
-    listed = tmp_path / "list.csv"
-    listed.write_text("Part;Net price\nepyc-4245p;111,11\nno-such-part;5\n", encoding="utf-8")
-    own = tmp_path / "own.json"
-    result = run("prices", listed, "--out", own, "--on", "2026-11-22")
+def test_price_list_becomes_a_catalogue_usable_for_sizing(tmp_path):
+    list_path = tmp_path / "list.csv"
+    list_path.write_text("Part;Net price\nepyc-4245p;111,11\nno-such-part;5\n", encoding="utf-8")
+    catalogue_path = tmp_path / "own.json"
+    result = run_command("prices", list_path, "--out", catalogue_path, "--on", "2026-11-22")
     assert result.returncode == 0, result.stderr
     assert "row 3, no-such-part: the catalogue has no part “no-such-part” (not imported)" in result.stdout
-    assert size(PROJECT, "--catalogue", own)["catalogue_label"].startswith("list.csv")
-    refused = run("prices", listed, "--out", own, "--currency", "euro")
+    assert size_as_json(PROJECT, "--catalogue", catalogue_path)["catalogue_label"].startswith("list.csv")
+    refused = run_command("prices", list_path, "--out", catalogue_path, "--currency", "euro")
     assert (refused.returncode, "currency" in refused.stderr) == (2, True)
 
 
-def test_a_bid_is_blocked_until_it_may_go_out(tmp_path):
-    listed = tmp_path / "list.csv"
-    listed.write_text("No;Class;Requirement;Answer\n1;A;At least 3 servers;\n2;A;Certified;\n", encoding="utf-8")
-    result = run("tender", PROJECT, "--requirements", listed, "--out", tmp_path / "bid", "--language", "en")
+def test_blocked_bid_writes_only_a_checklist_or_a_draft(tmp_path):
+    list_path = tmp_path / "list.csv"
+    list_path.write_text("No;Class;Requirement;Answer\n1;A;At least 3 servers;\n2;A;Certified;\n", encoding="utf-8")
+    result = run_command("tender", PROJECT, "--requirements", list_path, "--out", tmp_path / "bid", "--language", "en")
     assert result.returncode == 2
     assert "Exclusion criterion 2: not answered" in result.stderr
     assert [Path(line).name for line in result.stdout.splitlines()] == ["checklist.txt"]
-    drafted = run("tender", PROJECT, "--requirements", listed, "--out", tmp_path / "bid", "--language", "en", "--draft")
+    drafted = run_command(
+        "tender", PROJECT, "--requirements", list_path, "--out", tmp_path / "bid", "--language", "en", "--draft"
+    )
     assert len(drafted.stdout.splitlines()) == 4
     (filled,) = (tmp_path / "bid" / "draft").glob("*.csv")
     assert filled.read_text(encoding="utf-8").splitlines()[1] == "1;A;At least 3 servers;fulfilled"
 
 
-def test_a_sent_revision_is_frozen_and_the_next_says_what_changed(tmp_path):
-    project = write(tmp_path / "p.json", offer={"vendor": "Muster IT KG"})
-    result = run("quote", project, "--out", tmp_path, "--formats", "json", "--send", "--on", "2026-11-22")
+def test_sent_revision_is_frozen_and_the_next_lists_the_changes(tmp_path):
+    project = write_minimal_project(tmp_path / "p.json", offer={"vendor": "Muster IT KG"})
+    result = run_command("quote", project, "--out", tmp_path, "--formats", "json", "--send", "--on", "2026-11-22")
     assert result.returncode == 0, result.stderr
-    kept = json.loads(project.read_text(encoding="utf-8"))
-    (revision,) = kept["revisions"]
+    saved = json.loads(project.read_text(encoding="utf-8"))
+    (revision,) = saved["revisions"]
     assert (revision["label"], revision["date"]) == ("A", "2026-11-22")
-    assert run("quote", project, "--out", tmp_path, "--formats", "json", "--send").returncode == 2, (
+    assert run_command("quote", project, "--out", tmp_path, "--formats", "json", "--send").returncode == 2, (
         "nothing has changed"
     )
-    kept["workload"]["groups"][0]["count"] = 400
-    project.write_text(json.dumps(kept), encoding="utf-8")
-    result = run("quote", project, "--out", tmp_path, "--formats", "json,pdf", "--on", "2026-11-22")
+    saved["workload"]["groups"][0]["count"] = 400
+    project.write_text(json.dumps(saved), encoding="utf-8")
+    result = run_command("quote", project, "--out", tmp_path, "--formats", "json,pdf", "--on", "2026-11-22")
     assert result.returncode == 0, result.stderr
     bill = json.loads(Path(result.stdout.splitlines()[0]).read_text(encoding="utf-8"))
     assert (bill["revision"], bill["number"]) == ("B", revision["number"])

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pytest
 
-from tests.purchases import bought
+from tests.purchases import with_purchase_prices
 from wizard.assets import AssetKind, asset_folder
 from wizard.cli import main
 from wizard.persistence.catalogues import bundled_catalogue, write_catalogue
@@ -19,13 +19,13 @@ def run(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "settings"))
 
-    def command(words, customer="Example Shop", **terms):
+    def run_command(command_line, customer="Example Shop", **terms):
         project = json.loads((asset_folder(AssetKind.TEMPLATES) / "examples" / "branch-shop.json").read_bytes())
         project |= {"offer": {"vendor": "Example Systems", **terms}, "customer": {"name": customer, "language": "en"}}
         (tmp_path / "project.json").write_text(json.dumps(project))
-        return main([*words.split(), "project.json", "--on", "2026-11-22"]), *capsys.readouterr()
+        return main([*command_line.split(), "project.json", "--on", "2026-11-22"]), *capsys.readouterr()
 
-    return command
+    return run_command
 
 
 @pytest.mark.parametrize(
@@ -39,7 +39,7 @@ def run(tmp_path, monkeypatch, capsys):
     ],
 )
 def test_no_customer_file_is_written_at_purchase_prices(run, tmp_path, words, terms):
-    write_catalogue(bought(bundled_catalogue(), 8), tmp_path / "cost.json")
+    write_catalogue(with_purchase_prices(bundled_catalogue(), 8), tmp_path / "cost.json")
     (tmp_path / "list.csv").write_text("No;Requirement;Class;Answer\n1;At least 1 server;A;\n")
     status, _, errors = run(f"{words} --catalogue cost.json --out out", **terms)
     assert status == 2
@@ -47,25 +47,30 @@ def test_no_customer_file_is_written_at_purchase_prices(run, tmp_path, words, te
     assert not (tmp_path / "out").exists()
 
 
-def test_commands_use_the_selected_catalogue_and_say_so(run, tmp_path):
+def test_commands_use_and_report_the_selected_catalogue(run, tmp_path):
     path = tmp_path / "own.json"
-    write_catalogue(bought(bundled_catalogue(), 8, sold=True), path)
-    bundled, own = run("size"), run("size --catalogue own.json")
+    write_catalogue(with_purchase_prices(bundled_catalogue(), 8, sold=True), path)
+    bundled, custom = run("size"), run("size --catalogue own.json")
     update_settings(lambda settings: settings.model_copy(update={"catalogue": str(path)}))
     _, output, errors = run("size")
-    assert output == own[1] != bundled[1]
+    assert output == custom[1] != bundled[1]
     assert str(path) in errors
     assert run("size --bundled-catalogue") == bundled
 
 
-def test_variants_include_discount_and_own_items(run):
-    def totals(**terms):
-        found = json.loads(run("size --explore --json", **terms)[1])["exploration"]
-        return [Decimal(one["total_net"]) for one in (found["recommended"], *(v["figures"] for v in found["variants"]))]
+def test_variants_include_discount_and_custom_items(run):
+    def variant_totals(**terms):
+        exploration = json.loads(run("size --explore --json", **terms)[1])["exploration"]
+        return [
+            Decimal(summary["total_net"])
+            for summary in (exploration["recommended"], *(variant["figures"] for variant in exploration["variants"]))
+        ]
 
-    plain, work = totals(), {"id": "work", "text": "Installation", "unit_net": "1000.00"}
+    plain, work = variant_totals(), {"id": "work", "text": "Installation", "unit_net": "1000.00"}
     assert len(plain) > 1
-    assert totals(discount_percent=15, positions=[work]) == [(total + 1000) * Decimal("0.85") for total in plain]
+    assert variant_totals(discount_percent=15, positions=[work]) == [
+        (total + 1000) * Decimal("0.85") for total in plain
+    ]
 
 
 def test_erp_lines_name_the_currency(run, tmp_path):
@@ -83,7 +88,7 @@ def test_erp_lines_name_the_currency(run, tmp_path):
 
 def test_different_offers_have_different_numbers(run):
     terms = ({}, {"discount_percent": 3}, {"discount_percent": 9}, {"payment": "In advance"}, {"valid_days": 7}, {})
-    names = [run("quote --out out --formats csv", **each)[1] for each in terms]
+    names = [run("quote --out out --formats csv", **variant)[1] for variant in terms]
     assert len(set(names)) == 5
     assert names[0] == names[-1]
 

@@ -1,4 +1,4 @@
-"""What a terminal shows of an assessment, an inventory and other answers, line by line."""
+"""Terminal output for an assessment, an inventory and an exploration, line by line."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from tests.documents import sample
-from tests.importers.inventory.test_audit import GUEST, export, read
+from tests.importers.inventory.test_audit import GUEST, build_export, merge_exports
 from wizard.cli.report import assessment_lines, inventory_lines
 from wizard.flow.results.exploring import exploration_lines
 from wizard.model.exploration import DesignSummary, Difference, Exploration, Relaxation, Sensitivity, Variant
@@ -17,12 +17,12 @@ from wizard.model.text import ENGLISH, Text
 from wizard.model.units import GIB, TIB
 
 D = Decimal
-AGAINST = "One node may fail without loss, and this arrangement loses up to 15 minutes of data"
+EXCLUSION_REASON = "One node may fail without loss, and this arrangement loses up to 15 minutes of data"
 
 
-def test_an_assessment() -> None:
-    found = list(assessment_lines(sample.project(), sample.assessment(sample.design()), ENGLISH))
-    assert found[:14] == [
+def test_assessment_output() -> None:
+    lines = list(assessment_lines(sample.project(), sample.assessment(sample.design()), ENGLISH))
+    assert lines[:14] == [
         "VMware replacement 2027",
         "Current VMs: 803. Required at the end of the planning period: 3,212 vCPUs, 1.18 TiB memory, 25.4 TiB of disk "
         "space",
@@ -40,12 +40,12 @@ def test_an_assessment() -> None:
         "  Warning: The switch speed is unknown: two new 25 Gbit/s switches are in the bill",
         "  Advice: 4 nodes rebuild a lost node; three would not",
     ]
-    assert found[14:17] == ["", "All topologies:", f"  single-disk          excluded       {AGAINST}"]
-    assert found[24:26] == [
+    assert lines[14:17] == ["", "All topologies:", f"  single-disk          excluded       {EXCLUSION_REASON}"]
+    assert lines[24:26] == [
         "  hci-ceph             suitable       155,837.04 EUR",
         "  hci-ceph-mesh        over budget    155,837.04 EUR",
     ]
-    assert found[28:] == [
+    assert lines[28:] == [
         "",
         "Assumptions:",
         "  4 virtual processors share one core",
@@ -57,24 +57,24 @@ def test_an_assessment() -> None:
     ]
 
 
-def test_a_second_backup_server_without_a_site_stands_elsewhere() -> None:
+def test_second_backup_server_without_a_site_is_labelled_off_site() -> None:
     design = sample.design()
-    server = next(one for one in design.nodes if one.role == "backup")
+    server = next(node_set for node_set in design.nodes if node_set.role == "backup")
     both = (replace(server, site=None), replace(server, site=None))
-    found = assessment_lines(sample.project(), sample.assessment(replace(design, nodes=both)), ENGLISH)
-    places = [line.partition(":")[0] for line in found if "Backup server" in line]
-    assert places == ["  1 × Backup server", "  1 × Backup server (off site)"]
+    lines = assessment_lines(sample.project(), sample.assessment(replace(design, nodes=both)), ENGLISH)
+    labels = [line.partition(":")[0] for line in lines if "Backup server" in line]
+    assert labels == ["  1 × Backup server", "  1 × Backup server (off site)"]
 
 
-def test_an_assessment_without_a_design_says_why() -> None:
-    none = replace(sample.assessment(sample.design()), recommended=None, recommendation=Text("Nothing fits."))
-    found = list(assessment_lines(sample.project(), none, ENGLISH))
-    assert found[2:7] == ["", "Recommended: –", "  Nothing fits.", "", "All topologies:"]
+def test_assessment_without_a_design_states_the_reason() -> None:
+    assessment = replace(sample.assessment(sample.design()), recommended=None, recommendation=Text("Nothing fits."))
+    lines = list(assessment_lines(sample.project(), assessment, ENGLISH))
+    assert lines[2:7] == ["", "Recommended: –", "  Nothing fits.", "", "All topologies:"]
 
 
-def test_an_inventory() -> None:
-    """Of seven rows two are on, one is off, one suspended; the others are left out for three reasons."""
-    more = [
+def test_inventory_output() -> None:
+    """Of seven rows, two are on, one is off and one suspended; three are excluded, each for its own reason."""
+    extra_rows = [
         {"VM": "off", "Powerstate": "poweredOff"},
         {"VM": "s", "Powerstate": "suspended"},
         {"VM": "on"},
@@ -82,23 +82,23 @@ def test_an_inventory() -> None:
         {"VM": "vCLS-1"},
         {"VM": ""},
     ]
-    found = list(inventory_lines(read(export(vinfo=[{**GUEST, **one} for one in more])), ENGLISH))
-    assert found[:5] == [
+    lines = list(inventory_lines(merge_exports(build_export(vinfo=[{**GUEST, **row} for row in extra_rows])), ENGLISH))
+    assert lines[:5] == [
         "one",
         "4 VMs from 7 rows: 2 on, 1 off, 1 suspended",
         "8 vCPUs, 16 GiB memory, 200 GiB provisioned, 80 GiB used",
         "Excluded: 1 template, 0 placeholders, 1 vCLS, 0 FT secondaries, 1 unnamed",
         "Hosts: 1, 2 sockets, 32 cores, 256 GiB",
     ]
-    assert "info: excluded: templates (1); rows 6 [one, vInfo]" in found
+    assert "info: excluded: templates (1); rows 6 [one, vInfo]" in lines
 
 
-def figures(net: str) -> DesignSummary:
+def design_summary(net: str) -> DesignSummary:
     return DesignSummary(Topology.HCI_CEPH, 4, 128, 2 * TIB, 30 * TIB, D(net), Fraction(1, 10))
 
 
-FOUND = Exploration(
-    recommended=figures("1000.00"),
+EXPLORATION = Exploration(
+    recommended=design_summary("1000.00"),
     lasts_years=4,
     lasts_until=date(2030, 11, 22),
     variants=(
@@ -107,7 +107,7 @@ FOUND = Exploration(
             Text("Economy"),
             (Text("one node less"),),
             (),
-            figures("900.00"),
+            design_summary("900.00"),
             Difference(-1, -32, -512 * GIB, 0, D(-100)),
             None,
             None,
@@ -118,17 +118,17 @@ FOUND = Exploration(
             Text("Growth"),
             (),
             (Text("two years more"),),
-            figures("1250.00"),
+            design_summary("1250.00"),
             None,
             None,
             6,
             date(2032, 11, 22),
         ),
     ),
-    relaxation=Relaxation("a", Text("no spare node"), figures("800.00"), None, None, None),
+    relaxation=Relaxation("a", Text("no spare node"), design_summary("800.00"), None, None, None),
     relaxations=(
-        Relaxation("a", Text("no spare node"), figures("800.00"), D(-200), None, None),
-        Relaxation("b", Text("slower restart"), figures("1000.00"), D(0), None, None),
+        Relaxation("a", Text("no spare node"), design_summary("800.00"), D(-200), None, None),
+        Relaxation("b", Text("slower restart"), design_summary("1000.00"), D(0), None, None),
         Relaxation("c", Text("no backup"), None, None, None, None),
     ),
     share=Fraction(1, 5),
@@ -139,8 +139,8 @@ FOUND = Exploration(
 )
 
 
-def test_other_answers() -> None:
-    assessment = replace(sample.assessment(sample.design()), exploration=FOUND)
+def test_exploration_output() -> None:
+    assessment = replace(sample.assessment(sample.design()), exploration=EXPLORATION)
     assert list(exploration_lines(assessment, ENGLISH)) == [
         "",
         "Alternatives:",

@@ -1,4 +1,4 @@
-"""``quote --send``: a revision with its files or neither, files that stay, and the company of the branding."""
+"""``quote --send``: atomic saving of a revision and its files, archived files, and the branding's company."""
 
 from __future__ import annotations
 
@@ -28,95 +28,97 @@ def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setenv(FOLDER_VARIABLE, str(tmp_path / "settings"))
     (tmp_path / "work").mkdir()
     path = tmp_path / "work" / "p.json"
-    write_project(made_by("Muster IT KG"), path)
+    write_project(project_with_vendor("Muster IT KG"), path)
     return path
 
 
-def made_by(company: str) -> Project:
+def project_with_vendor(company: str) -> Project:
     shop = read_project(SHOP)
     return validated_copy(shop, offer=validated_copy(shop.offer, vendor=company))
 
 
-def quote(project: Path, out: Path, *options: str) -> int:
+def run_quote(project: Path, out: Path, *options: str) -> int:
     return cli.main(["quote", str(project), "--out", str(out), "--on", "2026-11-22", "--formats", "json", *options])
 
 
-def contents(folder: Path) -> dict[str, bytes]:
-    return {one.name: one.read_bytes() for one in folder.iterdir()} if folder.is_dir() else {}
+def folder_contents(folder: Path) -> dict[str, bytes]:
+    return {path.name: path.read_bytes() for path in folder.iterdir()} if folder.is_dir() else {}
 
 
-def change(project: Path, title: str) -> None:
+def modify_project(project: Path, title: str) -> None:
     data = json.loads(project.read_text(encoding="utf-8"))
     project.write_text(json.dumps(data | {"mail_gateways": len(title)}), encoding="utf-8")
 
 
 def test_every_revision_keeps_its_files(project: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     out = tmp_path / "out"
-    assert quote(project, out, "--send") == 0
-    first = contents(out)
-    change(project, "x")
-    assert quote(project, out, "--send") == 0
-    both = contents(out)
+    assert run_quote(project, out, "--send") == 0
+    first = folder_contents(out)
+    modify_project(project, "x")
+    assert run_quote(project, out, "--send") == 0
+    both = folder_contents(out)
     assert len(both) == 2
     assert first.items() <= both.items()
     assert [name.split("_")[1] for name in sorted(both)] == ["RevA", "RevB"]
     assert all(name.endswith("_Angebot.json") for name in both), "it is a German offer"
     shutil.rmtree(out)
     capsys.readouterr()
-    assert quote(project, out, "--revision", "a") == 0
-    assert contents(out) == first
+    assert run_quote(project, out, "--revision", "a") == 0
+    assert folder_contents(out) == first
     assert capsys.readouterr().out.splitlines() == [str(out / name) for name in first]
-    assert quote(project, out, "--revision", "C") == 2
+    assert run_quote(project, out, "--revision", "C") == 2
     assert "sent revisions: A, B" in capsys.readouterr().err
 
 
-def test_a_revision_from_before_files_were_kept_says_so(
+def test_revision_without_archived_files_gives_an_error(
     project: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert quote(project, tmp_path / "out", "--send") == 0
+    assert run_quote(project, tmp_path / "out", "--send") == 0
     data = json.loads(project.read_text(encoding="utf-8"))
     del data["revisions"][0]["files"]
     project.write_text(json.dumps(data), encoding="utf-8")
-    assert quote(project, tmp_path / "again", "--revision", "A") == 2
+    assert run_quote(project, tmp_path / "again", "--revision", "A") == 2
     assert "revision A: no files were kept when it was sent" in capsys.readouterr().err
 
 
-def test_no_file_no_revision(project: Path, tmp_path: Path) -> None:
+def test_no_revision_is_saved_if_writing_the_files_fails(project: Path, tmp_path: Path) -> None:
     (tmp_path / "file").write_text("no folder", encoding="utf-8")
-    assert quote(project, tmp_path / "file" / "out", "--send") == 2
-    assert read_project(project) == made_by("Muster IT KG")
-    assert [one.name for one in project.parent.iterdir()] == ["p.json"]
+    assert run_quote(project, tmp_path / "file" / "out", "--send") == 2
+    assert read_project(project) == project_with_vendor("Muster IT KG")
+    assert [path.name for path in project.parent.iterdir()] == ["p.json"]
 
 
-def test_no_revision_no_file(project: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    def full(*_: object) -> None:
+def test_no_files_remain_if_saving_the_revision_fails(
+    project: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def raise_disk_full(*_: object) -> None:
         raise SaveFault(project, "No space left on device")
 
-    monkeypatch.setattr(sent_files, "write_project", full)
-    assert quote(project, tmp_path / "out", "--send") == 2
-    assert contents(tmp_path / "out") == {}
-    assert [one.name for one in project.parent.iterdir()] == ["p.json"]
+    monkeypatch.setattr(sent_files, "write_project", raise_disk_full)
+    assert run_quote(project, tmp_path / "out", "--send") == 2
+    assert folder_contents(tmp_path / "out") == {}
+    assert [path.name for path in project.parent.iterdir()] == ["p.json"]
 
 
-def test_the_company_of_the_branding_makes_the_offer(project: Path, tmp_path: Path) -> None:
+def test_branding_company_is_the_default_vendor(project: Path, tmp_path: Path) -> None:
     BrandingService().save_brand(Brand(name="Systemhaus Beispiel GmbH"), None, activate=True)
 
-    def vendor(name: str, *options: str) -> str:
-        assert quote(project, tmp_path / name, *options) == 0
-        (bill,) = contents(tmp_path / name).values()
+    def quoted_vendor(name: str, *options: str) -> str:
+        assert run_quote(project, tmp_path / name, *options) == 0
+        (bill,) = folder_contents(tmp_path / name).values()
         return str(json.loads(bill)["vendor"])
 
-    assert vendor("own") == "Muster IT KG"
-    write_project(made_by(""), project)
-    assert vendor("usual") == "Systemhaus Beispiel GmbH"
-    assert vendor("plain", "--plain") == ""
+    assert quoted_vendor("own") == "Muster IT KG"
+    write_project(project_with_vendor(""), project)
+    assert quoted_vendor("usual") == "Systemhaus Beispiel GmbH"
+    assert quoted_vendor("plain", "--plain") == ""
 
 
-def test_the_pdf_of_a_revision_goes_on_with_the_next(project: Path, tmp_path: Path) -> None:
-    assert quote(project, tmp_path, "--send", "--formats", "pdf") == 0
-    (paper,) = tmp_path.glob("*_RevA_*.pdf")
-    opened = open_project(paper)
-    assert [one.label for one in opened.revisions] == ["A"]
+def test_project_opened_from_a_sent_pdf_includes_its_revision(project: Path, tmp_path: Path) -> None:
+    assert run_quote(project, tmp_path, "--send", "--formats", "pdf") == 0
+    (pdf_path,) = tmp_path.glob("*_RevA_*.pdf")
+    opened = open_project(pdf_path)
+    assert [revision.label for revision in opened.revisions] == ["A"]
     assert is_unchanged_since_sent(opened)
     assert opened.offer.number == read_project(project).offer.number
     assert opened.revisions[0].files == (), "they are kept where it was sent"

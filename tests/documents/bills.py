@@ -1,4 +1,4 @@
-"""Random bills: all kinds of positions, every sort of discount, several rates of VAT, cents to get wrong."""
+"""Hypothesis strategies for bills: all position kinds, discounts, VAT rates and rounding edge cases."""
 
 from __future__ import annotations
 
@@ -21,10 +21,12 @@ PRICES = st.one_of(
     st.decimals("0.01", "99999.99", places=2),
     st.sampled_from([Decimal("0.01"), Decimal("0.05"), Decimal("1.005").quantize(Decimal("0.01")), Decimal("33.33")]),
 )
-SHARES = st.none() | st.decimals(0, 60, places=2) | st.sampled_from([Decimal("2.5"), Decimal("33.33"), Decimal("0.5")])
-RATES = st.none() | st.sampled_from([Decimal(7), Decimal("8.1"), Decimal(10), Decimal(0), Decimal(20)])
-_BASE = sample.project()
-_SMALL = replace(sample.design(2), calculations=(), findings=(), links=())
+PERCENTAGES = (
+    st.none() | st.decimals(0, 60, places=2) | st.sampled_from([Decimal("2.5"), Decimal("33.33"), Decimal("0.5")])
+)
+VAT_RATES = st.none() | st.sampled_from([Decimal(7), Decimal("8.1"), Decimal(10), Decimal(0), Decimal(20)])
+_BASE_PROJECT = sample.project()
+_MINIMAL_DESIGN = replace(sample.design(2), calculations=(), findings=(), links=())
 
 
 @st.composite
@@ -58,7 +60,7 @@ def sized_lines(draw: st.DrawFn) -> tuple[BillLine, ...]:
 
 
 @st.composite
-def own_positions(draw: st.DrawFn) -> tuple[OwnPosition, ...]:
+def custom_positions(draw: st.DrawFn) -> tuple[OwnPosition, ...]:
     kinds = ["normal", "normal", "optional", "alternative", "on-demand", "lump-sum", "text", "subtotal"]
     return tuple(
         OwnPosition(
@@ -68,8 +70,8 @@ def own_positions(draw: st.DrawFn) -> tuple[OwnPosition, ...]:
             kind=draw(st.sampled_from(kinds)),
             quantity=draw(st.decimals("0.01", "400", places=2)),
             unit_net=draw(PRICES),
-            discount_percent=draw(SHARES),
-            vat_percent=draw(RATES),
+            discount_percent=draw(PERCENTAGES),
+            vat_percent=draw(VAT_RATES),
             per=draw(st.sampled_from(["once", "year"])),
             base=draw(st.none() | st.just("own-0")),
         )
@@ -78,30 +80,31 @@ def own_positions(draw: st.DrawFn) -> tuple[OwnPosition, ...]:
 
 
 @st.composite
-def terms(draw: st.DrawFn) -> OfferTerms:
-    headings = draw(st.lists(st.sampled_from(OFFER_GROUPS), unique=True, max_size=3))
+def offer_terms(draw: st.DrawFn) -> OfferTerms:
+    discounted_groups = draw(st.lists(st.sampled_from(OFFER_GROUPS), unique=True, max_size=3))
     return OfferTerms(
-        positions=draw(own_positions()),
-        discount_percent=draw(SHARES),
-        vat_percent=draw(RATES),
-        markup_percent=draw(SHARES),
+        positions=draw(custom_positions()),
+        discount_percent=draw(PERCENTAGES),
+        vat_percent=draw(VAT_RATES),
+        markup_percent=draw(PERCENTAGES),
         reverse_charge=draw(st.integers(0, 9)) == 0,
         groups=tuple(
-            GroupTerms(group=group, discount_percent=draw(SHARES), vat_percent=draw(RATES)) for group in headings
+            GroupTerms(group=group, discount_percent=draw(PERCENTAGES), vat_percent=draw(VAT_RATES))
+            for group in discounted_groups
         ),
     )
 
 
-def assessed(lines: tuple[BillLine, ...]) -> Assessment:
-    """An assessment whose design has this bill."""
-    return sample.assessment(replace(_SMALL, bill=lines))
+def assessment_with_bill(lines: tuple[BillLine, ...]) -> Assessment:
+    """Return an assessment whose design has the given bill lines."""
+    return sample.assessment(replace(_MINIMAL_DESIGN, bill=lines))
 
 
-def project_with(offer: OfferTerms) -> Project:
-    """A project with few answers and these terms."""
-    return _BASE.model_copy(update={"offer": offer})
+def project_with_terms(terms: OfferTerms) -> Project:
+    """Return the sample project with the given offer terms."""
+    return _BASE_PROJECT.model_copy(update={"offer": terms})
 
 
-def offered(lines: tuple[BillLine, ...], offer: OfferTerms) -> Offer:
-    """The offer of a random bill with random terms."""
-    return make_offer(project_with(offer), assessed(lines), on=sample.DAY)
+def offer_from_bill(lines: tuple[BillLine, ...], terms: OfferTerms) -> Offer:
+    """Build an offer from the given bill lines and terms."""
+    return make_offer(project_with_terms(terms), assessment_with_bill(lines), on=sample.DAY)

@@ -1,4 +1,4 @@
-"""What the tests of documents share: the profile of the office that computes their workbooks."""
+"""Shared fixtures for document tests: cleanup of the LibreOffice profile."""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,4 @@
-"""Computes the formulas of our workbooks anew, apart from the program that wrote them and from any office suite."""
+"""Evaluate the formulas of generated workbooks independently of the writer and of any office suite."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ _TOKEN = re.compile(
 )
 
 
-class Calculator:
-    """A workbook whose formulas are computed when asked for; inputs can be changed before."""
+class FormulaEvaluator:
+    """A workbook whose formulas are evaluated on demand; input cells can be changed first."""
 
     def __init__(self, content: bytes) -> None:
         self._book = openpyxl.load_workbook(io.BytesIO(content), read_only=True)
@@ -32,14 +32,14 @@ class Calculator:
         self._known: dict[tuple[str, str], Any] = {}
 
     def held(self, sheet: str) -> dict[str, Any]:
-        """Return what the cells of a sheet hold; it is read when it is first asked for."""
+        """Return a sheet's raw cell contents by address, loading them on first use."""
         if sheet not in self._sheets:
-            found = (cell for row in self._book[sheet].iter_rows() for cell in row if cell.value is not None)
-            self._sheets[sheet] = {cell.coordinate: cell.value for cell in found}
+            filled_cells = (cell for row in self._book[sheet].iter_rows() for cell in row if cell.value is not None)
+            self._sheets[sheet] = {cell.coordinate: cell.value for cell in filled_cells}
         return self._sheets[sheet]
 
     def set(self, sheet: str, cell: str, value: float) -> None:
-        """Type another value into a cell."""
+        """Set a cell's value and clear the cached results."""
         self.held(sheet)[cell] = value
         self._known.clear()
 
@@ -52,12 +52,12 @@ class Calculator:
         """Return the value of a cell, computed if it holds a formula."""
         cell = cell.replace("$", "")
         if (sheet, cell) not in self._known:
-            held = self.held(sheet).get(cell)
-            if isinstance(held, str) and held.startswith("="):
-                held = self._compute(sheet, held[1:])
-            elif isinstance(held, int | float):
-                held = Decimal(repr(held))
-            self._known[sheet, cell] = held
+            content = self.held(sheet).get(cell)
+            if isinstance(content, str) and content.startswith("="):
+                content = self._compute(sheet, content[1:])
+            elif isinstance(content, int | float):
+                content = Decimal(repr(content))
+            self._known[sheet, cell] = content
         return self._known[sheet, cell]
 
     def _compute(self, sheet: str, formula: str) -> Any:
@@ -82,40 +82,41 @@ class Calculator:
         return f"D({match[0]!r})" if kind == "number" else match[0]
 
     def _functions(self, sheet: str) -> dict[str, Any]:
-        def area(text: str, there: str = sheet) -> list[Any]:
-            left, top, right, bottom = range_boundaries(text.replace("$", ""))
+        def range_values(reference: str, sheet_name: str = sheet) -> list[Any]:
+            left, top, right, bottom = range_boundaries(reference.replace("$", ""))
             return [
-                self.value(there, f"{get_column_letter(column)}{row}")
+                self.value(sheet_name, f"{get_column_letter(column)}{row}")
                 for row in range(top, bottom + 1)
                 for column in range(left, right + 1)
             ]
 
-        def number(value: Any) -> Decimal:
+        def as_number(value: Any) -> Decimal:
             return value if isinstance(value, Decimal) else Decimal(0)
 
-        def here(cell: str) -> Decimal:
-            return number(self.value(sheet, cell))
+        def cell_number(cell: str) -> Decimal:
+            return as_number(self.value(sheet, cell))
 
-        def matching(sums: list[Any], keys: list[Any], wanted: Any) -> Decimal:
-            def fits(key: Any) -> bool:
+        def sum_ifs(values: list[Any], keys: list[Any], criterion: Any) -> Decimal:
+            def matches(key: Any) -> bool:
                 if not isinstance(key, Decimal):
                     return False
-                return key >= 0 if wanted == ">=0" else key == wanted
+                return key >= 0 if criterion == ">=0" else key == criterion
 
-            return sum((number(one) for one, key in zip(sums, keys, strict=True) if fits(key)), Decimal(0))
+            return sum((as_number(value) for value, key in zip(values, keys, strict=True) if matches(key)), Decimal(0))
 
         return {
             "D": Decimal,
-            "area": area,
-            "here": here,
+            "area": range_values,
+            "here": cell_number,
             "named": self.named,
-            "at": lambda there, cell: number(self.value(there, cell)),
-            "SUMIFS": matching,
+            "at": lambda sheet_name, cell: as_number(self.value(sheet_name, cell)),
+            "SUMIFS": sum_ifs,
             "SUM": lambda *parts: sum(
-                (number(one) for part in parts for one in (part if isinstance(part, list) else [part])), Decimal(0)
+                (as_number(value) for part in parts for value in (part if isinstance(part, list) else [part])),
+                Decimal(0),
             ),
-            "COUNTIF": lambda keys, wanted: Decimal(sum(key == wanted for key in keys)),
-            "IF": lambda wanted, yes, no: yes if wanted else no,
+            "COUNTIF": lambda keys, criterion: Decimal(sum(key == criterion for key in keys)),
+            "IF": lambda condition, yes, no: yes if condition else no,
             "CONCATENATE": lambda *parts: "".join(parts),
             "SUBSTITUTE": lambda value, old, new: f"{value.normalize():f}".replace(old, new),
             "ROUND": lambda value, places: value.quantize(Decimal(1).scaleb(-int(places)), ROUND_HALF_UP),

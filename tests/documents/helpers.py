@@ -1,4 +1,4 @@
-"""Reads finished documents back."""
+"""Helpers that read the content of generated documents."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import pypdfium2
 
 
 def pdf_text(content: bytes) -> str:
-    """Return the text of a PDF on one line, with joined letters as the letters that one types."""
+    """Return the text of a PDF on one line, with ligatures expanded."""
     document = pypdfium2.PdfDocument(content)
     try:
         pages = [page.get_textpage().get_text_range() for page in document]
@@ -22,8 +22,8 @@ def pdf_text(content: bytes) -> str:
     return re.sub(r"\s+", " ", unicodedata.normalize("NFKC", "\n".join(pages)))
 
 
-def cells(content: bytes, *, values: bool = True) -> dict[str, dict[str, object]]:
-    """Return the cells of a workbook by sheet and address: what they show, or the formulas."""
+def workbook_cells(content: bytes, *, values: bool = True) -> dict[str, dict[str, object]]:
+    """Return a workbook's cells by sheet and address, as cached values or as formulas."""
     book = openpyxl.load_workbook(io.BytesIO(content), data_only=values)
     return {
         sheet.title: {
@@ -33,72 +33,72 @@ def cells(content: bytes, *, values: bool = True) -> dict[str, dict[str, object]
     }
 
 
-def reading(content: bytes) -> list[str]:
-    """Return a tagged PDF as it is read out: one line for each element with words of its own, in the tree's order."""
-    words = _marked_words(content)
+def screen_reader_lines(content: bytes) -> list[str]:
+    """Return a tagged PDF's text in reading order, one line per structure element that has text."""
+    texts = _marked_content_texts(content)
     with pikepdf.open(io.BytesIO(content)) as file:
         pages = {page.obj.objgen: number for number, page in enumerate(file.pages)}
-        return list(_spoken(file.Root.StructTreeRoot.K[0], pages, words))
+        return list(_element_lines(file.Root.StructTreeRoot.K[0], pages, texts))
 
 
-def kids(element: pikepdf.Object) -> list[pikepdf.Object]:
-    """Return what an element consists of, but for marks in their short form."""
+def child_elements(element: pikepdf.Object) -> list[pikepdf.Object]:
+    """Return the children of a structure element, excluding a bare marked-content ID."""
     return list(element.K) if isinstance(element.K, pikepdf.Array) else []
 
 
-def marks(element: pikepdf.Object) -> Iterator[tuple[pikepdf.Object, int]]:
-    """Yield page and number of each mark of an element."""
+def marked_content_ids(element: pikepdf.Object) -> Iterator[tuple[pikepdf.Object, int]]:
+    """Yield the page and marked-content ID of each content item of an element."""
     if isinstance(element.K, int):
         yield element.Pg, int(element.K)
-    for kid in kids(element):
+    for kid in child_elements(element):
         if kid.get("/Type") == pikepdf.Name.MCR:
             yield kid.Pg, int(kid.MCID)
 
 
-def _spoken(
-    element: pikepdf.Object, pages: dict[tuple[int, int], int], words: dict[tuple[int, int], str]
+def _element_lines(
+    element: pikepdf.Object, pages: dict[tuple[int, int], int], texts: dict[tuple[int, int], str]
 ) -> Iterator[str]:
     if "/Alt" in element:
         yield f"{element.S} [{element.Alt}]"
         return
-    said = "".join(words.get((pages[page.objgen], number), "") for page, number in marks(element))
-    if said.strip():
-        yield f"{element.S} {' '.join(said.split())}"
-    for kid in kids(element):
+    text = "".join(texts.get((pages[page.objgen], number), "") for page, number in marked_content_ids(element))
+    if text.strip():
+        yield f"{element.S} {' '.join(text.split())}"
+    for kid in child_elements(element):
         if kid.get("/Type") == pikepdf.Name.StructElem:
-            yield from _spoken(kid, pages, words)
+            yield from _element_lines(kid, pages, texts)
 
 
-def _marked_words(content: bytes) -> dict[tuple[int, int], str]:
-    """Return the words of every numbered mark of every page, as they are written: nothing is put between them."""
-    found: dict[tuple[int, int], str] = {}
+def _marked_content_texts(content: bytes) -> dict[tuple[int, int], str]:
+    """Return the text of each marked-content sequence by page and ID, without adding separators."""
+    texts: dict[tuple[int, int], str] = {}
     fonts: dict[tuple[int, int], dict[int, str]] = {}
     with pikepdf.open(io.BytesIO(content)) as file:
         for number, page in enumerate(file.pages):
-            mark, letters, instead = -1, {}, False
+            mcid, characters, has_actual_text = -1, {}, False
             for operands, operator in pikepdf.parse_content_stream(page):
                 match str(operator):
                     case "BDC":
-                        inside = operands[1].get("/MCID") if isinstance(operands[1], pikepdf.Dictionary) else None
-                        mark = -1 if inside is None else int(inside)
-                        instead = mark != -1 and "/ActualText" in operands[1]
-                        if instead:
-                            found[number, mark] = str(operands[1].ActualText)
+                        raw_mcid = operands[1].get("/MCID") if isinstance(operands[1], pikepdf.Dictionary) else None
+                        mcid = -1 if raw_mcid is None else int(raw_mcid)
+                        has_actual_text = mcid != -1 and "/ActualText" in operands[1]
+                        if has_actual_text:
+                            texts[number, mcid] = str(operands[1].ActualText)
                     case "Tf":
                         font = page.Resources.Font[str(operands[0])]
                         if font.objgen not in fonts:
-                            fonts[font.objgen] = _letters(font)
-                        letters = fonts[font.objgen]
-                    case "Tj" if not instead:
-                        said = "".join(letters[code] for code in bytes(operands[0]))
-                        found[number, mark] = found.get((number, mark), "") + said
-    return found
+                            fonts[font.objgen] = _unicode_map(font)
+                        characters = fonts[font.objgen]
+                    case "Tj" if not has_actual_text:
+                        text = "".join(characters[code] for code in bytes(operands[0]))
+                        texts[number, mcid] = texts.get((number, mcid), "") + text
+    return texts
 
 
-def _letters(font: pikepdf.Object) -> dict[int, str]:
-    """Return what each code of a font stands for, as the file says."""
+def _unicode_map(font: pikepdf.Object) -> dict[int, str]:
+    """Return the font's ToUnicode mapping from character code to text."""
     table = font.ToUnicode.read_bytes().decode("ascii")
-    assert "beginbfrange" not in table  # nobody writes ranges today
-    listed = "".join(re.findall(r"beginbfchar(.*?)endbfchar", table, re.DOTALL))
-    pairs = re.findall(r"<(\w+)> <(\w+)>", listed)
+    assert "beginbfrange" not in table  # the writer does not currently emit ranges
+    entries = "".join(re.findall(r"beginbfchar(.*?)endbfchar", table, re.DOTALL))
+    pairs = re.findall(r"<(\w+)> <(\w+)>", entries)
     return {int(code, 16): bytes.fromhex(letter).decode("utf-16-be") for code, letter in pairs}

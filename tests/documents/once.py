@@ -1,4 +1,4 @@
-"""Documents that many tests read: the same offer is written once. Tests of the writing itself call the program."""
+"""Cached document writers that render each offer once. Tests of the rendering itself call the originals."""
 
 from __future__ import annotations
 
@@ -13,18 +13,18 @@ from wizard.model.offer import Offer
 from wizard.model.text import Language
 
 
-def _once(write: Callable[..., bytes]) -> Callable[..., bytes]:
-    written: dict[bytes, bytes] = {}
+def _cache_output(write: Callable[..., bytes]) -> Callable[..., bytes]:
+    outputs: dict[bytes, bytes] = {}
 
     @wraps(write)
-    def remembered(offer: Offer, language: Language, *more: Any, **named: Any) -> bytes:
-        asked = pickle.dumps((offer, language.tag, more, named))
-        if asked not in written:
-            written[asked] = write(offer, language, *more, **named)
-        return written[asked]
+    def cached_write(offer: Offer, language: Language, *args: Any, **kwargs: Any) -> bytes:
+        key = pickle.dumps((offer, language.tag, args, kwargs))
+        if key not in outputs:
+            outputs[key] = write(offer, language, *args, **kwargs)
+        return outputs[key]
 
-    return remembered
+    return cached_write
 
 
-pdf = _once(_pdf.pdf)
-workbook = _once(_workbook.workbook)
+pdf = _cache_output(_pdf.pdf)
+workbook = _cache_output(_workbook.workbook)

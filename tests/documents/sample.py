@@ -1,4 +1,4 @@
-"""Offers made by hand: figures that add up, and names that try to break a document."""
+"""Sample offers with consistent figures, and hostile names for robustness tests."""
 
 from __future__ import annotations
 
@@ -66,8 +66,8 @@ _BILL = (
     ("subscriptions", "pve-basic", "Proxmox VE Basic, per socket", 4, "355.00", "year", "A"),
     ("subscriptions", "pbs-basic", "Proxmox Backup Server Basic", 1, "540.00", "year", "A"),
 )
-_UNITS = {"srv-2u": 2, "sw-25g-48": 1, "pbs-2u": 2}
-_BECAUSE = {
+_RACK_UNITS = {"srv-2u": 2, "sw-25g-48": 1, "pbs-2u": 2}
+_REASONS = {
     "nodes": "4 nodes: 3 carry the demand, 1 may fail",
     "network": "two switches, so that one may fail",
     "backup": "14 daily, 8 weekly and 12 monthly backups",
@@ -76,7 +76,7 @@ _BECAUSE = {
 
 
 def bill(currency_factor: int = 1) -> tuple[BillLine, ...]:
-    """Lines whose sums have cents to get wrong."""
+    """Return bill lines whose totals expose rounding errors."""
     order = list(dict.fromkeys(group for group, *_ in _BILL))
     lines = []
     for index, (group, part, text, quantity, unit, per, confidence) in enumerate(_BILL):
@@ -91,7 +91,7 @@ def bill(currency_factor: int = 1) -> tuple[BillLine, ...]:
                 unit_net=price,
                 net=to_cents(price * quantity),
                 per=recurring,
-                because=Text(_BECAUSE[group]),
+                because=Text(_REASONS[group]),
                 group=group,
                 price_date=date(2026, 11, 13),
                 price_valid_until=date(2026, 11, 20 if part == "dimm-64" else 29),
@@ -99,14 +99,14 @@ def bill(currency_factor: int = 1) -> tuple[BillLine, ...]:
                 price_confidence="A" if confidence == "A" else "B" if confidence == "B" else "C",
                 price_stale=part == "dimm-64",
                 price_estimated=confidence == "C",
-                rack_units=_UNITS.get(part, 0),
+                rack_units=_RACK_UNITS.get(part, 0),
             )
         )
     return tuple(lines)
 
 
 def nodes(count: int, site: str | None = "Vienna", *, extras: bool = True) -> tuple[NodeSet, ...]:
-    """Equal compute nodes, and a backup server and QDevice beside them."""
+    """Return identical compute nodes, plus a backup server and a QDevice if ``extras`` is set."""
     ports = (
         PortSet("ceph", 2, 25, "SFP28"),
         PortSet("guests", 2, 25, "SFP28"),
@@ -167,7 +167,7 @@ def nodes(count: int, site: str | None = "Vienna", *, extras: bool = True) -> tu
 
 
 def design(count: int = 4, site: str | None = "Vienna") -> Design:
-    """A hyper-converged cluster."""
+    """Return a hyper-converged cluster design."""
     lines = bill()
     once = sum((line.net for line in lines if line.per == "once"), Decimal(0))
     year = sum((line.net for line in lines if line.per == "year"), Decimal(0))
@@ -261,10 +261,10 @@ def design(count: int = 4, site: str | None = "Vienna") -> Design:
     )
 
 
-def stretch() -> Design:
-    """Two sites with three nodes each, and a witness."""
+def stretch_design() -> Design:
+    """Return a design with two sites of three nodes each and a witness."""
     base = design()
-    tie = NodeSet(
+    tie_breaker = NodeSet(
         "Linz",
         "tie-breaker",
         1,
@@ -279,19 +279,26 @@ def stretch() -> Design:
         (),
         (PortSet("corosync", 2, 1, "RJ45"),),
     )
-    return replace(base, nodes=(*nodes(3, "Vienna", extras=False), *nodes(3, "Graz", extras=False), tie), links=())
+    return replace(
+        base, nodes=(*nodes(3, "Vienna", extras=False), *nodes(3, "Graz", extras=False), tie_breaker), links=()
+    )
 
 
 def fleet(sites: int = 5) -> Design:
-    """Independent clusters, one per site."""
-    parts = tuple(
+    """Return a design with one independent cluster per site."""
+    site_designs = tuple(
         SiteDesign(f"Branch {n}", Topology.TWO_NODE_REPLICATED, design(2, f"Branch {n}")) for n in range(sites)
     )
-    return replace(design(), nodes=tuple(n for p in parts for n in p.design.nodes), links=(), per_site=parts)
+    return replace(
+        design(),
+        nodes=tuple(node_set for site_design in site_designs for node_set in site_design.design.nodes),
+        links=(),
+        per_site=site_designs,
+    )
 
 
 def project(name: str = "Musterwerk GmbH", groups: int = 6, language: str = "de") -> Project:
-    """A project whose customer and guest groups have a given name."""
+    """Return a project whose customer and guest groups use the given name."""
     data = {
         "format": "rackwright-project/1",
         "title": "VMware replacement 2027" if name == "Musterwerk GmbH" else name,
@@ -323,17 +330,17 @@ def project(name: str = "Musterwerk GmbH", groups: int = 6, language: str = "de"
 
 
 def assessment(chosen: Design) -> Assessment:
-    """All twelve topologies: one fits, one is dearer, the others are excluded."""
-    judged = []
+    """Return an assessment of all twelve topologies: one fits, one is over budget, the rest are excluded."""
+    topologies = []
     for topology in Topology:
         if topology is Topology.HCI_CEPH:
-            judged.append(
+            topologies.append(
                 JudgedTopology(
                     topology, Verdict.FITS, (), chosen, 1, Text("cheapest that meets every requirement"), None, 4_242
                 )
             )
         elif topology is Topology.HCI_CEPH_MESH:
-            judged.append(
+            topologies.append(
                 JudgedTopology(
                     topology,
                     Verdict.OVER_BUDGET,
@@ -351,7 +358,7 @@ def assessment(chosen: Design) -> Assessment:
                 Text("One node may fail without loss, and this arrangement loses up to {n} minutes of data", n=15),
                 "pve-docs, chapter 16.2 “High availability”",
             )
-            judged.append(JudgedTopology(topology, Verdict.EXCLUDED, (reason,), None))
+            topologies.append(JudgedTopology(topology, Verdict.EXCLUDED, (reason,), None))
     return Assessment(
         recommended=Topology.HCI_CEPH,
         recommendation=Text(
@@ -362,7 +369,7 @@ def assessment(chosen: Design) -> Assessment:
             Assumption("preferences.subscription", "basic", Text("Subscriptions of level {level}", level="basic")),
         ),
         demand=DemandSummary(803, 3_212, 1_204 * GIB, int(25.4 * TIB), 96_000, LargestGuest(16, 128 * GIB)),
-        topologies=tuple(judged),
+        topologies=tuple(topologies),
         calculations=(
             Calculation(
                 "demand.guests",
@@ -388,8 +395,8 @@ def assessment(chosen: Design) -> Assessment:
     )
 
 
-def offered(line: BillLine) -> OfferLine:
-    """The position of an offer that a line of a bill becomes."""
+def to_offer_line(line: BillLine) -> OfferLine:
+    """Convert a bill line to an offer line."""
     return OfferLine(
         position=line.position,
         key=f"{line.group}/{line.part}",
@@ -420,29 +427,29 @@ def offer(
     groups: int = 6,
     language: str = "de",
 ) -> Offer:
-    """An offer whose sums are computed from its lines, as the flow does."""
+    """Return an offer whose totals are computed from its lines, as the flow layer does."""
     chosen = chosen or design()
-    judged = assessment(chosen)
-    parts = []
+    sample_assessment = assessment(chosen)
+    bill_groups = []
     for index, (key, lines) in enumerate(groupby(chosen.bill, key=lambda line: line.group)):
-        mine = tuple(offered(line) for line in lines)
-        once = sum((line.net for line in mine if line.per == "once"), Decimal("0.00"))
-        year = sum((line.net for line in mine if line.per == "year"), Decimal("0.00"))
-        parts.append(BillGroup(f"{index + 1:02}", key, mine, once, year))
+        offer_lines = tuple(to_offer_line(line) for line in lines)
+        once = sum((line.net for line in offer_lines if line.per == "once"), Decimal("0.00"))
+        year = sum((line.net for line in offer_lines if line.per == "year"), Decimal("0.00"))
+        bill_groups.append(BillGroup(f"{index + 1:02}", key, offer_lines, once, year))
     total = chosen.price.total_net
     vat = to_cents(total * Decimal("0.20"))
     return Offer(
         number="AN-2026-001",
         vendor="Systemhaus Beispiel GmbH",
         project=project(name, groups, language),
-        assessment=judged,
+        assessment=sample_assessment,
         topology=Topology.HCI_CEPH,
         sized=chosen,
         view=view,
         date=DAY,
         valid_until=date(2026, 11, 29),
         validity_limited_by="nvme-7680",
-        groups=tuple(parts),
+        groups=tuple(bill_groups),
         once_net=chosen.price.once_net,
         per_year_net=chosen.price.per_year_net,
         years=3,

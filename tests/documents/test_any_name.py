@@ -1,4 +1,4 @@
-"""Whatever a name holds, both documents are made and can be read."""
+"""The PDF and the workbook are generated and readable for any customer name."""
 
 import io
 
@@ -12,7 +12,7 @@ from wizard.documents.pdf.document import pdf
 from wizard.documents.workbook.document import workbook
 from wizard.model.text import ENGLISH
 
-_LETTERS = st.one_of(
+_CHARACTERS = st.one_of(
     st.characters(exclude_categories=["Cs"]),
     st.characters(min_codepoint=0x590, max_codepoint=0x77F),
     st.characters(min_codepoint=0x2000, max_codepoint=0x206F),
@@ -21,8 +21,8 @@ _LETTERS = st.one_of(
 
 
 @settings(max_examples=12, deadline=None)
-@given(st.text(_LETTERS, min_size=1, max_size=300))
-def test_any_name_makes_readable_documents(name: str) -> None:
+@given(st.text(_CHARACTERS, min_size=1, max_size=300))
+def test_any_name_produces_readable_documents(name: str) -> None:
     offer = sample.offer(name, groups=2)
     with pikepdf.open(io.BytesIO(pdf(offer, ENGLISH))) as file:
         assert file.open_metadata()["pdfaid:part"] == "2"

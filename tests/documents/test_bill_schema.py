@@ -1,4 +1,4 @@
-"""The published schemas of the bill are those of the models, and what is written satisfies them."""
+"""The published bill schemas match the models, and exported bills satisfy them."""
 
 import csv
 import io
@@ -11,8 +11,8 @@ import jsonschema
 import pytest
 from hypothesis import given
 
-from tests.documents.bills import offered, sized_lines, terms
-from tests.documents.test_equal_totals import FEW, rich
+from tests.documents.bills import offer_from_bill, offer_terms, sized_lines
+from tests.documents.test_equal_totals import FEW_EXAMPLES, offer_with_all_kinds
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.bill_files import bill_csv, bill_json
 from wizard.flow.schemas import publish_schema, schema_file_name, schema_text
@@ -21,52 +21,52 @@ from wizard.model.commercial import OfferTerms
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 
-PUBLISHED = asset_folder(AssetKind.RESOURCES) / "schemas"
+SCHEMA_FOLDER = asset_folder(AssetKind.RESOURCES) / "schemas"
 
 
-def published(name: str) -> dict[str, Any]:
-    return json.loads((PUBLISHED / schema_file_name(name)).read_text(encoding="utf-8"))  # type: ignore[no-any-return]
+def load_published_schema(name: str) -> dict[str, Any]:
+    return json.loads((SCHEMA_FOLDER / schema_file_name(name)).read_text(encoding="utf-8"))  # type: ignore[no-any-return]
 
 
-def validator() -> jsonschema.Draft202012Validator:
-    schema = published("bill")
+def bill_validator() -> jsonschema.Draft202012Validator:
+    schema = load_published_schema("bill")
     jsonschema.Draft202012Validator.check_schema(schema)
     return jsonschema.Draft202012Validator(schema, format_checker=jsonschema.FormatChecker())
 
 
 @pytest.mark.parametrize("name", ["bill", "bill-csv"])
-def test_what_is_published_is_current(name: str, tmp_path: Path) -> None:
-    text = (PUBLISHED / schema_file_name(name)).read_text(encoding="utf-8")
+def test_published_schema_is_up_to_date(name: str, tmp_path: Path) -> None:
+    text = (SCHEMA_FOLDER / schema_file_name(name)).read_text(encoding="utf-8")
     assert text == schema_text(name), "rackwright schema bill bill-csv --out resources/schemas"
     assert publish_schema(name, tmp_path / "new").read_text(encoding="utf-8") == text
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_a_bill_of_all_kinds_satisfies_the_schema(code: str) -> None:
-    data = json.loads(bill_json(rich(), language(code)))
-    assert [error.message for error in validator().iter_errors(data)] == []
-    assert data["$schema"] == published("bill")["$id"]
+    data = json.loads(bill_json(offer_with_all_kinds(), language(code)))
+    assert [error.message for error in bill_validator().iter_errors(data)] == []
+    assert data["$schema"] == load_published_schema("bill")["$id"]
     assert data["format"] == "rackwright-bill/1"
 
 
-@FEW
-@given(lines=sized_lines(), said=terms())
+@FEW_EXAMPLES
+@given(lines=sized_lines(), said=offer_terms())
 def test_random_bills_satisfy_the_schema(lines: tuple[BillLine, ...], said: OfferTerms) -> None:
-    data = json.loads(bill_json(offered(lines, said), ENGLISH))
-    assert [error.message for error in validator().iter_errors(data)] == []
+    data = json.loads(bill_json(offer_from_bill(lines, said), ENGLISH))
+    assert [error.message for error in bill_validator().iter_errors(data)] == []
 
 
-def test_the_schema_says_everything_that_is_written() -> None:
-    """Strictly read, with nothing beside what is named, it still holds."""
+def test_schema_declares_every_exported_field() -> None:
+    """The bill is still valid when additional properties are forbidden."""
 
-    def strict(part: Any) -> Any:
+    def forbid_extra_properties(part: Any) -> Any:
         if isinstance(part, dict):
             closed = {"additionalProperties": False} if "properties" in part else {}
-            return {**{key: strict(value) for key, value in part.items()}, **closed}
-        return [strict(each) for each in part] if isinstance(part, list) else part
+            return {**{key: forbid_extra_properties(value) for key, value in part.items()}, **closed}
+        return [forbid_extra_properties(item) for item in part] if isinstance(part, list) else part
 
-    data = json.loads(bill_json(rich(), ENGLISH))
-    jsonschema.Draft202012Validator(strict(published("bill"))).validate(data)
+    data = json.loads(bill_json(offer_with_all_kinds(), ENGLISH))
+    jsonschema.Draft202012Validator(forbid_extra_properties(load_published_schema("bill"))).validate(data)
 
 
 @pytest.mark.parametrize(
@@ -81,25 +81,25 @@ def test_the_schema_says_everything_that_is_written() -> None:
         (("date",), "22.11.2026"),
     ],
 )
-def test_a_wrong_bill_is_found(path: tuple[str | int, ...], value: object) -> None:
-    data = json.loads(bill_json(rich(), ENGLISH))
-    place: Any = data
+def test_invalid_bill_is_rejected(path: tuple[str | int, ...], value: object) -> None:
+    data = json.loads(bill_json(offer_with_all_kinds(), ENGLISH))
+    parent: Any = data
     for step in path[:-1]:
-        place = place[step]
-    place[path[-1]] = value
-    assert not validator().is_valid(data)
-    del place[path[-1]]
-    assert not validator().is_valid(data), "every field is there, always"
+        parent = parent[step]
+    parent[path[-1]] = value
+    assert not bill_validator().is_valid(data)
+    del parent[path[-1]]
+    assert not bill_validator().is_valid(data), "every field is there, always"
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
-def test_the_csv_has_the_columns_that_are_published(code: str) -> None:
-    schema = published("bill-csv")
+def test_csv_has_the_published_columns(code: str) -> None:
+    schema = load_published_schema("bill-csv")
     dialect = schema["dialects"][code]
-    text = bill_csv(rich(), language(code)).decode(schema["encoding"])
+    text = bill_csv(offer_with_all_kinds(), language(code)).decode(schema["encoding"])
     assert text.endswith(dialect["lineTerminator"])
-    heads, *rows = csv.reader(io.StringIO(text, newline=""), delimiter=dialect["delimiter"])
-    assert heads == [field["title"][code] for field in schema["fields"]]
+    headers, *rows = csv.reader(io.StringIO(text, newline=""), delimiter=dialect["delimiter"])
+    assert headers == [field["title"][code] for field in schema["fields"]]
     for row in rows:
         for field, cell in zip(schema["fields"], row, strict=True):
             if cell in schema["missingValues"]:

@@ -1,6 +1,6 @@
-"""The same totals in every file: PDF (as text), workbook (stored, and computed anew), CSV and JSON.
+"""All formats have the same totals: PDF text, workbook (cached and recalculated), CSV and JSON.
 
-``RACKWRIGHT_EXAMPLES=10000`` runs as many random bills; without it there are few.
+Set ``RACKWRIGHT_EXAMPLES=10000`` to test that many random bills; the default is a small number.
 """
 
 from __future__ import annotations
@@ -19,10 +19,10 @@ from openpyxl.utils.cell import coordinate_to_tuple
 from python_calamine import CalamineWorkbook
 
 from tests.documents import sample
-from tests.documents.bills import assessed, offered, project_with, sized_lines, terms
-from tests.documents.formulas import Calculator
-from tests.documents.helpers import cells, pdf_text
-from tests.documents.office import recalculated
+from tests.documents.bills import assessment_with_bill, offer_from_bill, offer_terms, project_with_terms, sized_lines
+from tests.documents.formulas import FormulaEvaluator
+from tests.documents.helpers import pdf_text, workbook_cells
+from tests.documents.office import recalculate_workbook
 from wizard.documents import fonts
 from wizard.documents.bill_files import bill_csv, bill_json
 from wizard.documents.blocks import Document, Table, format_cell
@@ -41,28 +41,28 @@ from wizard.model.offer import Offer
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 
-EXAMPLES = int(os.environ.get("RACKWRIGHT_EXAMPLES", "12"))
+EXAMPLE_COUNT = int(os.environ.get("RACKWRIGHT_EXAMPLES", "12"))
 SETTINGS = settings(
-    max_examples=EXAMPLES,
+    max_examples=EXAMPLE_COUNT,
     derandomize="RACKWRIGHT_EXAMPLES" not in os.environ,
     deadline=None,
     suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large],
 )
-FEW = settings(SETTINGS, max_examples=max(EXAMPLES // 50, 4))
-NAMES = ("Once_net", "Per_year_net", "Total_net", "VAT", "Total_gross")
+FEW_EXAMPLES = settings(SETTINGS, max_examples=max(EXAMPLE_COUNT // 50, 4))
+TOTAL_CELL_NAMES = ("Once_net", "Per_year_net", "Total_net", "VAT", "Total_gross")
 
 
-def totals(offer: Offer) -> tuple[Decimal, ...]:
+def offer_totals(offer: Offer) -> tuple[Decimal, ...]:
     return offer.once_net, offer.per_year_net, offer.total_net, offer.vat.vat, offer.vat.gross
 
 
-def blocks(offer: Offer) -> Document:
+def price_document(offer: Offer) -> Document:
     source = DocumentSource(apply_package_price(offer), Formatter(ENGLISH, offer.currency), fonts.measure_label)
     return Document("t", "a", "s", "r", "f", "{page} {pages}", offer.date, ENGLISH, tuple(price_chapters(source)))
 
 
-def shown(offer: Offer) -> list[str]:
-    """What the price summary must say: label and amount."""
+def expected_summary_texts(offer: Offer) -> list[str]:
+    """Return the labels and amounts that the price summary must contain."""
     money = ENGLISH.money
     vat = " ".join(money(line.vat) for line in offer.vat_lines)
     assert vat or not offer.vat_lines
@@ -75,14 +75,16 @@ def shown(offer: Offer) -> list[str]:
 
 
 def check_blocks(offer: Offer) -> None:
-    """What the PDF prints, row by row."""
-    table = [block for block in blocks(offer).blocks if isinstance(block, Table) and len(block.columns) == 2][-1]
+    """Check the rows of the price summary that the PDF prints."""
+    table = [block for block in price_document(offer).blocks if isinstance(block, Table) and len(block.columns) == 2][
+        -1
+    ]
     text = " ".join(
         format_cell(cell, column.kind, ENGLISH)
         for row in table.rows
         for cell, column in zip(row.cells, table.columns, strict=True)
     )
-    assert all(part in text for part in shown(offer)), text
+    assert all(part in text for part in expected_summary_texts(offer)), text
 
 
 def check_csv(offer: Offer) -> None:
@@ -105,28 +107,28 @@ def check_csv(offer: Offer) -> None:
 
 def check_json(offer: Offer) -> None:
     data = json.loads(bill_json(offer, ENGLISH))
-    found = (data["once_net"], data["per_year_net"], data["total_net"], data["total_vat"], data["total_gross"])
-    assert found == tuple(f"{amount:.2f}" for amount in totals(offer))
+    actual = (data["once_net"], data["per_year_net"], data["total_net"], data["total_vat"], data["total_gross"])
+    assert actual == tuple(f"{amount:.2f}" for amount in offer_totals(offer))
     assert (
         sum(Decimal(group["once_net"]) for group in data["groups"])
-        - sum(Decimal(one["once_net"]) for one in data["discounts"])
+        - sum(Decimal(discount["once_net"]) for discount in data["discounts"])
         == offer.once_net
     )
 
 
 def check_workbook(offer: Offer) -> None:
     content = workbook(offer, ENGLISH)
-    calculator = Calculator(content)
-    assert tuple(calculator.named(name) for name in NAMES) == totals(offer)
+    evaluator = FormulaEvaluator(content)
+    assert tuple(evaluator.named(name) for name in TOTAL_CELL_NAMES) == offer_totals(offer)
     book = CalamineWorkbook.from_filelike(io.BytesIO(content))
     for sheet in ("Bill", "Options", "Summary"):
         stored = book.get_sheet_by_name(sheet).to_python(skip_empty_area=False)
-        for address, formula in calculator.held(sheet).items():
+        for address, formula in evaluator.held(sheet).items():
             if isinstance(formula, str) and formula.startswith("="):
                 row, column = coordinate_to_tuple(address)
                 value = stored[row - 1][column - 1]
                 value = value if isinstance(value, str) else Decimal(repr(value))
-                assert calculator.value(sheet, address) == value, (sheet, address, formula)
+                assert evaluator.value(sheet, address) == value, (sheet, address, formula)
 
 
 def check_layout(offer: Offer) -> None:
@@ -136,9 +138,9 @@ def check_layout(offer: Offer) -> None:
 
 
 @SETTINGS
-@given(lines=sized_lines(), said=terms(), package=st.booleans())
+@given(lines=sized_lines(), said=offer_terms(), package=st.booleans())
 def test_every_file_has_the_same_totals(lines: tuple[BillLine, ...], said: OfferTerms, package: bool) -> None:
-    offer = offered(lines, said.model_copy(update={"package_price": package}))
+    offer = offer_from_bill(lines, said.model_copy(update={"package_price": package}))
     check_layout(offer)
     check_blocks(offer)
     check_csv(offer)
@@ -146,56 +148,65 @@ def test_every_file_has_the_same_totals(lines: tuple[BillLine, ...], said: Offer
     check_workbook(offer)
 
 
-@FEW
-@given(lines=sized_lines(), said=terms())
-def test_the_pdf_prints_them(lines: tuple[BillLine, ...], said: OfferTerms) -> None:
-    offer = offered(lines, said)
-    text = pdf_text(render_pdf(blocks(offer)))
-    assert all(part in text for part in shown(offer))
+@FEW_EXAMPLES
+@given(lines=sized_lines(), said=offer_terms())
+def test_pdf_prints_the_totals(lines: tuple[BillLine, ...], said: OfferTerms) -> None:
+    offer = offer_from_bill(lines, said)
+    text = pdf_text(render_pdf(price_document(offer)))
+    assert all(part in text for part in expected_summary_texts(offer))
 
 
-@FEW
-@given(lines=sized_lines(), offer=terms(), data=st.data())
-def test_typing_another_quantity_or_discount_changes_every_sum(lines, offer, data) -> None:  # type: ignore[no-untyped-def]
-    project, assessment = project_with(offer.model_copy(update={"show_discounts": True})), assessed(lines)
-    made = make_offer(project, assessment, on=sample.DAY)
-    content = workbook(made, ENGLISH)
-    bill = cells(content)["Bill"]
-    line = data.draw(st.sampled_from([one for one in made.lines if one.counted and one.kind == "normal"] or [None]))
+@FEW_EXAMPLES
+@given(lines=sized_lines(), offer=offer_terms(), data=st.data())
+def test_editing_a_quantity_or_discount_updates_every_total(lines, offer, data) -> None:  # type: ignore[no-untyped-def]
+    project, assessment = (
+        project_with_terms(offer.model_copy(update={"show_discounts": True})),
+        assessment_with_bill(lines),
+    )
+    original = make_offer(project, assessment, on=sample.DAY)
+    content = workbook(original, ENGLISH)
+    bill = workbook_cells(content)["Bill"]
+    line = data.draw(
+        st.sampled_from([line for line in original.lines if line.counted and line.kind == "normal"] or [None])
+    )
     if line is None:
         return
     row = next(re.sub(r"\D", "", address) for address, value in bill.items() if value == line.position)
     quantity = data.draw(st.integers(1, 999))
-    calculator = Calculator(content)
-    calculator.set("Bill", f"E{row}", quantity)
+    evaluator = FormulaEvaluator(content)
+    evaluator.set("Bill", f"E{row}", quantity)
     changed = positions.change_position(project, line, quantity=Decimal(quantity))
-    assert tuple(calculator.named(name) for name in NAMES) == totals(make_offer(changed, assessment, on=sample.DAY))
+    assert tuple(evaluator.named(name) for name in TOTAL_CELL_NAMES) == offer_totals(
+        make_offer(changed, assessment, on=sample.DAY)
+    )
     if line.own:
-        calculator.set("Bill", f"H{row}", 12.5)
+        evaluator.set("Bill", f"H{row}", 12.5)
         changed = positions.change_position(changed, line, discount_percent=Decimal("12.5"))
-        assert tuple(calculator.named(name) for name in NAMES) == totals(make_offer(changed, assessment, on=sample.DAY))
+        assert tuple(evaluator.named(name) for name in TOTAL_CELL_NAMES) == offer_totals(
+            make_offer(changed, assessment, on=sample.DAY)
+        )
 
 
 def test_libreoffice_computes_a_bill_of_all_kinds(tmp_path: Path) -> None:
-    offer = rich()
-    again = cells(recalculated(workbook(offer, ENGLISH), tmp_path))
-    before, formulas = cells(workbook(offer, ENGLISH)), cells(workbook(offer, ENGLISH), values=False)
-    seen = 0
+    offer = offer_with_all_kinds()
+    after = workbook_cells(recalculate_workbook(workbook(offer, ENGLISH), tmp_path))
+    before, formulas = workbook_cells(workbook(offer, ENGLISH)), workbook_cells(workbook(offer, ENGLISH), values=False)
+    formula_count = 0
     for sheet in ("Bill", "Options", "Summary"):
         for address, formula in formulas[sheet].items():
             if isinstance(formula, str) and formula.startswith("="):
-                found, expected = again[sheet].get(address, 0), before[sheet][address]
-                seen += 1
+                actual, expected = after[sheet].get(address, 0), before[sheet][address]
+                formula_count += 1
                 if isinstance(expected, str):
-                    assert found == expected, (sheet, address, formula)
+                    assert actual == expected, (sheet, address, formula)
                     continue
-                assert round(Decimal(str(found)), 2) == round(Decimal(str(expected)), 2), (sheet, address, formula)
-    assert seen > 40
+                assert round(Decimal(str(actual)), 2) == round(Decimal(str(expected)), 2), (sheet, address, formula)
+    assert formula_count > 40
 
 
-def rich() -> Offer:
-    """An offer with every kind of position, two rates of VAT and discounts of every sort."""
-    project = project_with(sample.project().offer)
+def offer_with_all_kinds() -> Offer:
+    """Return an offer with every position kind, two VAT rates and every type of discount."""
+    project = project_with_terms(sample.project().offer)
     for number, kind in enumerate(("normal", "optional", "alternative", "on-demand", "lump-sum", "text", "subtotal")):
         project = positions.add_position(
             project,
@@ -214,7 +225,7 @@ def rich() -> Offer:
     return make_offer(project, sample.assessment(sample.design()), on=sample.DAY)
 
 
-def test_a_subtotal_adds_up_what_recurs_apart_from_what_is_paid_once() -> None:
+def test_subtotals_separate_recurring_and_one_off_amounts() -> None:
     project = positions.add_position(sample.project(), "Once", unit_net=Decimal(5))
     project = positions.add_position(project, "Yearly", unit_net=Decimal(7), per="year")
     project = positions.add_position(project, "Sum once", kind="subtotal")
@@ -224,10 +235,10 @@ def test_a_subtotal_adds_up_what_recurs_apart_from_what_is_paid_once() -> None:
     check_workbook(offer)
 
 
-def test_a_text_of_the_csv_is_never_a_formula() -> None:
+def test_csv_text_is_escaped_against_formula_injection() -> None:
     project = positions.add_position(sample.project(), "=HYPERLINK(1)", note="@SUM(A1)", unit_net=Decimal(1))
     offer = make_offer(project, sample.assessment(sample.design()), on=sample.DAY)
     rows = list(csv.reader(io.StringIO(bill_csv(offer, language("de")).decode("utf-8-sig")), delimiter=";"))
-    own = next(row for row in rows if row[1] == "06.0010")
-    assert own[4:6] == ["'=HYPERLINK(1)", "'@SUM(A1)"]
-    assert own[11] == "1,00"
+    custom_row = next(row for row in rows if row[1] == "06.0010")
+    assert custom_row[4:6] == ["'=HYPERLINK(1)", "'@SUM(A1)"]
+    assert custom_row[11] == "1,00"

@@ -1,4 +1,4 @@
-"""Figures of the example projects know their unit and where they come from."""
+"""Figures of the example projects have a unit and a provenance."""
 
 from collections.abc import Iterator
 from fractions import Fraction
@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.documents.test_examples import DAY, EXAMPLES, assessed
+from tests.documents.test_examples import DAY, EXAMPLES, assess_example
 from wizard.documents.formatting import Formatter
 from wizard.documents.offer.source import DocumentSource
 from wizard.flow.offers import make_offer
@@ -14,62 +14,79 @@ from wizard.model.calculation import Calculation, TracedNumber
 from wizard.model.text import ENGLISH, Text
 from wizard.persistence.languages import language
 
-PURE = {
-    *("bits", "gb", "giga", "kilo", "mega", "tb", "tib"),  # factors between units
-    *("compression", "dedup", "factor", "peak", "pue", "rise"),  # how many times as much
-    *("deviation", "domains", "groups", "snapshots", "vdevs", "volumes"),  # counts that their names say
+UNITLESS_INPUTS = {
+    *("bits", "gb", "giga", "kilo", "mega", "tb", "tib"),  # unit conversion factors
+    *("compression", "dedup", "factor", "peak", "pue", "rise"),  # multipliers
+    *("deviation", "domains", "groups", "snapshots", "vdevs", "volumes"),  # counts whose name is their unit
 }
-"""Inputs that have no unit, of all formulas."""
+"""Names of the formula inputs that have no unit."""
 
 
-def calculations() -> Iterator[Calculation]:
+def example_calculations() -> Iterator[Calculation]:
     for path in EXAMPLES:
-        project, assessment = assessed(path)
+        project, assessment = assess_example(path)
         yield from assessment.calculations
-        yield from (each for one in assessment.topologies if one.design for each in one.design.calculations)
+        yield from (
+            calculation
+            for topology in assessment.topologies
+            if topology.design
+            for calculation in topology.design.calculations
+        )
         offer = make_offer(project, assessment, on=DAY)
         yield from () if offer.costs is None else offer.costs.calculations
 
 
-def test_every_input_of_the_examples_says_its_unit() -> None:
-    found = {
-        (name, each.formula)
-        for each in calculations()
-        for name in each.inputs
-        if each.units[name] in ("", "count", "ratio") and name not in PURE
+def test_every_example_input_has_a_unit() -> None:
+    without_unit = {
+        (name, calculation.formula)
+        for calculation in example_calculations()
+        for name in calculation.inputs
+        if calculation.units[name] in ("", "count", "ratio") and name not in UNITLESS_INPUTS
     }
-    assert found == set()
+    assert without_unit == set()
 
 
-def test_no_input_of_the_examples_has_a_unit_without_german() -> None:
+def test_every_input_unit_has_a_german_translation() -> None:
     symbols = {"", "BTU/Wh", "MB/s", "Mbit/s", "bytes", "s", "EUR", "EUR/kWh"}
-    voice = Formatter(language("de"), "EUR")
-    units = {unit for each in calculations() for unit in each.units.values()} - symbols
-    assert {unit for unit in units if voice.unit_label(unit) == unit and not unit.startswith("bytes/")} == set()
+    formatter = Formatter(language("de"), "EUR")
+    units = {unit for calculation in example_calculations() for unit in calculation.units.values()} - symbols
+    assert {unit for unit in units if formatter.unit_label(unit) == unit and not unit.startswith("bytes/")} == set()
 
 
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
-def test_an_input_that_is_a_result_is_that_of_the_calculation_it_names(path: Path) -> None:
-    project, assessment = assessed(path)
-    offers = [make_offer(project, assessment, on=DAY, topology=one.id) for one in assessment.topologies if one.design]
+def test_traced_input_matches_its_source_calculation(path: Path) -> None:
+    project, assessment = assess_example(path)
+    offers = [
+        make_offer(project, assessment, on=DAY, topology=topology.id)
+        for topology in assessment.topologies
+        if topology.design
+    ]
     for offer in offers:
-        every = DocumentSource(offer, Formatter(ENGLISH, "EUR"), lambda *_: 0.0).calculations
-        by_key = {each.key: each for each in reversed(every)}
-        inputs = [(each, name, one) for each in every for name, one in each.inputs.items()]
-        single = [
-            (each, name, one) for each, name, some in inputs for one in (some if isinstance(some, list) else [some])
+        calculations = DocumentSource(offer, Formatter(ENGLISH, "EUR"), lambda *_: 0.0).calculations
+        by_key = {calculation.key: calculation for calculation in reversed(calculations)}
+        inputs = [
+            (calculation, name, value) for calculation in calculations for name, value in calculation.inputs.items()
         ]
-        known = [entry for entry in single if isinstance(entry[2], TracedNumber)]
-        wrong = [
-            (each.key, name, one.key)
-            for each, name, one in known
-            if (found := by_key.get(one.key)) is not None
-            and (found is each or (found.result, found.unit) != (one, each.units[name]))
+        scalars = [
+            (calculation, name, value)
+            for calculation, name, values in inputs
+            for value in (values if isinstance(values, list) else [values])
         ]
-        assert (wrong, len(known) > len(every) / 4) == ([], True)
-        # What a site asks for, and how the prices of other topologies add up, is not told; what is given has no more.
-        untold = {one.key.partition(".")[2] for _, _, one in known if one.key not in by_key and "given." not in one.key}
-        assert {key.partition(".")[0] for key in untold} <= {"demand", "price"}
+        traced = [entry for entry in scalars if isinstance(entry[2], TracedNumber)]
+        mismatches = [
+            (calculation.key, name, value.key)
+            for calculation, name, value in traced
+            if (origin := by_key.get(value.key)) is not None
+            and (origin is calculation or (origin.result, origin.unit) != (value, calculation.units[name]))
+        ]
+        assert (mismatches, len(traced) > len(calculations) / 4) == ([], True)
+        # Per-site demand and the price totals of other topologies are not documented; given values have no calculation.
+        undocumented = {
+            value.key.partition(".")[2]
+            for _, _, value in traced
+            if value.key not in by_key and "given." not in value.key
+        }
+        assert {key.partition(".")[0] for key in undocumented} <= {"demand", "price"}
 
 
 @pytest.mark.parametrize(
@@ -87,9 +104,9 @@ def test_an_input_that_is_a_result_is_that_of_the_calculation_it_names(path: Pat
         (list(range(14)), "days", "0; 1; 2; 3; 4; 5; 6; 7; 8; 9; 10; 11; … days"),
     ],
 )
-def test_an_input_is_written_in_its_unit(value: object, unit: str, words: str) -> None:
-    made = Calculation("key", Text("Title"), "nodes", {"nodes": value}, 1, "", units={"nodes": unit})
+def test_input_is_formatted_with_its_unit(value: object, unit: str, words: str) -> None:
+    calculation = Calculation("key", Text("Title"), "nodes", {"nodes": value}, 1, "", units={"nodes": unit})
     assert [
         text.replace("\u202f", " ").replace("\u00a0", " ")
-        for _, text in Formatter(ENGLISH, "EUR").calculation_inputs(made)
+        for _, text in Formatter(ENGLISH, "EUR").calculation_inputs(calculation)
     ] == [words]

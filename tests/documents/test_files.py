@@ -38,7 +38,7 @@ def test_german_files_have_german_names(edition: Edition, view: str, own: bool, 
     assert offer_file_name(offer, "pdf", edition, GERMAN, partner_workbook=own) == name
 
 
-def test_what_is_sent_names_its_revision() -> None:
+def test_sent_file_name_includes_the_revision() -> None:
     offer = replace(sample.offer("Muster"), revision="B")
     assert offer_file_name(offer, "pdf", language=GERMAN, sent=True) == "AN-2026-001_RevB_Muster_Angebot.pdf"
 
@@ -60,31 +60,35 @@ def test_names_of_any_script_stay_readable(customer: str, readable: str) -> None
     assert offer_file_name(sample.offer(customer), "pdf") == f"AN-2026-001_{readable}_offer.pdf"
 
 
-def test_a_long_name_is_cut_between_letters() -> None:
+def test_long_name_is_truncated_at_a_character_boundary() -> None:
     name = offer_file_name(sample.offer("云" * 300), "pdf")
-    # 100 bytes less "AN-2026-001_" (12) and "_offer.pdf" (10) are 78: 26 letters of three bytes.
+    # 100 bytes less "AN-2026-001_" (12) and "_offer.pdf" (10) leaves 78: 26 three-byte characters.
     assert name == f"AN-2026-001_{'云' * 26}_offer.pdf"
 
 
 @pytest.mark.parametrize("name", [*sample.HOSTILE.values(), "", "../../etc/passwd", "CON", "a" * 300, "\ud800x"])
-def test_hostile_names(name: str) -> None:
-    check(offer_file_name(replace(_OFFER, number=name, project=_named(name)), "pdf"))
+def test_hostile_names_give_safe_file_names(name: str) -> None:
+    assert_safe_file_name(offer_file_name(replace(_OFFER, number=name, project=_project_for_customer(name)), "pdf"))
 
 
 @given(st.text(max_size=300), st.text(max_size=300))
-def test_any_number_and_customer(number: str, customer: str) -> None:
-    check(offer_file_name(replace(_OFFER, number=number, project=_named(customer)), "xlsx", language=GERMAN, sent=True))
+def test_any_number_and_customer_give_a_safe_file_name(number: str, customer: str) -> None:
+    assert_safe_file_name(
+        offer_file_name(
+            replace(_OFFER, number=number, project=_project_for_customer(customer)), "xlsx", language=GERMAN, sent=True
+        )
+    )
 
 
-def check(name: str) -> None:
+def assert_safe_file_name(name: str) -> None:
     assert len(name.encode()) <= 100
     assert not set(name) & set('<>:"/\\|?* '), "Windows refuses these, and shells read them"
-    assert all(unicodedata.category(letter)[0] != "C" for letter in name), "no control signs, none that turn the line"
+    assert all(unicodedata.category(char)[0] != "C" for char in name), "no control signs, none that turn the line"
     assert not name.startswith((".", "-"))
     assert name.count(".") == 1
 
 
-def _named(customer: str):
+def _project_for_customer(customer: str):
     project = sample.project()
     return project.model_copy(update={"customer": project.customer.model_copy(update={"name": customer})})
 

@@ -1,4 +1,4 @@
-"""Lines in the columns of another system; that they add up is in ``test_equal_totals``."""
+"""Export of bill lines in other systems' column layouts; totals are checked in ``test_equal_totals``."""
 
 import csv
 import io
@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 
 from tests.documents import sample
-from tests.documents.test_equal_totals import rich
+from tests.documents.test_equal_totals import offer_with_all_kinds
 from wizard.documents.line_layouts import LAYOUT_FIELDS, bundled_layouts, lines_csv
 from wizard.flow.offer.positions import add_position
 from wizard.flow.offers import make_offer
@@ -15,25 +15,34 @@ from wizard.model.faults import FileFault
 from wizard.model.text import ENGLISH
 
 
-def rows(name):
-    return list(csv.DictReader(io.StringIO(lines_csv(rich(), ENGLISH, bundled_layouts()[name].read_bytes()).decode())))
+def exported_rows(layout_name):
+    return list(
+        csv.DictReader(
+            io.StringIO(
+                lines_csv(offer_with_all_kinds(), ENGLISH, bundled_layouts()[layout_name].read_bytes()).decode()
+            )
+        )
+    )
 
 
-def test_odoo_gets_the_head_once_and_no_option():
-    first, *others = rows("odoo")
-    assert (first["Order Reference"], first["Customer"]) == (rich().number, rich().project.customer.name)
+def test_odoo_export_has_order_fields_once_and_omits_options():
+    first, *others = exported_rows("odoo")
+    assert (first["Order Reference"], first["Customer"]) == (
+        offer_with_all_kinds().number,
+        offer_with_all_kinds().project.customer.name,
+    )
     assert not any(row["Order Reference"] or row["Customer"] for row in others)
     products = [row["order_line/product_id"] for row in others]
-    assert [one for one in products if one.startswith("Position")] == ["Position 0", "Position 4"]
+    assert [product for product in products if product.startswith("Position")] == ["Position 0", "Position 4"]
 
 
 def test_dolibarr_gets_the_reference_and_the_sums_of_each_line():
-    found = rows("dolibarr")
-    assert {row["cd.fk_propal"] for row in found} == {rich().number}
-    assert sum(Decimal(row["cd.total_ht"]) for row in found) == rich().total_net
+    rows = exported_rows("dolibarr")
+    assert {row["cd.fk_propal"] for row in rows} == {offer_with_all_kinds().number}
+    assert sum(Decimal(row["cd.total_ht"]) for row in rows) == offer_with_all_kinds().total_net
 
 
-def test_an_own_layout_keeps_its_separator_and_encoding_and_text_stays_text():
+def test_custom_layout_keeps_separator_and_encoding_and_escapes_text():
     project = add_position(sample.project(), "=Tür;{net}", unit_net=Decimal("-1.50"))
     offer = make_offer(project, sample.assessment(sample.design()), on=sample.DAY)
     layout = "Text;Stück;Preis\n{description};{quantity};{unit_net:comma}\n".encode("cp1252")
@@ -43,11 +52,11 @@ def test_an_own_layout_keeps_its_separator_and_encoding_and_text_stays_text():
 
 def test_every_field_has_a_value():
     assert b"{" not in lines_csv(
-        rich(), ENGLISH, ("all\n" + " ".join(f"{{{name}}}" for name in LAYOUT_FIELDS)).encode()
+        offer_with_all_kinds(), ENGLISH, ("all\n" + " ".join(f"{{{name}}}" for name in LAYOUT_FIELDS)).encode()
     )
 
 
 @pytest.mark.parametrize("layout", [b"", b"a,b\n", b"a,b\n{net}\n", b"a\n{purchase_net}", b"PK\x03\x04\x00\xff"])
-def test_what_is_no_layout_is_refused(layout):
+def test_invalid_layout_is_rejected(layout):
     with pytest.raises(FileFault):
-        lines_csv(rich(), ENGLISH, layout)
+        lines_csv(offer_with_all_kinds(), ENGLISH, layout)

@@ -1,4 +1,4 @@
-"""Every figure of a document leads to its calculation or its source; what does not is listed here, with its reason."""
+"""Every figure in a document links to its calculation or source; exceptions are listed here with reasons."""
 
 import io
 import re
@@ -22,14 +22,14 @@ from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.persistence.languages import language
 
-NO_CALCULATION = {
+EXEMPT_CHAPTERS = {
     "request": "what the customer said: it is the source",
     "changes": "each amount is explained by its cause, beside it",
     "search": "what the search did, for the vendor",
     "costing": "the vendor's own prices",
 }
 """Chapters whose figures are not calculated from anything."""
-GIVEN = {
+EXEMPT_LABELS = {
     **{("servers", title): "as the customer described them" for title in ("Count", "Cores", "Memory")},
     ("cover", "Contact"): "",
     ("cover", "Offer number"): "",
@@ -58,16 +58,16 @@ GIVEN = {
     ("cabling", "No."): "numbers the cables",
     ("cabling", "Gbit/s"): "speed of the part",
 }
-"""Labels by chapter that hold a number which nothing was calculated for."""
+"""Pairs of chapter and label whose number has no calculation."""
 
 
 @cache
-def offered(path: Path) -> Offer:
-    given = Project.model_validate_json(path.read_text(encoding="utf-8"))
+def detailed_offer(path: Path) -> Offer:
+    base_project = Project.model_validate_json(path.read_text(encoding="utf-8"))
     backup = {"wanted": True, "offsite": "one-way", "offsite_mbps": 100, "tape": True, "removable": True, "s3": True}
     costs = {"years": 5, "today_watts": 900, "today": [{"name": "Maintenance", "per_year_net": "4000.00"}]}
     project = Project.model_validate(
-        {**given.model_dump(mode="json"), "backup": backup, "offer": {"costs": costs, "discount_percent": 3}}
+        {**base_project.model_dump(mode="json"), "backup": backup, "offer": {"costs": costs, "discount_percent": 3}}
     )
     sizer = bundled_sizer()
     assessment = sizer.size(project, DAY)
@@ -76,92 +76,94 @@ def offered(path: Path) -> Offer:
     return offer_with_drill_results(build_full_offer(project, assessment, sizer.size, on=DAY))
 
 
-def anchors(document: Document) -> set[str]:
-    found = {block.anchor for block in document.blocks if isinstance(block, Heading | Derivation) and block.anchor}
-    return found | {
+def document_anchors(document: Document) -> set[str]:
+    block_anchors = {
+        block.anchor for block in document.blocks if isinstance(block, Heading | Derivation) and block.anchor
+    }
+    return block_anchors | {
         row.anchor for block in document.blocks if isinstance(block, Table) for row in block.rows if row.anchor
     }
 
 
-def figures(document: Document) -> Iterator[tuple[str, str, str, str | None]]:
-    """Yield chapter, label, figure and link of all that has a digit in a place for figures."""
+def document_figures(document: Document) -> Iterator[tuple[str, str, str, str | None]]:
+    """Yield the chapter, label, value and link of every fact, key figure and numeric table cell."""
     chapter = "cover"
     for block in document.blocks:
         match block:
             case Heading(1, _, anchor):
                 chapter = anchor
             case CoverBlock():
-                yield from ((chapter, each.label, each.value, each.link) for each in (*block.facts, *block.figures))
-                yield from _of_table(chapter, block.sums)
-            case KeyFigures(figures=every):
-                yield from ((chapter, each.label, each.value, each.link) for each in every)
-            case FactList(facts=every):
-                yield from ((chapter, each.label, each.value, each.link) for each in every)
+                yield from ((chapter, item.label, item.value, item.link) for item in (*block.facts, *block.figures))
+                yield from _table_figures(chapter, block.sums)
+            case KeyFigures(figures=items):
+                yield from ((chapter, item.label, item.value, item.link) for item in items)
+            case FactList(facts=items):
+                yield from ((chapter, item.label, item.value, item.link) for item in items)
             case Table():
-                yield from _of_table(chapter, block)
+                yield from _table_figures(chapter, block)
 
 
-def _of_table(chapter: str, table: Table) -> Iterator[tuple[str, str, str, str | None]]:
+def _table_figures(chapter: str, table: Table) -> Iterator[tuple[str, str, str, str | None]]:
     for row in table.rows:
         if row.role not in ("body", "total"):
             continue
         for number, (column, cell) in enumerate(zip(table.columns, row.cells, strict=True)):
-            if (column.kind != "text" or column.title == "Sufficient for") and not _sum(table, row):
+            if (column.kind != "text" or column.title == "Sufficient for") and not _is_column_total(table, row):
                 yield chapter, column.title, str(cell), row.links[number] if number < len(row.links) else None
 
 
-def _sum(table: Table, row: Row) -> bool:
-    """Tell whether a row only adds up what stands above it in the same column."""
+def _is_column_total(table: Table, row: Row) -> bool:
+    """Return whether a row is only the total of the rows above it."""
     return row.role == "total" and not row.links and row is not table.rows[0]
 
 
-def unlinked(document: Document) -> list[tuple[str, str, str, str | None]]:
-    known = anchors(document)
+def unlinked_figures(document: Document) -> list[tuple[str, str, str, str | None]]:
+    anchors = document_anchors(document)
     return [
         (chapter, label, figure, link)
-        for chapter, label, figure, link in figures(document)
+        for chapter, label, figure, link in document_figures(document)
         if re.search(r"\d", figure)
-        and link not in known
-        and chapter not in NO_CALCULATION
-        and (chapter, label) not in GIVEN
-        and not (chapter == "sums" and label.startswith("Amount"))  # the sums lead to the bill, and add up themselves
+        and link not in anchors
+        and chapter not in EXEMPT_CHAPTERS
+        and (chapter, label) not in EXEMPT_LABELS
+        and not (chapter == "sums" and label.startswith("Amount"))  # totals link to the bill or are plain sums
     ]
 
 
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
-def test_every_figure_leads_to_its_calculation_or_source(path: Path) -> None:
-    document = offer_document(offered(path), language("en"))
-    assert unlinked(document) == []
-    assert sum(link is not None for *_, link in figures(document)) > 60
+def test_every_figure_links_to_its_calculation_or_source(path: Path) -> None:
+    document = offer_document(detailed_offer(path), language("en"))
+    assert unlinked_figures(document) == []
+    assert sum(link is not None for *_, link in document_figures(document)) > 60
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
-def test_the_links_stand_in_the_file(code: str) -> None:
+def test_links_are_written_to_the_pdf(code: str) -> None:
     path = next(path for path in EXAMPLES if path.stem == "small-company-ha")
-    document = offer_document(offered(path), language(code))
-    wanted = sum(link in anchors(document) for *_, link in figures(document))
+    document = offer_document(detailed_offer(path), language(code))
+    figure_links = sum(link in document_anchors(document) for *_, link in document_figures(document))
     headings = sum(isinstance(block, Heading) for block in document.blocks)
     rules = sum(len(block.rules) for block in document.blocks if isinstance(block, Derivation))
-    with pikepdf.open(io.BytesIO(pdf(offered(path), language(code)))) as file:
+    with pikepdf.open(io.BytesIO(pdf(detailed_offer(path), language(code)))) as file:
         pages = {page.obj.objgen for page in file.pages}
-        there = [each.Dest[0].objgen for page in file.pages for each in page.get("/Annots", []) if "/Dest" in each]
-    assert set(there) <= pages
-    assert len(there) >= wanted + headings + rules, "contents, rules and figures"
+        targets = [link.Dest[0].objgen for page in file.pages for link in page.get("/Annots", []) if "/Dest" in link]
+    assert set(targets) <= pages
+    assert len(targets) >= figure_links + headings + rules, "contents, rules and figures"
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
 @pytest.mark.parametrize("name", ["two-sites", "small-company-ha"])
-def test_figures_of_the_workbook_lead_to_their_calculations(name: str, code: str) -> None:
-    offer = offered(next(path for path in EXAMPLES if path.stem == name))
+def test_workbook_figures_link_to_their_calculations(name: str, code: str) -> None:
+    offer = detailed_offer(next(path for path in EXAMPLES if path.stem == name))
     book = openpyxl.load_workbook(io.BytesIO(workbook(offer, language(code))))
-    speech = language(code)
-    target = speech.translate("Calculations")
-    for title, fewest in (("Capacity", 12), ("Backup", 18), ("Network", 1), ("Cost over the years", 1)):
-        sheet = book[speech.translate(title)]
+    locale = language(code)
+    target = locale.translate("Calculations")
+    for title, minimum in (("Capacity", 12), ("Backup", 18), ("Network", 1), ("Cost over the years", 1)):
+        sheet = book[locale.translate(title)]
         links = [cell for row in sheet.iter_rows() for cell in row if cell.hyperlink]
-        assert len(links) >= fewest, title
+        assert len(links) >= minimum, title
         for cell in links:
-            there, place = cell.hyperlink.location.replace("$", "").split("!")
-            assert there.strip("'") == target
-            assert str(cell.value).replace("$", "").startswith(f"={cell.hyperlink.location}".replace("$", "")), place
-            assert book[target][place].value is not None
+            sheet_name, address = cell.hyperlink.location.replace("$", "").split("!")
+            assert sheet_name.strip("'") == target
+            assert str(cell.value).replace("$", "").startswith(f"={cell.hyperlink.location}".replace("$", "")), address
+            assert book[target][address].value is not None

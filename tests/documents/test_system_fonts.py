@@ -1,4 +1,4 @@
-"""Characters that the bundled fonts lack come from an installed font, or the field is named."""
+"""Characters missing from the bundled fonts use an installed font, or the affected field is reported."""
 
 import json
 import shutil
@@ -27,7 +27,7 @@ def font_folder(tmp_path, monkeypatch):
         cache.cache_clear()
 
 
-def quote(tmp_path, name):
+def quote_first_page(tmp_path, name):
     project = json.loads((asset_folder(AssetKind.TEMPLATES) / "examples" / "branch-shop.json").read_bytes())
     project["customer"] = {"name": name, "language": "en"}
     (tmp_path / "project.json").write_text(json.dumps(project))
@@ -38,10 +38,10 @@ def quote(tmp_path, name):
 
 def test_an_installed_font_prints_the_name(tmp_path, font_folder, capsys):
     shutil.copy(need_file("/usr/share/fonts/truetype/wqy/wqy-microhei.ttc"), font_folder)
-    assert "示例サンプル Łódź" in quote(tmp_path, "示例サンプル Łódź")
+    assert "示例サンプル Łódź" in quote_first_page(tmp_path, "示例サンプル Łódź")
     assert capsys.readouterr().err == ""
 
 
-def test_without_a_font_the_field_is_named(tmp_path, font_folder, capsys):
-    assert "□□ Łódź" in quote(tmp_path, "示例 Łódź")
+def test_without_a_font_the_field_is_reported(tmp_path, font_folder, capsys):
+    assert "□□ Łódź" in quote_first_page(tmp_path, "示例 Łódź")
     assert "Customer: no installed font contains the characters 示 例," in capsys.readouterr().err

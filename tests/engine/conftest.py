@@ -1,11 +1,11 @@
-"""Small projects and parts for the tests of the engine."""
+"""Small projects and catalogues for the engine tests."""
 
 from datetime import date
 
 import pytest
 from hypothesis import settings
 
-from tests.examples import ASKED
+from tests.examples import EXAMPLES_OVERRIDE
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.horizon import project_demand
@@ -18,21 +18,21 @@ from wizard.persistence.rulebook import bundled_rulebook
 
 DAY = date(2026, 11, 22)
 
-if ASKED is not None:
-    settings.register_profile("asked", max_examples=int(ASKED), deadline=None, derandomize=False)
+if EXAMPLES_OVERRIDE is not None:
+    settings.register_profile("asked", max_examples=int(EXAMPLES_OVERRIDE), deadline=None, derandomize=False)
     settings.load_profile("asked")
 
 
 def make_project(**parts) -> Project:
-    """A project of ten middling guests, with any part replaced."""
-    plain = {
+    """Return a project of ten medium-sized guests; `parts` replace its top-level fields."""
+    defaults = {
         "format": "rackwright-project/1",
         "title": "Beispiel",
         "workload": {"groups": [group()], "years": 0},
         "existing": {"quorum_host": True, "switch_gbps": 10},
         "backup": {"wanted": False},
     }
-    return Project.model_validate({**plain, **parts})
+    return Project.model_validate({**defaults, **parts})
 
 
 def group(**parts) -> dict:
@@ -45,17 +45,18 @@ def make_context(project: Project, catalogue=None, rules=None) -> Context:
     return Context(answers, project_demand(answers, Ledger(rules)), catalogue or bundled_catalogue(), rules, DAY)
 
 
-def corner():
-    """A corner of the catalogue with parts of every kind, so that thousands of projects are judged in minutes."""
+def small_catalogue():
+    """Return a catalogue subset with every kind of part, small enough to size thousands of projects in minutes."""
     full = bundled_catalogue()
     return full.model_copy(
         update={
             "platforms": tuple(
-                one
-                for one in full.platforms
-                if one.id in ("am5-1u", "sp6-1u-10n", "sp5-2u-24n", "sr665-v3", "backup-2u-12lff", "backup-4u-36lff")
+                platform
+                for platform in full.platforms
+                if platform.id
+                in ("am5-1u", "sp6-1u-10n", "sp5-2u-24n", "sr665-v3", "backup-2u-12lff", "backup-4u-36lff")
             ),
-            "cpus": tuple(one for one in full.cpus if one.family.startswith(("SP", "AM5")))[::3],
+            "cpus": tuple(cpu for cpu in full.cpus if cpu.family.startswith(("SP", "AM5")))[::3],
             "drives": full.drives[1:5] + full.drives[12:15] + full.drives[-1:],
         }
     )
@@ -71,8 +72,8 @@ def catalogue():
     return bundled_catalogue()
 
 
-def votes(rules, nodes, qdevice=False, tie_breaker=False, failures=1):
-    """Return the votes of a cluster of so many nodes."""
+def quorum_for_nodes(rules, nodes, qdevice=False, tie_breaker=False, failures=1):
+    """Return the quorum figures for a cluster of `nodes` nodes."""
     shape = Shape(
         Topology.HCI_CEPH, nodes, 1, failures, StorageKind.CEPH, 3, (), qdevice=qdevice, tie_breaker=tie_breaker
     )

@@ -1,11 +1,11 @@
-"""Designs of single topologies, for tests that look at one and not at all of them."""
+"""Helpers that size a single topology, for tests that do not need a full assessment."""
 
 from __future__ import annotations
 
 from functools import cache
 from typing import Any
 
-from tests.engine.choice.choices import KINDS
+from tests.engine.choice.choices import SPECS_BY_TOPOLOGY
 from tests.engine.conftest import make_context, make_project
 from wizard.engine.backup.extras import plan_backup
 from wizard.engine.choice.search_cache import SearchCache
@@ -17,35 +17,35 @@ from wizard.model.project import Project, Topology
 from wizard.persistence.catalogues import bundled_catalogue
 
 
-def judged(topology: str, parts: dict[str, Any] | None = None) -> JudgedTopology:
-    """Return what is said of a topology for the small project of the tests, with any part of it replaced."""
-    return _remembered(Topology(topology), make_project(**(parts or {})).model_dump_json())
+def topology_result(topology: str, parts: dict[str, Any] | None = None) -> JudgedTopology:
+    """Return a topology's result for the default test project; `parts` replace its top-level fields."""
+    return _judge_cached(Topology(topology), make_project(**(parts or {})).model_dump_json())
 
 
-def design(topology: str, parts: dict[str, Any] | None = None) -> Design:
-    """Return the design of a topology that such a project can have."""
-    return _designed(judged(topology, parts))
+def design_for(topology: str, parts: dict[str, Any] | None = None) -> Design:
+    """Return a topology's design for the default test project; fail if the topology is excluded."""
+    return _require_design(topology_result(topology, parts))
 
 
-def made_of(catalogue: Catalogue, topology: Topology, project: Project) -> Design:
-    """Return the design of a topology that is made of the parts of one catalogue."""
-    return _designed(judge(catalogue, topology, project))
+def design_from_catalogue(catalogue: Catalogue, topology: Topology, project: Project) -> Design:
+    """Return a topology's design built from the parts of `catalogue`."""
+    return _require_design(judge_with_catalogue(catalogue, topology, project))
 
 
 @cache
-def _remembered(topology: Topology, project: str) -> JudgedTopology:
-    return judge(bundled_catalogue(), topology, Project.model_validate_json(project))
+def _judge_cached(topology: Topology, project_json: str) -> JudgedTopology:
+    return judge_with_catalogue(bundled_catalogue(), topology, Project.model_validate_json(project_json))
 
 
-def judge(catalogue: Catalogue, topology: Topology, project: Project) -> JudgedTopology:
-    """Return what is said of a topology with the parts of one catalogue."""
-    workshop = SearchCache(make_context(project, catalogue))
-    backup = plan_backup(workshop)
+def judge_with_catalogue(catalogue: Catalogue, topology: Topology, project: Project) -> JudgedTopology:
+    """Return a topology's result using the parts of `catalogue`."""
+    cache = SearchCache(make_context(project, catalogue))
+    backup = plan_backup(cache)
     if topology is Topology.FLEET:
-        return size_fleet(workshop.context, backup)
-    return size_topology(KINDS[topology], workshop, backup)
+        return size_fleet(cache.context, backup)
+    return size_topology(SPECS_BY_TOPOLOGY[topology], cache, backup)
 
 
-def _designed(found: JudgedTopology) -> Design:
-    assert found.design is not None, [str(one.text) for one in found.reasons]
-    return found.design
+def _require_design(result: JudgedTopology) -> Design:
+    assert result.design is not None, [str(reason.text) for reason in result.reasons]
+    return result.design

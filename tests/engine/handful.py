@@ -1,11 +1,11 @@
-"""A catalogue with one part of each kind, so that what a design consists of can be worked out by hand."""
+"""A catalogue with about one part of each kind, so that expected designs are easy to derive."""
 
 from __future__ import annotations
 
 from wizard.model.catalogue import Catalogue
 from wizard.persistence.catalogues import bundled_catalogue
 
-KEPT = {
+PART_IDS = {
     "platforms": ("sp6-1u-10n", "backup-2u-12lff"),
     "cpus": ("epyc-8124p",),
     "memory": ("ram-rdimm-32",),
@@ -19,10 +19,11 @@ KEPT = {
 }
 
 
-def handful(**others: tuple[str, ...]) -> Catalogue:
-    """Return the bundled catalogue with these parts, or others of a kind; with its cables and its subscriptions."""
+def minimal_catalogue(**overrides: tuple[str, ...]) -> Catalogue:
+    """Return the bundled catalogue reduced to `PART_IDS` or `overrides`, keeping cables and subscriptions."""
     full = bundled_catalogue()
     kept = {
-        name: tuple(one for one in getattr(full, name) if one.id in ids) for name, ids in {**KEPT, **others}.items()
+        name: tuple(part for part in getattr(full, name) if part.id in ids)
+        for name, ids in {**PART_IDS, **overrides}.items()
     }
     return full.replaced({**full.groups, **kept})

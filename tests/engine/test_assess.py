@@ -1,4 +1,4 @@
-"""The whole way: every topology judged, every figure explained, the bill adds up, the cheapest is recommended."""
+"""Full assessments: every topology is judged, figures have calculations, and the cheapest is recommended."""
 
 import dataclasses
 from decimal import Decimal
@@ -40,16 +40,16 @@ PROJECTS = {
 }
 
 
-def size(catalogue, rulebook, **parts):
+def assess_project(catalogue, rulebook, **parts):
     return assess(make_project(**parts), catalogue, rulebook, DAY)
 
 
 @pytest.fixture(params=PROJECTS, scope="module")
 def assessment(request, catalogue, rules):
-    return size(catalogue, rules, **PROJECTS[request.param])
+    return assess_project(catalogue, rules, **PROJECTS[request.param])
 
 
-def designs(assessment):
+def feasible_designs(assessment):
     for judged in assessment.topologies:
         if judged.design is not None:
             yield judged, judged.design
@@ -62,27 +62,30 @@ def test_every_topology_is_judged_in_order(assessment):
         assert excluded == (judged.design is None) == bool(judged.reasons)
 
 
-def test_reasons_say_it_in_figures(assessment):
+def test_exclusion_reasons_have_sources_and_figures(assessment):
     for judged in assessment.topologies:
         assert all(reason.source and reason.rule for reason in judged.reasons)
-        assert not judged.reasons or any(any(sign.isdigit() for sign in str(reason.text)) for reason in judged.reasons)
+        assert not judged.reasons or any(any(char.isdigit() for char in str(reason.text)) for reason in judged.reasons)
 
 
 def test_every_calculation_gives_its_result(assessment):
-    every = [*assessment.calculations, *(one for _, design in designs(assessment) for one in design.calculations)]
-    assert every
-    for one in every:
-        assert compile_formula(one.formula).evaluate(one.inputs) == one.result, one.key
-        assert set(one.rules) <= set(assessment.rule_sources)
+    calculations = [
+        *assessment.calculations,
+        *(calculation for _, design in feasible_designs(assessment) for calculation in design.calculations),
+    ]
+    assert calculations
+    for calculation in calculations:
+        assert compile_formula(calculation.formula).evaluate(calculation.inputs) == calculation.result, calculation.key
+        assert set(calculation.rules) <= set(assessment.rule_sources)
 
 
-FIGURES = ("compute", "storage", "quorum", "power", "price", "recovery", "traffic")
+FIGURE_RECORDS = ("compute", "storage", "quorum", "power", "price", "recovery", "traffic")
 
 
 def test_every_figure_of_a_design_has_its_calculation(assessment):
-    for judged, design in designs(assessment):
-        made = {one.key: one.result for one in design.calculations}
-        for part in FIGURES:
+    for judged, design in feasible_designs(assessment):
+        results = {calculation.key: calculation.result for calculation in design.calculations}
+        for part in FIGURE_RECORDS:
             if judged.id is Topology.FLEET and part in ("quorum", "recovery"):
                 continue
             record = getattr(design, part)
@@ -90,13 +93,18 @@ def test_every_figure_of_a_design_has_its_calculation(assessment):
                 continue
             for field in dataclasses.fields(record):
                 value = getattr(record, field.name)
-                given = isinstance(value, bool) or field.name in ("failures_tolerated", "copies", "min_size", "years")
-                if isinstance(value, int | Fraction | Decimal) and not given:
-                    assert made.get(f"{part}.{field.name}") == value, f"{judged.id}: {part}.{field.name}"
+                is_input = isinstance(value, bool) or field.name in (
+                    "failures_tolerated",
+                    "copies",
+                    "min_size",
+                    "years",
+                )
+                if isinstance(value, int | Fraction | Decimal) and not is_input:
+                    assert results.get(f"{part}.{field.name}") == value, f"{judged.id}: {part}.{field.name}"
 
 
-def test_the_bill_is_the_price(assessment, catalogue):
-    for judged, design in designs(assessment):
+def test_bill_lines_add_up_to_the_price(assessment, catalogue):
+    for judged, design in feasible_designs(assessment):
         once = sum((line.net for line in design.bill if line.per == "once"), Decimal(0))
         yearly = sum((line.net for line in design.bill if line.per == "year"), Decimal(0))
         assert (design.price.once_net, design.price.per_year_net) == (once, yearly)
@@ -109,8 +117,8 @@ def test_the_bill_is_the_price(assessment, catalogue):
         assert positions == sorted(set(positions)), judged.id
 
 
-def test_what_is_promised_is_enough(assessment):
-    for _, design in designs(assessment):
+def test_capacity_covers_demand(assessment):
+    for _, design in feasible_designs(assessment):
         compute, storage = design.compute, design.storage
         assert compute.cores_available >= compute.cores_needed
         assert compute.cores_after_failure >= compute.cores_needed_after_failure
@@ -118,20 +126,20 @@ def test_what_is_promised_is_enough(assessment):
         assert compute.memory_after_failure_bytes >= compute.memory_needed_after_failure_bytes
         assert storage.usable_bytes >= storage.needed_bytes
         assert str(compute.placement_after_failure) in ("every guest placed", "every guest with HA placed")
-        assert not [one for one in design.findings if one.level is Level.BLOCKER]
+        assert not [finding for finding in design.findings if finding.level is Level.BLOCKER]
 
 
 def test_the_drives_are_minimal(catalogue, rules):
     """One drive fewer in each node would not do."""
     from wizard.engine.capacity import ceph
 
-    found = size(catalogue, rules, workload={"groups": [group(count=60, disk="1 TiB")], "years": 0})
-    design = found.judged(Topology.HCI_CEPH).design
+    assessment = assess_project(catalogue, rules, workload={"groups": [group(count=60, disk="1 TiB")], "years": 0})
+    design = assessment.judged(Topology.HCI_CEPH).design
     nodes = design.nodes[0]
     osd = next(drive for drive in nodes.drives if drive.use == "osd")
     assert osd.count > 4
-    less = ceph.homogeneous_usable_bytes(nodes.count, osd.count - 1, osd.bytes, 3, 1, rules)
-    assert less < design.storage.needed_bytes
+    reduced_bytes = ceph.homogeneous_usable_bytes(nodes.count, osd.count - 1, osd.bytes, 3, 1, rules)
+    assert reduced_bytes < design.storage.needed_bytes
 
 
 def test_the_cheapest_that_fits_is_recommended(assessment):
@@ -142,27 +150,29 @@ def test_the_cheapest_that_fits_is_recommended(assessment):
     assert assessment.best.rank == 1
 
 
-def test_a_budget_that_does_not_suffice(catalogue, rules):
-    free = size(catalogue, rules)
-    total = free.best.design.price.total_net
-    exact = size(catalogue, rules, budget={"net": f"{total:.2f}"})
+def test_budget_one_cent_short_is_over_budget(catalogue, rules):
+    unlimited = assess_project(catalogue, rules)
+    total = unlimited.best.design.price.total_net
+    exact = assess_project(catalogue, rules, budget={"net": f"{total:.2f}"})
     assert exact.best.verdict is Verdict.FITS
-    short = size(catalogue, rules, budget={"net": f"{total - Decimal('0.01'):.2f}"})
+    short = assess_project(catalogue, rules, budget={"net": f"{total - Decimal('0.01'):.2f}"})
     assert short.best.verdict is Verdict.OVER_BUDGET
     assert short.best.missing_net == Decimal("0.01")
-    assert short.recommended == free.recommended
+    assert short.recommended == unlimited.recommended
     assert "0.01" in str(short.recommendation)
 
 
 def test_the_same_inputs_give_the_same_bytes(catalogue, rules):
-    first, second = (ASSESSMENT_ADAPTER.dump_json(size(catalogue, rules, **PROJECTS["grown"])) for _ in range(2))
+    first, second = (
+        ASSESSMENT_ADAPTER.dump_json(assess_project(catalogue, rules, **PROJECTS["grown"])) for _ in range(2)
+    )
     assert first == second
 
 
 def test_a_pinned_topology_is_sized_where_another_is_cheaper(catalogue, rules):
-    found = size(catalogue, rules, preferences={"topology": "hci-ceph"})
-    assert found.recommended is Topology.HCI_CEPH
-    assert found.judged(Topology.HCI_CEPH_MESH).rank == 1
+    assessment = assess_project(catalogue, rules, preferences={"topology": "hci-ceph"})
+    assert assessment.recommended is Topology.HCI_CEPH
+    assert assessment.judged(Topology.HCI_CEPH_MESH).rank == 1
 
 
 @pytest.mark.parametrize(
@@ -184,31 +194,33 @@ def test_a_pinned_topology_is_sized_where_another_is_cheaper(catalogue, rules):
         ({"sites": TWO_SITES["sites"][:2]}, "stretch-ceph", "specifies none"),
     ],
 )
-def test_exclusions_name_what_is_missing(catalogue, rules, parts, excluded, because):
-    judged = size(catalogue, rules, **parts).judged(Topology(excluded))
+def test_exclusions_name_the_unmet_requirement(catalogue, rules, parts, excluded, because):
+    judged = assess_project(catalogue, rules, **parts).judged(Topology(excluded))
     assert judged.verdict is Verdict.EXCLUDED
-    assert any(because in str(reason.text) for reason in judged.reasons), [str(one.text) for one in judged.reasons]
+    assert any(because in str(reason.text) for reason in judged.reasons), [
+        str(reason.text) for reason in judged.reasons
+    ]
 
 
 def test_two_sites_without_a_third_become_two_clusters(catalogue, rules):
-    asked = {"sites": TWO_SITES["sites"][:2], "availability": {"survive_site_loss": True}}
-    bare = size(catalogue, rules, **asked)
-    assert bare.recommended is None
-    assert "no VM can be restored" in str(bare.judged(Topology.FLEET).reasons[0].text)
-    found = size(catalogue, rules, **asked, backup={"wanted": True})
-    assert found.recommended is Topology.FLEET
-    assert any("no automatic failover" in str(one.text) for one in found.best.design.findings)
-    # Each site has room for everything, and a backup server of its own.
-    sites = found.best.design.per_site
-    assert [one.site for one in sites] == ["Wien", "Graz"]
-    assert all(one.design.compute.memory_after_failure_bytes >= found.demand.memory_bytes for one in sites)
-    assert [nodes.site for nodes in found.best.design.nodes if nodes.role == "backup"] == ["Wien", "Graz"]
+    parts = {"sites": TWO_SITES["sites"][:2], "availability": {"survive_site_loss": True}}
+    without_backup = assess_project(catalogue, rules, **parts)
+    assert without_backup.recommended is None
+    assert "no VM can be restored" in str(without_backup.judged(Topology.FLEET).reasons[0].text)
+    assessment = assess_project(catalogue, rules, **parts, backup={"wanted": True})
+    assert assessment.recommended is Topology.FLEET
+    assert any("no automatic failover" in str(finding.text) for finding in assessment.best.design.findings)
+    # Each site has capacity for all guests, and its own backup server.
+    sites = assessment.best.design.per_site
+    assert [entry.site for entry in sites] == ["Wien", "Graz"]
+    assert all(entry.design.compute.memory_after_failure_bytes >= assessment.demand.memory_bytes for entry in sites)
+    assert [nodes.site for nodes in assessment.best.design.nodes if nodes.role == "backup"] == ["Wien", "Graz"]
 
 
-def test_a_stretch_cluster_carries_everything_at_one_site(catalogue, rules):
-    found = size(catalogue, rules, **PROJECTS["stretch"])
-    design = found.best.design
-    assert found.recommended is Topology.STRETCH_CEPH
+def test_stretch_cluster_runs_all_guests_at_one_site(catalogue, rules):
+    assessment = assess_project(catalogue, rules, **PROJECTS["stretch"])
+    design = assessment.best.design
+    assert assessment.recommended is Topology.STRETCH_CEPH
     assert design.compute.memory_after_failure_bytes * 2 == design.compute.memory_available_bytes
     assert design.quorum.tie_breaker
     assert {nodes.site for nodes in design.nodes if nodes.role == "compute"} == {"Wien", "Graz"}
@@ -217,58 +229,66 @@ def test_a_stretch_cluster_carries_everything_at_one_site(catalogue, rules):
     assert design.recovery.site_loss_survived
 
 
-def test_ports_per_node_as_the_tables_say(catalogue, rules):
-    ha = size(catalogue, rules, preferences={"max_nodes_per_site": 3})
+def test_ports_per_node_match_the_tables(catalogue, rules):
+    ha = assess_project(catalogue, rules, preferences={"max_nodes_per_site": 3})
     assert ha.judged(Topology.HCI_CEPH).design.ports_per_node == 5
     assert ha.judged(Topology.HCI_CEPH_MESH).design.ports_per_node == 5
-    san = size(catalogue, rules, existing=SAN)
+    san = assess_project(catalogue, rules, existing=SAN)
     assert san.judged(Topology.CLUSTER_SHARED).design.ports_per_node == 3  # and two Fibre Channel ports
-    replicated = size(catalogue, rules, availability={"ha": True, "rpo_minutes": 15})
+    replicated = assess_project(catalogue, rules, availability={"ha": True, "rpo_minutes": 15})
     assert replicated.judged(Topology.TWO_NODE_REPLICATED).design.ports_per_node == 4
     assert replicated.judged(Topology.CLUSTER_REPLICATED).design.ports_per_node == 5
 
 
-def test_replication_keeps_the_loss_that_was_asked_for(catalogue, rules):
-    for asked in (2, 15, 16, 60):
-        found = size(catalogue, rules, availability={"ha": True, "rpo_minutes": asked})
-        design = found.judged(Topology.TWO_NODE_REPLICATED).design
-        assert 1 < design.recovery.rpo_minutes <= asked
+def test_replication_meets_the_requested_rpo(catalogue, rules):
+    for rpo in (2, 15, 16, 60):
+        assessment = assess_project(catalogue, rules, availability={"ha": True, "rpo_minutes": rpo})
+        design = assessment.judged(Topology.TWO_NODE_REPLICATED).design
+        assert 1 < design.recovery.rpo_minutes <= rpo
 
 
 def test_the_largest_guest_fits_one_node_after_the_failure(catalogue, rules):
     groups = [group(count=30), group(name="database", count=1, memory="700 GiB", vcpus=48)]
-    found = size(catalogue, rules, workload={"groups": groups, "years": 0})
-    for _, design in designs(found):
-        per_node = next(one.result for one in design.calculations if one.key == "compute.guest_memory_per_node")
+    assessment = assess_project(catalogue, rules, workload={"groups": groups, "years": 0})
+    for _, design in feasible_designs(assessment):
+        per_node = next(
+            calculation.result
+            for calculation in design.calculations
+            if calculation.key == "compute.guest_memory_per_node"
+        )
         assert per_node >= 700 * GIB
 
 
 def test_defaults_are_listed(catalogue, rules):
-    found = size(catalogue, rules)
-    keys = {one.key for one in found.assumptions}
+    assessment = assess_project(catalogue, rules)
+    keys = {assumption.key for assumption in assessment.assumptions}
     assert {"availability.ha", "workload.vcpus_per_core", "budget.net", "preferences.subscription"} <= keys
-    told = size(catalogue, rules, availability={"ha": True, "node_failures": 1, "disk_failures": 1, "rpo_minutes": 0})
-    assert not {one.key for one in told.assumptions} & {"availability.ha", "availability.rpo_minutes"}
+    explicit = assess_project(
+        catalogue, rules, availability={"ha": True, "node_failures": 1, "disk_failures": 1, "rpo_minutes": 0}
+    )
+    assert not {assumption.key for assumption in explicit.assumptions} & {"availability.ha", "availability.rpo_minutes"}
 
 
-def test_defaults_of_a_part_that_says_something_else_are_listed_too(catalogue, rules):
+def test_defaults_of_partly_specified_sections_are_listed(catalogue, rules):
     """The headless contract: the assessment lists each default that it used."""
     sites = [{"name": "A"}, {"name": "B"}]
-    found = size(catalogue, rules, sites=sites, availability={"node_failures": 1}, backup={"tape": False})
-    keys = {one.key for one in found.assumptions}
+    assessment = assess_project(
+        catalogue, rules, sites=sites, availability={"node_failures": 1}, backup={"tape": False}
+    )
+    keys = {assumption.key for assumption in assessment.assumptions}
     assert {"availability.ha", "availability.survive_site_loss", "backup.wanted", "workload.groups.iops"} <= keys
     assert "existing.storage" in keys
-    without = size(catalogue, rules, availability={"ha": False})
-    assert {"sites", "availability.rpo_minutes"} <= {one.key for one in without.assumptions}
-    assert "availability.ha" not in {one.key for one in without.assumptions}
+    without = assess_project(catalogue, rules, availability={"ha": False})
+    assert {"sites", "availability.rpo_minutes"} <= {assumption.key for assumption in without.assumptions}
+    assert "availability.ha" not in {assumption.key for assumption in without.assumptions}
 
 
 def test_a_changed_rule_is_printed(catalogue, rules):
-    found = size(catalogue, rules, rules={"backup.compression": 2})
-    (changed,) = found.rules_changed
+    assessment = assess_project(catalogue, rules, rules={"backup.compression": 2})
+    (changed,) = assessment.rules_changed
     assert changed.key == "backup.compression"
     assert "1.7" in str(changed.text)
-    assert found.fingerprint != size(catalogue, rules).fingerprint
+    assert assessment.fingerprint != assess_project(catalogue, rules).fingerprint
 
 
 @pytest.mark.parametrize(
@@ -280,32 +300,32 @@ def test_a_changed_rule_is_printed(catalogue, rules):
         ({"rules": {"ceph.min_size": 1}}, r"^rules: "),
     ],
 )
-def test_what_cannot_be_sized_is_said(catalogue, rules, parts, message):
+def test_invalid_project_error_names_the_field(catalogue, rules, parts, message):
     with pytest.raises(ValueError, match=message):
-        size(catalogue, rules, **parts)
+        assess_project(catalogue, rules, **parts)
 
 
 def test_hostile_names_pass(catalogue, rules):
     name = "<b>&\"=cmd|' /C calc'!A0 🙂 שלום {n} {0} %s " + "x" * 10_000
-    found = size(
+    assessment = assess_project(
         catalogue,
         rules,
         title=name[:9000],
         workload={"groups": [group(name=name[:10_000])], "years": 0},
         sites=[{"name": name[:100]}],
     )
-    assert found.best is not None
-    assert ASSESSMENT_ADAPTER.dump_json(found)
+    assert assessment.best is not None
+    assert ASSESSMENT_ADAPTER.dump_json(assessment)
 
 
-def test_backup_holds_what_is_stored(catalogue, rules):
-    found = size(
+def test_backup_capacity_covers_the_stored_data(catalogue, rules):
+    assessment = assess_project(
         catalogue,
         rules,
         workload={"groups": [group(count=100, disk="100 GiB")], "years": 0},
         backup={"wanted": True, "keep": {"daily": 7, "weekly": 4}, "daily_change_percent": 2},
     )
-    backup = found.best.design.backup
+    backup = assessment.best.design.backup
     assert backup.snapshots_kept == 11
     # The model's example: 10 TiB used, weekly collection, 2 % a day give 8.0, 8.5 and 10.4 TiB.
     scale = Fraction(100 * 100, 10 * 1024)
@@ -315,103 +335,110 @@ def test_backup_holds_what_is_stored(catalogue, rules):
 
 
 def test_guests_that_want_no_ha_need_no_cluster(catalogue, rules):
-    found = size(catalogue, rules, workload={"groups": [group(ha=False)], "years": 0}, backup={"wanted": True})
-    assert found.best.design.compute.failures_tolerated == 0
-    assert found.recommended in (Topology.SINGLE_ZFS, Topology.SINGLE_RAID)
+    assessment = assess_project(
+        catalogue, rules, workload={"groups": [group(ha=False)], "years": 0}, backup={"wanted": True}
+    )
+    assert assessment.best.design.compute.failures_tolerated == 0
+    assert assessment.recommended in (Topology.SINGLE_ZFS, Topology.SINGLE_RAID)
 
 
 def test_without_ha_nothing_restarts_by_itself(catalogue, rules):
-    found = size(catalogue, rules, availability={"ha": False, "rpo_minutes": 60})
-    pair = found.judged(Topology.TWO_NODE_REPLICATED)
+    assessment = assess_project(catalogue, rules, availability={"ha": False, "rpo_minutes": 60})
+    pair = assessment.judged(Topology.TWO_NODE_REPLICATED)
     assert pair.design.recovery.rto_minutes == 1440
     assert "stay down until it is repaired" in str(pair.design.recovery.text)
-    quick = size(catalogue, rules, availability={"ha": False, "rpo_minutes": 60, "rto_minutes": 30})
+    quick = assess_project(catalogue, rules, availability={"ha": False, "rpo_minutes": 60, "rto_minutes": 30})
     assert quick.judged(Topology.TWO_NODE_REPLICATED).verdict is Verdict.EXCLUDED
 
 
-def test_a_pinned_topology_that_is_excluded_is_said(catalogue, rules):
-    found = size(catalogue, rules, preferences={"topology": "stretch-ceph"})
-    assert found.recommended is Topology.HCI_CEPH_MESH
-    assert "which is excluded" in str(found.recommendation)
+def test_excluded_pinned_topology_is_reported(catalogue, rules):
+    assessment = assess_project(catalogue, rules, preferences={"topology": "stretch-ceph"})
+    assert assessment.recommended is Topology.HCI_CEPH_MESH
+    assert "which is excluded" in str(assessment.recommendation)
 
 
 def test_guests_do_not_run_at_a_witness(catalogue, rules):
     with pytest.raises(ValueError, match=r"^workload\.groups\.0\.site: "):
-        size(catalogue, rules, workload={"groups": [group(site="Linz")]}, sites=TWO_SITES["sites"])
+        assess_project(catalogue, rules, workload={"groups": [group(site="Linz")]}, sites=TWO_SITES["sites"])
 
 
-def test_what_no_machine_has_is_said_in_figures(catalogue, rules):
-    found = size(catalogue, rules, preferences={"platform": "am5-1u"}).judged(Topology.HCI_CEPH)
-    assert "network ports (5)" in str(found.reasons[0].text)
+def test_unavailable_port_count_is_stated_in_the_reason(catalogue, rules):
+    judged = assess_project(catalogue, rules, preferences={"platform": "am5-1u"}).judged(Topology.HCI_CEPH)
+    assert "network ports (5)" in str(judged.reasons[0].text)
 
 
-def test_a_site_without_guests_is_said(catalogue, rules):
+def test_site_without_guests_is_reported(catalogue, rules):
     sites = [{"name": "Zentrale"}, {"name": "Filiale", "role": "branch"}, {"name": "Lager", "role": "branch"}]
     groups = [group(), group(site="Filiale", count=3)]
-    found = size(catalogue, rules, sites=sites, workload={"groups": groups, "years": 0})
-    assert any("Lager has no VMs" in str(one.text) for one in found.best.design.findings)
+    assessment = assess_project(catalogue, rules, sites=sites, workload={"groups": groups, "years": 0})
+    assert any("Lager has no VMs" in str(finding.text) for finding in assessment.best.design.findings)
 
 
-def test_a_site_without_guests_takes_no_topology_from_the_others(catalogue, rules):
-    """All guests are at one of two sites: what serves one site serves the project."""
+def test_site_without_guests_excludes_no_topology(catalogue, rules):
+    """With all guests at one of two sites, any single-site topology serves the project."""
     sites = [{"name": "Zentrale"}, {"name": "Lager"}]
-    alone = size(catalogue, rules)
-    for groups, place in (([group()], "Zentrale"), ([group(site="Lager")], "Lager")):
-        found = size(catalogue, rules, sites=sites, workload={"groups": groups, "years": 0})
-        assert found.recommended is alone.recommended
-        assert found.best.design.price == alone.best.design.price
-        assert {one.site for one in found.best.design.nodes if one.role == "compute"} == {place}
-        empty = {"Zentrale": "Lager", "Lager": "Zentrale"}[place]
-        assert any(f"{empty} has no VMs" in str(one.text) for one in found.best.design.findings)
-    both = size(catalogue, rules, sites=sites, workload={"groups": [group(), group(site="Lager")], "years": 0})
+    single_site = assess_project(catalogue, rules)
+    for groups, site in (([group()], "Zentrale"), ([group(site="Lager")], "Lager")):
+        assessment = assess_project(catalogue, rules, sites=sites, workload={"groups": groups, "years": 0})
+        assert assessment.recommended is single_site.recommended
+        assert assessment.best.design.price == single_site.best.design.price
+        assert {nodes.site for nodes in assessment.best.design.nodes if nodes.role == "compute"} == {site}
+        empty = {"Zentrale": "Lager", "Lager": "Zentrale"}[site]
+        assert any(f"{empty} has no VMs" in str(finding.text) for finding in assessment.best.design.findings)
+    both = assess_project(
+        catalogue, rules, sites=sites, workload={"groups": [group(), group(site="Lager")], "years": 0}
+    )
     assert "2 sites with VMs" in str(both.judged(Topology.HCI_CEPH).reasons[0].text)
 
 
 def test_one_quorum_host_for_a_whole_fleet(catalogue, rules):
     sites = [{"name": "Zentrale"}, *({"name": f"Filiale {n}", "role": "branch"} for n in range(3))]
     groups = [group(), *(group(site=f"Filiale {n}", count=3) for n in range(3))]
-    asked = {"existing": {"quorum_host": False}, "availability": {"ha": True, "rpo_minutes": 15}}
-    found = size(catalogue, rules, sites=sites, workload={"groups": groups, "years": 0}, **asked)
-    hosts = [line.quantity for line in found.best.design.bill if line.part == "quorum-mini"]
+    parts = {"existing": {"quorum_host": False}, "availability": {"ha": True, "rpo_minutes": 15}}
+    assessment = assess_project(catalogue, rules, sites=sites, workload={"groups": groups, "years": 0}, **parts)
+    hosts = [line.quantity for line in assessment.best.design.bill if line.part == "quorum-mini"]
     assert hosts == [1]
-    assert sum(one.role == "qdevice" for one in found.best.design.nodes) == 1
+    assert sum(nodes.role == "qdevice" for nodes in assessment.best.design.nodes) == 1
 
 
-def test_many_jobs_take_their_turn(catalogue, rules):
-    asked = {"availability": {"ha": True, "rpo_minutes": 1.5}}
-    few = size(catalogue, rules, workload={"groups": [group(count=4)], "years": 0}, **asked)
-    many = size(catalogue, rules, workload={"groups": [group(count=400, disk="1 GiB")], "years": 0}, **asked)
+def test_many_sequential_replication_jobs_miss_a_short_rpo(catalogue, rules):
+    parts = {"availability": {"ha": True, "rpo_minutes": 1.5}}
+    few = assess_project(catalogue, rules, workload={"groups": [group(count=4)], "years": 0}, **parts)
+    many = assess_project(catalogue, rules, workload={"groups": [group(count=400, disk="1 GiB")], "years": 0}, **parts)
     assert few.judged(Topology.TWO_NODE_REPLICATED).verdict is not Verdict.EXCLUDED
     assert many.judged(Topology.TWO_NODE_REPLICATED).verdict is Verdict.EXCLUDED
 
 
-def test_the_operations_that_are_asked_for_are_planned(catalogue, rules):
+def test_every_design_meets_the_requested_iops(catalogue, rules):
     groups = [group(count=200, iops=2500, write_percent=40)]
-    found = size(
+    assessment = assess_project(
         catalogue, rules, workload={"groups": groups, "years": 0}, availability={"ha": True, "rpo_minutes": 60}
     )
-    sized = [design for _, design in designs(found)]
+    sized = [design for _, design in feasible_designs(assessment)]
     assert sized
-    assert all(design.storage.iops >= found.demand.iops for design in sized)
-    quiet = size(catalogue, rules)
-    assert quiet.best.design.storage.iops is None
+    assert all(design.storage.iops >= assessment.demand.iops for design in sized)
+    without_iops = assess_project(catalogue, rules)
+    assert without_iops.best.design.storage.iops is None
 
 
 def test_replication_that_never_catches_up_is_excluded(catalogue, rules):
-    """With a restore as an answer any loss is allowed, but a run has to end before the next one starts."""
+    """If a restore is acceptable any data loss is allowed, but a run must end before the next one starts."""
     parts = {"availability": {"ha": False}, "workload": {"groups": [group(count=2000, disk="1 GiB", memory="1 GiB")]}}
-    judged = size(catalogue, rules, **parts).judged(Topology.CLUSTER_REPLICATED)
+    judged = assess_project(catalogue, rules, **parts).judged(Topology.CLUSTER_REPLICATED)
     assert judged.verdict is Verdict.EXCLUDED
-    assert any("must finish within its interval of 15 min" in str(one.text) for one in judged.reasons)
+    assert any("must finish within its interval of 15 min" in str(reason.text) for reason in judged.reasons)
     few = {**parts, "workload": {"groups": [group(count=20, disk="1 GiB", memory="1 GiB")]}}
-    told = [str(one.text) for one in size(catalogue, rules, **few).judged(Topology.CLUSTER_REPLICATED).reasons]
-    assert not any("must finish" in one for one in told)
+    reasons = [
+        str(reason.text)
+        for reason in assess_project(catalogue, rules, **few).judged(Topology.CLUSTER_REPLICATED).reasons
+    ]
+    assert not any("must finish" in text for text in reasons)
 
 
 @pytest.mark.parametrize("growth", [0, 8, 20])
-def test_guests_without_ha_are_those_of_today_whatever_the_growth(catalogue, rules, growth):
-    """Sixteen guests restart and four do not; the paper says the same of them on every page."""
-    found = size(
+def test_count_of_non_ha_guests_ignores_growth(catalogue, rules, growth):
+    """Sixteen guests restart and four do not; the document reports the same numbers on every page."""
+    assessment = assess_project(
         catalogue,
         rules,
         workload={
@@ -421,7 +448,7 @@ def test_guests_without_ha_are_those_of_today_whatever_the_growth(catalogue, rul
         },
         preferences={"topology": "hci-ceph"},
     )
-    design = found.best.design
-    said = [str(one.text) for one in design.findings if "without HA stay" in str(one.text)]
-    assert said == ["4 VMs without HA stay down after a node failure until the node is repaired."]
+    design = assessment.best.design
+    texts = [str(finding.text) for finding in design.findings if "without HA stay" in str(finding.text)]
+    assert texts == ["4 VMs without HA stay down after a node failure until the node is repaired."]
     assert str(design.compute.placement_after_failure) == "every guest with HA placed"

@@ -1,4 +1,4 @@
-"""Rules that are one, where a factor and a divisor are alike: changed for a project they count as they should."""
+"""Overrides of rules that default to 1, where multiplying and dividing give the same result."""
 
 from __future__ import annotations
 
@@ -8,51 +8,58 @@ from operator import attrgetter
 import pytest
 
 from tests.engine.conftest import make_project
-from tests.engine.designs import made_of
-from tests.engine.handful import handful
+from tests.engine.designs import design_from_catalogue
+from tests.engine.handful import minimal_catalogue
 from tests.engine.test_worked_designs import BILLS
 from wizard.model.assessment import Design
 from wizard.model.project import Topology
 from wizard.model.units import GIB, TIB
 
-ONE, CEPH = "one node, two backup servers, tape", "four nodes with Ceph"
+ONE_NODE, CEPH = "one node, two backup servers, tape", "four nodes with Ceph"
 PAIR = ("two-node-replicated", {"availability": {"rpo_minutes": 15}})
 
 
-def design(name: str | tuple[str, dict], **rules: float) -> Design:
+def design_with_rules(name: str | tuple[str, dict], **rules: float) -> Design:
     """Return a design with changed rules; ``__`` stands for the dot in their names."""
     topology, parts = BILLS[name][:2] if isinstance(name, str) else name
     changed = {rule.replace("__", "."): value for rule, value in rules.items()}
-    return made_of(handful(), Topology(topology), make_project(**parts, rules=changed))
+    return design_from_catalogue(minimal_catalogue(), Topology(topology), make_project(**parts, rules=changed))
 
 
 @pytest.mark.parametrize(
     ("name", "rules", "figure", "expected"),
     [
-        (ONE, {"power__cpu_maximum": 2}, "power.maximum_watts", 1424),  # 375 W more than 948.6, 7 % for the supplies
-        (ONE, {"backup__cores_per_stream": 2}, "backup.cores_needed", 4 + 2 * 2),
-        (ONE, {"backup__used_share": 0.5}, "backup.stored.typical_bytes", 5 * TIB),
-        (ONE, {"backup__used_share": 0.5}, "backup.offsite_copy.daily_bytes", 320 * GIB),
-        (ONE, {"backup__dedup": 2}, "backup.stored.typical_bytes", 7.5 * TIB),  # half of 5, and 5 that change
+        (
+            ONE_NODE,
+            {"power__cpu_maximum": 2},
+            "power.maximum_watts",
+            1424,
+        ),  # 375 W more than 948.6, 7 % for the supplies
+        (ONE_NODE, {"backup__cores_per_stream": 2}, "backup.cores_needed", 4 + 2 * 2),
+        (ONE_NODE, {"backup__used_share": 0.5}, "backup.stored.typical_bytes", 5 * TIB),
+        (ONE_NODE, {"backup__used_share": 0.5}, "backup.offsite_copy.daily_bytes", 320 * GIB),
+        (ONE_NODE, {"backup__dedup": 2}, "backup.stored.typical_bytes", 7.5 * TIB),  # half of 5, and 5 that change
     ],
 )
-def test_a_changed_rule_counts_as_worked_out(name, rules, figure, expected):
-    assert attrgetter(figure)(design(name, **rules)) == expected
+def test_changed_rule_gives_the_expected_figure(name, rules, figure, expected):
+    assert attrgetter(figure)(design_with_rules(name, **rules)) == expected
 
 
 def test_snapshots_of_replicas_take_room_for_each_day():
     """Two copies, and 3 % of them for each day that their snapshots are kept."""
-    days = {number: design(PAIR, replication__snapshot_days=number).storage for number in (1, 2)}
+    days = {number: design_with_rules(PAIR, replication__snapshot_days=number).storage for number in (1, 2)}
     assert days[1].raw_bytes == days[2].raw_bytes
     assert days[1].usable_bytes * 103 == pytest.approx(days[2].usable_bytes * 106)
 
 
 def test_each_job_of_a_replication_takes_its_time():
-    """Ten guests, one second more for each."""
-    once, twice = (design(PAIR, replication__job_overhead_s=number).recovery.parts[1].seconds for number in (1, 2))
+    """Ten guests add one second each."""
+    once, twice = (
+        design_with_rules(PAIR, replication__job_overhead_s=number).recovery.parts[1].seconds for number in (1, 2)
+    )
     assert twice - once == 10
 
 
-def test_switches_have_the_uplinks_that_a_rule_says():
-    bought = Counter({line.part: line.quantity for line in design(CEPH, network__uplinks_per_switch=2).bill})
+def test_uplinks_per_switch_follow_the_rule():
+    bought = Counter({line.part: line.quantity for line in design_with_rules(CEPH, network__uplinks_per_switch=2).bill})
     assert bought["cable-dac-25g-3m"] == 4 * 4 + 2 + 2 * 2

@@ -1,4 +1,4 @@
-"""An open question that decides the price says what a milder answer would save."""
+"""An assumption that drives the price reports the saving from a less demanding answer."""
 
 from fractions import Fraction
 
@@ -7,38 +7,45 @@ import pytest
 from tests.engine.conftest import DAY, group, make_project
 from wizard.engine.assess import assess
 
-WORK = {"groups": [group(count=20)], "years": 0}
+WORKLOAD = {"groups": [group(count=20)], "years": 0}
 
 
-def assessed(catalogue, rules, **parts):
-    return assess(make_project(**{"workload": WORK, "backup": {}, **parts}), catalogue, rules, DAY)
+def assess_project(catalogue, rules, **parts):
+    return assess(make_project(**{"workload": WORKLOAD, "backup": {}, **parts}), catalogue, rules, DAY)
 
 
-def saved(assessment):
-    return {one.key: str(one.saves) for one in assessment.assumptions if one.saves is not None}
+def savings_by_key(assessment):
+    return {
+        assumption.key: str(assumption.saves) for assumption in assessment.assumptions if assumption.saves is not None
+    }
 
 
-def price(assessment, *topologies):
-    return min(one.design.price.total_net for one in assessment.topologies if one.design and one.id in topologies)
+def lowest_price(assessment, *topologies):
+    return min(
+        judged.design.price.total_net for judged in assessment.topologies if judged.design and judged.id in topologies
+    )
 
 
-def test_what_a_milder_answer_saves_is_the_difference_to_the_project_that_gives_it(catalogue, rules):
-    unsaid = assessed(catalogue, rules)
-    now = unsaid.best.design.price.total_net
-    alone = assessed(catalogue, rules, availability={"ha": False})
-    late = assessed(catalogue, rules, availability={"ha": True, "rpo_minutes": 15})
-    found = saved(unsaid)
-    assert f"{now - price(alone, 'single-raid'):,.2f} EUR less" in found["availability.ha"]
-    assert f"saves {now - price(late, 'two-node-replicated'):,.2f} EUR" in found["availability.rpo_minutes"]
+def test_saving_equals_price_difference_to_the_relaxed_project(catalogue, rules):
+    unspecified = assess_project(catalogue, rules)
+    baseline = unspecified.best.design.price.total_net
+    without_ha = assess_project(catalogue, rules, availability={"ha": False})
+    relaxed_rpo = assess_project(catalogue, rules, availability={"ha": True, "rpo_minutes": 15})
+    savings = savings_by_key(unspecified)
+    assert f"{baseline - lowest_price(without_ha, 'single-raid'):,.2f} EUR less" in savings["availability.ha"]
+    assert (
+        f"saves {baseline - lowest_price(relaxed_rpo, 'two-node-replicated'):,.2f} EUR"
+        in savings["availability.rpo_minutes"]
+    )
 
 
 @pytest.mark.parametrize(
     "availability", [{"ha": True, "rpo_minutes": 0}, {"ha": False}, {"ha": True, "rpo_minutes": 15}]
 )
-def test_nothing_is_said_where_the_question_was_answered(catalogue, rules, availability):
-    assert saved(assessed(catalogue, rules, availability=availability)) == {}
+def test_no_saving_is_reported_for_explicit_answers(catalogue, rules, availability):
+    assert savings_by_key(assess_project(catalogue, rules, availability=availability)) == {}
 
 
-def test_a_small_difference_is_not_worth_a_word(catalogue, rules):
-    found = assessed(catalogue, rules.with_changes({"choice.decisive_share": Fraction(9, 10)}))
-    assert saved(found) == {}
+def test_small_saving_is_not_reported(catalogue, rules):
+    assessment = assess_project(catalogue, rules.with_changes({"choice.decisive_share": Fraction(9, 10)}))
+    assert savings_by_key(assessment) == {}

@@ -1,6 +1,6 @@
-"""Each finding is said of a project that it concerns, with its figures and names, and not of the nearest other one.
+"""Each finding appears with its figures for a triggering project, and not for the closest others.
 
-In a sentence ``*`` stands for what the catalogue decides. Figures are worked out in the comments.
+In a message, ``*`` matches text that depends on the catalogue. The comments derive the figures.
 """
 
 from __future__ import annotations
@@ -14,12 +14,12 @@ from importlib import import_module
 import pytest
 
 import wizard.engine
-from tests.engine.backup.backup_pairs import BACKUP_PAIRS, TAPE, much
+from tests.engine.backup.backup_pairs import BACKUP_PAIRS, TAPE, static_data_project
 from tests.engine.conftest import group, make_project
-from tests.engine.designs import design, made_of
-from tests.engine.existing.test_compatibility import MEETING_PAIRS
+from tests.engine.designs import design_for, design_from_catalogue
+from tests.engine.existing.test_compatibility import COMPATIBILITY_PAIRS
 from tests.engine.storage.storage_pairs import STORAGE_PAIRS
-from tests.sentences import unsaid, whole_sentences
+from tests.sentences import sentence_templates, uncovered_templates
 from wizard.engine.backup import copy_rule
 from wizard.model.assessment import Design, Level
 from wizard.model.project import Topology
@@ -29,16 +29,16 @@ ADVICE, WARNING = Level.ADVICE, Level.WARNING
 SITES = [{"name": "Wien"}, {"name": "Graz"}, {"name": "Linz", "role": "witness"}]
 
 
-def guests(*groups, **more):
-    return {"workload": {"groups": list(groups), "years": 0, **more}}
+def with_groups(*groups, **overrides):
+    return {"workload": {"groups": list(groups), "years": 0, **overrides}}
 
 
-def against(kind):
-    return guests(group(), obstacles=[{"kind": kind, "guests": ["db", "erp"]}])
+def with_migration_obstacle(kind):
+    return with_groups(group(), obstacles=[{"kind": kind, "guests": ["db", "erp"]}])
 
 
-USED = {"memory": "5 GiB", "days": 30}
-MOVING = [
+MEASURED_USAGE = {"memory": "5 GiB", "days": 30}
+MIGRATION_OBSTACLES = [
     (
         "raw-mapping",
         WARNING,
@@ -82,10 +82,10 @@ MOVING = [
 ]
 
 
-def lines(rtt=5, gbps=100, **other):
-    """Links between all three places; ``other`` is said of those of the third."""
+def stretch_project(rtt=5, gbps=100, **witness_link):
+    """Return a stretch project with links between all three sites; `witness_link` overrides those to Linz."""
     links = [{"between": ["Wien", "Graz"], "rtt_ms": rtt, "gbps": gbps}]
-    links += [{"between": [one, "Linz"], "rtt_ms": 5, **other} for one in ("Wien", "Graz")]
+    links += [{"between": [site, "Linz"], "rtt_ms": 5, **witness_link} for site in ("Wien", "Graz")]
     return {
         "sites": SITES,
         "site_links": links,
@@ -94,29 +94,33 @@ def lines(rtt=5, gbps=100, **other):
     }
 
 
-def san(kind="fc", **more):
-    storage = {"kind": kind, "usable": "60 TiB", "redundant": True, **more}
+def with_storage(kind="fc", **overrides):
+    storage = {"kind": kind, "usable": "60 TiB", "redundant": True, **overrides}
     return {"existing": {"quorum_host": True, "storage": [storage]}}
 
 
-def cluster(nodes, **more):
-    return {"preferences": {"nodes_per_site": nodes, "max_nodes_per_site": 40, **more}}
+def with_node_count(nodes, **overrides):
+    return {"preferences": {"nodes_per_site": nodes, "max_nodes_per_site": 40, **overrides}}
 
 
-def writing(iops):
+def write_only_stretch_project(iops):
     """Return a project of two sites with ten nodes each and ten guests that only write."""
-    return {**lines(), **cluster(10, topology="stretch-ceph"), **guests(group(iops=iops, write_percent=100))}
+    return {
+        **stretch_project(),
+        **with_node_count(10, topology="stretch-ceph"),
+        **with_groups(group(iops=iops, write_percent=100)),
+    }
 
 
-def fleet(*more, **parts):
-    return {"sites": SITES[:2], **guests(group(), group(count=3, site="Graz"), *more), **parts}
+def fleet_project(*extra_groups, **parts):
+    return {"sites": SITES[:2], **with_groups(group(), group(count=3, site="Graz"), *extra_groups), **parts}
 
 
-ALONE = {"availability": {"ha": False}}
+NO_HA = {"availability": {"ha": False}}
 REPLICATED = {"availability": {"rpo_minutes": 15}}
-SMALL = {"vcpus": 1, "memory": "1 GiB", "disk": "1 GiB"}
-WITHOUT = {"backup": {"wanted": False}}
-WITH = {"backup": {"wanted": True}}
+TINY_GUEST = {"vcpus": 1, "memory": "1 GiB", "disk": "1 GiB"}
+NO_BACKUP = {"backup": {"wanted": False}}
+WITH_BACKUP = {"backup": {"wanted": True}}
 DONGLE = group(name="dongle", migratable=False)
 GPU = group(name="gpu", migratable=False, ha=True)
 BASIC, COMMUNITY = ({"preferences": {"subscription": level}} for level in ("basic", "community"))
@@ -125,69 +129,69 @@ NVME = {"preferences": {"drive": "ssd-nvme-ri-3.84tb"}}
 
 ARCHIVE = group(name="archive", count=1, disk="40 TiB", storage="disk")
 
-PAIRS = [
-    # --- hard disks: six of 20 TB in one group, which reads and writes like one of them, at 35 % of 168 and 550
+FINDING_PAIRS = [
+    # --- hard disks: six of 20 TB in one group have the IOPS of a single disk, 35 % of 168 reads and 550 writes
     (
         ADVICE,
         "40 TiB of VM data is on hard disks: each operation takes about 8 ms, and the VMs on them share about 74 "
         "operations per second. This suits files, archives and video, but not databases or system disks.",
-        ("single-zfs", {**ALONE, **guests(ARCHIVE)}),
-        ("single-zfs", {**ALONE, **guests({**ARCHIVE, "storage": "flash"})}),
+        ("single-zfs", {**NO_HA, **with_groups(ARCHIVE)}),
+        ("single-zfs", {**NO_HA, **with_groups({**ARCHIVE, "storage": "flash"})}),
     ),
     (
         WARNING,
         "Give each pool a CRUSH rule for its own device class; otherwise Ceph spreads every pool across flash and "
         "hard disks.",
-        ("hci-ceph", guests(group(), ARCHIVE)),
-        ("hci-ceph", guests(ARCHIVE)),
-        ("single-zfs", {**ALONE, **guests(group(), ARCHIVE)}),
+        ("hci-ceph", with_groups(group(), ARCHIVE)),
+        ("hci-ceph", with_groups(ARCHIVE)),
+        ("single-zfs", {**NO_HA, **with_groups(group(), ARCHIVE)}),
     ),
     # Three nodes need 66 disks of 24 TB: with a flash drive for each of 22 a node would need more than its 40 bays
     (
         ADVICE,
         "2 hard disks in a node share one flash drive for DB/WAL: if it fails, all their OSDs are lost. The usable "
         "capacity allows for this.",
-        ("hci-ceph", {**guests({**ARCHIVE, "disk": "350 TiB"}), **cluster(3)}),
-        ("hci-ceph", guests(ARCHIVE)),
+        ("hci-ceph", {**with_groups({**ARCHIVE, "disk": "350 TiB"}), **with_node_count(3)}),
+        ("hci-ceph", with_groups(ARCHIVE)),
     ),
     # The server with the most bays for hard disks has four for 2.5in: a mirror of three and one of two are too many
     (
         ADVICE,
         "* has too few 2.5in bays, so some drives go in 3.5in bays. Order suitable trays.",
-        ("single-zfs", {**ALONE, **guests(group(), {**ARCHIVE, "disk": "150 TiB"})}),
-        ("single-zfs", {**ALONE, **guests({**ARCHIVE, "disk": "150 TiB"})}),
+        ("single-zfs", {**NO_HA, **with_groups(group(), {**ARCHIVE, "disk": "150 TiB"})}),
+        ("single-zfs", {**NO_HA, **with_groups({**ARCHIVE, "disk": "150 TiB"})}),
     ),
     # 80 % of 20 TB at 40 MB/s
     (
         ADVICE,
         "Rebuilding a failed hard disk (20 TB) takes about 112 hours; during this time, 1 more can fail without data "
         "loss. Keep a spare disk on site.",
-        ("single-zfs", {**ALONE, **guests(ARCHIVE)}),
-        ("single-zfs", {**ALONE, **guests({**ARCHIVE, "storage": "flash"})}),
+        ("single-zfs", {**NO_HA, **with_groups(ARCHIVE)}),
+        ("single-zfs", {**NO_HA, **with_groups({**ARCHIVE, "storage": "flash"})}),
     ),
-    # --- what may fail
+    # --- availability
     (
         WARNING,
         "There is only one node: if it fails, everything is down until it is repaired and the VMs are restored.",
-        ("single-zfs", {**ALONE, **WITH}),
-        ("two-node-replicated", ALONE),
+        ("single-zfs", {**NO_HA, **WITH_BACKUP}),
+        ("two-node-replicated", NO_HA),
     ),
     (
         WARNING,
         "There is only one node: if it fails, everything is down until it is repaired.",
-        ("single-zfs", {**ALONE, **WITHOUT}),
-        ("single-zfs", {**ALONE, **WITH}),
+        ("single-zfs", {**NO_HA, **NO_BACKUP}),
+        ("single-zfs", {**NO_HA, **WITH_BACKUP}),
     ),
     (
         WARNING,
         "There is only one drive and no backup: if it fails, all data is lost.",
-        ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **WITHOUT}),
-        ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **WITH}),
+        ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **NO_BACKUP}),
+        ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **WITH_BACKUP}),
     ),
     (
         WARNING,
         "There is only one drive: if it fails, everything must be restored from backup.",
-        ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **WITH}),
+        ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **WITH_BACKUP}),
         ("single-zfs", {"availability": {"ha": False, "disk_failures": 0}}),
     ),
     (
@@ -203,41 +207,41 @@ PAIRS = [
         WARNING,
         "After the planned failure, * of memory remains for VMs that need 900 GiB: those without HA may have to be "
         "stopped to make room.",
-        ("hci-ceph", guests(group(count=3, memory="100 GiB"), group(count=6, memory="100 GiB", ha=False))),
-        ("hci-ceph", guests(group(count=9, memory="100 GiB"))),
+        ("hci-ceph", with_groups(group(count=3, memory="100 GiB"), group(count=6, memory="100 GiB", ha=False))),
+        ("hci-ceph", with_groups(group(count=9, memory="100 GiB"))),
     ),
-    # --- sized by use
+    # --- sizing by usage
     (
         WARNING,
         "Sized by usage: when migrating, allocate no more than 65 GiB of memory in total to the measured VMs. With "
         "their current allocation, the nodes may be too small.",
-        ("hci-ceph", guests(group(measured=USED), size_by="measured")),
-        ("hci-ceph", guests(group(measured=USED))),
-        ("hci-ceph", guests(group(measured={"cpu_percent": 20}), size_by="measured")),
+        ("hci-ceph", with_groups(group(measured=MEASURED_USAGE), size_by="measured")),
+        ("hci-ceph", with_groups(group(measured=MEASURED_USAGE))),
+        ("hci-ceph", with_groups(group(measured={"cpu_percent": 20}), size_by="measured")),
     ),
     (
         WARNING,
         "VMs are sized by usage, measured over 29 days. This may miss peak days: measure for 30 days before ordering.",
-        ("hci-ceph", guests(group(measured={**USED, "days": 29}), size_by="measured")),
-        ("hci-ceph", guests(group(measured=USED), size_by="measured")),
+        ("hci-ceph", with_groups(group(measured={**MEASURED_USAGE, "days": 29}), size_by="measured")),
+        ("hci-ceph", with_groups(group(measured=MEASURED_USAGE), size_by="measured")),
     ),
-    # --- guests that move
+    # --- migration
     *(
         (
             level,
             sentence,
-            ("hci-ceph", against(kind)),
-            ("hci-ceph", against("suspended" if kind != "suspended" else "snapshot")),
+            ("hci-ceph", with_migration_obstacle(kind)),
+            ("hci-ceph", with_migration_obstacle("suspended" if kind != "suspended" else "snapshot")),
         )
-        for kind, level, sentence in MOVING
+        for kind, level, sentence in MIGRATION_OBSTACLES
     ),
     (
         ADVICE,
         "Windows Server on 10 VMs needs licences that are not included: Datacenter for * cores, Standard for * cores "
         "or, with Software Assurance, per-VM Standard for 80 cores. Client access licences (CALs) are extra. Ask your "
         "licensing partner to confirm the number.",
-        ("hci-ceph", guests(group(software=["windows-server"]), group(count=5))),
-        ("hci-ceph", guests(group())),
+        ("hci-ceph", with_groups(group(software=["windows-server"]), group(count=5))),
+        ("hci-ceph", with_groups(group())),
     ),
     # --- sites
     (
@@ -249,29 +253,29 @@ PAIRS = [
     (
         WARNING,
         "The round-trip time between Wien and Graz is unknown; it must be below 5 ms.",
-        ("stretch-ceph", lines(rtt=None)),
-        ("stretch-ceph", lines()),
+        ("stretch-ceph", stretch_project(rtt=None)),
+        ("stretch-ceph", stretch_project()),
     ),
     (
         WARNING,
         "The round-trip time between Graz and Linz is unknown; it must be below 5 ms.",
-        ("stretch-ceph", lines(rtt_ms=None)),
-        ("stretch-ceph", lines()),
+        ("stretch-ceph", stretch_project(rtt_ms=None)),
+        ("stretch-ceph", stretch_project()),
     ),
     (
         WARNING,
         "5.1 ms between Wien and Graz is outside the documented limit of 5 ms: measure and record latency and jitter "
         "over several days.",
-        ("stretch-ceph", lines(rtt=5.1)),
-        ("stretch-ceph", lines(rtt=5)),
+        ("stretch-ceph", stretch_project(rtt=5.1)),
+        ("stretch-ceph", stretch_project(rtt=5)),
     ),
     # --- replication
     (
         WARNING,
         "Replication is asynchronous: changes since the last run are lost on failover. Monitor the jobs.",
         ("two-node-replicated", REPLICATED),
-        ("two-node-shared", san()),
-        ("single-zfs", ALONE),
+        ("two-node-shared", with_storage()),
+        ("single-zfs", NO_HA),
     ),
     (
         WARNING,
@@ -279,20 +283,20 @@ PAIRS = [
         ("cluster-replicated", REPLICATED),
         ("two-node-replicated", REPLICATED),
     ),
-    # --- Ceph: twelve OSDs at least, four for each of three nodes
+    # --- Ceph: at least twelve OSDs, four on each of three nodes
     (
         ADVICE,
         "4 OSDs per node: with 6, losing one costs less capacity.",
-        ("hci-ceph", cluster(3)),
-        ("hci-ceph", cluster(4)),
+        ("hci-ceph", with_node_count(3)),
+        ("hci-ceph", with_node_count(4)),
         # 18 OSDs of 3.84 TB keep 3 copies of about 16 TiB
-        ("hci-ceph", {**cluster(3, **SATA), **guests(group(disk="1200 GiB"))}),
+        ("hci-ceph", {**with_node_count(3, **SATA), **with_groups(group(disk="1200 GiB"))}),
     ),
     (
         ADVICE,
         "VMs that need flash: 4 OSDs per node: with 6, losing one costs less capacity.",
-        ("hci-ceph", {**cluster(3), **guests(group(), {**ARCHIVE, "disk": "30 TiB"})}),
-        ("hci-ceph", cluster(3)),
+        ("hci-ceph", {**with_node_count(3), **with_groups(group(), {**ARCHIVE, "disk": "30 TiB"})}),
+        ("hci-ceph", with_node_count(3)),
     ),
     # Two lost nodes may both have a monitor: 2 × 2 + 1
     (
@@ -307,80 +311,80 @@ PAIRS = [
         "Set up 3 Ceph monitors, each on a separate node.",
         ("hci-ceph", {"availability": {"node_failures": 1}}),
         ("hci-ceph", {"availability": {"node_failures": 2}}),
-        ("stretch-ceph", lines()),
-        ("cluster-shared", san("ceph")),
+        ("stretch-ceph", stretch_project()),
+        ("cluster-shared", with_storage("ceph")),
     ),
-    # A tenth of 192 GiB is more than 16 GiB, which are the most
+    # A tenth of 192 GiB exceeds the maximum of 16 GiB
     (
         ADVICE,
         "ZFS mirrors the boot drives and may use up to 16 GiB of memory per node as cache. When VMs need that memory, "
         "it is released only after a delay. Limit the cache (zfs_arc_max): these drives store no VM data.",
-        ("hci-ceph", guests(group(count=30))),
+        ("hci-ceph", with_groups(group(count=30))),
         ("two-node-replicated", REPLICATED),
         ("single-disk", {"availability": {"ha": False, "disk_failures": 0}}),
     ),
-    # 0.8 ms are 1,250 writes a second: half of 2,502 operations are more, half of 2,500 are not
+    # 0.8 ms allows 1,250 writes a second: half of 2,502 IOPS exceeds that, half of 2,500 does not
     (
         WARNING,
         "With writes issued one at a time, Ceph completes about 1,250 per second (0.8 ms each). These VMs write more "
         "often: erp. This works if they write in parallel; a database that waits for each write will be slower than "
         "on local drives. Test before deciding.",
-        ("hci-ceph", {**NVME, **guests(group(), group(name="erp", count=1, iops=2502, write_percent=50))}),
-        ("hci-ceph", {**NVME, **guests(group(), group(name="erp", count=1, iops=2500, write_percent=50))}),
-        ("two-node-replicated", {**REPLICATED, **guests(group(name="erp", count=1, iops=2502, write_percent=50))}),
+        ("hci-ceph", {**NVME, **with_groups(group(), group(name="erp", count=1, iops=2502, write_percent=50))}),
+        ("hci-ceph", {**NVME, **with_groups(group(), group(name="erp", count=1, iops=2500, write_percent=50))}),
+        ("two-node-replicated", {**REPLICATED, **with_groups(group(name="erp", count=1, iops=2502, write_percent=50))}),
     ),
     (
         WARNING,
         "A mesh of 4 nodes; switches are recommended above 3.",
-        ("hci-ceph-mesh", cluster(4)),
-        ("hci-ceph-mesh", cluster(3)),
-        ("hci-ceph", cluster(4)),
+        ("hci-ceph-mesh", with_node_count(4)),
+        ("hci-ceph-mesh", with_node_count(3)),
+        ("hci-ceph", with_node_count(4)),
     ),
     (
         WARNING,
         "Growth is planned: without switches, each additional node needs a port on every other node.",
         (
             "hci-ceph-mesh",
-            guests(group(), growth_percent_per_year=1)
+            with_groups(group(), growth_percent_per_year=1)
             | {"workload": {"groups": [group()], "years": 1, "growth_percent_per_year": 1}},
         ),
-        ("hci-ceph-mesh", guests(group(), growth_percent_per_year=1)),
+        ("hci-ceph-mesh", with_groups(group(), growth_percent_per_year=1)),
         ("hci-ceph-mesh", {"workload": {"groups": [group()], "years": 1, "growth_percent_per_year": 0}}),
         ("hci-ceph", {"workload": {"groups": [group()], "years": 1, "growth_percent_per_year": 1}}),
     ),
-    # --- storage that is there: 10 guests with 120 operations per second
+    # --- existing storage: 10 guests with 120 IOPS each
     (
         WARNING,
         "It is not known whether the existing storage delivers 1,200 IOPS: measure it.",
-        ("cluster-shared", {**san(), **guests(group(iops=120))}),
-        ("cluster-shared", san()),
-        ("hci-ceph", {**san(), **guests(group(iops=120))}),
+        ("cluster-shared", {**with_storage(), **with_groups(group(iops=120))}),
+        ("cluster-shared", with_storage()),
+        ("hci-ceph", {**with_storage(), **with_groups(group(iops=120))}),
     ),
     *(
         (
             WARNING,
             "LVM on a shared LUN: snapshots are a technology preview, take up the full disk size and do not cover "
             "containers; linked clones are not available.",
-            ("cluster-shared", san(kind)),
-            ("cluster-shared", san("nfs")),
-            ("cluster-shared", san("ceph")),
+            ("cluster-shared", with_storage(kind)),
+            ("cluster-shared", with_storage("nfs")),
+            ("cluster-shared", with_storage("ceph")),
         )
         for kind in ("fc", "sas", "iscsi")
     ),
     (
         WARNING,
         "The existing storage has no redundant controllers: it is a single point of failure.",
-        ("cluster-shared", {**san(redundant=False), **ALONE}),
-        ("cluster-shared", {**san(), **ALONE}),
-        ("cluster-shared", {**san(redundant=None), **ALONE}),
+        ("cluster-shared", {**with_storage(redundant=False), **NO_HA}),
+        ("cluster-shared", {**with_storage(), **NO_HA}),
+        ("cluster-shared", {**with_storage(redundant=None), **NO_HA}),
     ),
     (
         WARNING,
         "The existing storage is not known to have redundant controllers: it may be a single point of failure.",
-        ("cluster-shared", san(redundant=None)),
-        ("cluster-shared", san()),
-        ("cluster-shared", {**san(redundant=False), **ALONE}),
-        ("cluster-shared", san("ceph", redundant=None)),
+        ("cluster-shared", with_storage(redundant=None)),
+        ("cluster-shared", with_storage()),
+        ("cluster-shared", {**with_storage(redundant=False), **NO_HA}),
+        ("cluster-shared", with_storage("ceph", redundant=None)),
     ),
     # --- votes
     (
@@ -388,28 +392,28 @@ PAIRS = [
         "The second Corosync link runs over the bonded production network: set the LACP rate to fast on nodes and "
         "switches so that a failed port is detected within 3 s.",
         ("two-node-replicated", REPLICATED),
-        ("single-zfs", ALONE),
+        ("single-zfs", NO_HA),
     ),
     (
         WARNING,
         "If the QDevice runs on the backup server, the cluster’s root user also has root access there: isolate it or "
         "remove the key after setup (TCP port 5403).",
-        ("two-node-replicated", {**REPLICATED, **WITH}),
-        ("two-node-replicated", {**REPLICATED, **WITHOUT}),
-        ("two-node-replicated", {**REPLICATED, **WITH, "existing": {"quorum_host": False}}),
-        ("cluster-replicated", {**REPLICATED, **WITH, **cluster(3)}),
+        ("two-node-replicated", {**REPLICATED, **WITH_BACKUP}),
+        ("two-node-replicated", {**REPLICATED, **NO_BACKUP}),
+        ("two-node-replicated", {**REPLICATED, **WITH_BACKUP, "existing": {"quorum_host": False}}),
+        ("cluster-replicated", {**REPLICATED, **WITH_BACKUP, **with_node_count(3)}),
     ),
     (
         ADVICE,
         "The QDevice host must be reachable from every node (TCP port 5403) and must not be a node or VM of this "
         "cluster.",
-        ("two-node-replicated", {**REPLICATED, **WITH, "existing": {"quorum_host": False}}),
-        ("two-node-replicated", {**REPLICATED, **WITH}),
-        ("hci-ceph", cluster(3)),
+        ("two-node-replicated", {**REPLICATED, **WITH_BACKUP, "existing": {"quorum_host": False}}),
+        ("two-node-replicated", {**REPLICATED, **WITH_BACKUP}),
+        ("hci-ceph", with_node_count(3)),
     ),
     # --- two sites
     *(
-        (level, sentence, ("stretch-ceph", lines()), ("hci-ceph", {}))
+        (level, sentence, ("stretch-ceph", stretch_project()), ("hci-ceph", {}))
         for level, sentence in (
             (
                 WARNING,
@@ -449,14 +453,14 @@ PAIRS = [
         WARNING,
         "The tie-breaker location is too far away for a cluster node (more than 5 ms): the machine there runs a "
         "QDevice and a Ceph monitor that Proxmox VE does not manage. Agree this setup with Proxmox.",
-        ("stretch-ceph", lines(rtt_ms=5.1)),
-        ("stretch-ceph", lines(rtt_ms=5)),
+        ("stretch-ceph", stretch_project(rtt_ms=5.1)),
+        ("stretch-ceph", stretch_project(rtt_ms=5)),
     ),
     (
         WARNING,
         "With 2 nodes per site, a failed node’s replicas cannot be rebuilt within its site; that requires 3 nodes.",
-        ("stretch-ceph", lines()),
-        ("stretch-ceph", {**lines(), **cluster(3, topology="stretch-ceph")}),
+        ("stretch-ceph", stretch_project()),
+        ("stretch-ceph", {**stretch_project(), **with_node_count(3, topology="stretch-ceph")}),
     ),
     # 2.2 × (3 + 29 × 0.125) = 14.575 s, and 2.2 × (3 + 29 × 0.65) = 48.07 s
     (
@@ -464,38 +468,38 @@ PAIRS = [
         "31 nodes: check the Corosync token coefficient, or split into several clusters. After a node failure, the "
         "remaining nodes form the new membership in 14.58 s, or 48.07 s in clusters created before pve-cluster 9.1.0; "
         "the watchdog timeout is 60 s.",
-        ("cluster-shared", {**san(), **cluster(31)}),
-        ("cluster-shared", {**san(), **cluster(30)}),
+        ("cluster-shared", {**with_storage(), **with_node_count(31)}),
+        ("cluster-shared", {**with_storage(), **with_node_count(30)}),
     ),
     # The tie-breaker is the 31st node
     (
         WARNING,
         "31 nodes: check the Corosync token coefficient, or split into several clusters. *",
-        ("stretch-ceph", {**lines(), **cluster(15, topology="stretch-ceph")}),
-        ("stretch-ceph", {**lines(), **cluster(14, topology="stretch-ceph")}),
+        ("stretch-ceph", {**stretch_project(), **with_node_count(15, topology="stretch-ceph")}),
+        ("stretch-ceph", {**stretch_project(), **with_node_count(14, topology="stretch-ceph")}),
     ),
     # --- guests
     (
         WARNING,
         "1,001 HA VMs at the end of the planning period: use the basic or dynamic scheduler, not the static one.",
-        ("hci-ceph", guests(group(count=1001, **SMALL))),
-        ("hci-ceph", guests(group(count=1000, **SMALL))),
-        ("hci-ceph", guests(group(count=1000, **SMALL), group(count=1, ha=False, **SMALL))),
-        ("single-zfs", {**ALONE, **guests(group(count=1001, **SMALL))}),
+        ("hci-ceph", with_groups(group(count=1001, **TINY_GUEST))),
+        ("hci-ceph", with_groups(group(count=1000, **TINY_GUEST))),
+        ("hci-ceph", with_groups(group(count=1000, **TINY_GUEST), group(count=1, ha=False, **TINY_GUEST))),
+        ("single-zfs", {**NO_HA, **with_groups(group(count=1001, **TINY_GUEST))}),
     ),
     (
         ADVICE,
         "4 VMs without HA stay down after a node failure until the node is repaired.",
-        ("hci-ceph", guests(group(), group(count=4, ha=False))),
-        ("hci-ceph", guests(group(), group(count=4))),
-        ("hci-ceph", {**ALONE, **guests(group(), group(count=4, ha=False))}),
+        ("hci-ceph", with_groups(group(), group(count=4, ha=False))),
+        ("hci-ceph", with_groups(group(), group(count=4))),
+        ("hci-ceph", {**NO_HA, **with_groups(group(), group(count=4, ha=False))}),
     ),
     (
         ADVICE,
         "Containers restart when migrated (up to 180 s to shut down): proxy.",
-        ("hci-ceph", guests(group(), group(name="proxy", kind="container"))),
-        ("hci-ceph", guests(group(), group(name="proxy"))),
-        ("single-zfs", {**ALONE, **guests(group(), group(name="proxy", kind="container"))}),
+        ("hci-ceph", with_groups(group(), group(name="proxy", kind="container"))),
+        ("hci-ceph", with_groups(group(), group(name="proxy"))),
+        ("single-zfs", {**NO_HA, **with_groups(group(), group(name="proxy", kind="container"))}),
     ),
     (
         WARNING,
@@ -507,48 +511,48 @@ PAIRS = [
         WARNING,
         "Passthrough devices are not included in the sizing: check slots, lanes, space and power in the node that "
         "will host them.",
-        ("hci-ceph", guests(group(), DONGLE)),
-        ("hci-ceph", guests(group())),
+        ("hci-ceph", with_groups(group(), DONGLE)),
+        ("hci-ceph", with_groups(group())),
     ),
     (
         WARNING,
         "Tied to their node, with no live migration and no restart elsewhere if it fails: dongle.",
-        ("hci-ceph", guests(group(), DONGLE, GPU)),
-        ("hci-ceph", guests(group(), GPU)),
+        ("hci-ceph", with_groups(group(), DONGLE, GPU)),
+        ("hci-ceph", with_groups(group(), GPU)),
         ("hci-ceph", {}),
     ),
     (
         WARNING,
         "All VMs are tied to their node: they are shut down during node maintenance.",
-        ("hci-ceph", guests(DONGLE)),
-        ("hci-ceph", guests(group(), DONGLE)),
+        ("hci-ceph", with_groups(DONGLE)),
+        ("hci-ceph", with_groups(group(), DONGLE)),
     ),
     (
         WARNING,
         "No live migration; HA restarts them only if every node has the same device, mapped under the same name: gpu.",
-        ("hci-ceph", guests(group(), DONGLE, GPU)),
-        ("hci-ceph", guests(group(), DONGLE)),
+        ("hci-ceph", with_groups(group(), DONGLE, GPU)),
+        ("hci-ceph", with_groups(group(), DONGLE)),
         ("hci-ceph", {}),
     ),
     (
         ADVICE,
         "Create a negative resource affinity rule for domain: 2 VMs on 3 nodes.",
-        ("hci-ceph", {**cluster(3), **guests(group(), group(count=2, apart="domain"))}),
-        ("hci-ceph", {**cluster(3), **guests(group(), group(count=2))}),
+        ("hci-ceph", {**with_node_count(3), **with_groups(group(), group(count=2, apart="domain"))}),
+        ("hci-ceph", {**with_node_count(3), **with_groups(group(), group(count=2))}),
     ),
     # --- backup
     (
         WARNING,
         "No backup is planned: neither replicas nor HA can replace one.",
-        ("hci-ceph", WITHOUT),
-        ("hci-ceph", WITH),
+        ("hci-ceph", NO_BACKUP),
+        ("hci-ceph", WITH_BACKUP),
     ),
     *(
         (
             WARNING,
             "The project specifies backup copies but no backups, so neither is planned.",
             ("hci-ceph", {"backup": {"wanted": False, **copy}}),
-            ("hci-ceph", WITHOUT),
+            ("hci-ceph", NO_BACKUP),
             ("hci-ceph", {"backup": copy}),
         )
         for copy in ({"tape": True}, {"removable": True}, {"s3": True}, {"offsite": "one-way"})
@@ -560,50 +564,50 @@ PAIRS = [
         (
             "cluster-shared",
             {
-                **san(usable="100 PiB"),
-                **guests(group(count=17, disk="1 PiB")),
+                **with_storage(usable="100 PiB"),
+                **with_groups(group(count=17, disk="1 PiB")),
                 "backup": {"keep": {"daily": 1}, "daily_change_percent": 0},
             },
         ),
         (
             "cluster-shared",
             {
-                **san(usable="100 PiB"),
-                **guests(group(count=17, disk="1 TiB")),
+                **with_storage(usable="100 PiB"),
+                **with_groups(group(count=17, disk="1 TiB")),
                 "backup": {"keep": {"daily": 1}, "daily_change_percent": 0},
             },
         ),
     ),
-    # --- new switches and what is there: two for each path
+    # --- new switches and existing equipment: two for each path
     (
         ADVICE,
         "Cables from the new switches to the existing storage: 4, at 10 Gbit/s with * (2 × *). Check the distance and "
         "that matching ports are free.",
-        ("cluster-shared", san("iscsi")),
-        ("cluster-shared", san("fc")),
+        ("cluster-shared", with_storage("iscsi")),
+        ("cluster-shared", with_storage("fc")),
     ),
     (
         ADVICE,
         "Uplinks from the new switches to the existing Ceph cluster’s network: 2, at 25 Gbit/s with * (2 × *), 50 "
         "Gbit/s in total. All nodes share them: measure the load.",
-        ("cluster-shared", san("ceph")),
-        ("cluster-shared", san("nfs")),
+        ("cluster-shared", with_storage("ceph")),
+        ("cluster-shared", with_storage("nfs")),
     ),
     # 4 × 10 Gbit/s; 250,000 operations of 16 KiB are 32.768 Gbit/s, which are 80 % of 40.96; 240,000 of 39.3216
     (
         WARNING,
         "The storage system ports on the new switches carry 40 Gbit/s in total, but VM I/O needs 40.96 Gbit/s: use "
         "more of the free ports.",
-        ("cluster-shared", {**san("iscsi"), **guests(group(iops=25_000))}),
-        ("cluster-shared", {**san("iscsi"), **guests(group(iops=24_000))}),
+        ("cluster-shared", {**with_storage("iscsi"), **with_groups(group(iops=25_000))}),
+        ("cluster-shared", {**with_storage("iscsi"), **with_groups(group(iops=24_000))}),
     ),
     (
         WARNING,
         "200 VMs reach the network over ports of only 1 Gbit/s, the assumed speed of the existing switches. This is "
         "too slow for so many VMs. If the switches support 10 Gbit/s, specify this and the nodes will get matching "
         "cards. If not, switches of that speed should also be purchased.",
-        ("hci-ceph-mesh", {**guests(group(count=200)), "existing": {"switch_gbps": None}}),
-        ("hci-ceph-mesh", {**guests(group(count=200)), "existing": {"switch_gbps": 10}}),
+        ("hci-ceph-mesh", {**with_groups(group(count=200)), "existing": {"switch_gbps": None}}),
+        ("hci-ceph-mesh", {**with_groups(group(count=200)), "existing": {"switch_gbps": 10}}),
     ),
     (
         WARNING,
@@ -621,15 +625,15 @@ PAIRS = [
     (
         ADVICE,
         "These ports must be free on the existing storage or its switches: 6 × 32 Gbit/s FC.",
-        ("cluster-shared", {**san("fc"), **cluster(3)}),
-        ("cluster-shared", {**san("iscsi"), **cluster(3)}),
+        ("cluster-shared", {**with_storage("fc"), **with_node_count(3)}),
+        ("cluster-shared", {**with_storage("iscsi"), **with_node_count(3)}),
     ),
     (
         ADVICE,
         "2 remote management ports (BMC) must be connected to the existing network (1 Gbit/s); cables for this are "
         "not included.",
         ("two-node-replicated", REPLICATED),
-        # Switches of 100 Mbit/s carry nothing: a new one also takes these ports.
+        # Existing 100 Mbit/s switches are not used, so a new switch takes these ports too.
         ("cluster-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 0.1}}),
     ),
     (
@@ -638,82 +642,90 @@ PAIRS = [
         "these networks. HA responds only if the node also loses quorum; otherwise, VMs cut off from users or disks "
         "need manual intervention.",
         ("two-node-replicated", {**REPLICATED, "existing": {"quorum_host": True}}),
-        ("single-zfs", ALONE),
+        ("single-zfs", NO_HA),
     ),
     # --- traffic: 30 guests of 100 GiB on 3 nodes are 1000 GiB each; 80 % of 25 Gbit/s carry that in 7.2 min
     (
         ADVICE,
         "Evacuating a node by live migration takes at least 8 minutes at 25 Gbit/s.",
-        ("hci-ceph", {**cluster(3), **guests(group(count=30, memory="100 GiB"))}),
-        ("single-zfs", ALONE),
+        ("hci-ceph", {**with_node_count(3), **with_groups(group(count=30, memory="100 GiB"))}),
+        ("single-zfs", NO_HA),
     ),
     (
         ADVICE,
         "Evacuating a node by live migration takes at least 8 minutes at 25 Gbit/s. No node reserves capacity for "
         "another node’s VMs, so some may have to be stopped.",
-        ("hci-ceph", {**cluster(3), **guests(group(count=30, memory="100 GiB")), "availability": {"node_failures": 0}}),
-        ("hci-ceph", {**cluster(3), **guests(group(count=30, memory="100 GiB"))}),
+        (
+            "hci-ceph",
+            {
+                **with_node_count(3),
+                **with_groups(group(count=30, memory="100 GiB")),
+                "availability": {"node_failures": 0},
+            },
+        ),
+        ("hci-ceph", {**with_node_count(3), **with_groups(group(count=30, memory="100 GiB"))}),
     ),
-    # 3 copies of 1000 GiB on 4 nodes: 750 GiB. 3 nodes take them with 4 SATA drives of 150 MB/s each: 7.5 min after 10.
+    # 3 copies of 1000 GiB on 4 nodes: 750 GiB. 3 nodes with 4 SATA drives of 150 MB/s rebuild that in 7.5 min, after a
+    # wait of 10 min.
     (
         ADVICE,
         "A failed node’s replicas are rebuilt within about 18 min.",
-        ("hci-ceph", cluster(4, **SATA)),
-        ("hci-ceph", cluster(3, **SATA)),
+        ("hci-ceph", with_node_count(4, **SATA)),
+        ("hci-ceph", with_node_count(3, **SATA)),
     ),
-    # 4 copies of 1000 GiB on 6 nodes: 667 GiB, which the two others of its site take: 9.9 min
+    # 4 copies of 1000 GiB on 6 nodes: 667 GiB, rebuilt by the two other nodes at the site in 9.9 min
     (
         ADVICE,
         "A failed node’s replicas are rebuilt within about 20 min.",
-        ("stretch-ceph", {**lines(), **cluster(3, topology="stretch-ceph", **SATA)}),
-        ("stretch-ceph", lines()),
+        ("stretch-ceph", {**stretch_project(), **with_node_count(3, topology="stretch-ceph", **SATA)}),
+        ("stretch-ceph", stretch_project()),
     ),
     (
         None,
         "The other nodes rebuild a failed node’s replicas; the drives limit the speed.",
-        ("hci-ceph", cluster(4, **SATA)),
-        ("hci-ceph", cluster(3, **SATA)),
+        ("hci-ceph", with_node_count(4, **SATA)),
+        ("hci-ceph", with_node_count(3, **SATA)),
     ),
     (
         None,
         "A failed node’s replicas are not rebuilt elsewhere, because every other node at its site already has one. "
         "They are rebuilt once the node is repaired.",
-        ("hci-ceph", cluster(3)),
-        ("hci-ceph", cluster(4)),
+        ("hci-ceph", with_node_count(3)),
+        ("hci-ceph", with_node_count(4)),
     ),
     (
         None,
         "Once the failed node is repaired, its replicas are sent again.",
         ("two-node-replicated", REPLICATED),
-        ("two-node-shared", san()),
+        ("two-node-shared", with_storage()),
     ),
     (
         None,
         "The data is on shared storage: nothing has to be copied after a node failure.",
-        ("two-node-shared", san()),
+        ("two-node-shared", with_storage()),
         ("two-node-replicated", REPLICATED),
     ),
     (
         WARNING,
         "The inter-site bandwidth is unknown; 10 Gbit/s is required, over two paths.",
-        ("stretch-ceph", lines(gbps=None)),
-        ("stretch-ceph", lines(gbps=10)),
+        ("stretch-ceph", stretch_project(gbps=None)),
+        ("stretch-ceph", stretch_project(gbps=10)),
     ),
     (
         WARNING,
         "9.9 Gbit/s between the sites is not enough: 10 Gbit/s is required.",
-        ("stretch-ceph", lines(gbps=9.9)),
-        ("stretch-ceph", lines(gbps=10)),
+        ("stretch-ceph", stretch_project(gbps=9.9)),
+        ("stretch-ceph", stretch_project(gbps=10)),
     ),
     # Each of 160,000 writes of 16 KiB goes to the other site twice: 41.94 Gbit/s, 80 % of 52.43; 150,000 need 49.15
     (
         WARNING,
         "The inter-site ports on the new switches carry 50 Gbit/s in total, but 52.43 Gbit/s is required: use more of "
         "the free ports.",
-        ("stretch-ceph", writing(16_000)),
-        ("stretch-ceph", writing(15_000)),
+        ("stretch-ceph", write_only_stretch_project(16_000)),
+        ("stretch-ceph", write_only_stretch_project(15_000)),
     ),
-    # --- beside the cluster
+    # --- companion products
     *(
         (level, sentence, ("hci-ceph", {"air_gapped": True}), ("hci-ceph", {}))
         for level, sentence in (
@@ -763,136 +775,136 @@ PAIRS = [
         ("hci-ceph", {"mail_gateways": 2, **COMMUNITY}),
         ("hci-ceph", {}),
     ),
-    # --- fleets: what concerns some sites names them
+    # --- fleets: a finding that applies to some sites names them
     (
         ADVICE,
         "At each of the 2 sites: The second Corosync link *",
-        ("fleet", fleet()),
+        ("fleet", fleet_project()),
         ("fleet", {"sites": SITES[:2]}),
     ),
-    (ADVICE, "Wien: The second Corosync link *", ("fleet", {"sites": SITES[:2]}), ("fleet", fleet())),
+    (ADVICE, "Wien: The second Corosync link *", ("fleet", {"sites": SITES[:2]}), ("fleet", fleet_project())),
     (
         ADVICE,
         "There is no automatic failover between sites: if one is lost, its VMs are restored elsewhere.",
-        ("fleet", fleet()),
-        ("fleet", fleet(availability={"survive_site_loss": True}, **WITH)),
+        ("fleet", fleet_project()),
+        ("fleet", fleet_project(availability={"survive_site_loss": True}, **WITH_BACKUP)),
     ),
     (
         WARNING,
         "There is no automatic failover between sites: if one is lost, its VMs are restored elsewhere.",
-        ("fleet", fleet(availability={"survive_site_loss": True}, **WITH)),
-        ("fleet", fleet()),
+        ("fleet", fleet_project(availability={"survive_site_loss": True}, **WITH_BACKUP)),
+        ("fleet", fleet_project()),
     ),
     (
         ADVICE,
         "Proxmox Datacenter Manager needs 2 cores, 4 GiB of memory and 40 GB of redundant storage.",
-        ("fleet", fleet()),
+        ("fleet", fleet_project()),
         ("hci-ceph", {}),
     ),
     (
         WARNING,
         "Linz has no VMs, so no VM nodes are planned there.",
-        ("fleet", {**fleet(), "sites": [*SITES[:2], {"name": "Linz"}]}),
-        ("fleet", fleet()),
+        ("fleet", {**fleet_project(), "sites": [*SITES[:2], {"name": "Linz"}]}),
+        ("fleet", fleet_project()),
     ),
     (
         ADVICE,
         "One machine serves as the QDevice for all clusters (sites using it: 2). Every node must be able to reach it "
         "on TCP port 5403, it must not be one of the nodes, and the clusters need unique names. Ideally, place it at "
         "a separate location.",
-        ("fleet", fleet(**REPLICATED, existing={"quorum_host": False})),
-        ("fleet", fleet(**REPLICATED)),
+        ("fleet", fleet_project(**REPLICATED, existing={"quorum_host": False})),
+        ("fleet", fleet_project(**REPLICATED)),
     ),
     (
         ADVICE,
         "Basic or higher on 5 of 5 nodes (100 %): the Datacenter Manager enterprise repository is included (from 80 "
         "%).",
-        ("fleet", fleet(**BASIC)),
-        ("fleet", fleet(**COMMUNITY)),
+        ("fleet", fleet_project(**BASIC)),
+        ("fleet", fleet_project(**COMMUNITY)),
     ),
     (
         WARNING,
         "Basic or higher on 0 of 6 nodes (0 %): the Datacenter Manager enterprise repository requires 80 %; Community "
         "does not count.",
-        ("fleet", fleet(**COMMUNITY)),
-        ("fleet", fleet(**BASIC)),
+        ("fleet", fleet_project(**COMMUNITY)),
+        ("fleet", fleet_project(**BASIC)),
     ),
 ]
 
 
-def only(field, *ids):
-    """Return a change of a catalogue that leaves these parts of one kind."""
+def keep_only(field, *ids):
+    """Return a function that reduces a catalogue's `field` to the given part IDs."""
     return lambda catalogue: catalogue.model_copy(
-        update={field: tuple(one for one in getattr(catalogue, field) if one.id in ids)}
+        update={field: tuple(part for part in getattr(catalogue, field) if part.id in ids)}
     )
 
 
-def apart(catalogue):
-    """Return a catalogue whose switches do not act as one."""
-    alone = tuple(one.model_copy(update={"mlag": False}) for one in catalogue.switches)
-    return catalogue.model_copy(update={"switches": alone})
+def without_mlag(catalogue):
+    """Return the catalogue with MLAG disabled on every switch."""
+    switches = tuple(switch.model_copy(update={"mlag": False}) for switch in catalogue.switches)
+    return catalogue.model_copy(update={"switches": switches})
 
 
-def alike(catalogue):
-    """Return a catalogue that says of no core what it is worth."""
+def without_core_ratings(catalogue):
+    """Return the catalogue with every core counted in full."""
     return catalogue.model_copy(
-        update={"cpus": tuple(one.model_copy(update={"core_share": 1}) for one in catalogue.cpus)}
+        update={"cpus": tuple(cpu.model_copy(update={"core_share": 1}) for cpu in catalogue.cpus)}
     )
 
 
-def silent(catalogue):
-    """Return a catalogue that says neither what its machines cool nor which slots one processor opens."""
+def without_platform_limits(catalogue):
+    """Return the catalogue without cooling limits, single-processor slot counts and power supply ratings."""
     unknown = {"maximum_cpu_watts": None, "pcie_slots_one_cpu": None, "ocp_slots_one_cpu": None, "supply_watts": ()}
-    machines = tuple(one.model_copy(update=unknown) for one in catalogue.platforms)
+    machines = tuple(platform.model_copy(update=unknown) for platform in catalogue.platforms)
     return catalogue.model_copy(update={"platforms": machines})
 
 
-SMALL_CORES = {"preferences": {"cpu": "xeon-6710e"}}
+EFFICIENCY_CORES = {"preferences": {"cpu": "xeon-6710e"}}
 
-OTHER_PARTS = [
+CATALOGUE_CASES = [
     (
         ADVICE,
         "A node draws up to * W: check that each of its two power supplies can carry that load alone.",
-        silent,
+        without_platform_limits,
         ("hci-ceph", {"preferences": {"platform": "sr645-v3"}}),
     ),
     (
         WARNING,
         "The cores of the Xeon 6710E have no second thread, and the catalogue does not rate their performance: "
         "compare their throughput.",
-        alike,
-        ("hci-ceph", SMALL_CORES),
+        without_core_ratings,
+        ("hci-ceph", EFFICIENCY_CORES),
     ),
     (
         WARNING,
         "The catalogue does not specify which processors * can cool: check that it supports * W.",
-        silent,
+        without_platform_limits,
         ("hci-ceph", {}),
     ),
     (
         WARNING,
         "The catalogue does not specify which slots in * work with one processor: check that the cards can be fitted.",
-        silent,
+        without_platform_limits,
         ("hci-ceph", {"preferences": {"platform": "sr645-v3"}}),
     ),
     (
         WARNING,
         "Tape was requested, but this catalogue has no tape drive with matching cartridges and card, so none is "
         "included.",
-        only("tape_drives"),
+        keep_only("tape_drives"),
         TAPE,
     ),
     # Seven of eight slots are for data: 100 TiB are 110 TB and fill seven cartridges to 95 %, 110 TiB eight
     (
         WARNING,
         "A tape set has 8 cartridges, more than the device has slots: they must be changed manually.",
-        only("tape_drives", "tape-lto9-autoloader"),
-        ("cluster-shared", much(11, tape=True)),
+        keep_only("tape_drives", "tape-lto9-autoloader"),
+        ("cluster-shared", static_data_project(11, tape=True)),
     ),
     (
         ADVICE,
         "* does not support MLAG: the bonds are active-backup, not LACP.",
-        apart,
+        without_mlag,
         ("hci-ceph", {}),
     ),
     # 16 ports are too few for 20 nodes with a port for production and one for Ceph at each of a pair
@@ -900,61 +912,73 @@ OTHER_PARTS = [
         WARNING,
         "* pairs of switches at one site: the cables between the pairs limit the traffic between them; a larger "
         "switch would avoid this limit.",
-        only("switches", "sw-1g-48", "sw-crs518"),
-        ("hci-ceph", cluster(20)),
+        keep_only("switches", "sw-1g-48", "sw-crs518"),
+        ("hci-ceph", with_node_count(20)),
     ),
 ]
 
 
 @pytest.mark.parametrize(
-    ("level", "sentence", "change", "concerned"), OTHER_PARTS, ids=[one[1][:50] for one in OTHER_PARTS]
+    ("level", "sentence", "change", "concerned"), CATALOGUE_CASES, ids=[case[1][:50] for case in CATALOGUE_CASES]
 )
-def test_a_finding_about_parts_is_said_where_the_catalogue_lacks_them(level, sentence, change, concerned):
-    assert matching(*concerned, level, sentence) == 0
+def test_finding_appears_when_catalogue_lacks_parts_or_data(level, sentence, change, concerned):
+    assert count_matching_messages(*concerned, level, sentence) == 0
     topology, parts = concerned
-    changed = made_of(change(bundled_catalogue()), Topology(topology), make_project(**parts))
-    assert [one for one, text in said(changed) if fnmatchcase(text, sentence)] == [level], said(changed)
+    changed = design_from_catalogue(change(bundled_catalogue()), Topology(topology), make_project(**parts))
+    assert [actual for actual, text in design_messages(changed) if fnmatchcase(text, sentence)] == [level], (
+        design_messages(changed)
+    )
 
 
-def test_a_set_that_just_fits_is_changed_by_nobody():
-    few = only("tape_drives", "tape-lto9-autoloader")(bundled_catalogue())
-    found = made_of(few, Topology.CLUSTER_SHARED, make_project(**much(10, tape=True)))
-    assert (found.backup.tape.per_set, found.backup.tape.by_hand) == (7, False)
-    assert not any("manual" in text.lower() for _, text in said(found))
+def test_tape_set_that_just_fits_needs_no_manual_change():
+    autoloader_only = keep_only("tape_drives", "tape-lto9-autoloader")(bundled_catalogue())
+    sized = design_from_catalogue(
+        autoloader_only, Topology.CLUSTER_SHARED, make_project(**static_data_project(10, tape=True))
+    )
+    assert (sized.backup.tape.per_set, sized.backup.tape.by_hand) == (7, False)
+    assert not any("manual" in text.lower() for _, text in design_messages(sized))
 
 
-def said(of: Design) -> list[tuple[Level | None, str]]:
-    """Return what is said of a design: its findings, and the sentence about its traffic."""
-    found: list[tuple[Level | None, str]] = [(one.level, str(one.text)) for one in of.findings]
-    if of.traffic is not None:
-        found.append((None, str(of.traffic.text)))
-    return found
+def design_messages(sized: Design) -> list[tuple[Level | None, str]]:
+    """Return the level and text of a design's findings, followed by its traffic summary."""
+    messages: list[tuple[Level | None, str]] = [(finding.level, str(finding.text)) for finding in sized.findings]
+    if sized.traffic is not None:
+        messages.append((None, str(sized.traffic.text)))
+    return messages
 
 
-def matching(topology: str, parts: dict, level: Level | None, sentence: str) -> int:
-    return sum(one == level and fnmatchcase(text, sentence) for one, text in said(design(topology, parts)))
+def count_matching_messages(topology: str, parts: dict, level: Level | None, sentence: str) -> int:
+    return sum(
+        actual == level and fnmatchcase(text, sentence) for actual, text in design_messages(design_for(topology, parts))
+    )
 
 
 @pytest.mark.parametrize(
     ("level", "sentence", "concerned", "others"),
-    [(one[0], one[1], one[2], one[3:]) for one in [*PAIRS, *BACKUP_PAIRS, *STORAGE_PAIRS]],
-    ids=[one[1][:50] for one in [*PAIRS, *BACKUP_PAIRS, *STORAGE_PAIRS]],
+    [(case[0], case[1], case[2], case[3:]) for case in [*FINDING_PAIRS, *BACKUP_PAIRS, *STORAGE_PAIRS]],
+    ids=[case[1][:50] for case in [*FINDING_PAIRS, *BACKUP_PAIRS, *STORAGE_PAIRS]],
 )
-def test_a_finding_is_said_where_it_applies_and_not_next_to_it(level, sentence, concerned, others):
-    assert matching(*concerned, level, sentence) == 1, said(design(*concerned))
-    whatever = re.sub(r"\d[\d,.]*", "*", sentence)  # a wrong number is no better than the right one
+def test_finding_appears_only_where_it_applies(level, sentence, concerned, others):
+    assert count_matching_messages(*concerned, level, sentence) == 1, design_messages(design_for(*concerned))
+    pattern = re.sub(r"\d[\d,.]*", "*", sentence)  # the finding must be absent with any numbers
     for other in others:
-        assert matching(*other, level, whatever) == 0, other
+        assert count_matching_messages(*other, level, pattern) == 0, other
 
 
-def test_no_finding_is_without_its_pair():
-    every = [import_module(found.name) for found in pkgutil.walk_packages(wizard.engine.__path__, "wizard.engine.")]
-    every = [one for one in every if ".existing." not in one.__name__]  # these are of no design: see its own tests
-    made = [one for one in every if "context.finding(" in inspect.getsource(one)]
-    templates = [text for module in (copy_rule, *made) for text in whole_sentences(module)]
+def test_every_finding_has_a_test_case():
+    modules = [import_module(info.name) for info in pkgutil.walk_packages(wizard.engine.__path__, "wizard.engine.")]
+    modules = [module for module in modules if ".existing." not in module.__name__]  # covered by their own tests
+    with_findings = [module for module in modules if "context.finding(" in inspect.getsource(module)]
+    templates = [text for module in (copy_rule, *with_findings) for text in sentence_templates(module)]
     assert len(templates) > 80
-    templates = unsaid(templates, [sentence.removeprefix("Graz: ") for _, sentence, *_ in BACKUP_PAIRS])  # of a site
-    templates = unsaid(templates, [sentence for _, sentence, *_ in MEETING_PAIRS])
+    templates = uncovered_templates(
+        templates, [sentence.removeprefix("Graz: ") for _, sentence, *_ in BACKUP_PAIRS]
+    )  # site prefix
+    templates = uncovered_templates(templates, [sentence for _, sentence, *_ in COMPATIBILITY_PAIRS])
     assert (
-        unsaid(templates, [sentence for _, sentence, *_ in [*PAIRS, *BACKUP_PAIRS, *STORAGE_PAIRS, *OTHER_PARTS]]) == []
+        uncovered_templates(
+            templates,
+            [sentence for _, sentence, *_ in [*FINDING_PAIRS, *BACKUP_PAIRS, *STORAGE_PAIRS, *CATALOGUE_CASES]],
+        )
+        == []
     )

@@ -1,4 +1,4 @@
-"""The sizing knows what the offer asks for a part, and nothing of it tells what the part costs the vendor."""
+"""Sizing uses selling prices, and its results never reveal purchase prices."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from decimal import Decimal
 import pytest
 
 from tests.engine.conftest import DAY, group, make_project
-from tests.engine.handful import handful
-from tests.purchases import bought
+from tests.engine.handful import minimal_catalogue
+from tests.purchases import with_purchase_prices
 from wizard.engine import assess as assessing
 from wizard.engine.assess import assess
 from wizard.engine.demand.defaults import resolve_answers
@@ -19,17 +19,20 @@ from wizard.model.project import Topology
 D = Decimal
 
 
-def project(**offer):
+def project_with_offer(**offer):
     return make_project(workload={"groups": [group(count=40)], "years": 3}, backup={"wanted": True}, offer=offer)
 
 
-def figures(found):
-    return [(one.id, one.rank, one.design and one.design.price, str(one.ranking)) for one in found.topologies]
+def ranks_and_prices(assessment):
+    return [
+        (judged.id, judged.rank, judged.design and judged.design.price, str(judged.ranking))
+        for judged in assessment.topologies
+    ]
 
 
-def test_every_sum_is_of_offered_prices(catalogue, rules):
-    cheap = bought(catalogue, 5)
-    plain, sold = (assess(project(**offer), cheap, rules, DAY) for offer in ({}, {"margin_percent": "20"}))
+def test_every_total_uses_selling_prices(catalogue, rules):
+    cheap = with_purchase_prices(catalogue, 5)
+    plain, sold = (assess(project_with_offer(**offer), cheap, rules, DAY) for offer in ({}, {"margin_percent": "20"}))
     for before, after in zip(plain.topologies, sold.topologies, strict=True):
         if before.design is None:
             continue
@@ -38,17 +41,17 @@ def test_every_sum_is_of_offered_prices(catalogue, rules):
         once = sum(line.quantity * line.unit_net for line in lines if line.per == "once")
         year = sum(line.quantity * line.unit_net for line in lines if line.per == "year")
         assert after.design.price.total_net == once + 3 * year
-        shown = {one.key: one for one in after.design.calculations}
-        assert shown["price.once_net"].inputs["lines"] == [line.net for line in lines if line.per == "once"]
-        assert shown["price.total_net"].result == after.design.price.total_net
+        calculations = {calculation.key: calculation for calculation in after.design.calculations}
+        assert calculations["price.once_net"].inputs["lines"] == [line.net for line in lines if line.per == "once"]
+        assert calculations["price.total_net"].result == after.design.price.total_net
     assert plain.best.design.bill[0].at_cost
     assert not sold.best.design.bill[0].at_cost
 
 
-def test_other_purchase_prices_and_the_same_offered_ones_are_the_same_sizing(catalogue, rules):
-    """A quarter on top of 80 is 100, and a margin of 20 % is the same; 100 with nothing on top is 100 too."""
-    found = [
-        assess(project(**offer), bought(catalogue, tenths), rules, DAY)
+def test_equal_selling_prices_give_the_same_sizing(catalogue, rules):
+    """A 25 % markup on 80, a 20 % margin on 80 and a 150 % markup on 40 all sell for 100."""
+    assessments = [
+        assess(project_with_offer(**offer), with_purchase_prices(catalogue, tenths), rules, DAY)
         for tenths, offer in (
             (8, {"markup_percent": "25"}),
             (8, {"margin_percent": "20"}),
@@ -57,8 +60,8 @@ def test_other_purchase_prices_and_the_same_offered_ones_are_the_same_sizing(cat
             (4, {"groups": [{"group": name, "markup_percent": "150"} for name in HEADINGS]}),
         )
     ]
-    assert all(figures(one) == figures(found[0]) for one in found)
-    assert {one.fingerprint for one in found} == {found[0].fingerprint}
+    assert all(ranks_and_prices(assessment) == ranks_and_prices(assessments[0]) for assessment in assessments)
+    assert {assessment.fingerprint for assessment in assessments} == {assessments[0].fingerprint}
 
 
 HEADINGS = ("nodes", "network", "quorum", "backup", "subscriptions")
@@ -66,57 +69,60 @@ HEADINGS = ("nodes", "network", "quorum", "backup", "subscriptions")
 
 def test_a_part_under_two_headings_has_the_price_of_each(catalogue, rules):
     offer = {"markup_percent": "10", "groups": [{"group": "backup", "markup_percent": "50"}]}
-    bill = assess(project(**offer), bought(catalogue, 5), rules, DAY).best.design.bill
+    bill = assess(project_with_offer(**offer), with_purchase_prices(catalogue, 5), rules, DAY).best.design.bill
     factors = {line.group: line.unit_net / line.purchase_net for line in bill}
     assert factors["backup"].quantize(D("0.01")) == D("1.50")
     assert factors["nodes"].quantize(D("0.01")) == D("1.10")
 
 
-def test_another_margin_is_no_new_search(catalogue, rules, monkeypatch):
+def test_changing_the_margin_does_not_repeat_the_search(catalogue, rules, monkeypatch):
     searched = []
     build = assessing.SearchCache
     monkeypatch.setattr(assessing, "SearchCache", lambda context: searched.append(1) or build(context))
-    cheap = bought(catalogue, 7)
-    totals = {assess(project(margin_percent=str(n)), cheap, rules, DAY).best.design.price.total_net for n in range(9)}
+    cheap = with_purchase_prices(catalogue, 7)
+    totals = {
+        assess(project_with_offer(margin_percent=str(n)), cheap, rules, DAY).best.design.price.total_net
+        for n in range(9)
+    }
     assert len(totals) == 9
     assert len(searched) == 1
 
 
-def test_a_price_set_by_hand_is_in_the_sums_and_changes_no_design(catalogue, rules):
-    before = assess(project(), catalogue, rules, DAY)
+def test_manual_price_changes_totals_but_not_the_design(catalogue, rules):
+    before = assess(project_with_offer(), catalogue, rules, DAY)
     line = before.best.design.bill[0]
-    dear = {"edits": [{"key": f"{line.group}/{line.part}", "unit_net": "99999.00"}]}
-    after = assess(project(**dear), catalogue, rules, DAY)
+    price_edit = {"edits": [{"key": f"{line.group}/{line.part}", "unit_net": "99999.00"}]}
+    after = assess(project_with_offer(**price_edit), catalogue, rules, DAY)
     assert after.recommended is before.recommended
-    assert [one.part for one in after.best.design.bill] == [one.part for one in before.best.design.bill]
-    more = line.quantity * (99999 - line.unit_net)
-    assert after.best.design.price.total_net == before.best.design.price.total_net + more
+    assert [item.part for item in after.best.design.bill] == [item.part for item in before.best.design.bill]
+    increase = line.quantity * (99999 - line.unit_net)
+    assert after.best.design.price.total_net == before.best.design.price.total_net + increase
     assert "lowest price" not in str(after.recommendation)
 
 
 @pytest.mark.parametrize(("net", "currency"), [("100000.00", "EUR"), ("93000.00", "CHF")])
 def test_a_budget_is_compared_in_the_currency_of_the_offer(catalogue, rules, net, currency):
     foreign = {"code": "CHF", "rate": "0.93", "date": "2026-11-20"}
-    found = assess(
-        project(currency=foreign).model_copy(
+    assessment = assess(
+        project_with_offer(currency=foreign).model_copy(
             update={"budget": make_project(budget={"net": net, "currency": currency}).budget}
         ),
         catalogue,
         rules,
         DAY,
     )
-    assert (found.currency, found.budget_net) == ("CHF", D("93000.00"))
-    assert {one.design.price.currency for one in found.topologies if one.design} == {"CHF"}
-    calculation = next(one for one in found.best.design.calculations if one.key == "price.total_net")
-    assert (calculation.unit, calculation.result) == ("CHF", found.best.design.price.total_net)
+    assert (assessment.currency, assessment.budget_net) == ("CHF", D("93000.00"))
+    assert {judged.design.price.currency for judged in assessment.topologies if judged.design} == {"CHF"}
+    calculation = next(entry for entry in assessment.best.design.calculations if entry.key == "price.total_net")
+    assert (calculation.unit, calculation.result) == ("CHF", assessment.best.design.price.total_net)
 
 
-def test_a_trial_remembers_that_a_part_has_a_purchase_price_alone(catalogue, rules):
-    cheap = bought(catalogue, 5)
+def test_trial_records_topologies_priced_at_cost(catalogue, rules):
+    cheap = with_purchase_prices(catalogue, 5)
     for offer, expected in (({}, 1), ({"markup_percent": "10"}, 0)):
-        asked = project(**offer)
-        trials = TrialRunner(asked, resolve_answers(asked, rules), cheap, rules, rules, DAY, None)
-        trials.recommend_for(asked)
+        project = project_with_offer(**offer)
+        trials = TrialRunner(project, resolve_answers(project, rules), cheap, rules, rules, DAY, None)
+        trials.recommend_for(project)
         assert len(trials.topologies_at_cost) == expected
 
 
@@ -128,30 +134,37 @@ def test_a_fleet_in_another_currency_adds_up_at_every_site(rules):
         "workload": {"groups": [group(), group(count=3, site="Graz")], "years": 0},
     }
     foreign = {"currency": {"code": "CHF", "rate": "2", "date": "2026-11-20"}}
-    home, away = (
-        assess(make_project(**parts, offer=offer), handful(), rules, DAY).judged(Topology.FLEET).design
+    domestic, converted = (
+        assess(make_project(**parts, offer=offer), minimal_catalogue(), rules, DAY).judged(Topology.FLEET).design
         for offer in ({}, foreign)
     )
-    assert {line.catalogue_net for line in away.bill} == {None}, "it is what the catalogue asks"
-    shown = {one.key: (one.unit, one.result) for one in away.calculations}
+    assert {line.catalogue_net for line in converted.bill} == {None}, "it is what the catalogue asks"
+    results = {calculation.key: (calculation.unit, calculation.result) for calculation in converted.calculations}
     for number, (before, after) in enumerate(
-        [(home, away), *((old.design, new.design) for old, new in zip(home.per_site, away.per_site, strict=True))]
+        [
+            (domestic, converted),
+            *((old.design, new.design) for old, new in zip(domestic.per_site, converted.per_site, strict=True)),
+        ]
     ):
         once = sum(line.quantity * line.unit_net for line in after.bill if line.per == "once")
         year = sum(line.quantity * line.unit_net for line in after.bill if line.per == "year")
         price = after.price
         assert (price.currency, price.once_net, price.per_year_net) == ("CHF", once, year)
         assert price.total_net == once + 3 * year == 2 * before.price.total_net
-        assert shown[f"{number}.price.total_net" if number else "price.total_net"] == ("CHF", price.total_net)
+        assert results[f"{number}.price.total_net" if number else "price.total_net"] == ("CHF", price.total_net)
 
 
-def test_other_selling_prices_are_another_fingerprint(rules):
-    """What is sold for a price that the list knows may be told; what it costs the vendor may not."""
-    cheap, same, dear = bought(handful(), 5, sold=True), bought(handful(), 4, sold=True), bought(handful(), 5)
+def test_fingerprint_depends_on_selling_prices(rules):
+    """The fingerprint may reflect list selling prices, but not the purchase prices behind them."""
+    cheap, same, cost_only = (
+        with_purchase_prices(minimal_catalogue(), 5, sold=True),
+        with_purchase_prices(minimal_catalogue(), 4, sold=True),
+        with_purchase_prices(minimal_catalogue(), 5),
+    )
     (cpu,) = cheap.cpus
     other = cheap.replaced({**cheap.groups, "cpus": (cpu.at(cpu.price.net + 1),)})
     first, second, third, fourth = (
-        assess(make_project(), one, rules, DAY).fingerprint for one in (cheap, same, other, dear)
+        assess(make_project(), catalogue, rules, DAY).fingerprint for catalogue in (cheap, same, other, cost_only)
     )
     assert first == second
     assert len({first, third, fourth}) == 3

@@ -1,7 +1,6 @@
-"""What is explained is what was searched for: a changed formula or rule moves both, and no design contradicts itself.
+"""The search and the explanation share formulas and rules: a change affects both consistently.
 
-What the search has found out stands in the sentences of the bill and in the machines; what is explained, in the
-calculations.
+The search's values appear in the bill's reasons and in the machines; the explanation's appear in the calculations.
 """
 
 from __future__ import annotations
@@ -12,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from tests.engine.choice.choices import KINDS
+from tests.engine.choice.choices import SPECS_BY_TOPOLOGY
 from tests.engine.conftest import group, make_context, make_project
 from wizard.engine.backup import datastore, media, server
 from wizard.engine.backup.extras import plan_backup
@@ -36,44 +35,45 @@ PROJECT = make_project(
 )
 
 
-def design(topology: Topology, **rules: int) -> Design:
-    """Return a design by a rulebook of its own, of which nothing is remembered; ``__`` stands for the dot of a rule."""
-    changed = {name.replace("__", "."): value for name, value in rules.items()}
+def design_with_scaled_rules(topology: Topology, **rules: int) -> Design:
+    """Return an uncached design with the given rules multiplied; ``__`` stands for the dot in a rule ID."""
+    factors = {name.replace("__", "."): value for name, value in rules.items()}
     bundled = bundled_rulebook()
-    book = Rulebook(replace(rule, value=rule.value * changed.get(id, 1)) for id, rule in bundled.items())
-    workshop = SearchCache(make_context(PROJECT, rules=book))
-    found = size_topology(KINDS[topology], workshop, plan_backup(workshop)).design
-    assert found is not None
-    return found
+    book = Rulebook(replace(rule, value=rule.value * factors.get(id, 1)) for id, rule in bundled.items())
+    search_cache = SearchCache(make_context(PROJECT, rules=book))
+    design = size_topology(SPECS_BY_TOPOLOGY[topology], search_cache, plan_backup(search_cache)).design
+    assert design is not None
+    return design
 
 
 @cache
-def usual(topology: Topology) -> Design:
-    return design(topology)
+def baseline_design(topology: Topology) -> Design:
+    return design_with_scaled_rules(topology)
 
 
-def explained(found: Design) -> dict[str, Any]:
-    return {one.key: one.result for one in found.calculations}
+def calculation_results(design: Design) -> dict[str, Any]:
+    return {calculation.key: calculation.result for calculation in design.calculations}
 
 
-def contradictions(found: Design) -> list[str]:
-    """Return the figures that are explained in another way than the search saw them."""
-    told = explained(found)
-    said = {name: value for line in found.bill for name, value in line.because.values}
-    node, backup = (next(one for one in found.nodes if one.role == role) for role in ("compute", "backup"))
+def find_contradictions(design: Design) -> list[str]:
+    """Return the keys of figures whose calculation disagrees with the value that the search used."""
+    explained = calculation_results(design)
+    billed = {name: value for line in design.bill for name, value in line.because.values}
+    node, backup = (next(nodes for nodes in design.nodes if nodes.role == role) for role in ("compute", "backup"))
     special = min(drive.bytes for drive in backup.drives if drive.use == "special")
-    tapes = sum(line.quantity for line in found.bill if line.part.startswith("tape-media"))
+    tapes = sum(line.quantity for line in design.bill if line.part.startswith("tape-media"))
     agree = {
-        "compute.guest_cores_per_node": told["compute.guest_cores_per_node"] == said["cores"],
-        "compute.reserved_threads": told["compute.reserved_threads"] == said["threads"],
-        "compute.reserved_memory": told["compute.reserved_memory"] == said["host"],
-        "compute.guest_memory_per_node": told["compute.guest_memory_per_node"] == node.memory_bytes - said["host"],
-        "compute.cores_after_failure": found.compute.cores_after_failure >= found.compute.cores_needed_after_failure,
-        "storage.iops": told.get("storage.iops", IOPS) >= IOPS,
-        "backup.cores_needed": told["backup.cores_needed"] <= backup.cores,
-        "backup.memory_needed_bytes": told["backup.memory_needed_bytes"] <= backup.memory_bytes,
-        "backup.special_needed_bytes": told["backup.special_needed_bytes"] <= special,
-        "backup.tape.per_set": told["backup.tape.cartridges"] == tapes,
+        "compute.guest_cores_per_node": explained["compute.guest_cores_per_node"] == billed["cores"],
+        "compute.reserved_threads": explained["compute.reserved_threads"] == billed["threads"],
+        "compute.reserved_memory": explained["compute.reserved_memory"] == billed["host"],
+        "compute.guest_memory_per_node": explained["compute.guest_memory_per_node"]
+        == node.memory_bytes - billed["host"],
+        "compute.cores_after_failure": design.compute.cores_after_failure >= design.compute.cores_needed_after_failure,
+        "storage.iops": explained.get("storage.iops", IOPS) >= IOPS,
+        "backup.cores_needed": explained["backup.cores_needed"] <= backup.cores,
+        "backup.memory_needed_bytes": explained["backup.memory_needed_bytes"] <= backup.memory_bytes,
+        "backup.special_needed_bytes": explained["backup.special_needed_bytes"] <= special,
+        "backup.tape.per_set": explained["backup.tape.cartridges"] == tapes,
     }
     return [key for key, agrees in agree.items() if not agrees]
 
@@ -95,14 +95,14 @@ def contradictions(found: Design) -> list[str]:
         (media.CARTRIDGES_FORMULA, SHARED, "backup.tape.per_set"),
     ],
 )
-def test_a_changed_formula_moves_search_and_explanation(monkeypatch, formula, topology, key):
-    assert contradictions(usual(topology)) == []
+def test_changed_formula_affects_search_and_explanation(monkeypatch, formula, topology, key):
+    assert find_contradictions(baseline_design(topology)) == []
     other = Formula(f"4 * ({formula.text})")
     for part in Formula.__slots__:
         monkeypatch.setattr(formula, part, getattr(other, part))
-    changed = design(topology)
-    assert explained(changed)[key] != explained(usual(topology))[key]
-    assert contradictions(changed) == []
+    changed = design_with_scaled_rules(topology)
+    assert calculation_results(changed)[key] != calculation_results(baseline_design(topology))[key]
+    assert find_contradictions(changed) == []
 
 
 @pytest.mark.parametrize(
@@ -117,7 +117,7 @@ def test_a_changed_formula_moves_search_and_explanation(monkeypatch, formula, to
         ("backup__special_share", SHARED, "backup.special_needed_bytes"),
     ],
 )
-def test_a_changed_rule_moves_search_and_explanation(rule, topology, key):
-    changed = design(topology, **{rule: 4})
-    assert explained(changed)[key] != explained(usual(topology))[key]
-    assert contradictions(changed) == []
+def test_changed_rule_affects_search_and_explanation(rule, topology, key):
+    changed = design_with_scaled_rules(topology, **{rule: 4})
+    assert calculation_results(changed)[key] != calculation_results(baseline_design(topology))[key]
+    assert find_contradictions(changed) == []

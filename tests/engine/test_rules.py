@@ -1,4 +1,4 @@
-"""Every rule is used and sourced, and the engine holds no number of its own."""
+"""Every rule is used and has a source, and the engine contains no magic numbers."""
 
 import ast
 import re
@@ -11,36 +11,38 @@ from wizard.model.rulebook import Rule, Rulebook, RuleKind
 from wizard.persistence.rulebook import bundled_rulebook
 
 ENGINE = Path("wizard/engine")
-STRUCTURE = {-1, 0, 1, 2}
-"""Numbers of arithmetic: none, one more, half, the last one. Everything else is a rule."""
+ALLOWED_NUMBERS = {-1, 0, 1, 2}
+"""Numbers of plain arithmetic: zero, increment, halving and the last index. Any other must be a rule."""
 
 FILES = sorted(ENGINE.rglob("*.py"))
 
 
-def _numbers(tree: ast.AST):
-    """Yield the numbers of code, but for places in a sequence and the sizes of caches."""
-    apart = set()
+def _numeric_literals(tree: ast.AST):
+    """Yield numeric literals with their line numbers, except subscripts and cache sizes."""
+    exempt = set()
     for node in ast.walk(tree):
         if isinstance(node, ast.Subscript):
-            apart |= {id(inner) for inner in ast.walk(node.slice)}
+            exempt |= {id(inner) for inner in ast.walk(node.slice)}
         elif isinstance(node, ast.keyword) and node.arg == "maxsize":
-            apart |= {id(inner) for inner in ast.walk(node.value)}
+            exempt |= {id(inner) for inner in ast.walk(node.value)}
     for node in ast.walk(tree):
-        if id(node) in apart:
+        if id(node) in exempt:
             continue
         if isinstance(node, ast.Constant) and isinstance(node.value, int | float) and not isinstance(node.value, bool):
             yield node.value, node.lineno
 
 
 @pytest.mark.parametrize("path", FILES, ids=str)
-def test_the_engine_holds_no_bare_number(path):
-    found = [(value, line) for value, line in _numbers(ast.parse(path.read_text())) if value not in STRUCTURE]
-    assert not found, f"{path} holds numbers that belong into the rulebook: {found}"
+def test_engine_has_no_magic_numbers(path):
+    offenders = [
+        (value, line) for value, line in _numeric_literals(ast.parse(path.read_text())) if value not in ALLOWED_NUMBERS
+    ]
+    assert not offenders, f"{path} holds numbers that belong into the rulebook: {offenders}"
 
 
 @pytest.mark.parametrize("path", FILES, ids=str)
-def test_formulas_hold_no_bare_number(path):
-    """A formula is text, so its numbers hide from the check above."""
+def test_formulas_have_no_magic_numbers(path):
+    """Formulas are strings, so the test above does not see their numbers."""
     for node in ast.walk(ast.parse(path.read_text())):
         if (
             isinstance(node, ast.Constant)
@@ -52,18 +54,18 @@ def test_formulas_hold_no_bare_number(path):
             except SyntaxError:
                 continue
             if isinstance(formula.body, ast.BinOp | ast.Call):
-                strange = [value for value, _ in _numbers(formula) if value not in STRUCTURE]
-                assert not strange, f"{path}:{node.lineno} hides {strange} in {node.value!r}"
+                offenders = [value for value, _ in _numeric_literals(formula) if value not in ALLOWED_NUMBERS]
+                assert not offenders, f"{path}:{node.lineno} hides {offenders} in {node.value!r}"
 
 
 def test_every_rule_is_used():
     code = "\n".join(path.read_text() for path in Path("wizard").rglob("*.py"))
-    unused = [id for id in bundled_rulebook() if not _named(id, code)]
+    unused = [id for id in bundled_rulebook() if not _is_referenced(id, code)]
     assert not unused
 
 
-def _named(id: str, code: str) -> bool:
-    """Whether code names a rule, in one piece or with its last word filled in."""
+def _is_referenced(id: str, code: str) -> bool:
+    """Return whether the code names a rule, literally or with an interpolated last component."""
     if f'"{id}"' in code:
         return True
     words = id.split(".")
@@ -96,12 +98,12 @@ def test_every_rule_that_the_engine_names_exists():
                 named = node.args[1:2]
             elif name in ("record_figure", "BoundFormula"):
                 named = [keyword.value for keyword in node.keywords]
-            for one in named:
-                if isinstance(one, ast.Constant) and isinstance(one.value, str):
-                    assert one.value in rules, f"{path}:{node.lineno} names {one.value}"
+            for argument in named:
+                if isinstance(argument, ast.Constant) and isinstance(argument.value, str):
+                    assert argument.value in rules, f"{path}:{node.lineno} names {argument.value}"
 
 
-def test_only_practice_can_be_changed():
+def test_only_practice_rules_can_be_changed():
     vendor = Rule("a.b", Fraction(5), "ms", RuleKind.VENDOR, "Text.", "Source")
     practice = Rule("a.c", Fraction(5), "ms", RuleKind.PRACTICE, "Text.", "Source")
     book = Rulebook([vendor, practice])

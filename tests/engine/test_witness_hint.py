@@ -1,24 +1,31 @@
-"""Two places that have to survive the loss of one learn what a third place would give and cost."""
+"""A two-site project that must survive a site loss gets a hint with the benefit and price of a witness."""
 
 from tests.engine.conftest import DAY, make_project
 from wizard.engine.assess import assess
 from wizard.model.assessment import Verdict
 from wizard.model.project import Topology
 
-ROOMS = [{"name": "Wien"}, {"name": "Graz"}]
-LOST = {"availability": {"survive_site_loss": True}}
+DATA_SITES = [{"name": "Wien"}, {"name": "Graz"}]
+SURVIVE_SITE_LOSS = {"availability": {"survive_site_loss": True}}
 
 
-def test_a_witness_is_offered_at_the_price_of_the_cluster_that_it_makes(catalogue, rules):
-    two = assess(make_project(sites=ROOMS, **LOST), catalogue, rules, DAY)
-    three = assess(make_project(sites=[*ROOMS, {"name": "Linz", "role": "witness"}], **LOST), catalogue, rules, DAY)
-    price = three.judged(Topology.STRETCH_CEPH).design.price.total_net
-    assert f"the witness creates a stretch cluster for {price:,.2f} EUR" in str(two.recommendation)
-    assert "witness" not in str(three.recommendation)
+def test_witness_hint_states_the_stretch_cluster_price(catalogue, rules):
+    without_witness = assess(make_project(sites=DATA_SITES, **SURVIVE_SITE_LOSS), catalogue, rules, DAY)
+    with_witness = assess(
+        make_project(sites=[*DATA_SITES, {"name": "Linz", "role": "witness"}], **SURVIVE_SITE_LOSS),
+        catalogue,
+        rules,
+        DAY,
+    )
+    price = with_witness.judged(Topology.STRETCH_CEPH).design.price.total_net
+    assert f"the witness creates a stretch cluster for {price:,.2f} EUR" in str(without_witness.recommendation)
+    assert "witness" not in str(with_witness.recommendation)
 
 
-def test_what_does_not_survive_the_loss_of_a_site_does_not_fit(catalogue, rules):
-    judged = assess(make_project(sites=ROOMS, backup={}, **LOST), catalogue, rules, DAY).judged(Topology.FLEET)
+def test_fleet_that_does_not_survive_site_loss_is_excluded(catalogue, rules):
+    judged = assess(make_project(sites=DATA_SITES, backup={}, **SURVIVE_SITE_LOSS), catalogue, rules, DAY).judged(
+        Topology.FLEET
+    )
     assert judged.verdict is Verdict.EXCLUDED
     assert str(judged.reasons[0].text).endswith("its VMs are restored manually at another site.")
     assert judged.design is not None
@@ -26,18 +33,22 @@ def test_what_does_not_survive_the_loss_of_a_site_does_not_fit(catalogue, rules)
 
 def test_no_witness_is_offered_where_it_would_not_help(catalogue, rules):
     far = [{"between": ["Wien", "Graz"], "rtt_ms": 20, "gbps": 25}]
-    for parts in ({"site_links": far, **LOST}, {}):
-        found = assess(make_project(sites=ROOMS, **parts), catalogue, rules, DAY)
-        assert "witness" not in str(found.recommendation)
+    for parts in ({"site_links": far, **SURVIVE_SITE_LOSS}, {}):
+        assessment = assess(make_project(sites=DATA_SITES, **parts), catalogue, rules, DAY)
+        assert "witness" not in str(assessment.recommendation)
 
 
-def test_a_price_that_holds_costs_of_the_vendor_is_not_told(catalogue, rules):
-    bare = {"list_net": None, "purchase_net": 5}
+def test_hint_omits_a_price_based_on_purchase_prices(catalogue, rules):
+    cost_only = {"list_net": None, "purchase_net": 5}
     costs = {
         name: tuple(
-            part.model_copy(update={"price": part.price.model_copy(update={**bare, "net": 5})}) for part in parts
+            part.model_copy(update={"price": part.price.model_copy(update={**cost_only, "net": 5})}) for part in parts
         )
         for name, parts in catalogue.groups.items()
     }
-    told = str(assess(make_project(sites=ROOMS, **LOST), catalogue.replaced(costs), rules, DAY).recommendation)
-    assert "the witness creates a stretch cluster: if a site is lost" in told
+    recommendation = str(
+        assess(
+            make_project(sites=DATA_SITES, **SURVIVE_SITE_LOSS), catalogue.replaced(costs), rules, DAY
+        ).recommendation
+    )
+    assert "the witness creates a stretch cluster: if a site is lost" in recommendation

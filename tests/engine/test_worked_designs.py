@@ -1,6 +1,6 @@
-"""Designs of a handful of parts, worked out by hand: what is bought, and every figure that is promised.
+"""Worked designs from the minimal catalogue: the expected bill and every reported figure.
 
-Each part of a catalogue with one of each kind is counted here from what the project asks for.
+The catalogue has one part of each kind, and each quantity is derived here from the project's requirements.
 """
 
 from __future__ import annotations
@@ -12,10 +12,10 @@ from operator import attrgetter
 
 import pytest
 
-from tests.engine.choice.choices import KINDS
+from tests.engine.choice.choices import SPECS_BY_TOPOLOGY
 from tests.engine.conftest import group, make_context, make_project
-from tests.engine.designs import made_of
-from tests.engine.handful import handful
+from tests.engine.designs import design_from_catalogue
+from tests.engine.handful import minimal_catalogue
 from wizard.engine.backup.extras import plan_backup
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.search_cache import SearchCache
@@ -27,34 +27,34 @@ from wizard.model.catalogue import Catalogue
 from wizard.model.project import Topology
 from wizard.model.units import GIB, TIB
 
-FAR = {"keep": {"daily": 1}, "daily_change_percent": 12.5}
-SMALL = {
+DAILY_BACKUP = {"keep": {"daily": 1}, "daily_change_percent": 12.5}
+SINGLE_NODE = {
     "workload": {"groups": [group(count=17, vcpus=2, memory="4 GiB", disk="512 GiB")], "years": 0},
     "availability": {"ha": False},
-    "backup": {**FAR, "tape": True, "offsite": "one-way", "offsite_mbps": 1000, "streams": 6},
+    "backup": {**DAILY_BACKUP, "tape": True, "offsite": "one-way", "offsite_mbps": 1000, "streams": 6},
 }
-"""8.5 TiB: compressed 1.7 : 1 they are 5 TiB, and with what changes until the garbage collection 10 TiB."""
+"""8.5 TiB compress 1.7 : 1 to 5 TiB; with the changes awaiting garbage collection they take 10 TiB."""
 CEPH = {"preferences": {"nodes_per_site": 4}, "existing": {"quorum_host": False, "switch_gbps": 10}}
-FILES = {
+NFS_PROJECT = {
     "existing": {
         "quorum_host": True,
         "switch_gbps": 10,
         "storage": [{"kind": "nfs", "usable": "60 TiB", "redundant": True}],
     },
     "workload": {"groups": [group(disk="1700 GiB")], "years": 0},
-    "backup": {**FAR, "removable": True, "removable_sets": 3},
+    "backup": {**DAILY_BACKUP, "removable": True, "removable_sets": 3},
 }
 STRETCH = {"sites": [{"name": "Wien"}, {"name": "Graz"}, {"name": "Linz", "role": "witness"}]}
 
 NODE = {"sp6-1u-10n": 1, "epyc-8124p": 1, "boot-m2-480gb": 2, "pve-basic-1": 1}
-"""A node has one socket, a mirror to start from, and a key for its socket."""
+"""Parts of every node: one socket, a boot mirror and a one-socket subscription."""
 BACKUP = {"sp6-1u-10n": 1, "epyc-8124p": 1, "boot-m2-480gb": 2, "pbs-basic": 1}
 BONDED = {"nic-10g-2-t": 1, "cable-cat6a-10g-3m": 2}
 
 BILLS = {
     "one node, two backup servers, tape": (
         "single-zfs",
-        SMALL,
+        SINGLE_NODE,
         [
             # 68 GiB of guests and at most 18 for the host: 3 × 32 GiB, the fewest of 6 channels.
             # 8.5 TiB are 80 % of 11.7 TB: 4 mirrors of 3.84 TB.
@@ -67,7 +67,7 @@ BILLS = {
     ),
     "the same with a controller that makes the RAID": (
         "single-raid",
-        {**SMALL, "backup": {"wanted": False}},
+        {**SINGLE_NODE, "backup": {"wanted": False}},
         [
             # RAID 6: 4 drives of data and 2 of parity.
             (1, {**NODE, **BONDED, "ram-rdimm-32": 3, "ssd-sata-ri-3.84tb": 6, "raid-9560-8i": 1})
@@ -121,7 +121,7 @@ BILLS = {
     ),
     "two nodes on existing storage": (
         "two-node-shared",
-        FILES,
+        NFS_PROJECT,
         [
             # Production and storage have two ports each; Corosync has one, and one cable from node to node.
             (2, {**NODE, "ram-rdimm-32": 6, "nic-10g-2-t": 2, "nic-1g-4": 1, "cable-cat6a-10g-3m": 4}),
@@ -142,7 +142,7 @@ BILLS = {
                     **BONDED,
                 },
             ),
-            # Three sets of two disks that are taken out.
+            # Three sets of two removable disks.
             (3, {"hdd-20tb": 2}),
         ],
     ),
@@ -150,31 +150,31 @@ BILLS = {
 
 
 @cache
-def design(name: str) -> Design:
+def worked_design(name: str) -> Design:
     topology, parts, _ = BILLS[name]
-    return made_of(catalogue_of(name), Topology(topology), make_project(**parts))
+    return design_from_catalogue(catalogue_for_case(name), Topology(topology), make_project(**parts))
 
 
-def catalogue_of(name: str) -> Catalogue:
-    disks = {"drives": ("ssd-nvme-ri-0.96tb", "hdd-20tb")} if BILLS[name][1] is FILES else {}
-    return handful(**disks)
+def catalogue_for_case(name: str) -> Catalogue:
+    disks = {"drives": ("ssd-nvme-ri-0.96tb", "hdd-20tb")} if BILLS[name][1] is NFS_PROJECT else {}
+    return minimal_catalogue(**disks)
 
 
 @pytest.mark.parametrize("name", BILLS)
 def test_every_part_that_a_design_needs_is_in_its_bill(name):
-    wanted = Counter[str]()
+    expected = Counter[str]()
     for times, parts in BILLS[name][2]:
-        wanted.update({part: times * number for part, number in parts.items()})
+        expected.update({part: times * number for part, number in parts.items()})
     bought = Counter[str]()
-    for line in design(name).bill:
+    for line in worked_design(name).bill:
         bought[line.part] += line.quantity
         assert (line.per == "year") == line.part.startswith(("pve-", "pbs-"))
         assert line.group in ("nodes", "network", "quorum", "backup", "subscriptions")
-    assert bought == wanted
+    assert bought == expected
 
 
 SSD = 3_840_755_982_336
-"""What a drive of 3.84 TB has [bytes]."""
+"""Size of a 3.84 TB drive in bytes."""
 
 FIGURES = {
     "one node, two backup servers, tape": {
@@ -187,7 +187,7 @@ FIGURES = {
         "recovery.rpo_minutes": 1440,
         "recovery.rto_minutes": 1440 + 142,  # 9.346 TB at 88 % of 10 Gbit/s, 1.1 GB/s: 141.6 min
         # Processors 375 × 0.6, boards 180 × 0.85, memory 9 × 3.9, drives 20 × 2.7, controllers 3 × 10, boot 6 × 4.75,
-        # cards 3 × 9, tape 45 + 9: 606.6, of which supplies take 7 % more.
+        # cards 3 × 9, tape 45 + 9: 606.6, plus 7 % lost in the power supplies.
         "power.typical_watts": 653,
         # 375 + 180 × 1.15 + 9 × 6 + 20 × 4 + 3 × 14 + 6 × 8 + 3 × 13 + 6 × 0.1 + 90 + 13 = 948.6 W
         "power.maximum_watts": 1020,
@@ -201,13 +201,13 @@ FIGURES = {
         "backup.cores_needed": 4 + 2,
         "backup.memory_needed_bytes": (4 + 14) * GIB,
         "backup.offsite_copy.daily_bytes": 640 * GIB,  # 12.5 % of 5 TiB
-        "backup.offsite_copy.mbps_needed": 239,  # 687.2 GB in 8 hours with 80 % of the line: 238.6
+        "backup.offsite_copy.mbps_needed": 239,  # 687.2 GB in 8 hours at 80 % of the link: 238.6
         "backup.offsite_copy.daily_minutes": 115,  # 80 % of 1000 Mbit/s are 100 MB/s: 114.5
         "backup.offsite_copy.seed_bytes": 5 * TIB,
         "backup.offsite_copy.seed_hours": 16,  # 15.3
         "backup.offsite_copy.restore_largest_minutes": 54,  # 323.4 GB: 53.9
         "backup.tape.job_hours": 11,  # 11 TB at 300 MB/s: 10.2
-        "backup.copy_rule.copies": 4,  # what runs, two servers, tape
+        "backup.copy_rule.copies": 4,  # production data, two servers, tape
         "backup.copy_rule.offsite": 1,
         "backup.copy_rule.offline": 2,  # tape, and the server that pulls
     },
@@ -250,7 +250,7 @@ FIGURES = {
     "two sites and a tie-breaker": {
         "compute.failures_tolerated": 2,
         "compute.memory_after_failure_bytes": 2 * 150 * GIB,
-        # Two copies at two hosts of a site: a host without one of its drives is the limit, 90 % × 92 % × 99 % of 3.
+        # Two copies on two hosts per site: limited by a host that lost a drive, 90 % × 92 % × 99 % of 3 drives.
         "storage.usable_bytes": 9_445_033_481_521,
         "power.typical_watts": 1245,
         "power.maximum_watts": 1963,
@@ -277,89 +277,93 @@ FIGURES = {
 
 
 @pytest.mark.parametrize("name", FIGURES)
-def test_every_figure_is_as_worked_out(name):
-    found = {path: attrgetter(path)(design(name)) for path in FIGURES[name]}
-    assert found == FIGURES[name]
+def test_every_figure_matches_the_worked_example(name):
+    actual = {path: attrgetter(path)(worked_design(name)) for path in FIGURES[name]}
+    assert actual == FIGURES[name]
 
 
 @pytest.mark.parametrize("name", FIGURES)
-def test_the_calculation_of_a_figure_ends_in_it(name):
-    results = {one.key: one.result for one in design(name).calculations if one.key in FIGURES[name]}
+def test_calculation_results_match_the_figures(name):
+    results = {
+        calculation.key: calculation.result
+        for calculation in worked_design(name).calculations
+        if calculation.key in FIGURES[name]
+    }
     assert len(results) >= 4
     assert results == {key: FIGURES[name][key] for key in results}
 
 
-def test_a_figure_says_whether_a_failure_is_planned_for():
-    for name, words in (
+def test_figure_title_states_whether_a_failure_is_planned():
+    for name, suffix in (
         ("four nodes with Ceph", "after the planned failure"),
         ("one node, two backup servers, tape", "no failover reserve"),
     ):
-        titles = {one.key: str(one.title) for one in design(name).calculations}
-        assert titles["compute.cores_after_failure"].endswith(words)
-        assert titles["compute.memory_after_failure_bytes"].endswith(words)
+        titles = {calculation.key: str(calculation.title) for calculation in worked_design(name).calculations}
+        assert titles["compute.cores_after_failure"].endswith(suffix)
+        assert titles["compute.memory_after_failure_bytes"].endswith(suffix)
 
 
-def test_what_zfs_leaves_of_four_mirrors():
-    """80 % of four drives, less what the file system keeps for itself: between one and three parts of a hundred."""
-    usable = design("one node, two backup servers, tape").storage.usable_bytes
+def test_zfs_overhead_on_four_mirrors():
+    """Usable space is 80 % of four drives, less 1 to 3 % of file system overhead."""
+    usable = worked_design("one node, two backup servers, tape").storage.usable_bytes
     assert 0.97 < Fraction(usable, 4 * SSD) / Fraction("0.8") < 0.99
-    kept = design("one node, two backup servers, tape").backup.usable_bytes
-    assert 0.97 < Fraction(kept, 4 * SSD) / Fraction("0.8") < 1
+    backup_usable = worked_design("one node, two backup servers, tape").backup.usable_bytes
+    assert 0.97 < Fraction(backup_usable, 4 * SSD) / Fraction("0.8") < 1
 
 
 def test_two_processors_serve_twice_the_streams():
-    """Processors of 16 cores: one socket serves 16 streams, two serve 32, and no machine of these more."""
-    parts = handful(
+    """With 16-core processors, one socket serves 16 streams and two serve 32; no platform here serves more."""
+    parts = minimal_catalogue(
         platforms=("sp6-1u-10n", "backup-4u-36lff"),
         cpus=("epyc-8124p", "epyc-9124"),
         drives=("ssd-nvme-ri-0.96tb", "hdd-20tb"),
     )
-    found = {}
+    servers = {}
     for streams in (16, 17, 32, 33):
-        asked = make_project(**{**FILES, "backup": {"wanted": True, "streams": streams}})
-        nodes = made_of(parts, Topology.TWO_NODE_SHARED, asked).nodes
-        found[streams] = [(one.sockets, one.cores) for one in nodes if one.role == "backup"]
-    assert found == {16: [(1, 16)], 17: [(2, 32)], 32: [(2, 32)], 33: []}
+        project = make_project(**{**NFS_PROJECT, "backup": {"wanted": True, "streams": streams}})
+        nodes = design_from_catalogue(parts, Topology.TWO_NODE_SHARED, project).nodes
+        servers[streams] = [(entry.sockets, entry.cores) for entry in nodes if entry.role == "backup"]
+    assert servers == {16: [(1, 16)], 17: [(2, 32)], 32: [(2, 32)], 33: []}
 
 
 @pytest.mark.parametrize("name", BILLS)
-def test_what_the_search_compares_is_what_the_parts_cost(name):
-    """The cheapest design is one of its own bill: nodes, networks, tape and backup servers over three years."""
-    topology, asked, counted = BILLS[name]
-    context = make_context(make_project(**asked), catalogue_of(name))
-    workshop = SearchCache(context)
-    backup = plan_backup(workshop)
-    kind = KINDS[Topology(topology)]
-    witness = cheapest_tie_breaker(workshop).cents if topology == "stretch-ceph" else 0
-    found = find_cheapest_design(possible_shapes(kind, workshop)[0], workshop, witness).candidate
+def test_search_price_equals_the_cost_of_the_parts(name):
+    """The search's price equals the bill: nodes, networks, tape and backup servers over three years."""
+    topology, overrides, counted = BILLS[name]
+    context = make_context(make_project(**overrides), catalogue_for_case(name))
+    search_cache = SearchCache(context)
+    backup = plan_backup(search_cache)
+    spec = SPECS_BY_TOPOLOGY[Topology(topology)]
+    witness = cheapest_tie_breaker(search_cache).cents if topology == "stretch-ceph" else 0
+    candidate = find_cheapest_design(possible_shapes(spec, search_cache)[0], search_cache, witness).candidate
     prices = {
         part.id: part.price.net * (3 if part.id.startswith(("pve-", "pbs-")) else 1)
         for part in context.catalogue.parts.values()
     }
     bought = sum(times * number * prices[part] for times, parts in counted for part, number in parts.items())
-    assert found.cents + (0 if backup is None else backup.cents) == bought * 100
-    assert design(name).price.total_net == bought
+    assert candidate.cents + (0 if backup is None else backup.cents) == bought * 100
+    assert worked_design(name).price.total_net == bought
 
 
 @pytest.mark.parametrize(
     ("memory", "modules", "kept"),
     [
         ("8.4 GiB", 3, Fraction("9.6")),  # a tenth of 96 GiB is more than 2 GiB and one for each TiB
-        ("8.5 GiB", 6, 16),  # of 192 GiB 16 at most
+        ("8.5 GiB", 6, 16),  # capped at 16 of 192 GiB
     ],
 )
-def test_zfs_reads_from_a_tenth_of_the_memory(memory, modules, kept):
+def test_zfs_cache_takes_a_tenth_of_the_memory(memory, modules, kept):
     """Ten guests on one node: 96 GiB less 2 for the host and 9.6 for the cache leave 84.4."""
-    asked = make_project(workload={"groups": [group(memory=memory, vcpus=1)], "years": 0}, availability={"ha": False})
-    found = made_of(handful(), Topology.SINGLE_ZFS, asked)
-    assert next(line.quantity for line in found.bill if line.part == "ram-rdimm-32") == modules
-    assert found.compute.memory_available_bytes == int((modules * 32 - 2 - kept) * GIB)
+    project = make_project(workload={"groups": [group(memory=memory, vcpus=1)], "years": 0}, availability={"ha": False})
+    design = design_from_catalogue(minimal_catalogue(), Topology.SINGLE_ZFS, project)
+    assert next(line.quantity for line in design.bill if line.part == "ram-rdimm-32") == modules
+    assert design.compute.memory_available_bytes == int((modules * 32 - 2 - kept) * GIB)
 
 
-def test_how_far_the_guests_may_grow():
-    """Whatever is reached first: 450 GiB after the failure for 160; 30 cores for 10 and 10.6 TiB for 1 come later."""
-    assert growth_headroom(design("four nodes with Ceph")) == Fraction(450, 160) - 1
-    assert growth_headroom(design("two nodes on existing storage")) == Fraction(190, 160) - 1
+def test_growth_headroom_follows_the_tightest_resource():
+    """Memory runs out first, 450 GiB after the failure for 160; 30 cores for 10 and 10.6 TiB for 1 last longer."""
+    assert growth_headroom(worked_design("four nodes with Ceph")) == Fraction(450, 160) - 1
+    assert growth_headroom(worked_design("two nodes on existing storage")) == Fraction(190, 160) - 1
 
 
 @pytest.mark.parametrize(
@@ -369,27 +373,27 @@ def test_how_far_the_guests_may_grow():
         ("1 TiB", 1, "raid1", 2),
         ("1 TiB", 2, "raid1", 3),
         ("1 TiB", 3, "raid1", 4),
-        # Three drives of data: two of parity are fewer than three more in mirrors, and survive two failures alike
+        # Three data drives: two parity drives are fewer than three mirror drives, and also survive two failures
         ("8 TiB", 1, "raid6", 5),
         ("8 TiB", 2, "raid6", 5),
     ],
 )
-def test_a_controller_makes_the_smallest_raid_that_survives_the_failures(data, failures, layout, drives):
-    asked = make_project(
+def test_smallest_raid_that_survives_the_failures_is_chosen(data, failures, layout, drives):
+    project = make_project(
         workload={"groups": [group(count=1, disk=data)], "years": 0},
         availability={"ha": False, "disk_failures": failures},
     )
-    found = made_of(handful(), Topology.SINGLE_RAID, asked)
-    assert next(line.quantity for line in found.bill if line.part == "ssd-sata-ri-3.84tb") == drives
-    assert layout in found.storage.layout.lower().replace(" ", "")
+    design = design_from_catalogue(minimal_catalogue(), Topology.SINGLE_RAID, project)
+    assert next(line.quantity for line in design.bill if line.part == "ssd-sata-ri-3.84tb") == drives
+    assert layout in design.storage.layout.lower().replace(" ", "")
 
 
 def test_guests_without_disks_have_nothing_to_copy():
     """Boot disks may be elsewhere: two sites that hold copies for each other then send nothing."""
-    asked = make_project(
+    project = make_project(
         sites=STRETCH["sites"][:2],
         workload={"groups": [group(disk=0)], "years": 0},
         backup={"wanted": True, "offsite": "two-way", "streams": 6},
     )
-    copy = made_of(handful(), Topology.HCI_CEPH, asked).backup.offsite_copy
+    copy = design_from_catalogue(minimal_catalogue(), Topology.HCI_CEPH, project).backup.offsite_copy
     assert (copy.daily_bytes, copy.mbps_needed, copy.seed_bytes) == (0, 0, 0)

@@ -1,4 +1,4 @@
-"""What stands between a question and its figures, and the sums of a fleet: worked out by hand, as the figures are."""
+"""Intermediate calculations and fleet totals of the worked designs, derived independently."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from operator import attrgetter
 import pytest
 
 from tests.engine.conftest import group, make_project
-from tests.engine.designs import made_of
-from tests.engine.handful import handful
-from tests.engine.test_worked_designs import BILLS, CEPH, FAR, FIGURES, FILES, SSD, design
+from tests.engine.designs import design_from_catalogue
+from tests.engine.handful import minimal_catalogue
+from tests.engine.test_worked_designs import BILLS, CEPH, DAILY_BACKUP, FIGURES, NFS_PROJECT, SSD, worked_design
 from wizard.engine.storage.bays import cheapest_boot_mirror
 from wizard.model.project import Topology
 from wizard.model.units import GIB, TIB
@@ -61,7 +61,7 @@ STEPS = {
         "ports_per_node": 5,
     },
     "two sites and a tie-breaker": {
-        # 3 % of 1000 GiB a day, at their peak four times as much, go over twice
+        # 3 % of 1000 GiB a day, four times that at peak, crosses the link twice
         "traffic.site_load_gbps": Fraction(30 * GIB * 4 * 2 * 8, 24 * 3600 * 10**9),
         "traffic.site_gbps_needed": 10,
         "quorum.needed": 3,
@@ -89,40 +89,40 @@ STEPS = {
         "recovery.start_seconds": 40,
     },
 }
-"""What stands between the question and a figure."""
+"""Expected intermediate results for each worked design."""
 
-ELSEWHERE = ("price.", "storage.", "backup.usable_bytes", "backup.special_needed_bytes")
-"""Prices are added up from the parts below; what drives hold is worked out in the tests of the capacity."""
+TESTED_ELSEWHERE = ("price.", "storage.", "backup.usable_bytes", "backup.special_needed_bytes")
+"""Prices are checked against the sum of the parts, and drive capacity in the capacity tests."""
 
 
 @pytest.mark.parametrize("name", STEPS)
-def test_every_step_to_a_figure_is_as_worked_out(name):
-    results = {one.key: one.result for one in design(name).calculations}
+def test_intermediate_results_match_the_worked_example(name):
+    results = {calculation.key: calculation.result for calculation in worked_design(name).calculations}
     assert {key: results.get(key) for key in STEPS[name]} == STEPS[name]
 
 
-def test_no_calculation_is_without_its_value():
+def test_every_calculation_has_an_expected_value():
     worked_out = {key for table in (FIGURES, STEPS) for figures in table.values() for key in figures}
-    made = {one.key: one.unit for name in BILLS for one in design(name).calculations}
-    assert {key for key in made if not key.startswith(ELSEWHERE)} <= worked_out
+    units = {calculation.key: calculation.unit for name in BILLS for calculation in worked_design(name).calculations}
+    assert {key for key in units if not key.startswith(TESTED_ELSEWHERE)} <= worked_out
     for ending in ("bytes", "minutes", "hours", "watts"):
-        assert {unit for key, unit in made.items() if key.endswith(f"_{ending}")} == {ending}
+        assert {unit for key, unit in units.items() if key.endswith(f"_{ending}")} == {ending}
 
 
 BRANCHES = {
     "sites": [{"name": "Wien"}, {"name": "Graz"}, {"name": "Linz", "role": "branch"}],
     "workload": {"groups": [group(), group(count=3, site="Graz"), group(count=2, site="Linz", ha=False)], "years": 0},
-    "backup": {**FAR, "offsite": "many-to-one"},
+    "backup": {**DAILY_BACKUP, "offsite": "many-to-one"},
     "preferences": {"array": "none"},
 }
-SUMS = {
+FLEET_TOTALS = {
     "compute.failures_tolerated": 0,  # Linz has one node
     "compute.cores_needed": 10 + 3 + 2,
     "compute.cores_available": 3 * 10 + 3 * 10 + 15,
     "compute.cores_after_failure": 2 * 10 + 2 * 10,
     "compute.cores_needed_after_failure": 10 + 3,
     "compute.memory_needed_bytes": 15 * 16 * GIB,
-    "compute.memory_after_failure_bytes": (2 * 150 + 2 * 54) * GIB,  # 192 and 96 GiB, of which hosts keep 42
+    "compute.memory_after_failure_bytes": (2 * 150 + 2 * 54) * GIB,  # 192 and 96 GiB, of which hosts reserve 42
     "compute.memory_needed_after_failure_bytes": 13 * 16 * GIB,
     "storage.kind": "mixed",
     "storage.copies": 1,
@@ -130,7 +130,7 @@ SUMS = {
     "storage.raw_bytes": (12 + 12 + 2) * SSD,
     "storage.nominal_bytes": (4 + 4 + 1) * SSD,
     "recovery.rpo_minutes": 1440,
-    "recovery.rto_minutes": None,  # nothing is known of the line to Linz
+    "recovery.rto_minutes": None,  # the speed of the link to Linz is unknown
     "power.rack_units": 7 + 2 * 2 + 1,
     "ports_per_node": 5,
     # Compressed 1.7 : 1, 12.5 % of 300 GiB come from Graz every day, and of 500 GiB from both: 8.2 and 13.7 Mbit/s
@@ -143,14 +143,20 @@ SUMS = {
 
 
 def test_a_fleet_is_the_sum_of_its_sites():
-    fleet = made_of(handful(), Topology.FLEET, make_project(**BRANCHES))
-    assert {path: attrgetter(path)(fleet) for path in SUMS} == SUMS
-    made = {one.key: one for one in fleet.calculations}
-    summed = {key: made[key] for key in SUMS if key.startswith(("compute.", "storage.")) and key in made}
-    assert {key: one.result for key, one in summed.items()} == {key: SUMS[key] for key in summed}
-    assert {one.unit for key, one in summed.items() if key.endswith("_bytes")} == {"bytes"}
-    assert {one.unit for key, one in summed.items() if not key.endswith("_bytes")} == {"cores"}
-    assert [(one.site, one.role, one.count) for one in fleet.nodes] == [
+    fleet = design_from_catalogue(minimal_catalogue(), Topology.FLEET, make_project(**BRANCHES))
+    assert {path: attrgetter(path)(fleet) for path in FLEET_TOTALS} == FLEET_TOTALS
+    calculations = {calculation.key: calculation for calculation in fleet.calculations}
+    summed = {
+        key: calculations[key]
+        for key in FLEET_TOTALS
+        if key.startswith(("compute.", "storage.")) and key in calculations
+    }
+    assert {key: calculation.result for key, calculation in summed.items()} == {
+        key: FLEET_TOTALS[key] for key in summed
+    }
+    assert {calculation.unit for key, calculation in summed.items() if key.endswith("_bytes")} == {"bytes"}
+    assert {calculation.unit for key, calculation in summed.items() if not key.endswith("_bytes")} == {"cores"}
+    assert [(nodes.site, nodes.role, nodes.count) for nodes in fleet.nodes] == [
         ("Wien", "compute", 3),
         ("Graz", "compute", 3),
         ("Linz", "compute", 1),
@@ -163,13 +169,13 @@ def test_a_fleet_is_the_sum_of_its_sites():
 
 
 def test_a_qdevice_is_linked_once():
-    """Whether its machine has a cable of the bill or is there already; three nodes need none."""
-    parts = handful(drives=("ssd-nvme-ri-0.96tb", "hdd-20tb"))
-    there = made_of(parts, Topology.TWO_NODE_SHARED, make_project(**FILES))
-    three = made_of(handful(), Topology.HCI_CEPH, make_project(existing=CEPH["existing"]))
+    """One link, whether the QDevice machine is new or existing; three nodes need no QDevice."""
+    parts = minimal_catalogue(drives=("ssd-nvme-ri-0.96tb", "hdd-20tb"))
+    existing_host = design_from_catalogue(parts, Topology.TWO_NODE_SHARED, make_project(**NFS_PROJECT))
+    three_nodes = design_from_catalogue(minimal_catalogue(), Topology.HCI_CEPH, make_project(existing=CEPH["existing"]))
     linked = [
-        [one.count for one in found.links if "qdevice" in one.ends]
-        for found in (design("four nodes with Ceph"), there, three)
+        [link.count for link in design.links if "qdevice" in link.ends]
+        for design in (worked_design("four nodes with Ceph"), existing_host, three_nodes)
     ]
     assert linked == [[1], [1], []]
 
@@ -225,23 +231,26 @@ REASONS = {
 
 
 @pytest.mark.parametrize("name", REASONS)
-def test_the_bill_says_what_each_part_is_for(name):
-    assert {str(line.because) for line in design(name).bill} == REASONS[name]
+def test_bill_states_the_purpose_of_each_part(name):
+    assert {str(line.because) for line in worked_design(name).bill} == REASONS[name]
 
 
 def test_the_bill_names_the_only_site_and_the_replicas():
-    asked = make_project(sites=[{"name": "Wien"}], availability={"rpo_minutes": 15})
-    said = {str(line.because) for line in made_of(handful(), Topology.TWO_NODE_REPLICATED, asked).bill}
-    assert "2 servers for the VMs at Wien" in said
-    assert [text for text in said if text.endswith(" usable in total for VM data and replicas")]
+    project = make_project(sites=[{"name": "Wien"}], availability={"rpo_minutes": 15})
+    reasons = {
+        str(line.because)
+        for line in design_from_catalogue(minimal_catalogue(), Topology.TWO_NODE_REPLICATED, project).bill
+    }
+    assert "2 servers for the VMs at Wien" in reasons
+    assert [text for text in reasons if text.endswith(" usable in total for VM data and replicas")]
 
 
 def test_positions_begin_with_the_number_of_their_heading():
     """Nodes are 01, backup 04, subscriptions 05; lines count in steps of ten."""
-    positions = [line.position for line in design("two nodes on existing storage").bill]
+    positions = [line.position for line in worked_design("two nodes on existing storage").bill]
     assert positions == sorted(positions)
-    assert [one for one in positions if one.startswith("05")] == ["05.0010", "05.0020"]
-    assert {one[:2] for one in positions} == {"01", "02", "04", "05"}
+    assert [position for position in positions if position.startswith("05")] == ["05.0010", "05.0020"]
+    assert {position[:2] for position in positions} == {"01", "02", "04", "05"}
 
 
 MACHINES = {
@@ -271,22 +280,22 @@ MACHINES = {
 def test_the_machines_of_a_design_have_their_drives_and_ports(name):
     assert [
         (
-            one.site,
-            one.role,
-            one.count,
-            {drive.use: drive.count for drive in one.drives},
-            {port.network: port.count for port in one.ports},
+            nodes.site,
+            nodes.role,
+            nodes.count,
+            {drive.use: drive.count for drive in nodes.drives},
+            {port.network: port.count for port in nodes.ports},
         )
-        for one in design(name).nodes
+        for nodes in worked_design(name).nodes
     ] == MACHINES[name]
 
 
-def test_storage_has_room_for_the_copies_of_each_host_that_may_be_lost():
+def test_usable_capacity_allows_for_every_planned_host_failure():
     """Of eight hosts two may fail: six with four drives hold four copies, 90 % × 85 % × 99 % of them."""
-    asked = make_project(availability={"node_failures": 2}, preferences={"nodes_per_site": 8})
-    found = made_of(handful(), Topology.HCI_CEPH, asked).storage
-    assert (found.copies, found.min_size) == (4, 2)
-    assert found.usable_bytes == int(Fraction(6 * 4 * SSD, 4) * Fraction("0.75735"))
+    project = make_project(availability={"node_failures": 2}, preferences={"nodes_per_site": 8})
+    storage = design_from_catalogue(minimal_catalogue(), Topology.HCI_CEPH, project).storage
+    assert (storage.copies, storage.min_size) == (4, 2)
+    assert storage.usable_bytes == int(Fraction(6 * 4 * SSD, 4) * Fraction("0.75735"))
 
 
 LIMITS = {
@@ -301,15 +310,17 @@ LIMITS = {
 
 
 @pytest.mark.parametrize("name", LIMITS)
-def test_what_keeps_the_promise_below_the_drives_is_said(name):
-    assert str(design(name).storage.limited_by) == LIMITS[name]
+def test_limit_on_usable_capacity_is_reported(name):
+    assert str(worked_design(name).storage.limited_by) == LIMITS[name]
 
 
-def test_the_system_starts_from_the_cheapest_mirror():
-    """Two single drives cost twice their price; one unit that is a mirror itself costs it once."""
-    (single,) = handful().boot_devices
+def test_cheapest_boot_mirror_is_chosen():
+    """A mirror needs two single drives, or one unit that is mirrored internally."""
+    (single,) = minimal_catalogue().boot_devices
     unit = single.model_copy(update={"id": "unit", "mirrored": True})
     for share, chosen in (("1.99", ("unit", 1)), ("2.01", (single.id, 2))):
-        dearer = unit.at(single.price.net * Decimal(share))
-        boot, number = cheapest_boot_mirror(handful().model_copy(update={"boot_devices": (single, dearer)}))
+        priced_unit = unit.at(single.price.net * Decimal(share))
+        boot, number = cheapest_boot_mirror(
+            minimal_catalogue().model_copy(update={"boot_devices": (single, priced_unit)})
+        )
         assert (boot.id, number) == chosen

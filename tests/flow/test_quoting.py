@@ -1,4 +1,4 @@
-"""Both files of an offer, or none: what was there stays until both are complete."""
+"""An offer's two files are written atomically: existing files remain until both new ones are complete."""
 
 import os
 from datetime import date
@@ -26,10 +26,10 @@ def test_a_full_disk_leaves_the_old_files(offer, tmp_path, monkeypatch):
     paths = quoting.write_quote(offer, tmp_path, ENGLISH)
     before = [path.read_bytes() for path in paths]
 
-    def full(handle):
+    def raise_disk_full(handle):
         raise OSError(28, "No space left on device")
 
-    monkeypatch.setattr(os, "fsync", full)
+    monkeypatch.setattr(os, "fsync", raise_disk_full)
     with pytest.raises(SaveFault, match="No space left on device"):
         quoting.write_quote(offer, tmp_path, ENGLISH)
     assert [path.read_bytes() for path in paths] == before
@@ -37,10 +37,10 @@ def test_a_full_disk_leaves_the_old_files(offer, tmp_path, monkeypatch):
 
 
 def test_progress_ends_at_a_hundred(offer, tmp_path):
-    seen = []
-    quoting.write_quote(offer, tmp_path, ENGLISH, seen.append)
-    assert seen == sorted(seen)
-    assert seen[-1] == 100
+    percents = []
+    quoting.write_quote(offer, tmp_path, ENGLISH, percents.append)
+    assert percents == sorted(percents)
+    assert percents[-1] == 100
 
 
 def test_the_same_offer_gives_the_same_files(offer, tmp_path):
@@ -48,9 +48,9 @@ def test_the_same_offer_gives_the_same_files(offer, tmp_path):
     assert [path.read_bytes() for path in first] == [path.read_bytes() for path in second]
 
 
-def test_the_validity_ends_with_the_first_price_that_still_holds(offer):
-    ends = [line.price_valid_until for line in offer.design.bill if not line.price_stale]
-    assert offer.valid_until == min(ends)
+def test_validity_ends_with_the_earliest_unexpired_price(offer):
+    expiry_dates = [line.price_valid_until for line in offer.design.bill if not line.price_stale]
+    assert offer.valid_until == min(expiry_dates)
     assert offer.validity_limited_by is not None
 
 

@@ -1,4 +1,4 @@
-"""Designs of every topology with their files, each made once."""
+"""Designs of every topology and their handover files, each built once."""
 
 import json
 import re
@@ -15,102 +15,104 @@ from wizard.model.text import ENGLISH
 
 DAY = date(2026, 11, 22)
 EXAMPLES = Path(__file__).parents[2] / "templates" / "examples"
-EVIL = "EVIL'\"; $(x) `x` {{ 1 }} <b>|\n```\n# é"
-_VMS = {"name": f"={EVIL}", "count": 12, "vcpus": 2, "memory": "8 GiB", "disk": "100 GiB"}
-_PAIR = {**_VMS, "count": 2, "apart": EVIL, "kind": "container"}
-_FILES = {**_VMS, "count": 1, "disk": "120 TiB", "storage": "disk", "ha": False}
-_ALONE = {"ha": False}
-_SITES = [{"name": EVIL}, {"name": "B"}]
+HOSTILE_NAME = "EVIL'\"; $(x) `x` {{ 1 }} <b>|\n```\n# é"
+_VMS = {"name": f"={HOSTILE_NAME}", "count": 12, "vcpus": 2, "memory": "8 GiB", "disk": "100 GiB"}
+_CONTAINER_PAIR = {**_VMS, "count": 2, "apart": HOSTILE_NAME, "kind": "container"}
+_FILE_SERVER = {**_VMS, "count": 1, "disk": "120 TiB", "storage": "disk", "ha": False}
+_NO_HA = {"ha": False}
+_SITES = [{"name": HOSTILE_NAME}, {"name": "B"}]
 
 
-def _asked(topology, *groups, prefer=(), **more):
+def _project_data(topology, *groups, prefer=(), **fields):
     return {
         "format": "rackwright-project/1",
-        "title": EVIL,
-        "customer": {"name": EVIL},
+        "title": HOSTILE_NAME,
+        "customer": {"name": HOSTILE_NAME},
         "workload": {"groups": groups or [_VMS]},
         "preferences": {"topology": topology, **dict(prefer)},
-        **more,
+        **fields,
     }
 
 
-def _kept(kind):
+def _existing_storage(kind):
     return {"storage": [{"kind": kind, "usable": "20 TiB", "redundant": True}]}
 
 
-ASKED = {
+PROJECT_DATA = {
     **{
         name: json.loads((EXAMPLES / f"{name}.json").read_bytes())
         for name in ("branch-office", "branch-shop", "fleet", "san-reuse", "two-sites", "vmware-replacement")
     },
-    "disk": _asked("single-disk", availability={**_ALONE, "disk_failures": 0}, backup={"wanted": False}),
-    "zfs": _asked("single-zfs", _VMS, _FILES, availability=_ALONE, backup={"offsite": "hosted"}),
-    "nfs": _asked(
+    "disk": _project_data("single-disk", availability={**_NO_HA, "disk_failures": 0}, backup={"wanted": False}),
+    "zfs": _project_data("single-zfs", _VMS, _FILE_SERVER, availability=_NO_HA, backup={"offsite": "hosted"}),
+    "nfs": _project_data(
         "single-external",
-        availability=_ALONE,
-        existing=_kept("nfs"),
+        availability=_NO_HA,
+        existing=_existing_storage("nfs"),
         prefer={"array": "none"},
         backup={"tape": True, "removable": True, "s3": True},
         handover={"realm": "openid"},
     ),
-    "straight": _asked("two-node-shared", prefer={"array": "iscsi"}, backup={"qdevice": True}, air_gapped=True),
-    "iscsi": _asked(
+    "straight": _project_data("two-node-shared", prefer={"array": "iscsi"}, backup={"qdevice": True}, air_gapped=True),
+    "iscsi": _project_data(
         "cluster-shared",
         prefer={"array": "iscsi", "nodes_per_site": 5},
         handover={"storage-a.mtu": "9000", "realm": "ad"},
     ),
-    "replicas": _asked(
+    "replicas": _project_data(
         "cluster-replicated",
         _VMS,
-        _PAIR,
+        _CONTAINER_PAIR,
         availability={"rpo_minutes": 10},
         backup={"offsite": "one-way", "sync": "push", "domains": 2, "encrypted": True},
     ),
-    "racks": _asked(
+    "racks": _project_data(
         "hci-ceph",
         _VMS,
-        _FILES,
+        _FILE_SERVER,
         availability={"survive_rack_loss": True},
         prefer={"management_network": True, "nodes_per_site": 6},
         backup={"own_network": True},
         handover={"ceph.mtu": "9000"},
     ),
-    "far": _asked(
+    "far": _project_data(
         "stretch-ceph",
         {**_VMS, "site": "B"},
-        _PAIR,
+        _CONTAINER_PAIR,
         sites=[*_SITES, {"name": "C", "role": "witness"}],
         site_links=[{"between": ["B", "C"], "rtt_ms": 30}],
         prefer={"management_network": True},
     ),
-    "sites": _asked(
+    "sites": _project_data(
         "fleet", _VMS, {**_VMS, "site": "B"}, sites=_SITES, backup={"own_network": True, "offsite": "two-way"}
     ),
 }
 
 
-def project(name):
-    return Project.model_validate(ASKED[name])
+def load_project(name):
+    return Project.model_validate(PROJECT_DATA[name])
 
 
-def offered(asked):
-    return make_offer(asked, bundled_sizer().size(asked, DAY), on=DAY)
-
-
-@cache
-def plan(name):
-    return build_handover_plan(offered(project(name)), project(name).handover, bundled_sizer())
+def size_and_offer(project):
+    return make_offer(project, bundled_sizer().size(project, DAY), on=DAY)
 
 
 @cache
-def files(name):
-    return handover_text_files(plan(name), ENGLISH)
+def cached_plan(name):
+    return build_handover_plan(size_and_offer(load_project(name)), load_project(name).handover, bundled_sizer())
 
 
-def blocks(name):
-    """Return the commands of the runbook as they are printed, with the line that says where they run."""
-    return re.findall(r"^\*\*([^\n]*)\*\*\n\n```bash\n(.*?)^```", files(name)["runbook.md"], re.DOTALL | re.MULTILINE)
+@cache
+def handover_files(name):
+    return handover_text_files(cached_plan(name), ENGLISH)
 
 
-def commands(name, machine=""):
-    return "".join(text for where, text in blocks(name) if machine in where).replace(" \\\n  ", " ")
+def command_blocks(name):
+    """Return the runbook's command blocks as printed, each with the line that states where it runs."""
+    return re.findall(
+        r"^\*\*([^\n]*)\*\*\n\n```bash\n(.*?)^```", handover_files(name)["runbook.md"], re.DOTALL | re.MULTILINE
+    )
+
+
+def runbook_commands(name, machine=""):
+    return "".join(text for where, text in command_blocks(name) if machine in where).replace(" \\\n  ", " ")

@@ -1,4 +1,4 @@
-"""Names and addresses: how they are changed, where they are kept, and where they never go."""
+"""Overrides of names and addresses: how they are applied and stored, and where they must not appear."""
 
 import json
 import pickle
@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from tests.handover.designs import ASKED, DAY, EVIL, EXAMPLES, offered, plan, project
+from tests.handover.designs import DAY, EXAMPLES, HOSTILE_NAME, PROJECT_DATA, cached_plan, load_project, size_and_offer
 from wizard.cli import main
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export.status import copy_for_new_customer
@@ -18,24 +18,26 @@ from wizard.flow.sizing import bundled_sizer
 from wizard.model.faults import InputFault
 from wizard.model.text import ENGLISH
 
-PAIR = "branch-office"
+TWO_NODE_EXAMPLE = "branch-office"
 
 
-def changed(changes, name=PAIR):
-    return build_handover_plan(plan(name).offer, changes, bundled_sizer())
+def plan_with_overrides(overrides, name=TWO_NODE_EXAMPLE):
+    return build_handover_plan(cached_plan(name).offer, overrides, bundled_sizer())
 
 
-def test_everything_follows_the_prefix_but_what_was_changed():
-    made = changed({"prefix": "172.16.0.0/23", "name": "graz", "corosync.subnet": "192.168.7.0/24", "node-9.name": "x"})
-    node = made.machines[1]
+def test_addresses_follow_the_prefix_unless_overridden():
+    plan = plan_with_overrides(
+        {"prefix": "172.16.0.0/23", "name": "graz", "corosync.subnet": "192.168.7.0/24", "node-9.name": "x"}
+    )
+    node = plan.machines[1]
     assert [node.name, *(leg.cidr for leg in node.legs)] == [
         "graz-02",
         "172.16.0.3/27",
         "192.168.7.12/24",
         "172.16.0.67/27",
     ]
-    assert (made.faults, made.unused) == ((), ("node-9.name",))
-    assert pickle.loads(pickle.dumps(made)).entries == made.entries
+    assert (plan.faults, plan.unused) == ((), ("node-9.name",))
+    assert pickle.loads(pickle.dumps(plan)).entries == plan.entries
 
 
 @pytest.mark.parametrize(
@@ -53,31 +55,35 @@ def test_everything_follows_the_prefix_but_what_was_changed():
         ("dns", "300.1.1.1", "is not valid"),
     ],
 )
-def test_what_does_not_fit_is_said_at_its_entry_and_nothing_is_written(key, value, said, tmp_path):
-    made = changed({key: value})
-    assert [one.key for one in made.entries if one.fault] == [key]
+def test_invalid_override_is_reported_and_nothing_is_written(key, value, said, tmp_path):
+    plan = plan_with_overrides({key: value})
+    assert [entry.key for entry in plan.entries if entry.fault] == [key]
     with pytest.raises(InputFault, match=said):
-        write_handover(made, tmp_path, ENGLISH)
+        write_handover(plan, tmp_path, ENGLISH)
     assert not list(tmp_path.iterdir())
 
 
-def test_no_entry_takes_what_a_shell_or_a_path_would_read():
-    made, asked = plan(PAIR), project(PAIR)
-    for entry in made.entries:
-        assert with_handover_override(asked, made, entry.key, f" {entry.value} ").handover == {entry.key: entry.value}
-        for wrong in (EVIL, f"{entry.value}\nx", f"{entry.value};x", f"../{entry.value}", f"-{entry.value}"):
+def test_entries_reject_shell_and_path_metacharacters():
+    handover, base_project = cached_plan(TWO_NODE_EXAMPLE), load_project(TWO_NODE_EXAMPLE)
+    for entry in handover.entries:
+        assert with_handover_override(base_project, handover, entry.key, f" {entry.value} ").handover == {
+            entry.key: entry.value
+        }
+        for invalid in (HOSTILE_NAME, f"{entry.value}\nx", f"{entry.value};x", f"../{entry.value}", f"-{entry.value}"):
             with pytest.raises(InputFault):
-                with_handover_override(asked, made, entry.key, wrong)
-    assert changed(dict.fromkeys(made.values, EVIL)).values == made.values
+                with_handover_override(base_project, handover, entry.key, invalid)
+    assert plan_with_overrides(dict.fromkeys(handover.values, HOSTILE_NAME)).values == handover.values
 
 
-def test_they_are_no_part_of_an_offer_or_a_copy():
-    named = with_handover_override(project(PAIR), plan(PAIR), "domain", "hidden.example")
-    offer = offered(named)
-    assert offer == plan(PAIR).offer
-    sent = freeze_revision(named, replace(offer, sendable=True), ENGLISH)
-    assert sent.handover == named.handover
-    assert is_unchanged_since_sent(with_handover_override(sent, plan(PAIR), "domain", ""))
+def test_overrides_are_excluded_from_offers_and_copies():
+    overridden = with_handover_override(
+        load_project(TWO_NODE_EXAMPLE), cached_plan(TWO_NODE_EXAMPLE), "domain", "hidden.example"
+    )
+    offer = size_and_offer(overridden)
+    assert offer == cached_plan(TWO_NODE_EXAMPLE).offer
+    sent = freeze_revision(overridden, replace(offer, sendable=True), ENGLISH)
+    assert sent.handover == overridden.handover
+    assert is_unchanged_since_sent(with_handover_override(sent, cached_plan(TWO_NODE_EXAMPLE), "domain", ""))
     for copy in (
         offer.project,
         sent.revisions[0],
@@ -88,19 +94,19 @@ def test_they_are_no_part_of_an_offer_or_a_copy():
         assert "hidden.example" not in copy.model_dump_json()
 
 
-def test_the_command_keeps_changes_and_what_was_filled_in(tmp_path, capsys):
+def test_command_saves_overrides_and_backs_up_edited_files(tmp_path, capsys):
     path, out = tmp_path / "project.json", tmp_path / "out"
-    path.write_text(json.dumps(ASKED["disk"]))
+    path.write_text(json.dumps(PROJECT_DATA["disk"]))
     command = ["handover", str(path), "--on", str(DAY)]
     assert main([*command, "--out", str(out), "--set", "name=old"]) == 0
     (out / "machines/old-01/answer.toml").write_text("filled in")
     assert main([*command, "--out", str(out), "--set", "cluster.name=new", "--set", "node-1.name=old-01"]) == 0
-    assert [one.read_text() for one in out.glob("machines/old-01/*.bak")] == ["filled in"]
-    said = capsys.readouterr().err
-    assert ("it has been kept" in said, "old is left over from an earlier plan" in said) == (True, True)
+    assert [backup.read_text() for backup in out.glob("machines/old-01/*.bak")] == ["filled in"]
+    stderr = capsys.readouterr().err
+    assert ("it has been kept" in stderr, "old is left over from an earlier plan" in stderr) == (True, True)
     before = path.read_bytes()
-    for wrong in ("node-1.production=10.10.0.1", "nothing=1"):
-        assert main([*command, "--set", wrong]) == 2
+    for invalid in ("node-1.production=10.10.0.1", "nothing=1"):
+        assert main([*command, "--set", invalid]) == 2
     assert main([*command, "--built", str(out / "hosts")]) == 2
     assert (main(command), path.read_bytes()) == (0, before)
     assert "cluster.name=new\n" in capsys.readouterr().out

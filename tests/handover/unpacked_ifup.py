@@ -1,7 +1,7 @@
 """Run ``ifup -a -s`` of an unpacked ifupdown2: ``unpacked_ifup.py PACKAGE FILE``.
 
-Its settings, lock and state lie beside the file instead of in /etc and /run. It acts on nothing (``-n``), and loads
-only the modules that the files need: others look after the machine as soon as they are loaded.
+Its settings, lock and state are stored beside the file instead of in /etc and /run. It changes nothing (``-n``) and
+loads only the modules that the files need, because others inspect the host as soon as they are loaded.
 """
 
 import runpy

@@ -1,4 +1,4 @@
-"""The set-up of a checkout: what it notices, what it says, and that it does nothing twice."""
+"""Bootstrapping a checkout: problem detection, messages and idempotence."""
 
 import importlib.util
 import json
@@ -14,12 +14,12 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 LOCKS = ("requirements.lock", "requirements-dev.lock")
-# The pin stands here a second time on purpose: newer ones abort on Python 3.11.
-QT = "6.12.1"
+# The pin is duplicated here on purpose: newer versions abort on Python 3.11.
+QT_VERSION = "6.12.1"
 
 
 def load_bootstrap() -> ModuleType:
-    """Load the script by its path: ``installer`` is no package."""
+    """Load the script by path, because ``installer`` is not a package."""
     spec = importlib.util.spec_from_file_location("bootstrap_under_test", ROOT / "installer" / "bootstrap.py")
     assert spec is not None
     assert spec.loader is not None
@@ -30,7 +30,7 @@ def load_bootstrap() -> ModuleType:
 
 @pytest.fixture
 def boot(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ModuleType:
-    """The script, working on a small checkout of its own."""
+    """Return the bootstrap module, redirected to a small temporary checkout."""
     module = load_bootstrap()
     for name in (*LOCKS, "pyproject.toml"):
         (tmp_path / name).write_text(f"content of {name}\n", encoding="utf-8")
@@ -42,8 +42,8 @@ def boot(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ModuleType:
     return module
 
 
-class Recorder:
-    """Stands in for ``run_logged``: notes the commands, makes a runnable environment, and may fail at one of them."""
+class CommandRecorder:
+    """A fake ``run_logged`` that records commands, creates a runnable environment and can simulate failure."""
 
     def __init__(self, boot: ModuleType) -> None:
         self.boot = boot
@@ -67,15 +67,15 @@ class Recorder:
 
 
 @pytest.fixture
-def ran(boot: ModuleType, monkeypatch: pytest.MonkeyPatch) -> Recorder:
-    recorder = Recorder(boot)
+def ran(boot: ModuleType, monkeypatch: pytest.MonkeyPatch) -> CommandRecorder:
+    recorder = CommandRecorder(boot)
     monkeypatch.setattr(boot, "run_logged", recorder)
     return recorder
 
 
 @pytest.fixture
 def as_user(boot: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
-    """An ordinary user of a Debian with apt."""
+    """Simulate a non-root user on Debian with apt."""
     monkeypatch.setattr(boot.os, "geteuid", lambda: 1000, raising=False)
     monkeypatch.setattr(boot.shutil, "which", lambda name, path=None: f"/usr/bin/{name}")
     monkeypatch.setattr(boot, "resolve_debian_names", lambda packages: packages)
@@ -85,7 +85,7 @@ def as_user(boot: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
 # --- the environment and its stamp
 
 
-def test_first_run_installs_and_second_run_does_nothing(boot: ModuleType, ran: Recorder) -> None:
+def test_first_run_installs_and_second_run_does_nothing(boot: ModuleType, ran: CommandRecorder) -> None:
     boot.sync_venv(boot.RUNTIME_LOCK)
     assert (ran.count("-m venv"), ran.count("--require-hashes"), ran.count("--editable")) == (1, 1, 1)
     ran.commands.clear()
@@ -93,7 +93,7 @@ def test_first_run_installs_and_second_run_does_nothing(boot: ModuleType, ran: R
     assert ran.commands == []
 
 
-def test_development_environment_serves_start_too_but_not_the_other_way(boot: ModuleType, ran: Recorder) -> None:
+def test_development_environment_covers_runtime_but_not_vice_versa(boot: ModuleType, ran: CommandRecorder) -> None:
     boot.sync_venv(boot.RUNTIME_LOCK)
     boot.sync_venv(boot.DEV_LOCK)
     assert ran.count("--require-hashes") == 2
@@ -104,14 +104,14 @@ def test_development_environment_serves_start_too_but_not_the_other_way(boot: Mo
     assert ran.commands == []
 
 
-def test_changed_lock_installs_into_the_same_environment(boot: ModuleType, ran: Recorder) -> None:
+def test_changed_lock_installs_into_the_same_environment(boot: ModuleType, ran: CommandRecorder) -> None:
     boot.sync_venv(boot.RUNTIME_LOCK)
     (boot.ROOT / boot.RUNTIME_LOCK).write_text("something else\n", encoding="utf-8")
     boot.sync_venv(boot.RUNTIME_LOCK)
     assert (ran.count("-m venv"), ran.count("--require-hashes")) == (1, 2)
 
 
-def test_changed_pyproject_installs_the_project_only(boot: ModuleType, ran: Recorder) -> None:
+def test_changed_pyproject_installs_the_project_only(boot: ModuleType, ran: CommandRecorder) -> None:
     boot.sync_venv(boot.DEV_LOCK)
     (boot.ROOT / "pyproject.toml").write_text("another script\n", encoding="utf-8")
     boot.sync_venv(boot.RUNTIME_LOCK)
@@ -120,7 +120,7 @@ def test_changed_pyproject_installs_the_project_only(boot: ModuleType, ran: Reco
 
 
 @pytest.mark.parametrize("killed_at", ["--require-hashes", "--editable"])
-def test_half_finished_environment_is_made_afresh(boot: ModuleType, ran: Recorder, killed_at: str) -> None:
+def test_half_finished_environment_is_recreated(boot: ModuleType, ran: CommandRecorder, killed_at: str) -> None:
     ran.fail_at = killed_at
     with pytest.raises(boot.SetupError):
         boot.sync_venv(boot.RUNTIME_LOCK)
@@ -132,7 +132,7 @@ def test_half_finished_environment_is_made_afresh(boot: ModuleType, ran: Recorde
     assert ran.count("-m venv") == 2
 
 
-def test_kill_while_a_finished_environment_is_brought_up_to_date(boot: ModuleType, ran: Recorder) -> None:
+def test_interrupted_update_clears_the_stamp(boot: ModuleType, ran: CommandRecorder) -> None:
     boot.sync_venv(boot.RUNTIME_LOCK)
     ran.fail_at = boot.DEV_LOCK
     with pytest.raises(boot.SetupError):
@@ -140,7 +140,7 @@ def test_kill_while_a_finished_environment_is_brought_up_to_date(boot: ModuleTyp
     assert boot.read_stamp() == {}
 
 
-def test_environment_whose_python_is_gone_is_made_afresh(boot: ModuleType, ran: Recorder) -> None:
+def test_environment_with_missing_python_is_recreated(boot: ModuleType, ran: CommandRecorder) -> None:
     boot.sync_venv(boot.RUNTIME_LOCK)
     boot.venv_program("python").unlink()
     boot.venv_program("python").symlink_to(boot.ROOT / "removed-by-an-upgrade")
@@ -149,8 +149,8 @@ def test_environment_whose_python_is_gone_is_made_afresh(boot: ModuleType, ran: 
 
 
 @pytest.mark.parametrize(("key", "value"), [("python", "3.10"), ("root", "/somewhere/else")])
-def test_environment_of_another_python_or_folder_is_made_afresh(
-    boot: ModuleType, ran: Recorder, key: str, value: str
+def test_environment_of_another_python_or_folder_is_recreated(
+    boot: ModuleType, ran: CommandRecorder, key: str, value: str
 ) -> None:
     boot.sync_venv(boot.RUNTIME_LOCK)
     boot.write_stamp({**boot.read_stamp(), key: value})
@@ -159,14 +159,14 @@ def test_environment_of_another_python_or_folder_is_made_afresh(
 
 
 @pytest.mark.parametrize("content", ["", "{", "[]", json.dumps({"python": 3})])
-def test_unreadable_stamp_counts_as_none(boot: ModuleType, ran: Recorder, content: str) -> None:
+def test_unreadable_stamp_is_treated_as_missing(boot: ModuleType, ran: CommandRecorder, content: str) -> None:
     boot.sync_venv(boot.RUNTIME_LOCK)
     boot.STAMP.write_text(content, encoding="utf-8")
     boot.sync_venv(boot.RUNTIME_LOCK)
     assert ran.count("-m venv") == 2
 
 
-def test_line_ends_of_windows_do_not_change_the_fingerprint(boot: ModuleType) -> None:
+def test_windows_line_endings_do_not_change_the_digest(boot: ModuleType) -> None:
     unix, windows = boot.ROOT / "unix", boot.ROOT / "windows"
     unix.write_bytes(b"a==1\nb==2\n")
     windows.write_bytes(b"a==1\r\nb==2\r\n")
@@ -186,7 +186,7 @@ def test_missing_ensurepip_of_debian_names_its_package(
         boot.ensure_system_dependencies(testing=False)
 
 
-def test_missing_ensurepip_of_another_python_is_not_sought_in_debian(
+def test_missing_ensurepip_of_non_debian_python_does_not_suggest_apt(
     boot: ModuleType, as_user: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(boot, "find_spec", lambda name: None)
@@ -219,10 +219,10 @@ def test_missing_test_tools_are_named_and_skipped(
     monkeypatch.setattr(boot.shutil, "which", lambda name, path=None: None if name == "localc" else f"/usr/bin/{name}")
     monkeypatch.setattr(boot.Path, "is_file", lambda self: self.suffix == ".jar")
     boot.ensure_system_dependencies(testing=True)
-    said = capsys.readouterr().out
-    assert "LibreOffice Calc" in said
-    assert "libreoffice-calc" in said
-    assert "poppler" not in said
+    stdout = capsys.readouterr().out
+    assert "LibreOffice Calc" in stdout
+    assert "libreoffice-calc" in stdout
+    assert "poppler" not in stdout
 
 
 def test_in_ci_a_missing_test_tool_stops_the_run(
@@ -238,8 +238,8 @@ def test_in_ci_a_missing_test_tool_stops_the_run(
 
 
 @pytest.mark.posix
-def test_root_installs_what_is_missing_and_looks_again(
-    boot: ModuleType, ran: Recorder, as_user: None, monkeypatch: pytest.MonkeyPatch
+def test_root_installs_missing_packages_and_rechecks(
+    boot: ModuleType, ran: CommandRecorder, as_user: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(boot.os, "geteuid", lambda: 0)
     monkeypatch.setattr(
@@ -254,9 +254,9 @@ def test_root_installs_what_is_missing_and_looks_again(
 @pytest.mark.parametrize(
     ("version", "word"), [((3, 10), "too old"), ((3, 11), None), ((3, 15), None), ((3, 16), "too new")]
 )
-def test_python_that_cannot_serve_is_named(boot: ModuleType, version: tuple[int, int], word: str | None) -> None:
-    fault = boot.python_version_error(version)
-    assert (fault is None) if word is None else (word in fault)
+def test_unsupported_python_version_is_reported(boot: ModuleType, version: tuple[int, int], word: str | None) -> None:
+    error = boot.python_version_error(version)
+    assert (error is None) if word is None else (word in error)
 
 
 def test_failure_is_one_sentence_without_a_traceback(
@@ -265,9 +265,9 @@ def test_failure_is_one_sentence_without_a_traceback(
     monkeypatch.setattr(boot, "ensure_system_dependencies", lambda testing: None)
     monkeypatch.setattr(boot.sys, "_base_executable", str(boot.ROOT / "no-python"))
     assert boot.main(["start"]) == 1
-    said = capsys.readouterr().err
-    assert said.startswith("bootstrap: Making the environment .venv failed: ")
-    assert said.count("\n") == 1
+    stderr = capsys.readouterr().err
+    assert stderr.startswith("bootstrap: Making the environment .venv failed: ")
+    assert stderr.count("\n") == 1
 
 
 @pytest.mark.parametrize(
@@ -279,7 +279,7 @@ def test_failure_is_one_sentence_without_a_traceback(
         ("", "it gave no reason"),
     ],
 )
-def test_last_word_of_a_failed_program(boot: ModuleType, output: str, word: str) -> None:
+def test_failure_reason_is_extracted_from_the_output(boot: ModuleType, output: str, word: str) -> None:
     assert boot.failure_reason(output) == word
 
 
@@ -292,7 +292,7 @@ def test_start_opens_the_wizard_only_where_there_is_a_display(
 ) -> None:
     calls: list[list[str]] = []
 
-    def call(command: list[str], **_: object) -> int:
+    def fake_call(command: list[str], **_: object) -> int:
         calls.append(command)
         if "--out" in command:
             (Path(command[-1]) / "offer.pdf").touch()
@@ -308,7 +308,7 @@ def test_start_opens_the_wizard_only_where_there_is_a_display(
     monkeypatch.setattr(boot, "EXAMPLE_OUT", boot.ROOT / "build" / "example-quote")
     monkeypatch.setattr(boot, "ensure_system_dependencies", lambda testing: None)
     monkeypatch.setattr(boot, "sync_venv", lambda lock: None)
-    monkeypatch.setattr(boot.subprocess, "call", call)
+    monkeypatch.setattr(boot.subprocess, "call", fake_call)
     assert boot.main(["start"]) == 0
     program = str(boot.venv_program("rackwright"))
     example = [program, "quote", str(boot.EXAMPLE), "--out", str(boot.EXAMPLE_OUT)]
@@ -353,15 +353,15 @@ def test_checks_run_offscreen_and_skip_nothing_in_ci(
     assert expected in capfd.readouterr().out.splitlines()
 
 
-def test_no_figure_fails_the_tests(boot: ModuleType) -> None:
-    """What is measured depends on the machine, so the measuring is left out of the checks: it is a command."""
+def test_benchmarks_are_excluded_from_the_checks(boot: ModuleType) -> None:
+    """Timings depend on the machine, so benchmarks are a separate command and not part of the checks."""
     steps = boot.check_commands()
     assert "--ignore=tests/benchmarks" in steps["tests"]
     assert not any("tests/benchmarks" in command for command in steps.values())
     assert "tests/benchmarks" in boot.benchmark_command()
 
 
-def test_python_keeps_what_it_compiles_wherever_the_tests_run(
+def test_steps_always_cache_bytecode(
     boot: ModuleType, monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setenv("PYTHONDONTWRITEBYTECODE", "1")
@@ -385,19 +385,19 @@ def test_the_quick_and_the_slow_run_together_cover_every_test(boot):
     assert quick == [*slow[:-1], f"not {slow[-1]}"]
 
 
-def test_nothing_is_looked_for_outside_the_checkout() -> None:
-    """The public inventories of others are the one exception; their tests say by name what they lack."""
+def test_no_test_reads_files_outside_the_checkout() -> None:
+    """Third-party public inventories are the only exception; their tests name any missing files."""
     for path in (ROOT / "tests").rglob("*.py"):
-        above = [int(number) for number in re.findall(r"parents\[(\d+)\]", path.read_text(encoding="utf-8"))]
-        outside = max(above, default=0) >= len(path.relative_to(ROOT).parts)
+        parent_levels = [int(number) for number in re.findall(r"parents\[(\d+)\]", path.read_text(encoding="utf-8"))]
+        outside = max(parent_levels, default=0) >= len(path.relative_to(ROOT).parts)
         assert outside == (path.name == "test_expected.py"), path
 
 
-# --- the files that are committed
+# --- committed files
 
 
 @pytest.mark.parametrize("lock", [*LOCKS, "requirements-packages.lock"])
-def test_every_locked_requirement_has_a_hash_and_no_address(lock: str) -> None:
+def test_every_locked_requirement_has_a_hash_and_no_url(lock: str) -> None:
     text = (ROOT / lock).read_text(encoding="utf-8")
     assert "://" not in text
     entries = re.findall(r"^\S.*(?:\n[ ].*)*", re.sub(r"(?m)^\s*#.*\n?", "", text), flags=re.MULTILINE)
@@ -416,14 +416,16 @@ def test_development_lock_contains_the_runtime_lock() -> None:
     assert any(pin.startswith("hatchling==") for pin in runtime)
 
 
-def test_qt_is_pinned_alike_everywhere() -> None:
+def test_qt_pin_is_the_same_everywhere() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
-    assert f"PySide6-Essentials=={QT}" in project["dependencies"]
+    assert f"PySide6-Essentials=={QT_VERSION}" in project["dependencies"]
     for lock in LOCKS:
-        assert re.search(rf"(?m)^pyside6-essentials=={re.escape(QT)} \\$", (ROOT / lock).read_text(encoding="utf-8"))
+        assert re.search(
+            rf"(?m)^pyside6-essentials=={re.escape(QT_VERSION)} \\$", (ROOT / lock).read_text(encoding="utf-8")
+        )
 
 
-def test_supported_pythons_are_those_of_the_project(boot: ModuleType) -> None:
+def test_supported_python_versions_match_pyproject(boot: ModuleType) -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     after_newest = (boot.MAX_PYTHON[0], boot.MAX_PYTHON[1] + 1)
     assert project["requires-python"] == ">={}.{},<{}.{}".format(*boot.MIN_PYTHON, *after_newest)
@@ -431,7 +433,9 @@ def test_supported_pythons_are_those_of_the_project(boot: ModuleType) -> None:
 
 def test_bundled_fonts_can_be_embedded_and_have_their_licence() -> None:
     fonts = sorted((ROOT / "resources" / "fonts").glob("*.ttf"))
-    assert {font.name for font in fonts} >= {f"Inter-{w}.ttf" for w in ("Regular", "Medium", "SemiBold", "Bold")}
+    assert {font.name for font in fonts} >= {
+        f"Inter-{weight}.ttf" for weight in ("Regular", "Medium", "SemiBold", "Bold")
+    }
     for font in fonts:
         assert font.read_bytes()[:4] == b"\x00\x01\x00\x00", f"{font.name} is no TrueType font: PDF cannot embed it"
         assert font.with_name(f"{font.stem.partition('-')[0]}-LICENSE.txt").is_file()

@@ -1,4 +1,4 @@
-"""What users install, in the form that takes seconds: ``installer/build.py check`` builds and tries the whole."""
+"""Quick tests of the installable packages; ``installer/build.py check`` builds and tests them in full."""
 
 import configparser
 import os
@@ -24,11 +24,11 @@ INVENTORY = "VM,Powerstate,CPUs,Memory,Total disk capacity MiB\nmill,poweredOn,2
 
 @pytest.fixture(scope="module", autouse=True)
 def _small(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
-    """Build beside the checkout, without what others wrote: that is fetched, and named by its hash."""
-    place = tmp_path_factory.mktemp("packages")
+    """Build outside the checkout and without third-party files, which are downloaded and pinned by hash."""
+    folder = tmp_path_factory.mktemp("packages")
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(contents, "WORK_DIR", place / "work")
-        patch.setattr(contents, "DIST_DIR", place / "dist")
+        patch.setattr(contents, "WORK_DIR", folder / "work")
+        patch.setattr(contents, "DIST_DIR", folder / "dist")
         patch.setattr(contents, "fetch_wheels", lambda *_: [])
         patch.setattr(windows, "runtime_files", lambda: iter(()))
         patch.setattr(windows, "_compile_launchers", lambda program: (program / "rackwright.exe").write_bytes(b"MZ"))
@@ -43,14 +43,14 @@ def wheel() -> Path:
 
 @pytest.fixture
 def _little(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Pack one module in place of the program: to press it all together takes long."""
-    little = tmp_path / "little.whl"
-    with zipfile.ZipFile(little, "w") as archive:
+    """Package a single module instead of the program, which is slow to compress."""
+    stub_wheel = tmp_path / "little.whl"
+    with zipfile.ZipFile(stub_wheel, "w") as archive:
         archive.writestr("wizard/cli/__init__.py", "")
-    monkeypatch.setattr(contents, "build_wheel", lambda: little)
+    monkeypatch.setattr(contents, "build_wheel", lambda: stub_wheel)
 
 
-def test_the_wheel_is_the_same_each_time_and_holds_every_file(wheel: Path) -> None:
+def test_wheel_is_reproducible_and_complete(wheel: Path) -> None:
     before = sha256(wheel.read_bytes()).hexdigest()
     assert sha256(contents.build_wheel().read_bytes()).hexdigest() == before
     with zipfile.ZipFile(wheel) as archive:
@@ -62,13 +62,16 @@ def test_the_wheel_is_the_same_each_time_and_holds_every_file(wheel: Path) -> No
     assert expected <= packed
 
 
-def test_the_program_runs_from_what_is_packed(wheel: Path, tmp_path: Path) -> None:
+def test_program_runs_from_the_unpacked_wheel(wheel: Path, tmp_path: Path) -> None:
     contents.unpack_wheels([wheel], tmp_path / "lib")
     (tmp_path / "RVTools_tabvInfo.csv").write_text(INVENTORY, encoding="utf-8")
     environment = {**os.environ, "PYTHONPATH": str(tmp_path / "lib"), "RACKWRIGHT_CONFIG": str(tmp_path / "config")}
-    # The importers are found when they are needed: nothing names them.
-    for words in (["import", "RVTools_tabvInfo.csv", "--out", "mill.rackwright"], ["examples", "--out", "examples"]):
-        command = [sys.executable, "-P", "-m", "wizard", *words]
+    # The importers are discovered at run time; no module imports them by name.
+    for arguments in (
+        ["import", "RVTools_tabvInfo.csv", "--out", "mill.rackwright"],
+        ["examples", "--out", "examples"],
+    ):
+        command = [sys.executable, "-P", "-m", "wizard", *arguments]
         subprocess.run(command, cwd=tmp_path, env=environment, check=True, capture_output=True)
     assert (tmp_path / "mill.rackwright").is_file()
     assert (tmp_path / "examples" / "fleet.rackwright").is_file()
@@ -90,10 +93,10 @@ def test_the_deb_ties_projects_to_the_program(tmp_path: Path) -> None:
     interpreter = command.read_text(encoding="utf-8").split()[0].removeprefix("#!/")
     assert (tmp_path / interpreter).readlink() == Path("/usr/bin/python3")
     assert (share / "icons/hicolor/scalable/apps" / f"{desktop['Icon']}.svg").is_file()
-    spoken = "{http://www.freedesktop.org/standards/shared-mime-info}"
-    (kind,) = ElementTree.parse(share / "mime/packages/rackwright.xml").iter(f"{spoken}mime-type")
-    assert kind.attrib["type"] in desktop["MimeType"].split(";")
-    assert [one.attrib["pattern"] for one in kind.iter(f"{spoken}glob")] == [f"*{PROJECT_SUFFIX}"]
+    namespace = "{http://www.freedesktop.org/standards/shared-mime-info}"
+    (mime_type,) = ElementTree.parse(share / "mime/packages/rackwright.xml").iter(f"{namespace}mime-type")
+    assert mime_type.attrib["type"] in desktop["MimeType"].split(";")
+    assert [glob.attrib["pattern"] for glob in mime_type.iter(f"{namespace}glob")] == [f"*{PROJECT_SUFFIX}"]
     for minor in (11, 12, 13):
         library = tmp_path / "usr/lib/rackwright/lib" / f"python3.{minor}" / "site-packages"
         assert (library / "wizard" / "cli" / "__init__.py").is_file()
@@ -107,12 +110,12 @@ def test_the_setup_is_packed_without_a_warning_and_the_same_each_time() -> None:
     assert [sha256(path.read_bytes()).hexdigest() for path in windows.build_packages()] == first
 
 
-def test_wheels_for_several_pythons_lie_in_one_another_unless_they_differ(tmp_path: Path) -> None:
+def test_wheels_for_several_pythons_merge_unless_files_conflict(tmp_path: Path) -> None:
     wheels = []
-    for python, words in (("311", "same"), ("313", "same"), ("314", "other")):
+    for python, source in (("311", "same"), ("313", "same"), ("314", "other")):
         wheels.append(tmp_path / f"part-1-cp{python}.whl")
         with zipfile.ZipFile(wheels[-1], "w") as archive:
-            archive.writestr("part/__init__.py", words)
+            archive.writestr("part/__init__.py", source)
             archive.writestr(f"part/native.cpython-{python}.so", python)
             archive.writestr("part-1.data/purelib/beside.py", "")
             archive.writestr("part-1.data/scripts/part", "")

@@ -1,4 +1,4 @@
-"""A branding in its folder: written whole or not at all, and read again as it was."""
+"""Brand folders are written atomically and read back unchanged."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -21,19 +21,17 @@ EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "brand"
 NAMES = st.text(st.characters(blacklist_categories=("Cs",)), max_size=200)
 
 
-def contents(brand: Brand) -> tuple[object, ...]:
-    """Return what counts of a branding: files by what they hold, whatever they are called."""
-    held = [file and file.content for file in (brand.logo, brand.regular, brand.semibold)]
+def brand_contents(brand: Brand) -> tuple[object, ...]:
+    """Return a brand's comparable values, with files represented by content rather than name."""
+    file_contents = [file and file.content for file in (brand.logo, brand.regular, brand.semibold)]
     texts = {key: file.content for key, file in brand.texts.items()}
-    return brand.name, brand.accent, brand.ink, brand.quiet, brand.letterhead, held, texts
+    return brand.name, brand.accent, brand.ink, brand.quiet, brand.letterhead, file_contents, texts
 
 
-@settings(deadline=None)  # a disk takes its time
+@settings(deadline=None)  # disk access can be slow
 @given(NAMES, st.lists(NAMES, max_size=6), st.text(max_size=200))
-def test_what_was_written_is_read_again(
-    tmp_path_factory: pytest.TempPathFactory, name: str, lines: list[str], words: str
-) -> None:
-    home = tmp_path_factory.mktemp("brand")
+def test_brand_round_trips(tmp_path_factory: pytest.TempPathFactory, name: str, lines: list[str], words: str) -> None:
+    folder = tmp_path_factory.mktemp("brand")
     text = BrandFile("letter", words.encode("utf-8", "replace"))
     brand = Brand(
         name=name,
@@ -43,19 +41,19 @@ def test_what_was_written_is_read_again(
         logo=BrandFile("Logo <&>.PNG", b"picture"),
         regular=BrandFile("..\\odd name.ttf", b"1"),
         semibold=BrandFile("x", b"2"),
-        texts={(code, place): text for code in ("de", "en") for place in BRAND_TEXT_KINDS},
+        texts={(code, kind): text for code in ("de", "en") for kind in BRAND_TEXT_KINDS},
     )
-    write_brand(brand, home)
-    assert contents(read_brand(home)) == contents(brand)
+    write_brand(brand, folder)
+    assert brand_contents(read_brand(folder)) == brand_contents(brand)
 
 
-def test_the_example_survives_the_way_through_the_file(tmp_path: Path) -> None:
+def test_example_brand_round_trips(tmp_path: Path) -> None:
     brand = read_brand(EXAMPLE)
     write_brand(brand, tmp_path / "deep" / "own")
-    assert contents(read_brand(tmp_path / "deep" / "own")) == contents(brand)
+    assert brand_contents(read_brand(tmp_path / "deep" / "own")) == brand_contents(brand)
 
 
-def test_what_could_not_be_read_again_is_not_written(tmp_path: Path) -> None:
+def test_invalid_brand_is_not_written(tmp_path: Path) -> None:
     write_brand(Brand(name="Kept"), tmp_path)
     with pytest.raises(FileFault, match="letterhead"):
         write_brand(Brand(name="New", letterhead=("x",) * 7), tmp_path)
@@ -69,42 +67,42 @@ def test_a_full_disk_leaves_every_file_as_it_was(tmp_path: Path, monkeypatch: py
     brand = replace(read_brand(EXAMPLE), logo=BrandFile("logo.png", b"old"))
     write_brand(brand, tmp_path)
     before = {path: path.read_bytes() for path in tmp_path.rglob("*") if path.is_file()}
-    flush, calls = files.os.fsync, []
+    real_fsync, calls = files.os.fsync, []
 
-    def full(handle: int) -> None:
+    def failing_fsync(handle: int) -> None:
         calls.append(handle)
         if len(calls) == failing:
             raise OSError(28, "No space left on device")
-        flush(handle)
+        real_fsync(handle)
 
-    monkeypatch.setattr(files.os, "fsync", full)
+    monkeypatch.setattr(files.os, "fsync", failing_fsync)
     with pytest.raises(SaveFault, match="No space left"):
         write_brand(replace(brand, name="Other", logo=BrandFile("logo.png", b"new")), tmp_path)
     assert {path: path.read_bytes() for path in tmp_path.rglob("*") if path.is_file()} == before
 
 
-def test_window_and_command_have_one_truth(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_gui_and_cli_share_the_active_brand(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv(FOLDER_VARIABLE, str(tmp_path / "settings"))
-    desk = BrandingService()
+    service = BrandingService()
     assert configured_brand() is None
-    desk.save_brand(Brand(name="Seen only"), tmp_path / "other", activate=False)
+    service.save_brand(Brand(name="Seen only"), tmp_path / "other", activate=False)
     assert configured_brand() is None
-    kept = desk.save_brand(Brand(name="Example & Sons"), None, activate=True)
-    assert kept == desk.default_path
+    saved_path = service.save_brand(Brand(name="Example & Sons"), None, activate=True)
+    assert saved_path == service.default_path
     brand = configured_brand()
     assert brand is not None
     assert brand.name == "Example & Sons"
-    desk.activate_brand(None)
+    service.activate_brand(None)
     assert configured_brand() is None
-    assert read_brand(kept).name == "Example & Sons", "the files stay"
-    desk.activate_brand(tmp_path / "gone")
+    assert read_brand(saved_path).name == "Example & Sons", "the files stay"
+    service.activate_brand(tmp_path / "gone")
     with pytest.raises(FileFault):
         configured_brand()
     assert read_settings().brand == str(tmp_path / "gone")
 
 
-def test_a_branding_is_tried_with_its_own_company() -> None:
-    seen: list[str] = []
-    desk = BrandingService(lambda work, tell=None: seen.append(work.args[0].vendor) or b"")  # type: ignore[arg-type, attr-defined, func-returns-value]
-    desk.render_preview(Brand(name="New name"), replace(sample.offer(), vendor="Name in use"), ENGLISH)
-    assert seen == ["New name"]
+def test_brand_preview_uses_the_brand_name_as_vendor() -> None:
+    vendors: list[str] = []
+    service = BrandingService(lambda work, tell=None: vendors.append(work.args[0].vendor) or b"")  # type: ignore[arg-type, attr-defined, func-returns-value]
+    service.render_preview(Brand(name="New name"), replace(sample.offer(), vendor="Name in use"), ENGLISH)
+    assert vendors == ["New name"]

@@ -1,4 +1,4 @@
-"""The bundled catalogue: complete, without contradictions, and with the prices that were researched."""
+"""The bundled catalogue is complete, consistent, and has the researched prices."""
 
 import json
 from collections import Counter
@@ -23,18 +23,18 @@ def catalogue() -> Catalogue:
     return bundled_catalogue()
 
 
-def groups(catalogue: Catalogue) -> dict[str, tuple[Part, ...]]:
+def part_groups(catalogue: Catalogue) -> dict[str, tuple[Part, ...]]:
     return {name: value for name in Catalogue.model_fields if isinstance(value := getattr(catalogue, name), tuple)}
 
 
-def test_it_says_that_it_is_no_offer(catalogue: Catalogue) -> None:
+def test_catalogue_is_labelled_as_indicative(catalogue: Catalogue) -> None:
     assert catalogue.label == LABEL
     assert catalogue.indicative
     assert catalogue.currency == "EUR"
 
 
 def test_enough_parts_of_every_group(catalogue: Catalogue) -> None:
-    least = {
+    minimums = {
         "platforms": 12,
         "cpus": 56,
         "memory": 10,
@@ -52,19 +52,19 @@ def test_enough_parts_of_every_group(catalogue: Catalogue) -> None:
         "array_drives": 4,
         "hosted_backups": 1,
     }
-    found = {name: len(parts) for name, parts in groups(catalogue).items()}
-    assert found.keys() == least.keys()
-    assert all(found[name] >= count for name, count in least.items()), found
+    counts = {name: len(parts) for name, parts in part_groups(catalogue).items()}
+    assert counts.keys() == minimums.keys()
+    assert all(counts[name] >= count for name, count in minimums.items()), counts
 
 
 def test_ids_are_unique_and_short(catalogue: Catalogue) -> None:
-    times = Counter(part.id for parts in groups(catalogue).values() for part in parts)
-    assert [id for id, count in times.items() if count > 1] == []
-    assert all(id == id.lower() and " " not in id and len(id) <= 24 for id in times)
-    assert len(catalogue.parts) == times.total()
+    id_counts = Counter(part.id for parts in part_groups(catalogue).values() for part in parts)
+    assert [id for id, count in id_counts.items() if count > 1] == []
+    assert all(id == id.lower() and " " not in id and len(id) <= 24 for id in id_counts)
+    assert len(catalogue.parts) == id_counts.total()
 
 
-def test_every_price_says_where_it_comes_from() -> None:
+def test_every_price_has_a_source() -> None:
     raw = json.loads(
         (asset_folder(AssetKind.RESOURCES) / "catalogue" / BUNDLED_CATALOGUE_FILE).read_text(encoding="utf-8")
     )
@@ -74,9 +74,9 @@ def test_every_price_says_where_it_comes_from() -> None:
         assert part["price"]["source"].strip(), part["id"]
 
 
-def test_prices_age_as_fast_as_their_market(catalogue: Catalogue) -> None:
+def test_price_validity_depends_on_the_part_group(catalogue: Catalogue) -> None:
     days = {"memory": 7, "drives": 7, "boot_devices": 7, "cpus": 30}
-    for name, parts in groups(catalogue).items():
+    for name, parts in part_groups(catalogue).items():
         for part in parts:
             if name == "subscriptions":
                 assert (part.price.date, part.price.valid_until) == (date(2026, 1, 12), date(2027, 1, 10))
@@ -124,7 +124,7 @@ def test_prices_are_the_researched_ones(catalogue: Catalogue, id: str, net: str,
     assert (price.net, price.confidence) == (Decimal(net), confidence)
 
 
-def test_drives_hold_what_the_idema_formula_says(catalogue: Catalogue) -> None:
+def test_drive_capacities_follow_the_idema_formula(catalogue: Catalogue) -> None:
     for drive in catalogue.drives:
         amount, unit = drive.label.split()
         terabytes = Decimal(amount) / (1000 if unit == "GB" else 1)
@@ -144,20 +144,20 @@ def test_platforms_that_have_a_processor_can_be_built(catalogue: Catalogue) -> N
         assert platform.board_watts > 0, platform.id
 
 
-def test_every_processor_has_a_platform_and_its_board_is_not_smaller_than_its_channels(catalogue: Catalogue) -> None:
+def test_every_cpu_has_a_platform_with_matching_memory_channels(catalogue: Catalogue) -> None:
     for cpu in catalogue.cpus:
-        homes = [platform for platform in catalogue.platforms if cpu.family in platform.cpu_families]
-        assert any("compute" in platform.roles for platform in homes), cpu.id
-        assert all(platform.channels_per_socket == cpu.memory_channels for platform in homes), cpu.id
+        platforms = [platform for platform in catalogue.platforms if cpu.family in platform.cpu_families]
+        assert any("compute" in platform.roles for platform in platforms), cpu.id
+        assert all(platform.channels_per_socket == cpu.memory_channels for platform in platforms), cpu.id
 
 
-def test_single_socket_processors_stay_single(catalogue: Catalogue) -> None:
+def test_single_socket_cpus_are_limited_to_one_socket(catalogue: Catalogue) -> None:
     for cpu in catalogue.cpus:
         single = (cpu.vendor == "AMD" and cpu.name.endswith("P")) or cpu.name in {"Xeon 6521P", "Xeon 6731P"}
         assert cpu.maximum_sockets == (1 if single else 2), cpu.id
 
 
-def test_backup_servers_take_disks(catalogue: Catalogue) -> None:
+def test_backup_servers_have_large_sata_bays(catalogue: Catalogue) -> None:
     servers = [platform for platform in catalogue.platforms if platform.roles == ("backup",)]
     assert {platform.id for platform in servers} == {"backup-2u-12lff", "sr655-v3-12lff", "backup-4u-36lff"}
     assert all(any(bay.form == "3.5in" and "sata" in bay.interfaces for bay in server.bays) for server in servers)
@@ -172,12 +172,12 @@ def test_everything_with_ports_can_be_cabled(catalogue: Catalogue) -> None:
         assert (switch.role == "fc") == any(ports.connector == "FC" for ports in switch.ports), switch.id
 
 
-def test_controllers_with_a_protected_cache_for_eight_and_sixteen_drives(catalogue: Catalogue) -> None:
+def test_controllers_include_hba_and_raid_for_8_and_16_drives(catalogue: Catalogue) -> None:
     assert {controller.drives for controller in catalogue.controllers if controller.mode == "raid"} == {8, 16}
     assert any(controller.mode == "hba" for controller in catalogue.controllers)
 
 
-def test_subscriptions_cost_sockets_times_the_price_of_one(catalogue: Catalogue) -> None:
+def test_subscriptions_are_priced_per_socket(catalogue: Catalogue) -> None:
     per_socket = {"community": 120, "basic": 370, "standard": 550, "premium": 1100}
     keys = {(entry.level, entry.sockets): entry for entry in catalogue.subscriptions if entry.product == "pve"}
     assert keys.keys() == {(level, sockets) for level in per_socket for sockets in (1, 2, 4, 8)}
@@ -194,8 +194,8 @@ def test_memory_is_counted_in_gib(catalogue: Catalogue) -> None:
 
 
 def test_a_tape_drive_has_its_cartridges_and_a_card(catalogue: Catalogue) -> None:
-    data = {media.generation: media.native_bytes for media in catalogue.tape_media if media.use == "data"}
-    assert data["LTO-9"] == 18 * 10**12  # native: what is stored is compressed already
-    assert all(drive.generation in data and drive.slots >= drive.drives for drive in catalogue.tape_drives)
+    capacities = {media.generation: media.native_bytes for media in catalogue.tape_media if media.use == "data"}
+    assert capacities["LTO-9"] == 18 * 10**12  # native capacity: backups are already compressed
+    assert all(drive.generation in capacities and drive.slots >= drive.drives for drive in catalogue.tape_drives)
     assert [media.id for media in catalogue.tape_media if media.use == "cleaning"] == ["tape-cleaning"]
     assert [card.id for card in catalogue.adapters if card.ports.connector == "SAS"] == ["hba-9500-8e"]

@@ -17,7 +17,7 @@ def raw() -> dict[str, Any]:
     return data
 
 
-def lines(tmp_path: Path, data: object) -> list[str]:
+def error_lines(tmp_path: Path, data: object) -> list[str]:
     path = tmp_path / "own.json"
     path.write_text(json.dumps(data), encoding="utf-8")
     with pytest.raises(FileFault) as caught:
@@ -38,13 +38,13 @@ def test_the_users_own_file_replaces_the_bundled_one(tmp_path: Path, raw: dict[s
     assert catalogue_of(None) is bundled_catalogue()
 
 
-def test_each_fault_has_a_line(tmp_path: Path, raw: dict[str, Any]) -> None:
+def test_each_error_is_reported_on_its_own_line(tmp_path: Path, raw: dict[str, Any]) -> None:
     raw["platforms"][0]["bays"][0]["interfaces"] = ["nvmee"]
     raw["cpus"][0]["price"]["net"] = 225.5
     raw["cpus"][1]["price"]["date"] = "soon"
     raw["cpus"][2]["coers"] = 4
     del raw["memory"][0]["size"]
-    assert lines(tmp_path, raw) == [
+    assert error_lines(tmp_path, raw) == [
         'platforms.0.bays.0.interfaces.0: "nvmee" is not one of "nvme", "sata", "sas"; did you mean "nvme"?',
         'cpus.0.price.net: an amount must be a string such as "1234.50", not a floating-point number',
         'cpus.1.price.date: "soon" is not a date: write it as "2026-11-22"',
@@ -53,21 +53,21 @@ def test_each_fault_has_a_line(tmp_path: Path, raw: dict[str, Any]) -> None:
     ]
 
 
-def test_an_id_that_stands_twice_is_named(tmp_path: Path, raw: dict[str, Any]) -> None:
+def test_duplicate_id_is_reported(tmp_path: Path, raw: dict[str, Any]) -> None:
     raw["drives"][1]["id"] = raw["cpus"][0]["id"]
-    assert lines(tmp_path, raw) == [
+    assert error_lines(tmp_path, raw) == [
         'cpus.0.id: "epyc-4245p" occurs 2 times',
         'drives.1.id: "epyc-4245p" occurs 2 times',
     ]
 
 
-def test_a_price_that_ends_before_it_begins_is_refused(tmp_path: Path, raw: dict[str, Any]) -> None:
+def test_price_expiring_before_its_date_is_rejected(tmp_path: Path, raw: dict[str, Any]) -> None:
     raw["switches"][0]["price"]["valid_until"] = "2026-01-01"
-    assert lines(tmp_path, raw) == ["switches.0.price.valid_until: is earlier than the price date"]
+    assert error_lines(tmp_path, raw) == ["switches.0.price.valid_until: is earlier than the price date"]
 
 
-def test_another_version_is_one_sentence(tmp_path: Path) -> None:
-    assert lines(tmp_path, {"format": "rackwright-catalogue/9", "parts": []}) == [
+def test_newer_format_gives_a_single_error(tmp_path: Path) -> None:
+    assert error_lines(tmp_path, {"format": "rackwright-catalogue/9", "parts": []}) == [
         'format: is "rackwright-catalogue/9"; this version supports "rackwright-catalogue/1"; the file was written by '
         "a newer version"
     ]

@@ -18,20 +18,20 @@ from wizard.persistence.settings import read_settings
 RELEASES = Path(__file__).parents[1] / "data" / "releases"
 
 
-def contains(now, stored):
+def contains_stored_values(current, stored):
     """Return whether JSON data has every stored value; it may have more fields."""
     if isinstance(stored, dict):
-        return all(key in now and contains(now[key], value) for key, value in stored.items())
+        return all(key in current and contains_stored_values(current[key], value) for key, value in stored.items())
     if isinstance(stored, list):
-        return len(now) == len(stored) and all(map(contains, now, stored))
-    return now == stored
+        return len(current) == len(stored) and all(map(contains_stored_values, current, stored))
+    return current == stored
 
 
 @pytest.mark.parametrize("release", ["0f5372f", "76cffc3"])
 def test_stored_files_open(release, monkeypatch):
     folder = RELEASES / release
     stored, project = json.loads((folder / "sent.rackwright").read_bytes()), read_project(folder / "sent.rackwright")
-    assert contains(plain_project(project), stored)
+    assert contains_stored_values(plain_project(project), stored)
     assert read_recovery(folder / "recovery.json").project.workload == project.workload
     catalogue = json.loads((folder / "catalogue.json").read_bytes())
     ids = {part["id"] for parts in catalogue.values() if isinstance(parts, list) for part in parts}
@@ -44,7 +44,7 @@ def test_a_layout_opens():
     assert len(read_layout(RELEASES / "76cffc3" / "layout.json").hosts) == 3
 
 
-def test_sent_files_are_written_again(tmp_path):
+def test_sent_files_are_restored(tmp_path):
     path = RELEASES / "76cffc3" / "sent.rackwright"
     (written,) = restore_sent_files(path, read_project(path).revisions[0], tmp_path)
     assert written.read_bytes() == next(path.parent.glob("sent-offers/*/*.csv")).read_bytes()
@@ -56,5 +56,5 @@ def test_accepted_warnings_stay_accepted():
     assert len(accepted_warnings(project.offer, findings)) == len(project.offer.set_aside) > 3
 
 
-def test_original_wordings_belong_to_current_sentences():
+def test_original_wordings_refer_to_current_messages():
     assert not original_wordings().keys() - collect_strings().keys()

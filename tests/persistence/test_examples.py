@@ -1,4 +1,4 @@
-"""The example projects are valid, invented, and say what their names promise."""
+"""The example projects are valid, fictitious, and match their names."""
 
 from pathlib import Path
 
@@ -13,12 +13,12 @@ from wizard.persistence.projects import project_text, read_project
 EXAMPLES = sorted((asset_folder(AssetKind.TEMPLATES) / "examples").glob("*.json"))
 
 
-def example(name: str) -> Project:
+def read_example(name: str) -> Project:
     return read_project(asset_folder(AssetKind.TEMPLATES) / "examples" / f"{name}.json")
 
 
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
-def test_an_example_is_as_the_program_would_write_it(path: Path) -> None:
+def test_example_file_is_in_canonical_form(path: Path) -> None:
     assert project_text(read_project(path)) == path.read_text(encoding="utf-8")
 
 
@@ -27,14 +27,14 @@ def test_there_is_an_example_for_every_kind_of_customer() -> None:
 
 
 def test_a_fleet_has_guests_at_every_branch() -> None:
-    project = example("fleet")
-    homes = {group.site for group in project.workload.groups}
-    assert homes == {site.name for site in project.sites}
+    project = read_example("fleet")
+    guest_sites = {group.site for group in project.workload.groups}
+    assert guest_sites == {site.name for site in project.sites}
     assert sum(site.role == "branch" for site in project.sites) == 6
 
 
 def test_vmware_replacement() -> None:
-    project = example("vmware-replacement")
+    project = read_example("vmware-replacement")
     assert project.customer.name == "Musterwerk GmbH"
     assert sum(group.count for group in project.workload.groups) == 100
     assert len(project.workload.groups) > 3
@@ -42,26 +42,26 @@ def test_vmware_replacement() -> None:
 
 
 def test_branch_shop_is_one_node_without_ha() -> None:
-    project = example("branch-shop")
+    project = read_example("branch-shop")
     assert project.availability is not None
     assert not project.availability.ha
     assert project.preferences.max_nodes_per_site == 1
 
 
 def test_small_company_ha_is_two_nodes_that_may_lose_15_minutes() -> None:
-    project = example("small-company-ha")
+    project = read_example("small-company-ha")
     assert project.availability is not None
     assert project.availability.rpo_minutes == 15
     assert project.preferences.max_nodes_per_site == 2
 
 
 def test_san_reuse_has_a_redundant_array() -> None:
-    (storage,) = example("san-reuse").existing.storage
+    (storage,) = read_example("san-reuse").existing.storage
     assert (storage.kind, storage.usable, storage.redundant) == ("fc", 40 * TIB, True)
 
 
 def test_two_sites_survive_the_loss_of_one() -> None:
-    project = example("two-sites")
+    project = read_example("two-sites")
     assert project.availability is not None
     assert project.availability.survive_site_loss
     assert [(site.name, site.role) for site in project.sites] == [

@@ -1,4 +1,4 @@
-"""What the names of servers and processors say, as inventories and people write them."""
+"""Recognising server and CPU names as written in inventories and by users."""
 
 import pytest
 
@@ -7,11 +7,11 @@ from wizard.model.project import Server
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.hardware import bundled_hardware
 
-KNOWN = bundled_hardware()
+HARDWARE = bundled_hardware()
 
 
-def server(**stated):
-    return Server(**{"count": 1, "cores": 16, "memory": "256 GiB", **stated})
+def build_server(**fields):
+    return Server(**{"count": 1, "cores": 16, "memory": "256 GiB", **fields})
 
 
 @pytest.mark.parametrize(
@@ -28,13 +28,13 @@ def server(**stated):
         ("server640", ""),
     ],
 )
-def test_a_model_is_found_however_it_is_written(name, model):
-    assert KNOWN.model_name(name) == model
+def test_model_is_recognised_in_any_spelling(name, model):
+    assert HARDWARE.model_name(name) == model
 
 
-def test_no_model_hides_another():
-    for model in KNOWN.models:
-        assert all(KNOWN.model(server(name=f"{model.maker} {name}")) is model for name in model.names)
+def test_no_model_name_shadows_another():
+    for model in HARDWARE.models:
+        assert all(HARDWARE.model(build_server(name=f"{model.maker} {name}")) is model for name in model.names)
 
 
 @pytest.mark.parametrize(
@@ -52,14 +52,16 @@ def test_no_model_hides_another():
         ({"name": "room-r640", "cpu": "Ryzen 9"}, "memory_type", None),
     ],
 )
-def test_only_what_follows_is_filled(stated, field, value):
-    assert getattr(KNOWN.completed(server(**stated)), field) == value
-    assert Hardware().completed(server(**stated)) == server(**stated)
+def test_only_derivable_fields_are_completed(stated, field, value):
+    assert getattr(HARDWARE.completed(build_server(**stated)), field) == value
+    assert Hardware().completed(build_server(**stated)) == build_server(**stated)
 
 
-def test_it_agrees_with_the_catalogue():
+def test_hardware_data_agrees_with_the_catalogue():
     catalogue = bundled_catalogue()
     for cpu in catalogue.cpus:
-        whole = KNOWN.completed(server(cpu=cpu.name, cores=cpu.cores))
-        assert (KNOWN.vendor(whole), whole.threads) == (cpu.vendor, cpu.threads), cpu.name
-        assert {one.memory_type for one in catalogue.platforms if cpu.family in one.cpu_families} == {whole.memory_type}
+        completed = HARDWARE.completed(build_server(cpu=cpu.name, cores=cpu.cores))
+        assert (HARDWARE.vendor(completed), completed.threads) == (cpu.vendor, cpu.threads), cpu.name
+        assert {platform.memory_type for platform in catalogue.platforms if cpu.family in platform.cpu_families} == {
+            completed.memory_type
+        }

@@ -1,4 +1,4 @@
-"""What lies exactly at a limit is accepted, and what is beyond it is not."""
+"""Values exactly at a limit are accepted; values beyond it are rejected."""
 
 from __future__ import annotations
 
@@ -21,20 +21,24 @@ from wizard.persistence.settings import Settings
 GROUP = {"vcpus": 4, "memory": "16 GiB", "disk": "100 GiB"}
 
 
-def said(tmp_path: Path, *groups: dict[str, Any], **fields: Any) -> list[str]:
-    """Return what is said of a project of these groups; nothing where it is read."""
+def error_lines(tmp_path: Path, *groups: dict[str, Any], **fields: Any) -> list[str]:
+    """Return the errors for a project with these groups, or an empty list if it is valid."""
     path = tmp_path / "p.json"
-    whole = {"format": PROJECT_FORMAT, "workload": {"groups": [{**GROUP, **one} for one in groups or ({},)]}, **fields}
-    path.write_text(json.dumps(whole), encoding="utf-8")
+    data = {
+        "format": PROJECT_FORMAT,
+        "workload": {"groups": [{**GROUP, **group} for group in groups or ({},)]},
+        **fields,
+    }
+    path.write_text(json.dumps(data), encoding="utf-8")
     try:
         read_project(path)
     except FileFault as fault:
-        return [str(one) for one in fault.faults]
+        return [str(error) for error in fault.faults]
     return []
 
 
 LIMITS = [
-    # (what is asked, the last value that may be, the first that may not, what is said of it)
+    # (field builder, last valid value, first invalid value, error message)
     (lambda value: {"groups": ({"vcpus": value},)}, 1, 0, "too small: the minimum is 1"),
     (lambda value: {"groups": ({"vcpus": value},)}, 100_000, 100_001, "too large: the maximum is 100000"),
     (lambda value: {"groups": ({"memory": value},)}, "1 MiB", 0, "too small: it must be greater than 0"),
@@ -49,32 +53,32 @@ LIMITS = [
 
 
 @pytest.mark.parametrize(("asked", "last", "beyond", "reason"), LIMITS)
-def test_a_value_at_its_limit_is_read_and_the_next_one_is_named(tmp_path, asked, last, beyond, reason) -> None:
-    def of(value: object) -> list[str]:
+def test_value_at_limit_is_accepted_and_the_next_is_rejected(tmp_path, asked, last, beyond, reason) -> None:
+    def errors_for(value: object) -> list[str]:
         fields = asked(value)
-        return said(tmp_path, *fields.pop("groups", ()), **fields)
+        return error_lines(tmp_path, *fields.pop("groups", ()), **fields)
 
-    assert of(last) == []
-    (fault,) = of(beyond)
+    assert errors_for(last) == []
+    (fault,) = errors_for(beyond)
     assert reason in fault
 
 
 def test_a_hundred_faults_are_listed_and_the_others_counted(tmp_path: Path) -> None:
-    assert len(said(tmp_path, *[{"vcpus": 0}] * 100)) == 100
-    faults = said(tmp_path, *[{"vcpus": 0}] * 101)
+    assert len(error_lines(tmp_path, *[{"vcpus": 0}] * 100)) == 100
+    faults = error_lines(tmp_path, *[{"vcpus": 0}] * 101)
     assert (len(faults), faults[-1]) == (101, "and 1 more error")
 
 
-def test_what_the_model_lets_pass_is_named_beside_other_faults(tmp_path: Path) -> None:
-    found = said(tmp_path, {"vcpus": True, "memory": 0}, {"iops": "10.000"})
-    assert found == [
+def test_values_the_model_would_coerce_are_reported_with_other_errors(tmp_path: Path) -> None:
+    errors = error_lines(tmp_path, {"vcpus": True, "memory": 0}, {"iops": "10.000"})
+    assert errors == [
         "workload.groups.0.memory: 0 is too small: it must be greater than 0",
         "workload.groups.0.vcpus: true is not allowed here",
         'workload.groups.1.iops: "10.000" could mean 10000 or 10: enter one of them',
     ]
 
 
-def test_values_are_cut_after_forty_characters() -> None:
+def test_values_are_truncated_after_forty_characters() -> None:
     assert format_json_value("x" * 40) == '"' + "x" * 40 + '"'
     assert format_json_value("x" * 41) == '"' + "x" * 40 + '…"'
     assert sanitise_line("ab", 2) == "ab"
@@ -93,39 +97,41 @@ def test_a_file_of_exactly_the_largest_size_is_read(tmp_path: Path, monkeypatch:
         files.read_json(path)
 
 
-def test_a_price_may_end_on_its_own_day_and_a_part_stands_once(tmp_path: Path) -> None:
+def test_price_may_expire_on_its_date_and_part_ids_are_unique(tmp_path: Path) -> None:
     path = tmp_path / "own.json"
-    whole = bundled_catalogue()
-    part = whole.cpus[0]
+    catalogue = bundled_catalogue()
+    part = catalogue.cpus[0]
 
-    def faults(*cpus: Any) -> list[str]:
-        write_catalogue(whole.model_copy(update={"cpus": cpus}), path)
+    def errors_for(*cpus: Any) -> list[str]:
+        write_catalogue(catalogue.model_copy(update={"cpus": cpus}), path)
         try:
             read_catalogue(path)
         except FileFault as fault:
-            return [str(one) for one in fault.faults]
+            return [str(error) for error in fault.faults]
         return []
 
-    def until(day: date) -> Any:
+    def part_valid_until(day: date) -> Any:
         price = part.price.model_copy(update={"date": date(2026, 11, 1), "valid_until": day})
         return part.model_copy(update={"price": price})
 
-    assert faults(until(date(2026, 11, 1))) == []
-    assert faults(until(date(2026, 11, 1) - timedelta(days=1))) == [
+    assert errors_for(part_valid_until(date(2026, 11, 1))) == []
+    assert errors_for(part_valid_until(date(2026, 11, 1) - timedelta(days=1))) == [
         "cpus.0.price.valid_until: is earlier than the price date"
     ]
-    assert faults(part, part) == [f'cpus.{n}.id: "{part.id}" occurs 2 times' for n in (0, 1)]
+    assert errors_for(part, part) == [f'cpus.{n}.id: "{part.id}" occurs 2 times' for n in (0, 1)]
 
 
 @pytest.mark.parametrize("kind", ["price", "requirement"])
-def test_fifty_lists_are_known_and_the_last_one_stands_first(kind: str) -> None:
-    known = Settings()
+def test_fifty_mappings_are_kept_most_recent_first(kind: str) -> None:
+    settings = Settings()
     for number in [*range(51), 7]:
         headings = (f"column {number}",)
-        known = (
-            known.with_mapping(PriceMapping(headings=headings))
+        settings = (
+            settings.with_mapping(PriceMapping(headings=headings))
             if kind == "price"
-            else known.with_mapping(RequirementMapping(headings=headings, columns={}))
+            else settings.with_mapping(RequirementMapping(headings=headings, columns={}))
         )
-    lists = known.price_lists if kind == "price" else known.requirement_lists
-    assert [one.headings[0] for one in lists] == [f"column {n}" for n in (7, *range(50, 7, -1), *range(6, 0, -1))]
+    mappings = settings.price_lists if kind == "price" else settings.requirement_lists
+    assert [mapping.headings[0] for mapping in mappings] == [
+        f"column {n}" for n in (7, *range(50, 7, -1), *range(6, 0, -1))
+    ]

@@ -27,7 +27,7 @@ def lock(monkeypatch):
     return refusals.__setitem__
 
 
-def contents(folder):
+def folder_contents(folder):
     return {path.name: path.read_bytes() for path in folder.iterdir()}
 
 
@@ -39,13 +39,15 @@ def test_an_open_file_leaves_all_files_as_they_were(tmp_path, lock, locked):
     with pytest.raises(SaveFault, match="open in another program") as refusal:
         write_reproducible(new, None)
     assert refusal.value.source.endswith(locked)
-    assert contents(tmp_path) == {"offer.pdf": b"old", "offer.xlsx": b"old"}
+    assert folder_contents(tmp_path) == {"offer.pdf": b"old", "offer.xlsx": b"old"}
     lock(locked, 0)
     write_reproducible(new, None)
-    assert contents(tmp_path) == {path.name: b"new" for path in new}, "a restored file is not taken for an edited one"
+    assert folder_contents(tmp_path) == {path.name: b"new" for path in new}, (
+        "a restored file is not taken for an edited one"
+    )
 
 
-def test_a_brief_lock_is_waited_for(tmp_path, lock):
+def test_write_retries_during_a_brief_lock(tmp_path, lock):
     lock("project.json", 3)
     write_file(tmp_path / "project.json", b"new")
-    assert contents(tmp_path) == {"project.json": b"new"}
+    assert folder_contents(tmp_path) == {"project.json": b"new"}

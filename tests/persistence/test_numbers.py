@@ -1,4 +1,4 @@
-"""Numbers that a person writes into a file by hand: read as they are meant, or refused with both readings."""
+"""Numbers in hand-edited files are parsed as intended, or rejected with both possible meanings."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from wizard.persistence.projects import project_text, read_layout, read_project
 GIB = 2**30
 
 
-def read(**answers: Any) -> Project:
-    """Read a project of one guest, with some of its answers or a budget."""
-    budget = {"net": answers.pop("net")} if "net" in answers else {}
-    guest = {"vcpus": 2, "memory": "4 GiB", "disk": "40 GiB"} | answers
-    file = {"format": "rackwright-project/1", "workload": {"groups": [guest]}, "budget": budget}
-    return read_project(Path("by-hand.json"), json.dumps(file).encode())
+def read_with(**fields: Any) -> Project:
+    """Read a one-guest project with the given guest fields or budget."""
+    budget = {"net": fields.pop("net")} if "net" in fields else {}
+    guest = {"vcpus": 2, "memory": "4 GiB", "disk": "40 GiB"} | fields
+    data = {"format": "rackwright-project/1", "workload": {"groups": [guest]}, "budget": budget}
+    return read_project(Path("by-hand.json"), json.dumps(data).encode())
 
 
 @pytest.mark.parametrize(
@@ -38,12 +38,12 @@ def read(**answers: Any) -> Project:
         ("iops", "10.000", ("10000", "10")),
     ],
 )
-def test_that_a_number_with_two_readings_is_asked_about(field: str, written: Any, readings: tuple[str, str]) -> None:
-    with pytest.raises(FileFault) as refused:
-        read(**{field: written})
-    (line,) = refused.value.lines
-    place = "budget.net" if field == "net" else f"workload.groups.0.{field}"
-    assert line.startswith(f"by-hand.json: {place}: ")
+def test_ambiguous_number_is_rejected_with_both_meanings(field: str, written: Any, readings: tuple[str, str]) -> None:
+    with pytest.raises(FileFault) as caught:
+        read_with(**{field: written})
+    (line,) = caught.value.lines
+    location = "budget.net" if field == "net" else f"workload.groups.0.{field}"
+    assert line.startswith(f"by-hand.json: {location}: ")
     assert f"could mean {readings[0]} or {readings[1]}: " in line
 
 
@@ -60,13 +60,13 @@ def test_that_a_number_with_two_readings_is_asked_about(field: str, written: Any
         ("512 B", 512),
     ],
 )
-def test_that_what_a_file_may_say_keeps_its_strict_meaning(written: int | str, size: int) -> None:
-    project = read(memory=written)
+def test_unambiguous_size_keeps_its_strict_meaning(written: int | str, size: int) -> None:
+    project = read_with(memory=written)
     assert project.workload.groups[0].memory == size
     assert read_project(Path("again.json"), project_text(project).encode()) == project
 
 
-def test_that_the_drives_of_a_layout_have_a_unit_too(tmp_path: Path) -> None:
+def test_layout_drive_size_requires_a_unit(tmp_path: Path) -> None:
     layout = {"format": "rackwright-layout/1", "storage": "zfs", "layout": "mirror", "disks": 2, "disk": 4}
     (tmp_path / "layout.json").write_text(json.dumps(layout))
     with pytest.raises(FileFault, match="4 bytes or 4 GiB"):

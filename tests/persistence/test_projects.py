@@ -1,4 +1,4 @@
-"""What was entered is what is read again, and no failure costs it."""
+"""Projects round-trip exactly, and a failed save loses no data."""
 
 import errno
 import json
@@ -45,7 +45,7 @@ from wizard.persistence.projects import (
     write_project,
 )
 
-HOSTILE = [
+HOSTILE_STRINGS = [
     "<b>bold</b>",
     "&amp; &",
     "=cmd|' /C calc'!A0",
@@ -64,16 +64,16 @@ HOSTILE = [
     "\ufeff",
     "e\u0301",
 ]
-NAMES = st.sampled_from(HOSTILE) | st.text(max_size=30)
+NAMES = st.sampled_from(HOSTILE_STRINGS) | st.text(max_size=30)
 
 
-def maybe(strategy: st.SearchStrategy[Any]) -> st.SearchStrategy[Any]:
+def optional(strategy: st.SearchStrategy[Any]) -> st.SearchStrategy[Any]:
     return st.none() | strategy
 
 
-def exact(low: int, high: int) -> st.SearchStrategy[Fraction]:
-    typed = st.decimals(low, high, places=3).map(Fraction)
-    return typed | st.integers(low, high).map(Fraction) | st.fractions(low, high)
+def exact_numbers(low: int, high: int) -> st.SearchStrategy[Fraction]:
+    decimals = st.decimals(low, high, places=3).map(Fraction)
+    return decimals | st.integers(low, high).map(Fraction) | st.fractions(low, high)
 
 
 SIZES = (
@@ -83,43 +83,43 @@ SIZES = (
         lambda n, unit: n * SIZE_UNITS[unit] // 100, st.integers(100, 9_999), st.sampled_from(["TiB", "TB", "GB"])
     )
 )
-CHANGES = st.integers() | st.floats(allow_nan=False, allow_infinity=False) | NAMES
+RULE_OVERRIDES = st.integers() | st.floats(allow_nan=False, allow_infinity=False) | NAMES
 COUNTS = st.integers(0, 10_000_000)
-KEPT = st.integers(0, 1000)
+RETENTION_COUNTS = st.integers(0, 1000)
 
 
-CENTS = st.decimals(0, 10**6, places=2)
-SHARES = st.decimals(0, 99, places=2)
-OWN = st.builds(
+AMOUNTS = st.decimals(0, 10**6, places=2)
+PERCENTAGES = st.decimals(0, 99, places=2)
+CUSTOM_POSITIONS = st.builds(
     OwnPosition,
     id=st.sampled_from(["own-1", "own-2"]),
     text=NAMES,
-    quantity=maybe(CENTS),
-    unit_net=maybe(CENTS),
-    kind=maybe(st.sampled_from(["optional", "text", "lump-sum"])),
-    discount_percent=maybe(SHARES),
+    quantity=optional(AMOUNTS),
+    unit_net=optional(AMOUNTS),
+    kind=optional(st.sampled_from(["optional", "text", "lump-sum"])),
+    discount_percent=optional(PERCENTAGES),
     note=NAMES,
-    valid_until=maybe(st.dates()),
+    valid_until=optional(st.dates()),
 )
-EDIT = st.builds(
+EDITS = st.builds(
     SizedEdit,
     key=NAMES.filter(lambda name: 0 < len(name) <= 300),
-    text=maybe(NAMES),
-    quantity=maybe(CENTS),
-    margin_percent=maybe(SHARES),
+    text=optional(NAMES),
+    quantity=optional(AMOUNTS),
+    margin_percent=optional(PERCENTAGES),
     removed=st.booleans(),
 )
 OFFERS = st.builds(
     OfferTerms,
-    number=maybe(NAMES),
+    number=optional(NAMES),
     vendor=NAMES,
-    valid_days=maybe(st.integers(1, 365)),
-    positions=st.lists(OWN, max_size=2, unique_by=lambda own: own.id).map(tuple),
-    edits=st.lists(EDIT, max_size=2, unique_by=lambda edit: edit.key).map(tuple),
-    groups=maybe(st.builds(GroupTerms, group=st.just("nodes"), discount_percent=maybe(SHARES))).map(
+    valid_days=optional(st.integers(1, 365)),
+    positions=st.lists(CUSTOM_POSITIONS, max_size=2, unique_by=lambda position: position.id).map(tuple),
+    edits=st.lists(EDITS, max_size=2, unique_by=lambda edit: edit.key).map(tuple),
+    groups=optional(st.builds(GroupTerms, group=st.just("nodes"), discount_percent=optional(PERCENTAGES))).map(
         lambda group: () if group is None else (group,)
     ),
-    currency=maybe(
+    currency=optional(
         st.builds(OfferCurrency, code=st.just("CHF"), rate=st.decimals("0.001", 100, places=8), date=st.dates())
     ),
 )
@@ -136,42 +136,47 @@ def projects(draw: st.DrawFn) -> Project:
         vcpus=st.integers(1, 100_000),
         memory=SIZES,
         disk=st.just(0) | SIZES,
-        iops=maybe(COUNTS),
-        write_percent=maybe(exact(0, 100)),
+        iops=optional(COUNTS),
+        write_percent=optional(exact_numbers(0, 100)),
         kind=st.sampled_from(["vm", "container"]),
-        ha=maybe(st.booleans()),
+        ha=optional(st.booleans()),
         site=st.none() | site,
     )
     workload = st.builds(
         Workload,
         groups=st.lists(group, max_size=3).map(tuple),
-        vcpus_per_core=maybe(exact(1, 100)),
-        growth_percent_per_year=maybe(exact(0, 1000)),
-        years=maybe(st.integers(0, 30)),
+        vcpus_per_core=optional(exact_numbers(1, 100)),
+        growth_percent_per_year=optional(exact_numbers(0, 1000)),
+        years=optional(st.integers(0, 30)),
     )
-    link = st.builds(SiteLink, between=st.tuples(site, site), rtt_ms=maybe(exact(0, 50)), gbps=maybe(exact(1, 400)))
+    link = st.builds(
+        SiteLink,
+        between=st.tuples(site, site),
+        rtt_ms=optional(exact_numbers(0, 50)),
+        gbps=optional(exact_numbers(1, 400)),
+    )
     money = st.decimals(0, 10**12, places=2) | st.decimals(0, 1000, places=4)
     storage = st.builds(
-        ExternalStorage, kind=st.sampled_from(["nfs", "fc"]), usable=SIZES, redundant=maybe(st.booleans())
+        ExternalStorage, kind=st.sampled_from(["nfs", "fc"]), usable=SIZES, redundant=optional(st.booleans())
     )
     return Project(
         format=PROJECT_FORMAT,
         title=draw(NAMES),
         customer=draw(
-            st.builds(Customer, name=NAMES, language=st.sampled_from(["en", "de"]), country=maybe(st.just("AT")))
+            st.builds(Customer, name=NAMES, language=st.sampled_from(["en", "de"]), country=optional(st.just("AT")))
         ),
         workload=draw(workload),
         sites=tuple(Site(name=name, role=draw(st.sampled_from(["data", "witness", "branch"]))) for name in sites),
         site_links=tuple(draw(st.lists(link, max_size=2))) if sites else (),
         availability=draw(
-            maybe(
+            optional(
                 st.builds(
                     Availability,
                     ha=st.booleans(),
-                    node_failures=maybe(st.integers(0, 16)),
+                    node_failures=optional(st.integers(0, 16)),
                     survive_site_loss=st.booleans(),
-                    rpo_minutes=maybe(exact(0, 1440)),
-                    rto_minutes=maybe(exact(1, 1440)),
+                    rpo_minutes=optional(exact_numbers(0, 1440)),
+                    rto_minutes=optional(exact_numbers(1, 1440)),
                 )
             )
         ),
@@ -179,55 +184,55 @@ def projects(draw: st.DrawFn) -> Project:
             st.builds(
                 Existing,
                 storage=st.lists(storage, max_size=2).map(tuple),
-                quorum_host=maybe(st.booleans()),
-                switch_gbps=maybe(exact(1, 400)),
+                quorum_host=optional(st.booleans()),
+                switch_gbps=optional(exact_numbers(1, 400)),
             )
         ),
         backup=draw(
-            maybe(
+            optional(
                 st.builds(
                     Backup,
                     wanted=st.booleans(),
-                    keep=maybe(st.builds(Keep, last=KEPT, daily=KEPT)),
+                    keep=optional(st.builds(Keep, last=RETENTION_COUNTS, daily=RETENTION_COUNTS)),
                     tape=st.booleans(),
-                    daily_change_percent=maybe(exact(0, 100)),
+                    daily_change_percent=optional(exact_numbers(0, 100)),
                     offsite=st.sampled_from(["none", "two-way"]),
-                    offsite_mbps=maybe(exact(1, 10_000)),
+                    offsite_mbps=optional(exact_numbers(1, 10_000)),
                     s3=st.booleans(),
                     domains=st.integers(1, 9),
                 )
             )
         ),
-        budget=draw(st.builds(Budget, net=maybe(money), subscription_years=maybe(st.integers(1, 5)))),
+        budget=draw(st.builds(Budget, net=optional(money), subscription_years=optional(st.integers(1, 5)))),
         preferences=draw(
             st.builds(
                 Preferences,
-                topology=maybe(st.sampled_from(Topology)),
-                cpu_vendor=maybe(st.just("AMD")),
-                platform=maybe(NAMES),
+                topology=optional(st.sampled_from(Topology)),
+                cpu_vendor=optional(st.just("AMD")),
+                platform=optional(NAMES),
             )
         ),
-        rules=draw(st.dictionaries(NAMES, CHANGES, max_size=2)),
+        rules=draw(st.dictionaries(NAMES, RULE_OVERRIDES, max_size=2)),
         offer=draw(OFFERS),
     )
 
 
-SMALL = Project(format=PROJECT_FORMAT, workload=Workload(groups=(GuestGroup(vcpus=1, memory=2**30, disk=0),)))
+MINIMAL_PROJECT = Project(format=PROJECT_FORMAT, workload=Workload(groups=(GuestGroup(vcpus=1, memory=2**30, disk=0),)))
 
 
 @settings(max_examples=150, deadline=None)
 @given(project=projects())
-def test_what_is_written_is_read_again(project: Project, tmp_path_factory: pytest.TempPathFactory) -> None:
+def test_project_round_trips(project: Project, tmp_path_factory: pytest.TempPathFactory) -> None:
     path = tmp_path_factory.getbasetemp() / "again.json"
     write_project(project, path)
-    again = read_project(path)
-    assert again == project
-    assert [type(value) for value in again.rules.values()] == [type(value) for value in project.rules.values()]
-    assert project_text(again).encode() == path.read_bytes()
+    reloaded = read_project(path)
+    assert reloaded == project
+    assert [type(value) for value in reloaded.rules.values()] == [type(value) for value in project.rules.values()]
+    assert project_text(reloaded).encode() == path.read_bytes()
 
 
 @given(size=SIZES | st.integers(0, 10**6))
-def test_a_size_is_written_exactly(size: int) -> None:
+def test_size_round_trips_exactly(size: int) -> None:
     assert parse_size(size_text(size)) == size
 
 
@@ -244,62 +249,62 @@ def test_a_size_is_written_exactly(size: int) -> None:
         (3_840_755_982_336, 3_840_755_982_336),
     ],
 )
-def test_a_size_reads_as_people_write_it(size: int, text: int | str) -> None:
+def test_size_is_formatted_in_readable_units(size: int, text: int | str) -> None:
     assert size_text(size) == text
 
 
 def test_defaults_are_left_out_and_the_file_is_readable() -> None:
-    assert project_text(SMALL) == (
+    assert project_text(MINIMAL_PROJECT) == (
         '{\n  "format": "rackwright-project/1",\n  "workload": {\n    "groups": [\n      {\n        "vcpus": 1,\n'
         '        "memory": "1 GiB",\n        "disk": 0\n      }\n    ]\n  }\n}\n'
     )
-    edited = SMALL.model_copy(update={"budget": Budget(net=Decimal(5)), "availability": Availability()})
+    edited = MINIMAL_PROJECT.model_copy(update={"budget": Budget(net=Decimal(5)), "availability": Availability()})
     written = json.loads(project_text(edited))
     assert written["budget"] == {"net": "5.00"}
-    assert written["availability"] == {}  # not the same as no answer
+    assert written["availability"] == {}  # differs from unspecified
 
 
-def test_an_answer_that_is_the_default_stays_an_answer(tmp_path: Path) -> None:
+def test_explicit_default_value_is_preserved(tmp_path: Path) -> None:
     group = GuestGroup(vcpus=1, memory=2**30, disk=0)
-    asked = Project(
+    project = Project(
         format=PROJECT_FORMAT,
         workload=Workload(groups=(group,)),
         availability=Availability(ha=True, survive_site_loss=False),
         backup=Backup(wanted=True),
     )
-    write_project(asked, tmp_path / "p.json")
-    read = read_project(tmp_path / "p.json")
-    assert read.availability is not None
-    assert (read.availability.ha, read.availability.survive_site_loss) == (True, False)
-    assert read.backup is not None
-    assert read.backup.wanted is True
+    write_project(project, tmp_path / "p.json")
+    reloaded = read_project(tmp_path / "p.json")
+    assert reloaded.availability is not None
+    assert (reloaded.availability.ha, reloaded.availability.survive_site_loss) == (True, False)
+    assert reloaded.backup is not None
+    assert reloaded.backup.wanted is True
 
 
-def test_an_unset_share_is_not_zero(tmp_path: Path) -> None:
+def test_unset_value_is_distinct_from_zero(tmp_path: Path) -> None:
     group = GuestGroup(vcpus=1, memory=2**30, disk=0, iops=0, write_percent=Fraction(0))
-    write_project(SMALL.model_copy(update={"workload": Workload(groups=(group,))}), tmp_path / "p.json")
+    write_project(MINIMAL_PROJECT.model_copy(update={"workload": Workload(groups=(group,))}), tmp_path / "p.json")
     assert read_project(tmp_path / "p.json").workload.groups[0].iops == 0
-    write_project(SMALL, tmp_path / "p.json")
+    write_project(MINIMAL_PROJECT, tmp_path / "p.json")
     assert read_project(tmp_path / "p.json").workload.groups[0].iops is None
 
 
 def test_a_file_with_a_byte_order_mark_is_read(tmp_path: Path) -> None:
-    (tmp_path / "p.json").write_text("\ufeff" + project_text(SMALL), encoding="utf-8")
-    assert read_project(tmp_path / "p.json") == SMALL
+    (tmp_path / "p.json").write_text("\ufeff" + project_text(MINIMAL_PROJECT), encoding="utf-8")
+    assert read_project(tmp_path / "p.json") == MINIMAL_PROJECT
 
 
-def titled(title: str) -> Project:
-    return SMALL.model_copy(update={"title": title})
+def project_with_title(title: str) -> Project:
+    return MINIMAL_PROJECT.model_copy(update={"title": title})
 
 
 @pytest.mark.posix
 def test_the_previous_file_and_its_mode_are_kept(tmp_path: Path) -> None:
     path = tmp_path / "p.json"
-    write_project(titled("one"), path)
+    write_project(project_with_title("one"), path)
     assert [entry.name for entry in tmp_path.iterdir()] == ["p.json"]
     path.chmod(0o640)
-    write_project(titled("two"), path)
-    write_project(titled("three"), path)
+    write_project(project_with_title("two"), path)
+    write_project(project_with_title("three"), path)
     assert read_project(path).title == "three"
     assert read_project(tmp_path / "p.json.bak").title == "two"
     assert stat.S_IMODE(path.stat().st_mode) == 0o640
@@ -310,19 +315,19 @@ def test_the_previous_file_and_its_mode_are_kept(tmp_path: Path) -> None:
 def test_a_new_file_follows_the_umask(tmp_path: Path) -> None:
     before = os.umask(0o027)
     try:
-        write_project(SMALL, tmp_path / "p.json")
+        write_project(MINIMAL_PROJECT, tmp_path / "p.json")
     finally:
         os.umask(before)
     assert stat.S_IMODE((tmp_path / "p.json").stat().st_mode) == 0o640
 
 
 @pytest.mark.posix
-def test_a_link_stays_a_link(tmp_path: Path) -> None:
+def test_saving_through_a_symlink_preserves_it(tmp_path: Path) -> None:
     (tmp_path / "real").mkdir()
     link = tmp_path / "p.json"
     link.symlink_to(tmp_path / "real" / "q.json")
-    write_project(titled("one"), link)
-    write_project(titled("two"), link)
+    write_project(project_with_title("one"), link)
+    write_project(project_with_title("two"), link)
     assert link.is_symlink()
     assert read_project(tmp_path / "real" / "q.json").title == "two"
     assert read_project(tmp_path / "real" / "q.json.bak").title == "one"
@@ -331,17 +336,17 @@ def test_a_link_stays_a_link(tmp_path: Path) -> None:
 @pytest.mark.parametrize("fails_at", [1, 2])
 def test_a_full_disk_leaves_the_old_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, fails_at: int) -> None:
     path = tmp_path / "p.json"
-    write_project(titled("old"), path)
+    write_project(project_with_title("old"), path)
     calls = []
 
-    def full(handle: int) -> None:
+    def failing_fsync(handle: int) -> None:
         calls.append(handle)
-        if len(calls) == fails_at:  # the first is the new file, the second the copy of the old one
+        if len(calls) == fails_at:  # call 1 is for the new file, call 2 for the backup
             raise OSError(errno.ENOSPC, "No space left on device")
 
-    monkeypatch.setattr(os, "fsync", full)
+    monkeypatch.setattr(os, "fsync", failing_fsync)
     with pytest.raises(SaveFault) as caught:
-        write_project(titled("new"), path)
+        write_project(project_with_title("new"), path)
     assert caught.value.lines == (
         f"{path}: could not be saved (No space left on device); any existing file is unchanged. "
         "Try another name or folder.",
@@ -350,21 +355,19 @@ def test_a_full_disk_leaves_the_old_file(tmp_path: Path, monkeypatch: pytest.Mon
     assert [entry.name for entry in tmp_path.iterdir()] == ["p.json"]
 
 
-def test_the_content_is_on_the_disk_before_the_name_points_at_it(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    done: list[str] = []
+def test_content_is_synced_before_the_rename(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    calls: list[str] = []
     fsync, replace = os.fsync, Path.replace
-    monkeypatch.setattr(os, "fsync", lambda handle: (done.append("fsync"), fsync(handle))[1])
-    monkeypatch.setattr(Path, "replace", lambda self, target: (done.append("rename"), replace(self, target))[1])
-    write_project(SMALL, tmp_path / "p.json")
-    assert done == ["fsync", "rename", "fsync"]
+    monkeypatch.setattr(os, "fsync", lambda handle: (calls.append("fsync"), fsync(handle))[1])
+    monkeypatch.setattr(Path, "replace", lambda self, target: (calls.append("rename"), replace(self, target))[1])
+    write_project(MINIMAL_PROJECT, tmp_path / "p.json")
+    assert calls == ["fsync", "rename", "fsync"]
 
 
-def test_places_that_cannot_be_written(tmp_path: Path) -> None:
+def test_unwritable_paths_raise_save_fault(tmp_path: Path) -> None:
     for path in (tmp_path, tmp_path / "absent" / "p.json", tmp_path / "a\0b", Path("/dev/null/p.json")):
         with pytest.raises(SaveFault):
-            write_project(SMALL, path)
+            write_project(MINIMAL_PROJECT, path)
     assert list(tmp_path.iterdir()) == []
 
 
@@ -381,16 +384,16 @@ def test_a_layout_is_read(tmp_path: Path) -> None:
         read_project(path)
 
 
-def test_an_unknown_answer_is_null_or_left_out(tmp_path: Path) -> None:
-    """The headless contract: only ``format`` and ``workload`` are mandatory, and the published schema says so too."""
+def test_unknown_value_may_be_null_or_omitted(tmp_path: Path) -> None:
+    """The headless contract: only ``format`` and ``workload`` are required, also in the published schema."""
     group = {"vcpus": 4, "memory": "16 GiB", "disk": "100 GiB"}
-    plain = {"format": "rackwright-project/1", "workload": {"groups": [group]}}
+    minimal = {"format": "rackwright-project/1", "workload": {"groups": [group]}}
 
-    def unknown(asked: dict[str, Any], kind: type[BaseModel]) -> dict[str, Any]:
-        return {**{name: None for name, field in kind.model_fields.items() if not field.is_required()}, **asked}
+    def with_nulls(values: dict[str, Any], model: type[BaseModel]) -> dict[str, Any]:
+        return {**{name: None for name, field in model.model_fields.items() if not field.is_required()}, **values}
 
-    workload = {**unknown({}, Workload), "groups": [unknown(group, GuestGroup)]}
-    parts: dict[str, type[BaseModel]] = {
+    workload = {**with_nulls({}, Workload), "groups": [with_nulls(group, GuestGroup)]}
+    sections: dict[str, type[BaseModel]] = {
         "availability": Availability,
         "existing": Existing,
         "backup": Backup,
@@ -398,14 +401,14 @@ def test_an_unknown_answer_is_null_or_left_out(tmp_path: Path) -> None:
         "preferences": Preferences,
         "customer": Customer,
     }
-    asked = unknown({**plain, "workload": workload}, Project)
-    within = {**asked, **{name: unknown({}, kind) for name, kind in parts.items()}}
+    null_sections = with_nulls({**minimal, "workload": workload}, Project)
+    null_fields = {**null_sections, **{name: with_nulls({}, model) for name, model in sections.items()}}
     path = tmp_path / "p.json"
-    for content, same in ((asked, plain), (within, {**plain, **{name: {} for name in parts}})):
+    for content, expected in ((null_sections, minimal), (null_fields, {**minimal, **{name: {} for name in sections}})):
         jsonschema.validate(content, schema("project"))
         path.write_text(json.dumps(content), encoding="utf-8")
-        assert read_project(path) == Project.model_validate(same)
-    path.write_text(json.dumps({**plain, "bugdet": None}), encoding="utf-8")
+        assert read_project(path) == Project.model_validate(expected)
+    path.write_text(json.dumps({**minimal, "bugdet": None}), encoding="utf-8")
     with pytest.raises(FileFault, match="did you mean"):
         read_project(path)
 

@@ -1,4 +1,4 @@
-"""What is wrong with a rulebook is said of the rule."""
+"""Rulebook errors name the affected rule."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import pytest
 from wizard.model.faults import InputFault
 from wizard.persistence.rulebook import read_rulebook
 
-_RULE = """
+_RULE_TEMPLATE = """
 [[rule]]
 id = "{id}"
 value = {value}
@@ -20,11 +20,13 @@ source = "Somebody"
 """
 
 
-def test_each_wrong_rule_is_named(tmp_path: Path) -> None:
+def test_each_invalid_rule_is_reported(tmp_path: Path) -> None:
     path = tmp_path / "rulebook.toml"
-    wrong = (("a.size", '"4"', "practice"), ("a.good", "4", "practice"), ("a.kind", "4", "hearsay"))
-    unnamed = '[[rule]]\nid = "a.short"\nvalue = 4\n'
-    path.write_text("".join(_RULE.format(id=id, value=value, kind=kind) for id, value, kind in wrong) + unnamed)
+    rules = (("a.size", '"4"', "practice"), ("a.good", "4", "practice"), ("a.kind", "4", "hearsay"))
+    incomplete = '[[rule]]\nid = "a.short"\nvalue = 4\n'
+    path.write_text(
+        "".join(_RULE_TEMPLATE.format(id=id, value=value, kind=kind) for id, value, kind in rules) + incomplete
+    )
     with pytest.raises(InputFault) as caught:
         read_rulebook(path)
     size, kind, short = caught.value.lines
@@ -33,14 +35,14 @@ def test_each_wrong_rule_is_named(tmp_path: Path) -> None:
     assert short == f"{path}: a.short.unit: is missing"
 
 
-def test_a_rule_that_stands_twice_is_named(tmp_path: Path) -> None:
+def test_duplicate_rule_is_reported(tmp_path: Path) -> None:
     path = tmp_path / "rulebook.toml"
-    path.write_text(_RULE.format(id="a.b", value=4, kind="practice") * 2)
+    path.write_text(_RULE_TEMPLATE.format(id="a.b", value=4, kind="practice") * 2)
     with pytest.raises(ValueError, match='rulebook\\.toml: "a\\.b" occurs 2 times'):
         read_rulebook(path)
 
 
-def test_a_rulebook_that_is_no_toml_is_named(tmp_path: Path) -> None:
+def test_invalid_toml_is_reported(tmp_path: Path) -> None:
     path = tmp_path / "rulebook.toml"
     path.write_text("[[rule]\n")
     with pytest.raises(ValueError, match=r"rulebook\.toml: is not valid TOML: .*line 1"):

@@ -13,14 +13,14 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def test_settings_are_remembered() -> None:
+def test_settings_round_trip() -> None:
     assert read_settings() == Settings()
     changed = Settings(language="de", theme="dark", catalogue="/lists/own.json").with_recent(Path("/a/b.json"))
     write_settings(changed)
     assert read_settings() == changed
 
 
-def test_the_last_ten_files_without_repetition() -> None:
+def test_recent_files_keep_the_last_ten_without_duplicates() -> None:
     settings = Settings()
     for number in [*range(12), 5]:
         settings = settings.with_recent(Path(f"/p/{number}.json"))
@@ -39,7 +39,7 @@ def test_a_broken_file_gives_defaults_and_can_be_written_again(content: bytes) -
     assert read_settings().theme == "light"
 
 
-def test_what_is_sound_in_a_broken_file_is_kept() -> None:
+def test_valid_settings_in_a_broken_file_are_kept() -> None:
     settings_path().parent.mkdir()
     settings_path().write_text(
         json.dumps({"language": "de", "theme": "pink", "of_a_newer_version": 1}), encoding="utf-8"
@@ -47,13 +47,13 @@ def test_what_is_sound_in_a_broken_file_is_kept() -> None:
     assert read_settings() == Settings(language="de")
 
 
-def test_a_folder_that_cannot_be_made_is_one_fault(home: Path) -> None:
+def test_failure_to_create_the_folder_raises_save_fault(home: Path) -> None:
     (home / "config").write_text("in the way", encoding="utf-8")
     with pytest.raises(SaveFault, match="could not be saved"):
         write_settings(Settings())
 
 
-def test_without_the_variable_the_system_says_where(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_settings_path_defaults_to_the_platform_folder(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv(FOLDER_VARIABLE)
     assert "rackwright" in settings_path().parts
     assert settings_path().is_absolute()

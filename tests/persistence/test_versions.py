@@ -1,4 +1,4 @@
-"""What lies on the disk: no version is lost, nothing is left over, and nobody reads what is not for him."""
+"""Safe file writing: no version is lost, no temporary file remains, and private files stay private."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from wizard.persistence.projects import read_project
 from wizard.persistence.reproducible import write_reproducible
 from wizard.persistence.versions import back_up_version, file_version
 
-_DIES = """
+_BLOCKED_WRITER_SCRIPT = """
 import os, signal, sys
 from pathlib import Path
 from wizard.persistence.temporary import temporary_file
@@ -32,10 +32,10 @@ with temporary_file(Path(sys.argv[1]), b"half"):
 def test_another_version_is_not_replaced(tmp_path: Path) -> None:
     path = tmp_path / "p.json"
     write_file(path, b"one", expected_version="")
-    known = file_version(path)
+    version = file_version(path)
     write_file(path, b"hers")
     with pytest.raises(OtherVersionFault, match="it has since been saved elsewhere"):
-        write_file(path, b"mine", expected_version=known)
+        write_file(path, b"mine", expected_version=version)
     with pytest.raises(OtherVersionFault):
         write_file(path, b"mine", expected_version="")
     assert path.read_bytes() == b"hers"
@@ -44,19 +44,19 @@ def test_another_version_is_not_replaced(tmp_path: Path) -> None:
     assert path.read_bytes() == b"mine"
 
 
-def test_what_is_set_aside_outlives_every_save(tmp_path: Path) -> None:
+def test_version_backup_survives_later_saves(tmp_path: Path) -> None:
     path = tmp_path / "mill.rackwright.json"
     assert back_up_version(path) is None
     path.write_bytes(b"hers")
-    saved = time.mktime((2026, 12, 18, 17, 40, 5, 0, 0, -1))
-    os.utime(path, (saved, saved))
+    mtime = time.mktime((2026, 12, 18, 17, 40, 5, 0, 0, -1))
+    os.utime(path, (mtime, mtime))
     copy = back_up_version(path)
     assert copy == tmp_path / "mill-2026-12-18-174005.rackwright.json"
     assert back_up_version(path) == copy, "the same version once"
     for content in (b"1", b"2", b"3"):
         write_file(path, content)
     assert copy.read_bytes() == b"hers"
-    os.utime(path, (saved, saved))
+    os.utime(path, (mtime, mtime))
     assert back_up_version(path, ".bak") == tmp_path / "mill-2026-12-18-174005.rackwright.json.bak"
     assert back_up_version(path) == tmp_path / "mill-2026-12-18-174005-2.rackwright.json"
 
@@ -72,13 +72,13 @@ def test_a_write_protected_file_is_not_replaced(tmp_path: Path) -> None:
     assert path.read_bytes() == b"kept"
 
 
-def test_nothing_is_said_of_a_file_that_is_gone(tmp_path: Path) -> None:
+def test_save_error_states_that_no_file_exists(tmp_path: Path) -> None:
     with pytest.raises(SaveFault, match="no file with this name exists now"):
         write_file(tmp_path / "gone" / "p.json", b"new")
 
 
 @pytest.mark.posix
-def test_what_is_private_stays_so(tmp_path: Path) -> None:
+def test_private_file_and_its_backup_are_owner_only(tmp_path: Path) -> None:
     path = tmp_path / "p.json"
     path.write_bytes(b"of an earlier version")
     path.chmod(0o644)
@@ -88,37 +88,37 @@ def test_what_is_private_stays_so(tmp_path: Path) -> None:
 
 
 @pytest.mark.posix
-def test_leftovers_of_a_killed_save_go_and_those_of_a_running_one_stay(tmp_path: Path) -> None:
+def test_temp_files_are_removed_only_after_their_writer_dies(tmp_path: Path) -> None:
     path = tmp_path / "p.json"
-    command = [sys.executable, "-c", _DIES, str(path)]
+    command = [sys.executable, "-c", _BLOCKED_WRITER_SCRIPT, str(path)]
     environment = {**os.environ, "PYTHONPATH": str(Path.cwd())}
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=environment) as other:
-        assert other.stdout is not None
-        other.stdout.readline()
-        (writing,) = tmp_path.iterdir()
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=environment) as writer:
+        assert writer.stdout is not None
+        writer.stdout.readline()
+        (temp_file,) = tmp_path.iterdir()
         write_file(path, b"new")
-        assert writing.exists(), "somebody writes it just now"
-        other.send_signal(signal.SIGKILL)
-        other.wait()
-    assert writing.exists()
+        assert temp_file.exists(), "somebody writes it just now"
+        writer.send_signal(signal.SIGKILL)
+        writer.wait()
+    assert temp_file.exists()
     write_file(path, b"newer", keep_previous=False)
     assert [file.name for file in tmp_path.glob(".*")] == []
 
 
 @pytest.mark.posix
-def test_leftovers_of_earlier_versions_go_once_nobody_can_write_them(tmp_path: Path) -> None:
-    old, young, other = (tmp_path / f".{name}.part" for name in ("0" * 16, "1" * 16, "somebody-elses"))
-    for file in (old, young, other):
+def test_temp_files_of_earlier_versions_are_removed_when_stale(tmp_path: Path) -> None:
+    old, recent, unrelated = (tmp_path / f".{name}.part" for name in ("0" * 16, "1" * 16, "somebody-elses"))
+    for file in (old, recent, unrelated):
         file.write_bytes(b"half")
-    for file in (old, other):
+    for file in (old, unrelated):
         os.utime(file, (0, 0))
     write_file(tmp_path / "p.json", b"new")
-    assert sorted(tmp_path.glob(".*")) == [young, other]
+    assert sorted(tmp_path.glob(".*")) == [recent, unrelated]
 
 
-def test_too_many_entries_are_counted_before_any_is_read(tmp_path: Path) -> None:
+def test_entry_limit_is_checked_before_validation(tmp_path: Path) -> None:
     path = tmp_path / "p.json"
-    # A single look at an entry would find that it is none.
+    # The entries are invalid, so validating any of them would give a different error.
     data = {"format": "rackwright-project/1", "workload": {"groups": [0] * 100_001}}
     path.write_text(json.dumps(data), encoding="utf-8")
     with pytest.raises(FileFault) as caught:
@@ -126,21 +126,21 @@ def test_too_many_entries_are_counted_before_any_is_read(tmp_path: Path) -> None
     assert caught.value.lines == (f"{path}: workload.groups: has 100,001 entries: the maximum is 100,000",)
 
 
-def test_a_newer_version_is_named(tmp_path: Path) -> None:
+def test_newer_format_is_reported(tmp_path: Path) -> None:
     path = tmp_path / "p.json"
     path.write_text('{"format": "rackwright-project/2", "workload": {"pods": 3}}', encoding="utf-8")
     with pytest.raises(FileFault, match="written by a newer version"):
         read_project(path)
 
 
-def test_a_document_that_somebody_has_changed_is_kept(tmp_path: Path) -> None:
+def test_edited_document_is_backed_up_before_replacement(tmp_path: Path) -> None:
     book, upload = tmp_path / "offer.xlsx", tmp_path / "upload" / "list.csv"
     for content in (b"one", b"two"):
         write_reproducible({book: content, upload: content}, tmp_path)
     assert list(tmp_path.glob("*.bak")) == [], "nobody had touched them"
     upload.write_bytes(b"two, with my answers")
     write_reproducible({book: b"three", upload: b"three"}, tmp_path)
-    (kept,) = tmp_path.glob("*.bak")
-    assert kept.read_bytes() == b"two, with my answers"
+    (backup,) = tmp_path.glob("*.bak")
+    assert backup.read_bytes() == b"two, with my answers"
     assert [file.name for file in upload.parent.iterdir()] == ["list.csv"], "nothing else is uploaded"
     assert (book.read_bytes(), upload.read_bytes()) == (b"three", b"three")

@@ -1,4 +1,4 @@
-"""Where a person stands who looks at the offer of the branch shop."""
+"""Helpers for tests on the offer page of the branch shop example."""
 
 from __future__ import annotations
 
@@ -14,13 +14,12 @@ EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "branch-shop.json"
 DAY = date(2026, 11, 22)
 
 
-def page(person: Person) -> OfferPage:
-    shown = person.window.view.stack.currentWidget()
-    assert isinstance(shown, OfferPage)
-    return shown
+def current_offer_page(person: Person) -> OfferPage:
+    widget = person.window.view.stack.currentWidget()
+    assert isinstance(widget, OfferPage)
+    return widget
 
 
-def tab(person: Person, key: str) -> None:
-    """Click a tab of the page."""
+def click_tab(person: Person, key: str) -> None:
     person.click(person.found(QPushButton, f"tab-{key}"))
     person.wait()

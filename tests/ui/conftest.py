@@ -1,4 +1,4 @@
-"""A window on the offscreen platform, with the shipped fonts, its own settings, and English words."""
+"""UI fixtures: an offscreen window with the bundled fonts, isolated settings and the English locale."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def _window_settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterato
 
 @pytest.fixture(autouse=True)
 def opened_pages(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """Return what a browser would have been asked for: no test opens one."""
+    """Record the URLs that would be opened, so that no test starts a browser."""
     pages: list[str] = []
     monkeypatch.setattr(source_label, "open_in_browser", pages.append)
     return pages
@@ -47,10 +47,10 @@ def opened_pages(monkeypatch: pytest.MonkeyPatch) -> list[str]:
 
 @pytest.fixture(scope="session", autouse=True)
 def _one_process_beside() -> Iterator[None]:
-    """Let all windows write their documents in one process: to begin one takes longer than most documents."""
-    other = process.WorkerProcess()
+    """Share one worker process among all windows: starting one takes longer than rendering most documents."""
+    shared_process = process.WorkerProcess()
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(process, "WorkerProcess", lambda: other)
+        patch.setattr(process, "WorkerProcess", lambda: shared_process)
         yield
 
 
@@ -62,12 +62,12 @@ def theme(qapp: QApplication) -> Theme:
 
 @pytest.fixture
 def open_window(qtbot: QtBot, theme: Theme) -> Iterator[Callable[..., Person]]:
-    """Open a window and hand it to a person with keyboard and mouse."""
-    opened: list[MainWindow] = []
+    """Return a function that opens a window and returns a simulated user for it."""
+    windows: list[MainWindow] = []
 
-    def make(behind: Services | None = None, answers: Answers | None = None) -> Person:
+    def create_window(behind: Services | None = None, answers: Answers | None = None) -> Person:
         window = MainWindow(behind or services(), theme, answers or Answers())
-        opened.append(window)
+        windows.append(window)
         window.show()
         window.activateWindow()
         qtbot.waitUntil(window.isActiveWindow)
@@ -75,8 +75,8 @@ def open_window(qtbot: QtBot, theme: Theme) -> Iterator[Callable[..., Person]]:
         person.rest()
         return person
 
-    yield make
-    for window in opened:
+    yield create_window
+    for window in windows:
         window.session.shut_down()
         window.files.shut_down()
         window.session.open(window.session.project, None)
@@ -90,11 +90,11 @@ def open_window(qtbot: QtBot, theme: Theme) -> Iterator[Callable[..., Person]]:
 
 @pytest.fixture
 def person(open_window: Callable[..., Person], tmp_path: Path) -> Iterator[Person]:
-    """A person at the offer page, with the branch shop's project and the real program behind the window."""
+    """Return a simulated user on the offer page of the branch shop example, backed by the real services."""
     answers = Answers(directory=tmp_path / "out", saving=tmp_path / "project.rackwright.json")
-    made = open_window(replace(app.build_services(), today=lambda: DAY), answers)
-    made.session.open(change_terms(read_project(EXAMPLE), vendor="Systemhaus Beispiel GmbH"), None)
-    made.go(StepId.OFFER)
-    made.wait()
-    yield made
-    made.session.shut_down()
+    user = open_window(replace(app.build_services(), today=lambda: DAY), answers)
+    user.session.open(change_terms(read_project(EXAMPLE), vendor="Systemhaus Beispiel GmbH"), None)
+    user.go(StepId.OFFER)
+    user.wait()
+    yield user
+    user.session.shut_down()

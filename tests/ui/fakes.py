@@ -1,4 +1,4 @@
-"""Services behind the window that answer at once, from the offers made by hand."""
+"""Fake services that respond immediately with fixed sample offers."""
 
 from __future__ import annotations
 
@@ -44,8 +44,8 @@ from wizard.ui.offering.send_dialog import SendSummary
 from wizard.ui.state.services import Services
 
 
-class Memory:
-    """Recent files and choices for the length of one test."""
+class InMemoryPreferences:
+    """In-memory store of recent files and preferences for one test."""
 
     def __init__(self) -> None:
         self.files: list[Path] = []
@@ -68,23 +68,23 @@ class Memory:
 
 
 def size(project: Project, on: date) -> Assessment:
-    """Judge as the engine does: refuse a project without guests; the demand is the one of the project."""
+    """Mimic the engine: reject a project without guests, and take the demand from the project."""
     if not project.workload.groups:
         raise InputFault(Text("workload.groups: no guests"))
-    made = sample.assessment(sample.design())
+    assessment = sample.assessment(sample.design())
     guests = sum(group.count for group in project.workload.groups)
-    return replace(made, demand=replace(made.demand, guests=guests), budget_net=project.budget.net)
+    return replace(assessment, demand=replace(assessment.demand, guests=guests), budget_net=project.budget.net)
 
 
 def explore(project: Project, assessment: Assessment, tell: Callable[[], None] = lambda: None) -> Assessment:
-    """Find nothing, after one trial."""
+    """Report one trial and return the assessment unchanged."""
     tell()
     return assessment
 
 
 def make_offer(project: Project, assessment: Assessment, *, on: date, view: str) -> Offer:
-    made = replace(sample.offer(), project=project, assessment=assessment, view=view)
-    return replace(made, costs=calculate_yearly_costs(made, project.offer.costs, running_defaults()))
+    offer = replace(sample.offer(), project=project, assessment=assessment, view=view)
+    return replace(offer, costs=calculate_yearly_costs(offer, project.offer.costs, running_defaults()))
 
 
 def write_pdf(offer: Offer, language: Any, order: Order) -> bytes:
@@ -140,7 +140,7 @@ def read_inventory(paths: Any, language: Any, given: Any = None) -> Inventory:
     )
 
 
-def draft(inventory: Inventory, language: Any, reading: ImportOptions) -> Any:
+def draft_project(inventory: Inventory, language: Any, reading: ImportOptions) -> Any:
     count = 10 if reading.include_powered_off else 9
     group = GuestGroup(name="imported", count=count, vcpus=4, memory=16 * GIB, disk=100 * GIB)
     project = Project.model_validate({"format": "rackwright-project/1", "title": "RV", "workload": {"groups": [group]}})
@@ -152,7 +152,7 @@ class CachedBranding(BrandingService):
 
     example_offer = staticmethod(cache(BrandingService().example_offer))
     _render = staticmethod(
-        once._once(lambda offer, language, brand: BrandingService().render_preview(brand, offer, language))
+        once._cache_output(lambda offer, language, brand: BrandingService().render_preview(brand, offer, language))
     )
 
     def render_preview(self, brand: Brand, offer: Offer, language: Language) -> bytes:
@@ -160,7 +160,7 @@ class CachedBranding(BrandingService):
 
 
 def services(sizer: Callable[[Project, date], Assessment] = size) -> Services:
-    memory = Memory()
+    preferences = InMemoryPreferences()
     return Services(
         sizer=bundled_sizer,
         run_task=run_in_process,
@@ -183,14 +183,14 @@ def services(sizer: Callable[[Project, date], Assessment] = size) -> Services:
         read_project=open_project,
         write_project=write_project,
         read_inventory=read_inventory,
-        draft_project=draft,
+        draft_project=draft_project,
         language=language,
         prices=CatalogueService(),
         load_branding=CachedBranding,
         tender=TenderService(sizer),
         languages=LANGUAGES,
-        recent=memory,
-        preferences=memory,
+        recent=preferences,
+        preferences=preferences,
         today=lambda: date(2026, 11, 22),
         faults=(Fault, OSError),
     )
@@ -198,7 +198,7 @@ def services(sizer: Callable[[Project, date], Assessment] = size) -> Services:
 
 @dataclass
 class Answers(Dialogs):
-    """What the person at the screen answers in the dialogs of the platform, and what was shown to them."""
+    """Scripted responses to the native dialogs, and a record of the dialogs shown."""
 
     opening: Path | None = None
     saving: Path | None = None
@@ -246,8 +246,8 @@ class Answers(Dialogs):
 
     def confirm_send(self, parent: Any, sending: SendSummary) -> Path | None:
         folder = self.directory or sending.folder
-        happens = () if folder is None else tuple(sending.describe_effects(folder))
-        self.confirmed.append((sending.title, (*sending.lines, *happens)))
+        effects = () if folder is None else tuple(sending.describe_effects(folder))
+        self.confirmed.append((sending.title, (*sending.lines, *effects)))
         return folder if self.agrees else None
 
     def show_about(self, parent: Any, lines: Sequence[str]) -> None:

@@ -1,4 +1,4 @@
-"""The pictures of guide and README: the program as it is, with an example project, cut to what is explained."""
+"""Cropped screenshots of the real application with example projects, for the guide and README."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QWidget
 
 from tests.documents import sample
 from tests.ui import fakes
-from tests.ui.person import come_to_rest, read
-from tests.ui.screenshots import end, settle
-from tests.ui.tool_scenes import rest
+from tests.ui.person import displayed_text, wait_for_pending_steps
+from tests.ui.screenshots import dispose_window, wait_for_assessment
+from tests.ui.tool_scenes import wait_for_tool
 from wizard import app
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.drawings.scene import Label
@@ -38,14 +38,14 @@ from wizard.ui.tools.tender import TenderTool
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.graphics.zoom import ZoomView
 
-GUIDE: Final = asset_folder(AssetKind.RESOURCES) / "guide" / "pictures"
-README: Final = asset_folder(AssetKind.RESOURCES) / "screenshots" / "recommendation.png"
+GUIDE_PICTURES_FOLDER: Final = asset_folder(AssetKind.RESOURCES) / "guide" / "pictures"
+README_PICTURE: Final = asset_folder(AssetKind.RESOURCES) / "screenshots" / "recommendation.png"
 _WIDTH: Final = 700
-"""What the guide shows without making it smaller."""
-_WINDOW: Final = (940, 900)
-"""So narrow that a page is as wide as a picture."""
+"""Maximum width that the guide displays without scaling."""
+_WINDOW_SIZE: Final = (940, 900)
+"""Narrow enough that a page is as wide as a picture."""
 _COLOURS, _README_COLOURS = 48, 256
-_EXPLORED_MS: Final = 120_000
+_EXPLORE_TIMEOUT_MS: Final = 120_000
 _COMPANIES: Final = {
     "en": ("Fantasia Metal Works Ltd", "Example Systems Ltd"),
     "de": ("Musterwerk GmbH", "Systemhaus Beispiel GmbH"),
@@ -85,8 +85,8 @@ _REQUIREMENTS: Final = {
 
 
 @dataclass(frozen=True, slots=True)
-class Picture:
-    """A widget from its top down to a height, as it stands on the screen."""
+class GuidePicture:
+    """An on-screen widget, cropped from its top to a given height."""
 
     name: str
     widget: QWidget
@@ -95,139 +95,148 @@ class Picture:
 
     @property
     def area(self) -> QRect:
-        """What is seen of the widget."""
+        """The cropped area of the widget."""
         return QRect(0, 0, min(self.widget.width(), self.width), min(self.widget.height(), self.height))
 
     @property
     def words(self) -> str:
-        """What it says in labels, buttons and drawings, without figures: what the page must still say."""
-        return words_of(self.widget, self.area)
+        """The visible label, button and diagram text without numbers, used to detect outdated pictures."""
+        return visible_text_of(self.widget, self.area)
 
 
-def words_of(widget: QWidget, area: QRect | None = None) -> str:
-    """Return the words that are seen of a widget, or of a part of it."""
+def visible_text_of(widget: QWidget, area: QRect | None = None) -> str:
+    """Return the visible text of a widget or an area of it, omitting texts that contain digits."""
 
-    def seen(one: QWidget) -> bool:
-        place = QRect(one.mapTo(widget, QPoint()), one.size())
-        return one.isVisible() and (area is None or area.contains(place.center()))
+    def is_visible(child: QWidget) -> bool:
+        rect = QRect(child.mapTo(widget, QPoint()), child.size())
+        return child.isVisible() and (area is None or area.contains(rect.center()))
 
-    parts = [read(one) for kind in (QLabel, QAbstractButton) for one in widget.findChildren(kind) if seen(one)]
-    scenes = [one.scene for kind in (SceneWidget, ZoomView) for one in widget.findChildren(kind) if seen(one)]
+    parts = [
+        displayed_text(child)
+        for kind in (QLabel, QAbstractButton)
+        for child in widget.findChildren(kind)
+        if is_visible(child)
+    ]
+    scenes = [view.scene for kind in (SceneWidget, ZoomView) for view in widget.findChildren(kind) if is_visible(view)]
     parts += [shape.text for scene in scenes if scene for shape in scene.shapes if isinstance(shape, Label)]
-    return "\n".join(part for part in parts if part and not any(sign.isdigit() for sign in part))
+    return "\n".join(part for part in parts if part and not any(char.isdigit() for char in part))
 
 
-def _open(theme: Theme, code: str, size: tuple[int, int]) -> MainWindow:
+def _open_window(theme: Theme, code: str, size: tuple[int, int]) -> MainWindow:
     i18n.set_language(language(code))
     theme.set_mode(ThemeMode.LIGHT)
-    real = replace(app.build_services(), today=lambda: sample.DAY)
-    real.preferences.set("seen", "all")
-    window = MainWindow(real, theme, fakes.Answers())
+    services = replace(app.build_services(), today=lambda: sample.DAY)
+    services.preferences.set("seen", "all")
+    window = MainWindow(services, theme, fakes.Answers())
     window.resize(*size)
     window.show()
     window.session.set_plain(plain=False)
-    come_to_rest(window)
+    wait_for_pending_steps(window)
     return window
 
 
-def _project(id: str, code: str) -> Project:
-    """Return an example project in a language, with companies that do not exist."""
+def _example_project(id: str, code: str) -> Project:
+    """Return an example project in the given language, with fictitious companies."""
     customer, vendor = _COMPANIES[code]
-    made = project_from_template(next(one for one in PROJECT_TEMPLATES if one.id == id), language(code))
-    return change_terms(validated_copy(made, customer=validated_copy(made.customer, name=customer)), vendor=vendor)
+    project = project_from_template(
+        next(template for template in PROJECT_TEMPLATES if template.id == id), language(code)
+    )
+    return change_terms(
+        validated_copy(project, customer=validated_copy(project.customer, name=customer)), vendor=vendor
+    )
 
 
-def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Picture]:
-    """Yield what the guide has pictures of, each while it is shown."""
-    window = _open(theme, code, _WINDOW)
+def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[GuidePicture]:
+    """Yield each guide picture while its widget is on screen."""
+    window = _open_window(theme, code, _WINDOW_SIZE)
 
-    def page(step: StepId) -> QWidget:
+    def show_step(step: StepId) -> QWidget:
         window.show_project(step)
-        settle(qapp, window, _EXPLORED_MS)
+        wait_for_assessment(qapp, window, _EXPLORE_TIMEOUT_MS)
         return window.view.stack.currentWidget()
 
     window.show_start()
-    settle(qapp, window)
-    yield Picture("start", window.start_page, 650, 662)
-    window.session.open(_project("vmware-replacement", code), None)
-    yield Picture("workload", page(StepId.WORKLOAD), 530)
-    yield from _columns(window, code)
-    yield Picture("recommendation", page(StepId.RECOMMENDATION), 780)
-    yield Picture("offer", page(StepId.OFFER), 520)
-    yield from _tools(window, code)
-    window.session.open(_project("two-sites", code), None)
-    yield Picture("sites", page(StepId.SITES), 590)
+    wait_for_assessment(qapp, window)
+    yield GuidePicture("start", window.start_page, 650, 662)
+    window.session.open(_example_project("vmware-replacement", code), None)
+    yield GuidePicture("workload", show_step(StepId.WORKLOAD), 530)
+    yield from _review_dialog_pictures(window, code)
+    yield GuidePicture("recommendation", show_step(StepId.RECOMMENDATION), 780)
+    yield GuidePicture("offer", show_step(StepId.OFFER), 520)
+    yield from _tool_pictures(window, code)
+    window.session.open(_example_project("two-sites", code), None)
+    yield GuidePicture("sites", show_step(StepId.SITES), 590)
     window.session.set_plain(plain=True)
-    come_to_rest(window)
-    yield Picture("plain", page(StepId.AVAILABILITY), 430)
-    end(window)
+    wait_for_pending_steps(window)
+    yield GuidePicture("plain", show_step(StepId.AVAILABILITY), 430)
+    dispose_window(window)
 
 
-def _columns(window: MainWindow, code: str) -> Iterator[Picture]:
-    """Ask how a list without headings reads."""
+def _review_dialog_pictures(window: MainWindow, code: str) -> Iterator[GuidePicture]:
+    """Yield the import review dialog for a list without a header row."""
     lines = [line.split("\t") for line in _SERVERS[code].splitlines()]
-    found = PastedTable(lines, {"vcpus": ()}).as_machine_list(language(code))
-    assert found is not None
-    dialog = window.files.open_review_dialog(found)
+    machine_list = PastedTable(lines, {"vcpus": ()}).as_machine_list(language(code))
+    assert machine_list is not None
+    dialog = window.files.open_review_dialog(machine_list)
     dialog.resize(_WIDTH, dialog.height())
-    come_to_rest(window)
-    yield Picture("columns", dialog, dialog.height())
+    wait_for_pending_steps(window)
+    yield GuidePicture("columns", dialog, dialog.height())
     dialog.reject()
 
 
-def _tools(window: MainWindow, code: str) -> Iterator[Picture]:
-    with tempfile.TemporaryDirectory() as home:
-        prices, requirements = Path(home) / "prices.csv", Path(home) / "requirements.csv"
+def _tool_pictures(window: MainWindow, code: str) -> Iterator[GuidePicture]:
+    with tempfile.TemporaryDirectory() as folder:
+        prices, requirements = Path(folder) / "prices.csv", Path(folder) / "requirements.csv"
         prices.write_text(_PRICES[code], encoding="utf-8")
         requirements.write_text(_REQUIREMENTS[code], encoding="utf-8")
         window.tools.open_prices()
-        list_tool = cast("PricesTool", window.tools.current)
-        rest(list_tool)
-        list_tool.resize(_WIDTH + 58, 800)
-        list_tool.handle_files([prices])
-        rest(list_tool)
-        table = list_tool.price_list.report.table
+        prices_tool = cast("PricesTool", window.tools.current)
+        wait_for_tool(prices_tool)
+        prices_tool.resize(_WIDTH + 58, 800)
+        prices_tool.handle_files([prices])
+        wait_for_tool(prices_tool)
+        table = prices_tool.price_list.report.table
         for column, width in ((1, 110), (2, 150)):
             table.setColumnWidth(column, width)
         table.selectRow(2)
-        rest(list_tool)
-        yield Picture("price-list", list_tool.price_list.report, 420)
-        list_tool.done(0)
+        wait_for_tool(prices_tool)
+        yield GuidePicture("price-list", prices_tool.price_list.report, 420)
+        prices_tool.done(0)
         window.tools.open_tender()
         tender = cast("TenderTool", window.tools.current)
         tender.resize(_WIDTH, 460)
-        rest(tender)
+        wait_for_tool(tender)
         tender.handle_files([requirements])
-        rest(tender)
-        yield Picture("tender", tender, 460)
+        wait_for_tool(tender)
+        yield GuidePicture("tender", tender, 460)
         tender.reject()
-        rest(tender)
+        wait_for_tool(tender)
 
 
-def readme_page(qapp: QApplication, theme: Theme) -> tuple[MainWindow, QWidget]:
-    """Return the recommendation for an example project, once everything was tried."""
-    window = _open(theme, "en", (1440, 900))
+def open_readme_page(qapp: QApplication, theme: Theme) -> tuple[MainWindow, QWidget]:
+    """Return the window and recommendation page of an example project, after exploration has finished."""
+    window = _open_window(theme, "en", (1440, 900))
     window.session.open(read_project(asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"), None)
     window.show_project(StepId.RECOMMENDATION)
-    settle(qapp, window, _EXPLORED_MS)
+    wait_for_assessment(qapp, window, _EXPLORE_TIMEOUT_MS)
     return window, window.view.stack.currentWidget()
 
 
-def render(qapp: QApplication, theme: Theme) -> None:
-    """Write all pictures, with the words that they show."""
+def render_pictures(qapp: QApplication, theme: Theme) -> None:
+    """Write all pictures, with their visible text as PNG metadata."""
     for code in ("en", "de"):
         for picture in guide_pictures(qapp, theme, code):
-            path = GUIDE / f"{picture.name}-{code}.png"
-            _save(picture.widget.grab(picture.area), path, picture.words, _COLOURS)
-    window, page = readme_page(qapp, theme)
-    _save(window.grab(), README, words_of(page), _README_COLOURS)
-    end(window)
+            path = GUIDE_PICTURES_FOLDER / f"{picture.name}-{code}.png"
+            _save_png(picture.widget.grab(picture.area), path, picture.words, _COLOURS)
+    window, page = open_readme_page(qapp, theme)
+    _save_png(window.grab(), README_PICTURE, visible_text_of(page), _README_COLOURS)
+    dispose_window(window)
 
 
-def _save(grabbed: QPixmap, path: Path, words: str, colours: int) -> None:
-    image = grabbed.toImage().convertToFormat(QImage.Format.Format_RGB888)
+def _save_png(pixmap: QPixmap, path: Path, text: str, colours: int) -> None:
+    image = pixmap.toImage().convertToFormat(QImage.Format.Format_RGB888)
     size = image.width(), image.height()
     picture = Image.frombuffer("RGB", size, bytes(image.constBits()), "raw", "RGB", image.bytesPerLine(), 1)
-    said = PngInfo()
-    said.add_itxt("words", words)
-    picture.quantize(colours).save(path, optimize=True, pnginfo=said)
+    metadata = PngInfo()
+    metadata.add_itxt("words", text)
+    picture.quantize(colours).save(path, optimize=True, pnginfo=metadata)

@@ -1,4 +1,4 @@
-"""Looks at every page as a reviewer does: words that are cut, pages wider than the window, words left in English."""
+"""Visual checks of every page: clipped text, pages wider than the window, and untranslated text."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ from PySide6.QtWidgets import (
 
 from tests.documents import sample
 from tests.ui import fakes
-from tests.ui.person import come_to_rest
-from tests.ui.screenshots import settle
-from tests.ui.tool_scenes import scenes
-from tests.ui.window_scenes import cards, views
+from tests.ui.person import wait_for_pending_steps
+from tests.ui.screenshots import wait_for_assessment
+from tests.ui.tool_scenes import show_tool_states
+from tests.ui.window_scenes import show_overlays, show_step_views
 from wizard.flow.guided.steps import WIZARD_STEPS
 from wizard.persistence.languages import language
 from wizard.ui import theme
@@ -32,58 +32,58 @@ from wizard.ui.theme import Theme, ThemeMode, load_fonts
 from wizard.ui.widgets.graphics.tile import TileButton
 
 
-def faults_of_look(window: MainWindow, width: int, height: int) -> list[str]:
-    """Return what is wrong on any page, in both modes and both languages."""
+def find_visual_defects(window: MainWindow, width: int, height: int) -> list[str]:
+    """Return the visual defects of all pages, in both modes and both languages."""
     app = QApplication.instance()
     assert isinstance(app, QApplication)
     window.resize(width, height)
     window.session.open(sample.project(), None)
-    found: list[str] = []
+    defects: list[str] = []
     for code in ("en", "de"):
         window.session.set_language(code)
-        come_to_rest(window)
+        wait_for_pending_steps(window)
         for plain in (False, True):
             window.session.set_plain(plain=plain)
-            come_to_rest(window)
+            wait_for_pending_steps(window)
             for number, step in enumerate(WIZARD_STEPS):
                 window.view.go_to(number)
-                for view in views(window):
-                    settle(app, window)
-                    where = f"{code} {'plain' if plain else 'expert'} {step.id} {view}"
-                    found += [f"{where}: {fault}" for fault in _faults(window, code)]
+                for view in show_step_views(window):
+                    wait_for_assessment(app, window)
+                    location = f"{code} {'plain' if plain else 'expert'} {step.id} {view}"
+                    defects += [f"{location}: {fault}" for fault in _visible_defects(window, code)]
         window.show_start()
-        settle(app, window)
-        found += [f"{code} start: {fault}" for fault in _faults(window, code)]
+        wait_for_assessment(app, window)
+        defects += [f"{code} start: {fault}" for fault in _visible_defects(window, code)]
         window.show_project()
-        for name, _ in scenes(window):
-            found += [f"{code} {name}: {fault}" for fault in _faults(window, code)]
-        for name, _ in cards(window):
-            found += [f"{code} {name}: {fault}" for fault in _faults(window, code)]
-    return found
+        for name, _ in show_tool_states(window):
+            defects += [f"{code} {name}: {fault}" for fault in _visible_defects(window, code)]
+        for name, _ in show_overlays(window):
+            defects += [f"{code} {name}: {fault}" for fault in _visible_defects(window, code)]
+    return defects
 
 
-def _faults(window: MainWindow, code: str) -> Iterator[str]:
-    english = _english() if code == "de" else set()
+def _visible_defects(window: MainWindow, code: str) -> Iterator[str]:
+    english_texts = _translatable_texts() if code == "de" else set()
     for widget in window.findChildren(QWidget):
         if not widget.isVisible():
             continue
-        if isinstance(widget, QScrollArea) and _is_narrow(widget):
+        if isinstance(widget, QScrollArea) and _has_unreachable_content(widget):
             yield f"{widget.accessibleName()} is {widget.widget().width()} wide, and has {widget.viewport().width()}"
         if isinstance(widget, QTableView):
-            yield from (f"cut: title {title} of {widget.accessibleName()}" for title in _cut_titles(widget))
-            yield from (f"cut: figure {words} of {widget.accessibleName()}" for words in _cut_figures(widget))
-        if _is_cut(widget, window):
-            yield f"cut: {_words(widget)}"
-        yield from (f"English: {words}" for words in _words(widget) if words in english)
+            yield from (f"cut: title {title} of {widget.accessibleName()}" for title in _clipped_headers(widget))
+            yield from (f"cut: figure {text} of {widget.accessibleName()}" for text in _clipped_numbers(widget))
+        if _is_clipped(widget, window):
+            yield f"cut: {_widget_texts(widget)}"
+        yield from (f"English: {text}" for text in _widget_texts(widget) if text in english_texts)
 
 
-def _is_narrow(area: QScrollArea) -> bool:
-    """Whether a part of it can never be seen."""
-    never = area.horizontalScrollBarPolicy() is Qt.ScrollBarPolicy.ScrollBarAlwaysOff
-    return never and area.widget().width() > area.viewport().width()
+def _has_unreachable_content(area: QScrollArea) -> bool:
+    """Return whether the content is wider than a viewport that cannot scroll horizontally."""
+    no_scrollbar = area.horizontalScrollBarPolicy() is Qt.ScrollBarPolicy.ScrollBarAlwaysOff
+    return no_scrollbar and area.widget().width() > area.viewport().width()
 
 
-def _is_cut(widget: QWidget, window: MainWindow) -> bool:
+def _is_clipped(widget: QWidget, window: MainWindow) -> bool:
     if isinstance(widget, QLabel):
         if widget is window.top_bar.title or not widget.text():
             return False
@@ -92,16 +92,16 @@ def _is_cut(widget: QWidget, window: MainWindow) -> bool:
         needed = max(widget.fontMetrics().horizontalAdvance(line) for line in widget.text().split("\n"))
         return needed > widget.width() + 1
     if isinstance(widget, QComboBox) and widget.isEnabled():
-        # A name of a part may be longer than its place; what is chosen among few words may not.
+        # A long part name may be clipped; a short option may not.
         needed = widget.fontMetrics().horizontalAdvance(widget.currentText())
-        return needed > widget.width() - _ARROW and len(widget.currentText()) < _LONG
+        return needed > widget.width() - _COMBO_ARROW_PIXELS and len(widget.currentText()) < _LONG_OPTION_CHARS
     if isinstance(widget, QAbstractButton) and widget.text() and not isinstance(widget, TileButton | StepButton):
         return widget.sizeHint().width() > widget.width() + 1
     return False
 
 
-def _cut_titles(table: QTableView) -> Iterator[str]:
-    """Yield the titles of columns that are wider than their columns."""
+def _clipped_headers(table: QTableView) -> Iterator[str]:
+    """Yield the column headers that are wider than their columns."""
     header = table.horizontalHeader()
     font = header.font()
     font.setPixelSize(_TITLE_PIXELS)
@@ -114,23 +114,23 @@ def _cut_titles(table: QTableView) -> Iterator[str]:
             yield title
 
 
-def _cut_figures(table: QTableView) -> Iterator[str]:
-    """Yield the figures of the first rows that are wider than their columns: half a figure is a wrong one."""
+def _clipped_numbers(table: QTableView) -> Iterator[str]:
+    """Yield cells in the first rows whose numbers are wider than the column; a clipped number misleads."""
     metrics, model = QFontMetrics(theme.font(theme.BASE_PIXELS, tabular=True)), table.model()
     for column in range(model.columnCount()):
-        side = model.headerData(column, _HORIZONTAL, Qt.ItemDataRole.TextAlignmentRole)
-        if table.isColumnHidden(column) or not side & Qt.AlignmentFlag.AlignRight:
+        alignment = model.headerData(column, _HORIZONTAL, Qt.ItemDataRole.TextAlignmentRole)
+        if table.isColumnHidden(column) or not alignment & Qt.AlignmentFlag.AlignRight:
             continue
-        for row in range(min(model.rowCount(), _ROWS)):
+        for row in range(min(model.rowCount(), _CHECKED_ROWS)):
             index = model.index(row, column)
-            # A word that is no figure, such as the name of a unit, may go on in the next line.
-            figures = [word for word in str(index.data() or "").split() if any(sign.isdigit() for sign in word)]
-            needed = max(map(metrics.horizontalAdvance, figures), default=0)
+            # Non-numeric words, such as units, may wrap to the next line.
+            numbers = [word for word in str(index.data() or "").split() if any(char.isdigit() for char in word)]
+            needed = max(map(metrics.horizontalAdvance, numbers), default=0)
             if needed + _CELL_PADDING > table.columnWidth(column):
                 yield str(index.data())
 
 
-def _words(widget: QWidget) -> list[str]:
+def _widget_texts(widget: QWidget) -> list[str]:
     if isinstance(widget, QLabel | QAbstractButton):
         return [widget.text(), widget.toolTip(), widget.accessibleName()]
     if isinstance(widget, QLineEdit):
@@ -143,31 +143,35 @@ def _words(widget: QWidget) -> list[str]:
     return []
 
 
-def _english() -> set[str]:
-    """Return the sentences that would be another one in German; names and figures are the same in both."""
+def _translatable_texts() -> set[str]:
+    """Return the English messages that differ in German; names and numbers are the same in both."""
     messages = language("de").messages
     german = set(messages.values())
-    return {english for english, said in messages.items() if english != said and "{" not in english} - german - _DATA
+    return (
+        {english for english, translation in messages.items() if english != translation and "{" not in english}
+        - german
+        - _UNTRANSLATED_TEXTS
+    )
 
 
-_ARROW = 36
-_LONG = 40
+_COMBO_ARROW_PIXELS = 36
+_LONG_OPTION_CHARS = 40
 _TITLE_PADDING, _TITLE_PIXELS = 18, 12
-"""Those of the style sheet, which a header itself does not tell."""
-_CELL_PADDING, _ROWS = 21, 40
+"""Values from the style sheet, which the header does not expose."""
+_CELL_PADDING, _CHECKED_ROWS = 21, 40
 _HORIZONTAL = Qt.Orientation.Horizontal
-_DATA = {"Vienna", "VMware replacement", "English"}
-"""Words of the example project, and the name of the language in itself."""
+_UNTRANSLATED_TEXTS = {"Vienna", "VMware replacement", "English"}
+"""Text from the example project, and the language's own name."""
 
 
 def main(width: int, height: int) -> int:
-    """Look at a window of its own; what is wrong is printed."""
+    """Open a new window and print its visual defects."""
     app = QApplication([])
     load_fonts(app)
     window = MainWindow(fakes.services(), Theme(app, ThemeMode.LIGHT), fakes.Answers())
     window.show()
-    found = faults_of_look(window, width, height)
-    print("\n".join(found))
+    defects = find_visual_defects(window, width, height)
+    print("\n".join(defects))
     window.session.shut_down()
     window.files.shut_down()
-    return 1 if found else 0
+    return 1 if defects else 0

@@ -15,10 +15,10 @@ from PySide6.QtWidgets import QApplication
 
 from tests.documents import sample
 from tests.ui import fakes
-from tests.ui.person import come_to_rest, in_turns
-from tests.ui.tool_scenes import scenes
+from tests.ui.person import has_pending_steps, wait_for_pending_steps
+from tests.ui.tool_scenes import show_tool_states
 from tests.ui.waiting import wait_while
-from tests.ui.window_scenes import cards, views
+from tests.ui.window_scenes import show_overlays, show_step_views
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, new_project
 from wizard.model.project import Project
 from wizard.persistence.languages import language
@@ -31,23 +31,29 @@ from wizard.ui.text import i18n
 from wizard.ui.theme import Theme, ThemeMode, load_fonts
 
 
-def _busy(window: MainWindow) -> bool:
+def _is_busy(window: MainWindow) -> bool:
     offer = window.view.pages.get(StepId.OFFER)
     preview = isinstance(offer, OfferPage) and offer.isVisible() and offer.preview.busy
     session = window.session
-    return session.busy or session.explorer.running or session.concessions_worker.busy or preview or in_turns(window)
+    return (
+        session.busy
+        or session.explorer.running
+        or session.concessions_worker.busy
+        or preview
+        or has_pending_steps(window)
+    )
 
 
-def settle(app: QApplication, window: MainWindow, most_ms: int = 20_000) -> None:
-    """Wait until the newest assessment is on the screen."""
+def wait_for_assessment(app: QApplication, window: MainWindow, timeout_ms: int = 20_000) -> None:
+    """Wait until the latest assessment is displayed."""
     for _ in range(5):
         app.processEvents()
-    wait_while(lambda: _busy(window), most_ms)
+    wait_while(lambda: _is_busy(window), timeout_ms)
     for _ in range(10):
         app.processEvents()
 
 
-def render(
+def render_screenshots(
     app: QApplication, theme: Theme, services: Services, project: Project, out: Path, args: argparse.Namespace
 ) -> None:
     for code in args.languages:
@@ -61,46 +67,46 @@ def render(
             for size in args.sizes:
                 window.resize(*map(int, size.split("x")))
                 _render_size(app, window, out, f"{code}-{mode}-{size}", args)
-            end(window)
+            dispose_window(window)
             app.processEvents()
 
 
 def _render_size(app: QApplication, window: MainWindow, out: Path, name: str, args: argparse.Namespace) -> None:
-    """Write the start page, every step in both ways of asking, every tool, and what opens over them."""
+    """Capture the start page, every step in both modes, every tool, and the popups and dialogs."""
 
-    def shoot(page: str) -> None:
-        settle(app, window)
+    def capture(page: str) -> None:
+        wait_for_assessment(app, window)
         window.grab().save(str(out / f"{page}-{name}.png"))
 
     if not args.steps:
         window.show_start()
-        shoot("start")
+        capture("start")
         window.show_project()
     for plain in (False,) if args.steps else (False, True):
         window.session.set_plain(plain=plain)
-        come_to_rest(window)
+        wait_for_pending_steps(window)
         window.show_project()
         for number, step in enumerate(WIZARD_STEPS):
             if args.steps and str(number + 1) not in args.steps:
                 continue
             size = window.size()
             window.view.go_to(number)
-            settle(app, window)
-            for view in views(window):
+            wait_for_assessment(app, window)
+            for view in show_step_views(window):
                 page = window.view.stack.currentWidget()
-                settle(app, window)
+                wait_for_assessment(app, window)
                 if args.full and isinstance(page, Page):
                     window.resize(size.width(), max(size.height(), page.widget().sizeHint().height() + 140))
-                shoot("-".join([str(number + 1), step.id, *["plain"][:plain], *view.split()]))
+                capture("-".join([str(number + 1), step.id, *["plain"][:plain], *view.split()]))
                 window.resize(size)
     window.session.set_plain(plain=False)
-    come_to_rest(window)
+    wait_for_pending_steps(window)
     if not args.steps:
-        for page, shown in chain(scenes(window), cards(window)):
-            shown.grab().save(str(out / f"{page}-{name}.png"))
+        for page, widget in chain(show_tool_states(window), show_overlays(window)):
+            widget.grab().save(str(out / f"{page}-{name}.png"))
 
 
-def end(window: MainWindow) -> None:
+def dispose_window(window: MainWindow) -> None:
     window.session.open(window.session.project, None)
     window.session.shut_down()
     window.files.shut_down()
@@ -129,7 +135,7 @@ def main() -> int:
     if args.guide:
         from tests.ui import guide_pictures
 
-        guide_pictures.render(app, theme)
+        guide_pictures.render_pictures(app, theme)
         return 0
     services = fakes.services()
     if args.real:
@@ -138,7 +144,7 @@ def main() -> int:
         services = real_services()
         services.preferences.set("seen", "all")
     project = read_project(args.project) if args.project else new_project() if args.empty else sample.project()
-    render(app, theme, services, project, args.out, args)
+    render_screenshots(app, theme, services, project, args.out, args)
     return 0
 
 

@@ -1,4 +1,4 @@
-"""For everyone: names and roles of all controls, tables for a screen reader, no word cut or left in English."""
+"""Accessibility: control names and roles, tables for screen readers, no clipped or untranslated text."""
 
 from __future__ import annotations
 
@@ -17,15 +17,15 @@ from PySide6.QtWidgets import QPushButton, QWidget
 
 from tests.documents import sample
 from tests.ui import fakes
-from tests.ui.look import faults_of_look
+from tests.ui.look import find_visual_defects
 from tests.ui.person import Person
-from tests.ui.tool_scenes import scenes
-from tests.ui.window_scenes import views
+from tests.ui.tool_scenes import show_tool_states
+from tests.ui.window_scenes import show_step_views
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.inventory import Inventory
 
 OpenWindow = Callable[..., Person]
-_NAMED = {
+_ROLES_NEEDING_NAMES = {
     QAccessible.Role.Button,
     QAccessible.Role.PushButton,
     QAccessible.Role.CheckBox,
@@ -40,50 +40,54 @@ _NAMED = {
 }
 
 
-def interfaces(widget: QWidget) -> Iterator[Any]:
-    """Yield what a screen reader is told, from a widget downwards; rows of tables and lists are asked for apart."""
-    waiting = [QAccessible.queryAccessibleInterface(widget)]
-    while waiting:
-        one = waiting.pop()
-        if one is None or not one.isValid() or one.state().invisible:
+def accessible_interfaces(widget: QWidget) -> Iterator[Any]:
+    """Yield the visible accessible interfaces of a widget tree, except the rows of tables and lists."""
+    pending = [QAccessible.queryAccessibleInterface(widget)]
+    while pending:
+        interface = pending.pop()
+        if interface is None or not interface.isValid() or interface.state().invisible:
             continue
-        yield one
-        if one.role() not in (QAccessible.Role.Table, QAccessible.Role.List, QAccessible.Role.ComboBox):
-            waiting += [one.child(number) for number in range(one.childCount())]
+        yield interface
+        if interface.role() not in (QAccessible.Role.Table, QAccessible.Role.List, QAccessible.Role.ComboBox):
+            pending += [interface.child(number) for number in range(interface.childCount())]
 
 
 @pytest.mark.parametrize("plain", [False, True])
-def test_every_control_tells_its_name_and_role(open_window: OpenWindow, plain: bool) -> None:
+def test_every_control_has_an_accessible_name_and_role(open_window: OpenWindow, plain: bool) -> None:
     person = open_window()
     person.session.set_plain(plain=plain)
     person.session.open(sample.project(), None)
     person.wait()
-    seen = set()
+    roles = set()
     for step in WIZARD_STEPS:
         person.go(step.id)
         person.wait()
-        for view in views(person.window):
-            for one in interfaces(person.window):
-                seen.add(one.role())
-                if one.role() in _NAMED:
-                    owner = one.object()
-                    inner = owner is not None and owner.objectName().startswith("qt_")
-                    name = one.text(QAccessible.Text.Name)
-                    assert name or inner, (step.id, view, one.role(), owner)
-    assert len(seen & _NAMED) >= 4
-    for name, tool in scenes(person.window):
-        for one in interfaces(tool):
-            if one.role() in _NAMED:
-                owner = one.object()
-                inner = owner is not None and owner.objectName().startswith("qt_")
-                assert one.text(QAccessible.Text.Name) or inner, (name, one.role(), owner)
+        for view in show_step_views(person.window):
+            for control in accessible_interfaces(person.window):
+                roles.add(control.role())
+                if control.role() in _ROLES_NEEDING_NAMES:
+                    owner = control.object()
+                    is_qt_internal = owner is not None and owner.objectName().startswith("qt_")
+                    name = control.text(QAccessible.Text.Name)
+                    assert name or is_qt_internal, (step.id, view, control.role(), owner)
+    assert len(roles & _ROLES_NEEDING_NAMES) >= 4
+    for name, tool in show_tool_states(person.window):
+        for control in accessible_interfaces(tool):
+            if control.role() in _ROLES_NEEDING_NAMES:
+                owner = control.object()
+                is_qt_internal = owner is not None and owner.objectName().startswith("qt_")
+                assert control.text(QAccessible.Text.Name) or is_qt_internal, (name, control.role(), owner)
     person.window.show_start()
-    names = [one.text(QAccessible.Text.Name) for one in interfaces(person.window.start_page) if one.role() in _NAMED]
+    names = [
+        control.text(QAccessible.Text.Name)
+        for control in accessible_interfaces(person.window.start_page)
+        if control.role() in _ROLES_NEEDING_NAMES
+    ]
     assert {"Self-assessment", "Shop", "Branch network"} <= set(names)
     assert all(names)
 
 
-def test_a_table_is_read_cell_by_cell_with_its_titles(open_window: OpenWindow) -> None:
+def test_table_exposes_its_cells_and_column_headers(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.go(StepId.WORKLOAD)
@@ -91,23 +95,23 @@ def test_a_table_is_read_cell_by_cell_with_its_titles(open_window: OpenWindow) -
     table = QAccessible.queryAccessibleInterface(view)
     assert table.role() is QAccessible.Role.Table
     assert table.text(QAccessible.Text.Name) == "VMs"
-    parts = [table.child(number) for number in range(table.childCount())]
-    titles = [one.text(QAccessible.Text.Name) for one in parts if one.role() is QAccessible.Role.ColumnHeader]
+    children = [table.child(number) for number in range(table.childCount())]
+    titles = [child.text(QAccessible.Text.Name) for child in children if child.role() is QAccessible.Role.ColumnHeader]
     assert titles[:5] == ["Name", "Count", "vCPU", "Memory / VM", "Disk / VM"]
-    cells = [one for one in parts if one.role() is QAccessible.Role.Cell]
+    cells = [child for child in children if child.role() is QAccessible.Role.Cell]
     columns = len(titles)
     assert len(cells) == 6 * columns
     assert cells[2 * columns + 1].text(QAccessible.Text.Name) == "42"
 
 
-def test_no_word_is_cut_and_none_stays_english(open_window: OpenWindow) -> None:
+def test_no_text_is_clipped_or_untranslated(open_window: OpenWindow) -> None:
     person = open_window()
-    assert faults_of_look(person.window, 1366, 768) == []
+    assert find_visual_defects(person.window, 1366, 768) == []
 
 
 @pytest.mark.parametrize(("scale", "width", "height"), [("1.5", 1280, 720), ("2", 1024, 700)])
-def test_nor_on_a_screen_of_higher_scale(scale: str, width: int, height: int, tmp_path: Path) -> None:
-    """150 % of Full HD leaves 1280×720 for the window, 200 % of a laptop's screen less."""
+def test_no_text_is_clipped_at_higher_scale_factors(scale: str, width: int, height: int, tmp_path: Path) -> None:
+    """Full HD at 150 % leaves 1280×720 for the window; a laptop screen at 200 % leaves less."""
     code = f"import sys; from tests.ui.look import main; sys.exit(main({width}, {height}))"
     environment = {
         **os.environ,
@@ -116,19 +120,19 @@ def test_nor_on_a_screen_of_higher_scale(scale: str, width: int, height: int, tm
         "PYTHONPATH": str(Path.cwd()),
         "RACKWRIGHT_CONFIG": str(tmp_path),
     }
-    done = subprocess.run([sys.executable, "-c", code], env=environment, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-2000:]
+    result = subprocess.run([sys.executable, "-c", code], env=environment, capture_output=True, text=True, check=False)
+    assert result.returncode == 0, result.stdout[-3000:] + result.stderr[-2000:]
 
 
-def test_reading_shows_progress_and_can_be_cancelled(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_import_shows_progress_and_can_be_cancelled(open_window: OpenWindow, tmp_path: Path) -> None:
     gate = threading.Event()
 
-    def slow(paths: Any, words: Any, given: Any) -> Inventory:
+    def slow_import(paths: Any, language: Any, given: Any) -> Inventory:
         gate.wait(10)
-        return fakes.read_inventory(paths, words)
+        return fakes.read_inventory(paths, language)
 
-    behind = replace(fakes.services(), read_inventory=slow)
-    person = open_window(behind, fakes.Answers(importing=[tmp_path / "large.xlsx"]))
+    services = replace(fakes.services(), read_inventory=slow_import)
+    person = open_window(services, fakes.Answers(importing=[tmp_path / "large.xlsx"]))
     person.fill("title", "Kept")
     person.press("Ctrl+I")
     assert person.window.busy_bar.isVisible()
@@ -146,7 +150,7 @@ def test_reading_shows_progress_and_can_be_cancelled(open_window: OpenWindow, tm
     assert person.session.project.workload.groups[0].name == "imported"
 
 
-def test_the_recommendation_begins_with_drill_and_picture(open_window: OpenWindow) -> None:
+def test_recommendation_tab_order_starts_with_drill_and_diagram(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.wait()

@@ -1,4 +1,4 @@
-"""What is shown is also said: a screen reader hears what an answer changes, and what it writes is an answer."""
+"""Screen reader support: changes are announced, and input from assistive technology is accepted."""
 
 from __future__ import annotations
 
@@ -27,49 +27,49 @@ EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.j
 OpenWindow = Callable[..., Person]
 
 
-def test_a_screen_reader_hears_what_another_answer_changes(tmp_path: Path) -> None:
-    """Two nodes may fail instead of one: what is heard are the figures that are seen."""
+def test_screen_reader_announces_the_effect_of_a_change(tmp_path: Path) -> None:
+    """After raising node failures from one to two, the announced figures match the displayed ones."""
     project = shutil.copy(EXAMPLE, tmp_path / "heard.json")
     command = [*need_screen_reader(), str(Path(__file__).with_name("screen_reader.py")), sys.executable, str(project)]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stderr[-3000:]
-    # The programs of the bus print there, too.
-    heard = json.loads(done.stdout.splitlines()[-1].replace("\\u00a0", " "))
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert result.returncode == 0, result.stderr[-3000:]
+    # The bus daemons also print to stdout.
+    heard = json.loads(result.stdout.splitlines()[-1].replace("\\u00a0", " "))
     price, nodes = heard["seen"]
-    seen = re.fullmatch(r"Price over 3 years, net (.+)\.00 EUR \+(.+) EUR", price)
+    displayed = re.fullmatch(r"Price over 3 years, net (.+)\.00 EUR \+(.+) EUR", price)
     count = re.match(r"Nodes (\d+) ", nodes)
     before = re.fullmatch(r"Price over 3 years, net (.+)\.00 EUR", heard["before"])
-    assert seen is not None
+    assert displayed is not None
     assert count is not None
     assert before is not None
-    assert heard["more"].startswith(f"{seen[1]} EUR, {seen[2]} more; {count[1]} nodes")
-    # A reader that does not know the event of today hears it too.
+    assert heard["more"].startswith(f"{displayed[1]} EUR, {displayed[2]} more; {count[1]} nodes")
+    # An older reader without announcement events receives it too.
     assert heard["undone"].startswith(f"Undone: Node failures. {before[1]} EUR")
     assert heard["saved"] == "Saved: heard.json."
     assert heard["title"] == "What needs to run?"
-    # The first cell, its neighbour, the one below, and the same when the keyboard comes back.
+    # The first cell, its neighbour, the cell below, and that cell again when the focus returns.
     assert heard["cells"] == [["Name", "application servers"], ["Count", "40"], ["Count", "12"], ["Count", "12"]]
     assert heard["menus"] == ["New …", "Same as system"]
 
 
 @pytest.mark.parametrize("kind", [ScrollArea, ScrollPage, QPlainTextEdit, QTextBrowser])
-def test_what_scrolls_is_read_while_it_goes(qtbot: QtBot, kind: type[QAbstractScrollArea]) -> None:
-    """A reader counts the parts, the page is left, and the reader asks for the last one."""
+def test_scroll_area_children_stay_valid_after_hiding(qtbot: QtBot, kind: type[QAbstractScrollArea]) -> None:
+    """A reader counts the children, the page is hidden, and the reader then requests the last child."""
     area = kind()
     qtbot.addWidget(area)
     area.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)
     area.show()
-    told = QAccessible.queryAccessibleInterface(area)
-    count = told.childCount()
+    interface = QAccessible.queryAccessibleInterface(area)
+    count = interface.childCount()
     area.hide()
-    # Qt's own scroll area fails here, before the questions that would end the process.
-    assert told.childCount() == count
-    assert told.child(count - 1).isValid()
-    assert not any(told.child(number) for number in (-1, count, 10**8))
+    # Qt's own scroll area fails here, before the calls that would crash the process.
+    assert interface.childCount() == count
+    assert interface.child(count - 1).isValid()
+    assert not any(interface.child(number) for number in (-1, count, 10**8))
 
 
-def test_what_is_chosen_without_a_click_is_an_answer(open_window: OpenWindow) -> None:
-    """A screen reader changes the state of a box, which Qt does by ``toggle``."""
+def test_checkbox_toggled_without_a_click_updates_the_project(open_window: OpenWindow) -> None:
+    """Qt calls ``toggle`` when a screen reader changes a checkbox."""
     person = open_window()
     person.go(StepId.BACKUP)
     box = person.field("backup.tape").checkbox  # type: ignore[attr-defined]
@@ -79,26 +79,28 @@ def test_what_is_chosen_without_a_click_is_an_answer(open_window: OpenWindow) ->
     assert person.session.project.backup.tape is False
 
 
-def test_what_is_written_without_a_key_is_an_answer(open_window: OpenWindow) -> None:
+def test_text_set_without_keystrokes_updates_the_project(open_window: OpenWindow) -> None:
     person = open_window()
     QLineEdit.setText(person.line("title"), "Dictated")
     assert person.session.project.title == "Dictated"
 
 
-def test_everyday_answers_are_chosen_without_a_click(open_window: OpenWindow) -> None:
+def test_plain_mode_answer_can_be_selected_without_a_click(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.set_plain(plain=True)
     person.rest()
     person.go(StepId.AVAILABILITY)
-    card = next(one for one in person.window.view.pages[StepId.AVAILABILITY].findChildren(QuestionCard))
+    card = next(
+        question_card for question_card in person.window.view.pages[StepId.AVAILABILITY].findChildren(QuestionCard)
+    )
     before = person.session.project
-    unmarked = next(one for one in card.buttons if not one.isChecked())
-    unmarked.toggle()
+    unchecked = next(button for button in card.buttons if not button.isChecked())
+    unchecked.toggle()
     assert person.session.project != before
-    assert unmarked.isChecked()
+    assert unchecked.isChecked()
 
 
-def test_tab_goes_from_a_field_to_what_explains_it_and_on(open_window: OpenWindow) -> None:
+def test_tab_order_is_field_then_glossary_button_then_next_field(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.AVAILABILITY)
     person.line("availability.node_failures").setFocus()
@@ -115,22 +117,22 @@ def test_a_field_is_described_with_its_unit(open_window: OpenWindow) -> None:
     assert person.line("availability.rpo_minutes").accessibleDescription().startswith("minutes. ")
 
 
-def test_the_title_of_a_page_is_said_on_the_way_to_its_first_control(open_window: OpenWindow) -> None:
-    """Orca says the names of the layered panes around the keyboard; none is that of a page before."""
+def test_page_title_is_announced_before_its_first_control(open_window: OpenWindow) -> None:
+    """Orca announces the layered panes around the focused widget; none may carry a previous page's name."""
     person = open_window()
     for step in (StepId.AVAILABILITY, StepId.BACKUP, StepId.AVAILABILITY):
         person.go(step)
-    names, part = [], person.focus().parentWidget()
-    while part is not None:
-        told = QAccessible.queryAccessibleInterface(part)
-        if told.role() is QAccessible.Role.LayeredPane:
-            names.append(told.text(QAccessible.Text.Name))
-        part = part.parentWidget()
+    names, ancestor = [], person.focus().parentWidget()
+    while ancestor is not None:
+        interface = QAccessible.queryAccessibleInterface(ancestor)
+        if interface.role() is QAccessible.Role.LayeredPane:
+            names.append(interface.text(QAccessible.Text.Name))
+        ancestor = ancestor.parentWidget()
     assert [name for name in names if name] == ["Which failures must be tolerated?"]
 
 
-def test_nothing_scrolls_in_an_area_of_qt_itself() -> None:
-    """A screen reader can end the program there: take ``ScrollArea``."""
-    made = re.compile(r"class \w+\(.*\bQ(Abstract)?ScrollArea\b|\bQScrollArea\(")
+def test_qt_scroll_areas_are_not_used_directly() -> None:
+    """A screen reader can crash the application in Qt's scroll areas; use ``ScrollArea``."""
+    pattern = re.compile(r"class \w+\(.*\bQ(Abstract)?ScrollArea\b|\bQScrollArea\(")
     sources = (Path(__file__).parents[2] / "wizard").rglob("*.py")
-    assert not [path.name for path in sources if made.search(path.read_text(encoding="utf-8"))]
+    assert not [path.name for path in sources if pattern.search(path.read_text(encoding="utf-8"))]

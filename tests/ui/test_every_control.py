@@ -17,33 +17,33 @@ from wizard.model.text import Text
 from wizard.persistence.projects import read_project
 from wizard.ui.runtime.worker import Worker
 
-LONG_LIST = 15
-"""Of longer lists, such as countries and rules, only this many entries are selected."""
+MAX_LIST_ENTRIES = 15
+"""Only this many entries are selected in long lists, such as countries and rules."""
 
 
-class Walk:
+class ControlWalker:
     def __init__(self, person):
         self.person, self.project = person, person.session.project
         self.operated = Counter()
 
     def page(self, step):
-        """Operate the page's controls, those that a tab, fold or answer reveals first."""
+        """Operate the page's controls, depth-first into those that a tab, section or answer reveals."""
         self.person.go(step)
         self.settle()
         self.explore(step, set(), self.project)
 
     def explore(self, step, seen, project):
-        found = [key for key in self.controls() if key not in seen]
-        seen.update(found)
+        new_keys = [key for key in self.controls() if key not in seen]
+        seen.update(new_keys)
         # Tabs hide controls, so they come last.
-        for key in sorted(found, key=lambda key: key[1].startswith("tab-")):
+        for key in sorted(new_keys, key=lambda key: key[1].startswith("tab-")):
             if (control := self.controls().get(key)) is None:
                 continue
             self.operate(control)
             if self.person.window.view.step is not step:
                 self.person.go(step)
-            # Only forms are followed into a changed project: results would offer new buttons without end.
-            if step in {known.id for known in WIZARD_STEPS[:-2]} and project is self.project:
+            # Recurse into a changed project only on form pages: result pages would offer new buttons endlessly.
+            if step in {spec.id for spec in WIZARD_STEPS[:-2]} and project is self.project:
                 self.explore(step, seen, self.person.session.project)
             self.person.session.apply_change(project, Text("Undo"))
             self.settle()
@@ -51,19 +51,19 @@ class Walk:
                 self.explore(step, seen, project)
 
     def controls(self):
-        page, counts, found = self.person.window.view.stack.currentWidget(), Counter(), {}
+        page, counts, by_key = self.person.window.view.stack.currentWidget(), Counter(), {}
         for control in (*page.findChildren(QComboBox), *page.findChildren(QAbstractButton)):
             if control.isVisible() and control.isEnabled():
                 name = (type(control).__name__, control.objectName(), control.accessibleName())
                 counts[name] += 1
-                found[*name, counts[name]] = control
-        return found
+                by_key[*name, counts[name]] = control
+        return by_key
 
     def operate(self, control):
         self.operated[isinstance(control, QComboBox)] += 1
         keys = [Qt.Key.Key_Space]
         if isinstance(control, QComboBox):
-            keys = [Qt.Key.Key_Home] + [Qt.Key.Key_Down] * min(control.count() - 1, LONG_LIST)
+            keys = [Qt.Key.Key_Home] + [Qt.Key.Key_Down] * min(control.count() - 1, MAX_LIST_ENTRIES)
         control.setFocus()
         for key in keys:
             if isValid(control):
@@ -79,7 +79,9 @@ class Walk:
     def settle(self):
         self.person.wait()
         session, workers = self.person.session, self.person.window.findChildren(Worker)
-        assert wait_while(lambda: session.explorer.running or any(isValid(one) and one.busy for one in workers))
+        assert wait_while(
+            lambda: session.explorer.running or any(isValid(worker) and worker.busy for worker in workers)
+        )
         self.person.rest()
 
 
@@ -96,20 +98,20 @@ def test_no_control_raises(person, caplog, example, mode):
     person.session.open(change_terms(read_project(EXAMPLE.with_stem(example)), vendor="Example Systems"), None)
     person.session.set_plain(plain=mode == "plain")
     person.wait()
-    menus = QTimer(person.window, interval=50)
-    menus.timeout.connect(choose_from_menu)
-    menus.start()
-    walk = Walk(person)
+    menu_timer = QTimer(person.window, interval=50)
+    menu_timer.timeout.connect(choose_from_menu)
+    menu_timer.start()
+    walker = ControlWalker(person)
     try:
         for step in WIZARD_STEPS:
-            walk.page(step.id)
+            walker.page(step.id)
     finally:
-        menus.stop()
+        menu_timer.stop()
     person.session.set_order(kinds=("pdf", "xlsx"))
     person.press("Ctrl+E")
     person.wait()
     assert person.answers.reports == []
     assert [record for record in caplog.records if record.levelno >= logging.ERROR] == []
     assert person.window.exports.written_files[0].read_bytes().startswith(b"%PDF")
-    assert walk.operated[True] > 5
-    assert walk.operated[False] > 50
+    assert walker.operated[True] > 5
+    assert walker.operated[False] > 50

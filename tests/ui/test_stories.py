@@ -1,4 +1,4 @@
-"""Stories of people at the window, with the real engine and real files behind it."""
+"""User scenarios in the window, with the real engine and real files."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QCheckBox, QPushButton
 
-from tests.importers.books import HEAD, guest, workbook
+from tests.importers.books import VINFO_HEADER, guest_row, write_workbook
 from tests.ui import fakes
-from tests.ui.pages.test_modes import answer, pick
-from tests.ui.pages.test_start import drop
+from tests.ui.pages.test_modes import choose_answer, choose_application_size
+from tests.ui.pages.test_start import drop_files
 from tests.ui.person import Person
 from wizard.app import build_services
 from wizard.cli import main
@@ -32,39 +32,39 @@ DAY = date(2026, 11, 22)
 
 @pytest.fixture
 def sit_down(open_window: OpenWindow, tmp_path: Path) -> Callable[..., Person]:
-    """Start the program as it is installed."""
+    """Return a function that starts the application with the real services."""
 
-    def make(**answers: object) -> Person:
-        behind = replace(build_services(), today=lambda: DAY)
-        behind.preferences.set("seen", "all")
-        person = open_window(behind, fakes.Answers(leaving=UnsavedChoice.DISCARD, **answers))
+    def start_app(**answers: object) -> Person:
+        services = replace(build_services(), today=lambda: DAY)
+        services.preferences.set("seen", "all")
+        person = open_window(services, fakes.Answers(leaving=UnsavedChoice.DISCARD, **answers))
         person.window.show_start()
         return person
 
-    return make
+    return start_app
 
 
-def price(person: Person) -> str:
+def displayed_price(person: Person) -> str:
     person.wait()
     return person.window.view.panel.price.text()
 
 
 def test_the_presales_call(sit_down: Callable[..., Person], tmp_path: Path) -> None:
-    """During the call: a template, then what the customer says, each with its effect, and back again."""
+    """Start from a template, enter the customer's changes, check the effect of each, and undo one."""
     person = sit_down(saving=tmp_path / "call.json")
     person.click(person.found(QPushButton, "template-vmware-replacement"))
     person.fill("customer.name", "Beispielwerk & Söhne <GmbH>")
-    first = price(person)
+    initial_price = displayed_price(person)
     person.go(StepId.WORKLOAD)
     person.cell("workload.groups", 0, 1, "60")
-    more = price(person)
-    assert more != first
+    price_with_more_vms = displayed_price(person)
+    assert price_with_more_vms != initial_price
     person.fill("workload.growth_percent_per_year", "25")
-    grown = price(person)
-    assert grown != more
+    price_with_growth = displayed_price(person)
+    assert price_with_growth != price_with_more_vms
     # "No, forget the growth."
     person.press("Ctrl+Z")
-    assert price(person) == more
+    assert displayed_price(person) == price_with_more_vms
     assert "Undone: Growth per year" in person.window.view.status.text()
     person.go(StepId.AVAILABILITY)
     person.fill("availability.node_failures", "2")
@@ -81,27 +81,29 @@ def test_the_presales_call(sit_down: Callable[..., Person], tmp_path: Path) -> N
     assert not person.answers.reports
 
 
-def test_the_lay_customer(sit_down: Callable[..., Person], tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Alone, once, and without a term; the partner gets a file that sizes to the same arrangement."""
+def test_self_assessment_by_a_non_technical_customer(
+    sit_down: Callable[..., Person], tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """The customer answers unaided and without jargon; the saved file sizes to the same topology."""
     person = sit_down(saving=tmp_path / "self.json")
     person.click(person.found(QPushButton, "self-assessment"))
     person.fill("customer.name", "Gasthaus Zum Beispiel")
-    answer(person, "people", "about 25")
+    choose_answer(person, "people", "about 25")
     for step in WIZARD_STEPS[1:7]:
         person.click(person.window.view.next_button)
         assert person.window.view.step is step.id
         if step.id is StepId.WORKLOAD:
-            pick(person, "files", "about 2 TB")
-            pick(person, "erp", "up to 10 people")
+            choose_application_size(person, "files", "about 2 TB")
+            choose_application_size(person, "erp", "up to 10 people")
         for card in person.window.view.stack.currentWidget().findChildren(QuestionCard):
             if card.isVisible() and card.question.id not in ("growth", "downtime"):
-                answer(person, card.question.id, "I don’t know")
+                choose_answer(person, card.question.id, "I don’t know")
     person.go(StepId.AVAILABILITY)
-    answer(person, "downtime", "a few minutes")
+    choose_answer(person, "downtime", "a few minutes")
     person.wait()
     person.go(StepId.RECOMMENDATION)
-    words = person.words()
-    assert "If a server fails, work resumes after about" in words
+    text = person.words()
+    assert "If a server fails, work resumes after about" in text
     assert not person.window.view.panel.isVisible()
     person.go(StepId.OFFER)
     person.click(person.found(QPushButton, "hand-over"))
@@ -113,24 +115,24 @@ def test_the_lay_customer(sit_down: Callable[..., Person], tmp_path: Path, capsy
 
 
 def test_an_inventory_of_3000_guests(sit_down: Callable[..., Person], tmp_path: Path) -> None:
-    """Dropped onto the window, read beside it, counted with and without what is off, found by the filter."""
-    rows = [guest(f"vm{n:04}", 2 + n % 4 * 2, 4096 * (1 + n % 6), 40960 * (1 + n % 9)) for n in range(2990)]
-    off = HEAD.index("Powerstate")
+    """Drop the file, import it in the background, toggle powered-off VMs, and filter the table."""
+    rows = [guest_row(f"vm{n:04}", 2 + n % 4 * 2, 4096 * (1 + n % 6), 40960 * (1 + n % 9)) for n in range(2990)]
+    power_column = VINFO_HEADER.index("Powerstate")
     for n in range(10):
-        row = guest(f"old{n}", 4, 8192, 102400)
-        row[off] = "poweredOff"
+        row = guest_row(f"old{n}", 4, 8192, 102400)
+        row[power_column] = "poweredOff"
         rows.append(row)
-    path = workbook(tmp_path / "large.xlsx", {"vInfo": [HEAD, *rows]})
+    path = write_workbook(tmp_path / "large.xlsx", {"vInfo": [VINFO_HEADER, *rows]})
     person = sit_down()
-    drop(person, path)
+    drop_files(person, path)
     person.qtbot.waitUntil(lambda: not person.window.files.busy, timeout=60_000)
     person.wait()
     assert person.window.view.step is StepId.WORKLOAD
     assert person.step(StepId.WORKLOAD).note == "3,000 VMs"
     assert "3,000 rows read, 3,000 VMs included." in person.words()
-    off_box = person.found(QCheckBox, "include-off")
-    assert off_box.text() == "Include the 10 powered-off VMs"
-    off_box.setFocus()
+    powered_off_box = person.found(QCheckBox, "include-off")
+    assert powered_off_box.text() == "Include the 10 powered-off VMs"
+    powered_off_box.setFocus()
     person.press("Space")
     person.wait()
     assert person.step(StepId.WORKLOAD).note == "2,990 VMs"
@@ -146,28 +148,28 @@ def test_an_inventory_of_3000_guests(sit_down: Callable[..., Person], tmp_path: 
     assert not person.answers.reports
 
 
-def test_an_inventory_that_says_nothing_of_storage(sit_down: Callable[..., Person], tmp_path: Path) -> None:
-    """What no guest states is asked for once; the answer is kept when they are counted in another way."""
-    rows = [guest(f"vm{n}", provisioned=None, used=None) for n in range(4)]
-    rows[3][HEAD.index("Powerstate")] = "poweredOff"
-    path = workbook(tmp_path / "silent.xlsx", {"vInfo": [HEAD, *rows]})
+def test_inventory_without_storage_prompts_for_a_disk_size(sit_down: Callable[..., Person], tmp_path: Path) -> None:
+    """A value missing from every guest is requested once, and kept when the import options change."""
+    rows = [guest_row(f"vm{n}", provisioned=None, used=None) for n in range(4)]
+    rows[3][VINFO_HEADER.index("Powerstate")] = "poweredOff"
+    path = write_workbook(tmp_path / "silent.xlsx", {"vInfo": [VINFO_HEADER, *rows]})
     person = sit_down(figures=["much", "100 GiB"])
-    drop(person, path)
+    drop_files(person, path)
     person.qtbot.waitUntil(lambda: not person.window.files.busy, timeout=60_000)
     person.wait()
     (_, first), (_, second) = person.answers.confirmed
     assert "no VM has a value for storage" in first[0]
     assert "“much” is not a valid size" in second[-1]
     assert {group.disk for group in person.session.project.workload.groups} == {100 * GIB}
-    off = person.found(QCheckBox, "include-off")
-    assert off.text() == "Include the powered-off VM"
-    person.click(off)
+    powered_off_box = person.found(QCheckBox, "include-off")
+    assert powered_off_box.text() == "Include the powered-off VM"
+    person.click(powered_off_box)
     person.wait()
     assert person.step(StepId.WORKLOAD).note == "3 VMs"
     assert len(person.answers.confirmed) == 2
-    # Who does not know leaves everything as it is.
+    # Cancelling the prompt leaves the project unchanged.
     before = person.session.project
-    drop(person, path)
+    drop_files(person, path)
     person.click(person.found(QPushButton, "question-guests-1"))
     person.click(person.found(QPushButton, "list-take"))
     person.wait()
@@ -177,7 +179,7 @@ def test_an_inventory_that_says_nothing_of_storage(sit_down: Callable[..., Perso
 
 
 def test_the_hospital_with_two_sites(sit_down: Callable[..., Person]) -> None:
-    """Two houses and a witness: what the round-trip time allows, and what it does not."""
+    """With two buildings and a witness, the round-trip time decides whether a stretch cluster is possible."""
     person = sit_down()
     person.click(person.found(QPushButton, "template-two-sites"))
     person.fill("customer.name", "Musterklinikum Irgendwo")
@@ -190,8 +192,8 @@ def test_the_hospital_with_two_sites(sit_down: Callable[..., Person]) -> None:
     assert person.window.view.panel.topology.text() == str(TOPOLOGY_LABELS[Topology.STRETCH_CEPH])
     person.cell("site_links", 0, 2, "40")
     person.wait()
-    judged = {one.id: one for one in person.session.assessment.topologies}
-    reasons = " ".join(str(reason.text) for reason in judged[Topology.STRETCH_CEPH].reasons)
+    topologies = {topology.id: topology for topology in person.session.assessment.topologies}
+    reasons = " ".join(str(reason.text) for reason in topologies[Topology.STRETCH_CEPH].reasons)
     assert "40" in reasons
     person.press("Ctrl+Z")
     person.wait()
@@ -202,7 +204,7 @@ def test_the_hospital_with_two_sites(sit_down: Callable[..., Person]) -> None:
 
 
 def test_the_corrupted_file(sit_down: Callable[..., Person], tmp_path: Path) -> None:
-    """A file that half arrived: what is wrong is said, what is open stays, and the copy before it opens."""
+    """A truncated file reports its error, the open project is kept, and the backup opens."""
     path = tmp_path / "offer.json"
     person = sit_down(saving=path, opening=path)
     person.click(person.found(QPushButton, "template-branch-shop"))
@@ -223,7 +225,7 @@ def test_the_corrupted_file(sit_down: Callable[..., Person], tmp_path: Path) -> 
     person.press("Ctrl+O")
     person.wait()
     assert person.session.project.title == "First"
-    # On the start page the broken file is named, and can be taken off the list.
+    # The start page reports the corrupt file, which can be removed from the recent list.
     person.press("Ctrl+N")
     start = person.window.start_page
     start.recent_list.setCurrentRow(
@@ -234,7 +236,7 @@ def test_the_corrupted_file(sit_down: Callable[..., Person], tmp_path: Path) -> 
 
 
 def test_the_german_user_on_a_small_laptop(sit_down: Callable[..., Person], tmp_path: Path) -> None:
-    """1366×768, German, with the keyboard: commas, export, and not one English word of ours on the way."""
+    """Use the keyboard in German at 1366×768: decimal commas, export, and no untranslated text."""
     person = sit_down(directory=tmp_path / "angebot")
     person.window.resize(1366, 768)
     person.session.set_language("de")
@@ -256,8 +258,8 @@ def test_the_german_user_on_a_small_laptop(sit_down: Callable[..., Person], tmp_
     assert str(person.session.project.budget.net) == "95000.50"
     person.press("Ctrl+8")
     person.wait()
-    words = person.words() + person.words(person.window.view.panel)
-    assert "The " not in words
+    text = person.words() + person.words(person.window.view.panel)
+    assert "The " not in text
     person.press("Ctrl+E")
     person.qtbot.waitUntil(
         lambda: person.window.exports.written_files is not None or bool(person.answers.shown_faults), timeout=60_000

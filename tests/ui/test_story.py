@@ -1,4 +1,4 @@
-"""The whole line at the window: an inventory, nine steps, two files; all figures are those of ``size --json``."""
+"""End to end in the window: an inventory, nine steps, two files; all figures match ``size --json``."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ import pypdfium2
 import pytest
 from PySide6.QtWidgets import QPushButton, QTableView
 
-from tests.importers.books import HEAD, guest, workbook
+from tests.importers.books import VINFO_HEADER, guest_row, write_workbook
 from tests.ui import fakes
 from tests.ui.person import Person
 from wizard.app import build_services
@@ -26,26 +26,26 @@ from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import ENGLISH
 
 DAY = date(2026, 11, 22)
-VOICE = Formatter(ENGLISH, "EUR")
+FORMATTER = Formatter(ENGLISH, "EUR")
 
 
 @pytest.fixture
 def inventory(tmp_path: Path) -> Path:
-    rows = [guest(f"app{n:02}", 4, 16384, 102400) for n in range(30)]
-    rows += [guest(f"db{n}", 8, 65536, 512000) for n in range(4)]
-    template = [*guest("golden")[:2], True, *guest("golden")[3:]]
-    return workbook(tmp_path / "RVTools_export.xlsx", {"vInfo": [HEAD, *rows, template]})
+    rows = [guest_row(f"app{n:02}", 4, 16384, 102400) for n in range(30)]
+    rows += [guest_row(f"db{n}", 8, 65536, 512000) for n in range(4)]
+    template = [*guest_row("golden")[:2], True, *guest_row("golden")[3:]]
+    return write_workbook(tmp_path / "RVTools_export.xlsx", {"vInfo": [VINFO_HEADER, *rows, template]})
 
 
 @pytest.fixture
 def person(open_window: Callable[..., Person], inventory: Path, tmp_path: Path) -> Person:
-    behind = replace(build_services(), today=lambda: DAY)
+    services = replace(build_services(), today=lambda: DAY)
     answers = fakes.Answers(importing=[inventory], directory=tmp_path / "offer", saving=tmp_path / "project.json")
-    return open_window(behind, answers)
+    return open_window(services, answers)
 
 
-def walk(person: Person) -> None:
-    """Answer the steps one after the other with Next, as in a first talk with a customer."""
+def complete_wizard(person: Person) -> None:
+    """Fill in the steps in order using Next, as in a first customer meeting."""
     person.fill("title", "VMware replacement")
     person.fill("customer.name", "Müller & Söhne <GmbH>")
     person.fill("customer.country", "AT")
@@ -71,24 +71,26 @@ def walk(person: Person) -> None:
     person.wait()
 
 
-def assessment_of(path: Path, capsysbinary: pytest.CaptureFixture[bytes]) -> dict[str, Any]:
-    """Return what ``size --json`` says about the saved project."""
+def assess_with_cli(path: Path, capsysbinary: pytest.CaptureFixture[bytes]) -> dict[str, Any]:
+    """Return the output of ``size --json`` for the saved project."""
     capsysbinary.readouterr()
     assert main(["size", str(path), "--json", "--on", DAY.isoformat()]) == 0
-    made: dict[str, Any] = json.loads(capsysbinary.readouterr().out)
-    return made
+    assessment: dict[str, Any] = json.loads(capsysbinary.readouterr().out)
+    return assessment
 
 
-def test_from_an_inventory_to_the_two_files(
+def test_inventory_to_pdf_and_workbook_matches_the_cli(
     person: Person, tmp_path: Path, capsysbinary: pytest.CaptureFixture[bytes]
 ) -> None:
-    walk(person)
+    complete_wizard(person)
     assert person.window.view.step is StepId.RECOMMENDATION
     assert person.step(StepId.WORKLOAD).note == "34 VMs"
     person.press("Ctrl+S")
-    made = assessment_of(tmp_path / "project.json", capsysbinary)
-    design = next(one["design"] for one in made["topologies"] if one["id"] == made["recommended"])
-    check_panel(person, made, design)
+    assessment = assess_with_cli(tmp_path / "project.json", capsysbinary)
+    design = next(
+        topology["design"] for topology in assessment["topologies"] if topology["id"] == assessment["recommended"]
+    )
+    check_panel(person, assessment, design)
     person.click(person.window.view.next_button)
     person.wait()
     check_bill(person, design)
@@ -100,36 +102,39 @@ def test_from_an_inventory_to_the_two_files(
     check_files(person, tmp_path / "offer", design)
 
 
-def check_panel(person: Person, made: dict[str, Any], design: dict[str, Any]) -> None:
+def check_panel(person: Person, assessment: dict[str, Any], design: dict[str, Any]) -> None:
     compute, storage = design["compute"], design["storage"]
-    assert person.window.view.panel.topology.text() == str(TOPOLOGY_LABELS[made["recommended"]])
-    assert person.figure("nodes") == str(sum(n["count"] for n in design["nodes"] if n["role"] == "compute"))
+    assert person.window.view.panel.topology.text() == str(TOPOLOGY_LABELS[assessment["recommended"]])
+    assert person.figure("nodes") == str(sum(node["count"] for node in design["nodes"] if node["role"] == "compute"))
     cores = f"{compute['cores_needed_after_failure']} of {compute['cores_after_failure']}"
     assert person.figure("cores") == cores
     memory = compute["memory_needed_after_failure_bytes"], compute["memory_after_failure_bytes"]
-    assert person.figure("memory") == " of ".join(VOICE.size(size) for size in memory)
-    assert person.figure("storage") == f"{VOICE.size(storage['needed_bytes'])} of {VOICE.size(storage['usable_bytes'])}"
+    assert person.figure("memory") == " of ".join(FORMATTER.size(size) for size in memory)
+    assert (
+        person.figure("storage")
+        == f"{FORMATTER.size(storage['needed_bytes'])} of {FORMATTER.size(storage['usable_bytes'])}"
+    )
     assert person.figure("ports") == str(design["ports_per_node"])
-    assert person.window.view.panel.price.text() == VOICE.money(Decimal(design["price"]["total_net"]))
-    words = person.words()
-    for one in made["topologies"]:
-        assert str(TOPOLOGY_LABELS[one["id"]]) in words
-        assert all(reason["text"] in words for reason in one["reasons"])
+    assert person.window.view.panel.price.text() == FORMATTER.money(Decimal(design["price"]["total_net"]))
+    text = person.words()
+    for topology in assessment["topologies"]:
+        assert str(TOPOLOGY_LABELS[topology["id"]]) in text
+        assert all(reason["text"] in text for reason in topology["reasons"])
 
 
 def check_bill(person: Person, design: dict[str, Any]) -> None:
     bill = next(view for view in person.window.view.stack.currentWidget().findChildren(QTableView) if view.isVisible())
     model = bill.model()
-    shown = [[model.index(row, column).data() for column in (0, 2, 4)] for row in range(model.rowCount())]
+    displayed = [[model.index(row, column).data() for column in (0, 2, 4)] for row in range(model.rowCount())]
     lines = [
-        [line["position"], VOICE.number(line["quantity"]), ENGLISH.money(Decimal(line["net"]))]
+        [line["position"], FORMATTER.number(line["quantity"]), ENGLISH.money(Decimal(line["net"]))]
         for line in design["bill"]
     ]
-    assert sorted(shown) == sorted(lines)
+    assert sorted(displayed) == sorted(lines)
 
 
 def check_files(person: Person, folder: Path, design: dict[str, Any]) -> None:
-    pdf, book = (next(folder.glob(f"*.{ending}")) for ending in ("pdf", "xlsx"))
+    pdf, book = (next(folder.glob(f"*.{extension}")) for extension in ("pdf", "xlsx"))
     assert str(pdf) in person.words()
     assert str(book) in person.words()
     total = Decimal(design["price"]["total_net"])
@@ -144,8 +149,8 @@ def check_files(person: Person, folder: Path, design: dict[str, Any]) -> None:
     assert float(total) in [cell for cell in cells if isinstance(cell, int | float)]
 
 
-def test_what_is_undone_is_sized_again(person: Person) -> None:
-    walk(person)
+def test_undo_triggers_resizing(person: Person) -> None:
+    complete_wizard(person)
     before = person.window.view.panel.price.text()
     person.press("Ctrl+2")
     person.fill("workload.years", "10")
@@ -156,8 +161,8 @@ def test_what_is_undone_is_sized_again(person: Person) -> None:
     assert person.window.view.panel.price.text() == before
 
 
-def test_a_project_that_asks_too_much_says_so(person: Person) -> None:
-    walk(person)
+def test_exceeded_budget_is_reported(person: Person) -> None:
+    complete_wizard(person)
     person.go(StepId.BUDGET)
     person.fill("budget.net", "1000")
     person.wait()

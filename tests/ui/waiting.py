@@ -1,4 +1,4 @@
-"""Waits in the event loop and sleeps while there is nothing to do: whoever spins takes the processor from the work."""
+"""Wait in the event loop and sleep while idle; busy-waiting would take CPU time from background work."""
 
 from __future__ import annotations
 
@@ -7,19 +7,19 @@ from collections.abc import Callable
 from PySide6.QtCore import QDeadlineTimer, QEventLoop, QTimer
 from PySide6.QtWidgets import QApplication
 
-_LOOK_MS = 5
-"""Work beside the window may end without an event: so often it is looked for."""
+_POLL_MS = 5
+"""Polling interval; background work may finish without posting an event."""
 
 
-def wait_while(busy: Callable[[], bool], most_ms: int = 60_000) -> bool:
-    """Let the window work until it is at rest; tell whether it came to that."""
+def wait_while(busy: Callable[[], bool], timeout_ms: int = 60_000) -> bool:
+    """Run the event loop while ``busy`` returns true; return False on timeout."""
     QApplication.processEvents()
     if not busy():
         return True
-    deadline, loop = QDeadlineTimer(most_ms), QEventLoop()
-    alarm = QTimer(interval=_LOOK_MS)
-    alarm.timeout.connect(loop.quit)
-    alarm.start()
+    deadline, loop = QDeadlineTimer(timeout_ms), QEventLoop()
+    timer = QTimer(interval=_POLL_MS)
+    timer.timeout.connect(loop.quit)
+    timer.start()
     while busy() and not deadline.hasExpired():
         loop.exec()
     return not busy()

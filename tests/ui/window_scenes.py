@@ -1,4 +1,4 @@
-"""What a window shows beside its steps: the tabs of the offer, and the cards and dialogs that open over it."""
+"""Window states beyond the steps: the offer's tabs, popups and dialogs."""
 
 from __future__ import annotations
 
@@ -30,13 +30,17 @@ from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.glossary import GlossaryButton, GlossaryPopup
 
-_LATE = datetime(2026, 11, 22, 9, 41, 7, tzinfo=UTC)
-_DETAILS = 'Traceback (most recent call last):\n  File "wizard/flow/guided/steps.py", line 41, in problems\nKeyError: 4'
-_UNREADABLE = b'{"format": "rackwright-project/1", "sites": [{"name": ""}], "workload": {"groups": [{"count": -4}]}}'
+_SAVED_AT = datetime(2026, 11, 22, 9, 41, 7, tzinfo=UTC)
+_TRACEBACK = (
+    'Traceback (most recent call last):\n  File "wizard/flow/guided/steps.py", line 41, in problems\nKeyError: 4'
+)
+_INVALID_PROJECT = (
+    b'{"format": "rackwright-project/1", "sites": [{"name": ""}], "workload": {"groups": [{"count": -4}]}}'
+)
 
 
-def views(window: MainWindow) -> Iterator[str]:
-    """Show everything that a step has, one after the other: each tab with its folds open, in both views of an offer."""
+def show_step_views(window: MainWindow) -> Iterator[str]:
+    """Show each view of the current step: diagrams, or each tab with sections expanded in both offer views."""
     page = window.view.stack.currentWidget()
     if isinstance(page, RecommendationPage) and page.diagrams.isVisible():
         for key in ("rack", "topology"):
@@ -49,27 +53,27 @@ def views(window: MainWindow) -> Iterator[str]:
     for view in ("customer", "internal"):
         window.session.view = view
         page.refresh()
-        for key in [key for key, made in page.tab_buttons.items() if not made.isHidden()]:
+        for key in [key for key, button in page.tab_buttons.items() if not button.isHidden()]:
             page.show_tab(key)
-            for fold in page.findChildren(CollapsibleSection):
-                if fold.isVisible():
-                    fold.button.setChecked(True)
+            for section in page.findChildren(CollapsibleSection):
+                if section.isVisible():
+                    section.button.setChecked(True)
             yield f"{key} {view}"
     window.session.view = "customer"
     page.show_tab("bill")
 
 
-def cards(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
-    """Open what is opened over the window, and close it again."""
-    yield from _why(window)
-    yield from _terms(window)
-    yield from _guide(window)
-    yield from _left(window)
-    yield from _boxes(window)
-    yield from lists(window)
+def show_overlays(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+    """Open, yield and close each popup and dialog."""
+    yield from _explanation_popups(window)
+    yield from _glossary_popups(window)
+    yield from _guide_pages(window)
+    yield from _recovery_start_page(window)
+    yield from _message_boxes(window)
+    yield from show_import_review(window)
 
 
-SERVERS = {
+SERVER_LISTS = {
     "en": "Server\tCPU now\tCPU planned\tRAM (GB)\tDisk (GB)\tRemark\n"
     "DC01\t2\t2\t8\t80\tsign-in\nFILE01\t2\t4\t16\t2,400\tall departments\nERP-DB\t4\t8\t96\t900\tgrows\n"
     "Total\t8\t14\t120\t3,380\t\n",
@@ -77,24 +81,28 @@ SERVERS = {
     "DC01\t2\t2\t8\t80\tAnmeldung\nFILE01\t2\t4\t16\t2.400\talle Abteilungen\nERP-DB\t4\t8\t96\t900\twächst\n"
     "Summe\t8\t14\t120\t3.380\t\n",
 }
-"""A list that leaves one question open."""
+"""A machine list that raises one import question, per language."""
 
 
-def lists(window: MainWindow) -> Iterator[tuple[str, ImportReviewDialog]]:
-    """Ask how a list reads, and show it once that is answered."""
-    lines = [line.split("\t") for line in SERVERS[i18n.current_language().code[:2]].splitlines()]
-    found = PastedTable(lines, {"vcpus": ()}).as_machine_list(i18n.current_language())
-    assert found is not None
-    dialog = window.files.open_review_dialog(found, 3)
+def show_import_review(window: MainWindow) -> Iterator[tuple[str, ImportReviewDialog]]:
+    """Yield the import review dialog before and after its question is answered."""
+    lines = [line.split("\t") for line in SERVER_LISTS[i18n.current_language().code[:2]].splitlines()]
+    machine_list = PastedTable(lines, {"vcpus": ()}).as_machine_list(i18n.current_language())
+    assert machine_list is not None
+    dialog = window.files.open_review_dialog(machine_list, 3)
     QApplication.processEvents()
     yield "list-open", dialog
-    dialog.show_machines(found.reread(found.choose_answer(found.open_questions[0], found.open_questions[0].choices[1])))
+    dialog.show_machines(
+        machine_list.reread(
+            machine_list.choose_answer(machine_list.open_questions[0], machine_list.open_questions[0].choices[1])
+        )
+    )
     QApplication.processEvents()
     yield "list-answered", dialog
     dialog.reject()
 
 
-def _why(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+def _explanation_popups(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     window.show_project(StepId.WORKLOAD)
     QApplication.processEvents()
     for key in ("nodes", "storage", "price"):
@@ -106,19 +114,19 @@ def _why(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
             figure.click()
 
 
-def _terms(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+def _glossary_popups(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     window.show_project(StepId.STORAGE)
     QApplication.processEvents()
-    shown = [one for one in window.findChildren(GlossaryButton) if one.isVisible()]
-    if shown:
-        most = max(shown, key=lambda one: len(one.terms))
-        card = GlossaryPopup(most.terms, most)
-        card.open_below(most)
+    buttons = [button for button in window.findChildren(GlossaryButton) if button.isVisible()]
+    if buttons:
+        fullest = max(buttons, key=lambda button: len(button.terms))
+        card = GlossaryPopup(fullest.terms, fullest)
+        card.open_below(fullest)
         yield "term", card
         card.close()
 
 
-def _guide(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+def _guide_pages(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     for page in ("keys", "glossary", "offer"):
         window._show_guide(page)
         QApplication.processEvents()
@@ -127,8 +135,8 @@ def _guide(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
         window.guide.close()
 
 
-def _left(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
-    recovery = RecoveryCopy(saved_at=_LATE, project=sample.project())
+def _recovery_start_page(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+    recovery = RecoveryCopy(saved_at=_SAVED_AT, project=sample.project())
     window.show_start()
     window.session.services.recent.remember(Path("Musterwerk GmbH, VMware replacement 2027.rackwright.json"))
     window.start_page.refresh([OrphanedAutosave(Path(), recovery, QLockFile(""))], can_go_back=True)
@@ -138,42 +146,42 @@ def _left(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
 
 
 def _fault_lines() -> tuple[str, ...]:
-    """Return what is said about a file that cannot be read, in the language of the window."""
+    """Return the error lines for an invalid project file, in the UI language."""
     try:
-        read_project(Path("project.json"), _UNREADABLE)
+        read_project(Path("project.json"), _INVALID_PROJECT)
     except FileFault as fault:
         return error_lines(fault, i18n.current_language(), "project.json")
     raise AssertionError
 
 
-def _freezing(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
-    """Show the question before an offer is frozen."""
+def _freeze_dialogs(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+    """Show the confirmation dialog for freezing an offer."""
     title = tr("Freeze revision {label} of offer {number}?", label="A", number="AN-1")
-    frozen = tr("The offer’s content, number and date are then final. This cannot be undone.")
+    warning = tr("The offer’s content, number and date are then final. This cannot be undone.")
     for name, folder in (("freeze", Path("/offers/2026")), ("freeze-where", None)):
-        box = SendDialog(SendSummary(title, [], folder, lambda _: [frozen]), lambda _: None, window)
+        box = SendDialog(SendSummary(title, [], folder, lambda _: [warning]), lambda _: None, window)
         box.show()
         yield f"box-{name}", box
         box.close()
 
 
-def _boxes(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+def _message_boxes(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     """Show the message boxes without waiting for an answer."""
     dialogs, opened, lines = Dialogs(), [], _fault_lines()
 
-    def open_(box: QMessageBox) -> int:
+    def show_without_blocking(box: QMessageBox) -> int:
         opened.append(box)
         box.show()
         return 0
 
-    with patch.object(QMessageBox, "exec", open_):
+    with patch.object(QMessageBox, "exec", show_without_blocking):
         dialogs.ask_unsaved_changes(window, [f"{tr('Budget, net')}: ???"])
         dialogs.show_errors(window, "project.json", lines)
     for name, box in zip(("unsaved", "faults"), opened, strict=True):
         yield f"box-{name}", box
         box.close()
-    yield from _freezing(window)
-    report = BugReportDialog(_DETAILS, window)
+    yield from _freeze_dialogs(window)
+    report = BugReportDialog(_TRACEBACK, window)
     report.show()
     yield "box-report", report
     report.close()

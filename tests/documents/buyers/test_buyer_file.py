@@ -1,4 +1,4 @@
-"""A buyer's workbook with answers: no formula keeps an old result, and every other byte stays as it was."""
+"""Filling a buyer's workbook: stale formula results are removed and all other bytes are preserved."""
 
 import io
 import re
@@ -9,15 +9,15 @@ import openpyxl
 import pytest
 import xlsxwriter
 
-from tests.counting import lines_run
-from tests.documents.helpers import cells
-from tests.documents.office import recalculated
+from tests.counting import count_executed_lines
+from tests.documents.helpers import workbook_cells
+from tests.documents.office import recalculate_workbook
 from wizard.documents.buyers.book import with_full_recalculation
 from wizard.documents.buyers.file import fill_workbook
 from wizard.model.faults import FileFault
 
 SHEET = "Answers & more"
-STALE = {
+DEPENDENT_CELLS = {
     ("Answers & more", "D2"),
     ("Answers & more", "D3"),
     ("Points", "A1"),
@@ -27,8 +27,8 @@ STALE = {
     ("Points", "A5"),
     ("Points", "A8"),
 }
-"""Formulas that hang on the answers: beside them, through a name, a whole column, another formula, a text address."""
-FRESH = {("Answers & more", "E2"), ("Points", "A6"), ("Points", "A7"), ("Points", "A9")}
+"""Formulas that depend on the answers: directly or via a name, a whole column, another formula or INDIRECT."""
+INDEPENDENT_CELLS = {("Answers & more", "E2"), ("Points", "A6"), ("Points", "A7"), ("Points", "A9")}
 
 
 @pytest.fixture
@@ -55,20 +55,20 @@ def book(tmp_path: Path) -> bytes:
         ):
             points.write_formula(cell, formula, None, value)
         points.write_array_formula("A8:A8", f"{{=SUM(('{SHEET}'!C2:C3=\"yes\")*1)}}", None, 0)
-        points.insert_chart("D2", _chart(file))
-    return repacked(path.read_bytes(), {"xl/workbook.xml": (b' fullCalcOnLoad="1"', b"")})
+        points.insert_chart("D2", _build_chart(file))
+    return replace_in_parts(path.read_bytes(), {"xl/workbook.xml": (b' fullCalcOnLoad="1"', b"")})
 
 
-def repacked(content: bytes, changes: dict[str, tuple[bytes, bytes]]) -> bytes:
+def replace_in_parts(content: bytes, changes: dict[str, tuple[bytes, bytes]]) -> bytes:
     target = io.BytesIO()
     with zipfile.ZipFile(target, "w") as package:
-        for name, held in parts(content).items():
-            package.writestr(name, held.replace(*changes[name]) if name in changes else held)
+        for name, data in read_zip_parts(content).items():
+            package.writestr(name, data.replace(*changes[name]) if name in changes else data)
     return target.getvalue()
 
 
-def _chart(file: xlsxwriter.Workbook):  # type: ignore[no-untyped-def]
-    chart = file.add_chart({"type": "column"})
+def _build_chart(book: xlsxwriter.Workbook):  # type: ignore[no-untyped-def]
+    chart = book.add_chart({"type": "column"})
     chart.add_series({"values": f"='{SHEET}'!$D$2:$D$3"})
     return chart
 
@@ -76,28 +76,32 @@ def _chart(file: xlsxwriter.Workbook):  # type: ignore[no-untyped-def]
 ANSWERS = {(2, 2): "yes", (3, 2): "no <&> 🚀"}
 
 
-def parts(content: bytes) -> dict[str, bytes]:
+def read_zip_parts(content: bytes) -> dict[str, bytes]:
     with zipfile.ZipFile(io.BytesIO(content)) as package:
         return {name: package.read(name) for name in package.namelist()}
 
 
-def test_old_results_of_what_hangs_on_the_answers_are_gone_and_all_others_stay(book: bytes) -> None:
+def test_only_dependent_formulas_lose_their_cached_results(book: bytes) -> None:
     filled = fill_workbook(book, SHEET, ANSWERS)
-    before, after, formulas = cells(book), cells(filled.content), cells(filled.content, values=False)
-    for sheet, address in STALE:
+    before, after, formulas = (
+        workbook_cells(book),
+        workbook_cells(filled.content),
+        workbook_cells(filled.content, values=False),
+    )
+    for sheet, address in DEPENDENT_CELLS:
         assert address not in after[sheet], (sheet, address)
         assert formulas[sheet][address] is not None
-    for sheet, address in FRESH:
+    for sheet, address in INDEPENDENT_CELLS:
         assert after[sheet][address] == before[sheet][address]
-    assert filled.recalculated == len(STALE)
-    theirs, ours = cells(book, values=False), formulas
-    assert {key: value for key, value in ours["Points"].items() if key != "A8"} == {
-        key: value for key, value in theirs["Points"].items() if key != "A8"
+    assert filled.recalculated == len(DEPENDENT_CELLS)
+    original_formulas, filled_formulas = workbook_cells(book, values=False), formulas
+    assert {key: value for key, value in filled_formulas["Points"].items() if key != "A8"} == {
+        key: value for key, value in original_formulas["Points"].items() if key != "A8"
     }
 
 
-def test_every_byte_stays_but_answers_results_and_the_wish_to_be_computed(book: bytes) -> None:
-    old, new = parts(book), parts(fill_workbook(book, SHEET, ANSWERS).content)
+def test_only_answers_results_and_recalculation_flag_change(book: bytes) -> None:
+    old, new = read_zip_parts(book), read_zip_parts(fill_workbook(book, SHEET, ANSWERS).content)
     assert list(old) == list(new)
     assert {name for name in old if old[name] != new[name]} == {
         "xl/workbook.xml",
@@ -106,15 +110,19 @@ def test_every_byte_stays_but_answers_results_and_the_wish_to_be_computed(book: 
     }
     assert new["xl/workbook.xml"].replace(b' fullCalcOnLoad="1"', b"") == old["xl/workbook.xml"]
     assert b'fullCalcOnLoad="1"' in new["xl/workbook.xml"]
-    value = re.compile(rb"<v>[^<]*</v>")
-    assert value.sub(b"", new["xl/worksheets/sheet2.xml"]) == value.sub(b"", old["xl/worksheets/sheet2.xml"])
-    answers = re.compile(rb'<c r="C[23]"[^>]*?(?:/>|>.*?</c>)')
-    theirs, ours = (value.sub(b"", answers.sub(b"", each["xl/worksheets/sheet1.xml"])) for each in (old, new))
-    assert ours == theirs
+    value_pattern = re.compile(rb"<v>[^<]*</v>")
+    assert value_pattern.sub(b"", new["xl/worksheets/sheet2.xml"]) == value_pattern.sub(
+        b"", old["xl/worksheets/sheet2.xml"]
+    )
+    answer_pattern = re.compile(rb'<c r="C[23]"[^>]*?(?:/>|>.*?</c>)')
+    old_xml, new_xml = (
+        value_pattern.sub(b"", answer_pattern.sub(b"", parts["xl/worksheets/sheet1.xml"])) for parts in (old, new)
+    )
+    assert new_xml == old_xml
 
 
-def test_another_program_finds_the_new_results(book: bytes, tmp_path: Path) -> None:
-    after = cells(recalculated(fill_workbook(book, SHEET, ANSWERS).content, tmp_path))
+def test_libreoffice_computes_the_new_results(book: bytes, tmp_path: Path) -> None:
+    after = workbook_cells(recalculate_workbook(fill_workbook(book, SHEET, ANSWERS).content, tmp_path))
     assert [after["Points"].get(cell) for cell in ("A1", "A2", "A3", "A4", "A5", "A6", "A7", "A8")] == [
         5,
         1,
@@ -128,22 +136,22 @@ def test_another_program_finds_the_new_results(book: bytes, tmp_path: Path) -> N
 
 
 def test_without_an_answer_nothing_changes(book: bytes) -> None:
-    assert parts(fill_workbook(book, SHEET, {}).content) == parts(book)
+    assert read_zip_parts(fill_workbook(book, SHEET, {}).content) == read_zip_parts(book)
 
 
 def test_shared_formulas_are_followed_in_every_cell(book: bytes) -> None:
-    """Excel writes a formula that goes down a column once, and its further cells refer to it."""
-    sheet = parts(book)["xl/worksheets/sheet1.xml"]
-    made = re.sub(rb'(<c r="D2"[^>]*><f)>', rb'\1 t="shared" ref="D2:D3" si="0">', sheet)
-    made = re.sub(rb'(<c r="D3"[^>]*><f)>[^<]*</f>', rb'\1 t="shared" si="0"/>', made)
-    shared = repacked(book, {"xl/worksheets/sheet1.xml": (sheet, made)})
+    """Excel stores a filled-down formula once; the other cells refer to it."""
+    sheet = read_zip_parts(book)["xl/worksheets/sheet1.xml"]
+    shared_xml = re.sub(rb'(<c r="D2"[^>]*><f)>', rb'\1 t="shared" ref="D2:D3" si="0">', sheet)
+    shared_xml = re.sub(rb'(<c r="D3"[^>]*><f)>[^<]*</f>', rb'\1 t="shared" si="0"/>', shared_xml)
+    shared = replace_in_parts(book, {"xl/worksheets/sheet1.xml": (sheet, shared_xml)})
     filled = fill_workbook(shared, SHEET, {(3, 2): "yes"})
-    after = cells(filled.content)[SHEET]
+    after = workbook_cells(filled.content)[SHEET]
     assert "D3" not in after
     assert after["D2"] == 0, "it reads the other answer, which has not changed"
 
 
-CALC = b'<calcPr fullCalcOnLoad="1"/>'
+FULL_CALC_ELEMENT = b'<calcPr fullCalcOnLoad="1"/>'
 
 
 @pytest.mark.parametrize(
@@ -155,21 +163,24 @@ CALC = b'<calcPr fullCalcOnLoad="1"/>'
             b'<workbook><sheets/><calcPr fullCalcOnLoad="0" calcMode="manual"></calcPr><extLst/></workbook>',
             b'<workbook><sheets/><calcPr calcMode="manual" fullCalcOnLoad="1"></calcPr><extLst/></workbook>',
         ),
-        (b"<workbook><sheets/><extLst/></workbook>", b"<workbook><sheets/>" + CALC + b"<extLst/></workbook>"),
-        (b"<workbook>" + CALC + b"</workbook>", b"<workbook>" + CALC + b"</workbook>"),
+        (
+            b"<workbook><sheets/><extLst/></workbook>",
+            b"<workbook><sheets/>" + FULL_CALC_ELEMENT + b"<extLst/></workbook>",
+        ),
+        (b"<workbook>" + FULL_CALC_ELEMENT + b"</workbook>", b"<workbook>" + FULL_CALC_ELEMENT + b"</workbook>"),
     ],
 )
-def test_the_wish_stands_where_the_format_wants_it(given: bytes, expected: bytes) -> None:
+def test_recalculation_flag_is_inserted_in_schema_order(given: bytes, expected: bytes) -> None:
     assert with_full_recalculation(given) == expected
 
 
-def test_a_sheet_that_is_not_there_is_said(book: bytes) -> None:
+def test_missing_sheet_is_reported(book: bytes) -> None:
     with pytest.raises(FileFault):
         fill_workbook(book, "nowhere", ANSWERS)
 
 
-def test_thousands_of_formulas_are_followed_quickly(tmp_path: Path) -> None:
-    """Twice the formulas are twice the work, although each follows from the one before."""
+def test_dependency_tracing_scales_linearly(tmp_path: Path) -> None:
+    """Doubling the formulas only doubles the work, although each depends on the previous one."""
 
     def work(rows: int) -> int:
         path = tmp_path / "large.xlsx"
@@ -183,6 +194,6 @@ def test_thousands_of_formulas_are_followed_quickly(tmp_path: Path) -> None:
         assert filled.recalculated == 1 + 11
         book = openpyxl.load_workbook(io.BytesIO(filled.content))
         assert book["Long"][f"C{rows}"].value == f"=B{rows}+C{rows - 1}"
-        return lines_run(lambda: fill_workbook(content, "Long", answers))
+        return count_executed_lines(lambda: fill_workbook(content, "Long", answers))
 
     assert work(1_200) < 2.2 * work(600)

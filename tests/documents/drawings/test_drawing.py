@@ -1,4 +1,4 @@
-"""What stands in a scene is drawn where the scene has it, in its colour."""
+"""Scene shapes are drawn in the PDF at their position and in their colour."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import pypdfium2
 import pytest
 from reportlab.pdfgen.canvas import Canvas
 
-from tests.documents.pdf.test_tables import made
+from tests.documents.pdf.test_tables import build_parts_table
 from wizard.documents import fonts
 from wizard.documents.drawings.scene import PALETTE, Label, Line, Rect, Scene
 from wizard.documents.page_theme import TEXT_WIDTH, PageTheme
@@ -37,14 +37,14 @@ def page() -> pypdfium2.PdfPage:
     return pypdfium2.PdfDocument(target.getvalue())[0]
 
 
-def test_shapes_have_their_place_and_colour(page: pypdfium2.PdfPage) -> None:
+def test_shapes_have_their_position_and_colour(page: pypdfium2.PdfPage) -> None:
     picture = page.render(scale=1).to_pil().convert("RGB")
-    seen = {
-        place: "#{:02x}{:02x}{:02x}".format(*picture.getpixel(place))
-        for place in ((25, 15), (55, 25), (25, 35), (100, 20), (80, 20), (50, 60), (100, 80), (50, 80))
+    colours = {
+        point: "#{:02x}{:02x}{:02x}".format(*picture.getpixel(point))
+        for point in ((25, 15), (55, 25), (25, 35), (100, 20), (80, 20), (50, 60), (100, 80), (50, 80))
     }
     accent, red, blue, paper = (PALETTE[role].casefold() for role in ("accent", "red", "blue", "paper"))
-    assert seen == {
+    assert colours == {
         (25, 15): accent,
         (55, 25): accent,
         (25, 35): paper,
@@ -56,30 +56,30 @@ def test_shapes_have_their_place_and_colour(page: pypdfium2.PdfPage) -> None:
     }
 
 
-def test_words_begin_end_or_stand_around_their_place(page: pypdfium2.PdfPage) -> None:
+def test_labels_are_aligned_to_their_anchor(page: pypdfium2.PdfPage) -> None:
     text = page.get_textpage()
-    for words, share, down in (("start", 0.0, 20), ("middle", 0.5, 40), ("end", 1.0, 60)):
-        at = text.get_text_range().index(words)
-        left, bottom, _, _ = text.get_charbox(at)
-        right = text.get_charbox(at + len(words) - 1)[2]
+    for label, share, baseline in (("start", 0.0, 20), ("middle", 0.5, 40), ("end", 1.0, 60)):
+        start = text.get_text_range().index(label)
+        left, bottom, _, _ = text.get_charbox(start)
+        right = text.get_charbox(start + len(label) - 1)[2]
         assert left + (right - left) * share == pytest.approx(150, abs=0.8)
-        assert right - left == pytest.approx(fonts.measure_label(words, 8, "regular"), abs=1.2)
-        assert SCENE.height - bottom == pytest.approx(down, abs=0.5)
+        assert right - left == pytest.approx(fonts.measure_label(label, 8, "regular"), abs=1.2)
+        assert SCENE.height - bottom == pytest.approx(baseline, abs=0.5)
 
 
-def test_cells_of_a_table_stand_side_by_side_and_rows_below_each_other() -> None:
+def test_table_cells_are_laid_out_in_rows_and_columns() -> None:
     target = io.BytesIO()
     canvas = Canvas(target, (500, 200))
-    rows = made(2)
+    rows = build_parts_table(2)
     height = rows.wrap(TEXT_WIDTH, 200)[1]
     rows.drawOn(canvas, 10, 150 - height)
     canvas.save()
     text = pypdfium2.PdfDocument(target.getvalue())[0].get_textpage()
-    said = text.get_text_range()
-    boxes = {words: text.get_charbox(said.index(words)) for words in ("Part", "Net", "part 0", "900.00", "part 1")}
-    end = text.get_charbox(said.index("900.00") + 5)[2]
+    page_text = text.get_text_range()
+    boxes = {cell: text.get_charbox(page_text.index(cell)) for cell in ("Part", "Net", "part 0", "900.00", "part 1")}
+    end = text.get_charbox(page_text.index("900.00") + 5)[2]
     assert boxes["Part"][0] == pytest.approx(boxes["part 0"][0], abs=1)
     assert 10 < boxes["part 0"][0] < 30
     assert boxes["part 0"][0] < boxes["900.00"][0] < end < 10 + TEXT_WIDTH
-    assert end == pytest.approx(text.get_charbox(said.index("Net") + 2)[2], abs=1), "figures end below their head"
+    assert end == pytest.approx(text.get_charbox(page_text.index("Net") + 2)[2], abs=1), "figures end below their head"
     assert boxes["Part"][1] > boxes["part 0"][1] > boxes["part 1"][1] > 150 - height

@@ -1,4 +1,4 @@
-"""Drawings: every word within its place, no two boxes over each other, whatever the design and the names."""
+"""Drawings: labels stay within bounds and boxes do not overlap, for any design and any names."""
 
 from dataclasses import replace
 from decimal import Decimal
@@ -26,25 +26,25 @@ from wizard.model.project import Project, SiteLink
 from wizard.model.text import ENGLISH, Text
 from wizard.persistence.languages import language
 
-VOICE = Formatter(ENGLISH, "EUR")
+FORMATTER = Formatter(ENGLISH, "EUR")
 
 
-def extent(label: Label) -> tuple[float, float]:
+def horizontal_extent(label: Label) -> tuple[float, float]:
     width = fonts.measure_label(label.text, label.size, label.weight)
     start = {"start": label.x, "middle": label.x - width / 2, "end": label.x - width}[label.anchor]
     return start, start + width
 
 
-def check(scene: Scene) -> None:
-    labels = [(shape, *extent(shape)) for shape in scene.shapes if isinstance(shape, Label)]
+def assert_valid_layout(scene: Scene) -> None:
+    labels = [(shape, *horizontal_extent(shape)) for shape in scene.shapes if isinstance(shape, Label)]
     for label, left, right in labels:
         assert left >= -0.5, label
         assert right <= scene.width + 0.5, label
         assert label.size <= label.y <= scene.height, label
-    for index, (one, left, right) in enumerate(labels):
+    for index, (first, left, right) in enumerate(labels):
         for other, other_left, other_right in labels[index + 1 :]:
-            if abs(one.y - other.y) < min(one.size, other.size) * 0.8:
-                assert right <= other_left + 0.5 or other_right <= left + 0.5, (one, other)
+            if abs(first.y - other.y) < min(first.size, other.size) * 0.8:
+                assert right <= other_left + 0.5 or other_right <= left + 0.5, (first, other)
     for shape in scene.shapes:
         if isinstance(shape, Rect):
             assert shape.x >= -0.5, shape
@@ -53,82 +53,88 @@ def check(scene: Scene) -> None:
 
 @pytest.mark.parametrize("count", [*range(1, 13), 50])
 def test_any_number_of_nodes_fits(count: int) -> None:
-    check(topology_scene(sample.design(count), VOICE, fonts.measure_label))
+    assert_valid_layout(topology_scene(sample.design(count), FORMATTER, fonts.measure_label))
 
 
 @pytest.mark.parametrize("width", [150.0, 180.0])
 @pytest.mark.parametrize(
     "design",
-    [*map(sample.design, (1, 2, 3, 8, 9, 50)), sample.stretch(), sample.fleet(1), sample.fleet(5), sample.fleet(50)],
+    [
+        *map(sample.design, (1, 2, 3, 8, 9, 50)),
+        sample.stretch_design(),
+        sample.fleet(1),
+        sample.fleet(5),
+        sample.fleet(50),
+    ],
 )
 def test_a_sketch_fits_beside_its_figures(design: Design, width: float) -> None:
-    scene = sketch_scene(design, VOICE, fonts.measure_label, width)
-    check(scene)
+    scene = sketch_scene(design, FORMATTER, fonts.measure_label, width)
+    assert_valid_layout(scene)
     assert scene.height < 100
 
 
 @pytest.mark.parametrize(("count", "drawn"), [(8, 8), (9, 9), (12, 12), (50, 1)])
-def test_a_sketch_shows_every_node_that_has_room_and_counts_the_others(count: int, drawn: int) -> None:
-    scene = sketch_scene(sample.design(count), VOICE, fonts.measure_label, 180.0)
+def test_sketch_draws_all_nodes_if_they_fit_or_else_a_count(count: int, drawn: int) -> None:
+    scene = sketch_scene(sample.design(count), FORMATTER, fonts.measure_label, 180.0)
     nodes = [shape for shape in scene.shapes if isinstance(shape, Rect) and shape.fill == "accent-soft"]
     assert len(nodes) == drawn
     assert all(node.width >= 8 for node in nodes)
-    counted = [shape.text for shape in scene.shapes if isinstance(shape, Label)]
-    assert counted == ([] if drawn == count else [f"{count} ×"])
+    labels = [shape.text for shape in scene.shapes if isinstance(shape, Label)]
+    assert labels == ([] if drawn == count else [f"{count} ×"])
 
 
-@pytest.mark.parametrize("design", [sample.stretch(), sample.fleet(1), sample.fleet(5), sample.fleet(50)])
+@pytest.mark.parametrize("design", [sample.stretch_design(), sample.fleet(1), sample.fleet(5), sample.fleet(50)])
 def test_sites_fit(design: Design) -> None:
-    check(topology_scene(design, VOICE, fonts.measure_label))
+    assert_valid_layout(topology_scene(design, FORMATTER, fonts.measure_label))
 
 
 @pytest.mark.parametrize("name", sample.HOSTILE.values(), ids=sample.HOSTILE)
 def test_hostile_names_fit(name: str) -> None:
-    for base in (sample.design(5), sample.stretch(), sample.design(2)):
+    for base in (sample.design(5), sample.stretch_design(), sample.design(2)):
         nodes = tuple(
             replace(
-                n,
-                site=f"{name} {n.site}",
+                node,
+                site=f"{name} {node.site}",
                 cpu_text=name,
                 platform_text=name,
-                drives=tuple(replace(d, text=name) for d in n.drives),
+                drives=tuple(replace(drive, text=name) for drive in node.drives),
             )
-            for n in base.nodes
+            for node in base.nodes
         )
         networks = tuple(replace(network, name=f"{name} {i}") for i, network in enumerate(base.networks))
-        scene = topology_scene(replace(base, nodes=nodes, networks=networks), VOICE, fonts.measure_label)
-        check(scene)
+        scene = topology_scene(replace(base, nodes=nodes, networks=networks), FORMATTER, fonts.measure_label)
+        assert_valid_layout(scene)
 
 
-def plates(scene: Scene, start: str) -> list[HoverArea]:
-    return [area for area in scene.areas if area.description.startswith(start)]
+def find_hover_areas(scene: Scene, prefix: str) -> list[HoverArea]:
+    return [area for area in scene.areas if area.description.startswith(prefix)]
 
 
 @pytest.mark.parametrize("count", [1, 8, 9, 40, 60])
-def test_every_machine_is_drawn_as_high_as_it_is_in_the_rack(count: int) -> None:
-    scene = topology_scene(sample.design(count), VOICE, fonts.measure_label)
-    nodes, switches = plates(scene, "Node"), plates(scene, "Switch")
+def test_machine_height_matches_its_rack_units(count: int) -> None:
+    scene = topology_scene(sample.design(count), FORMATTER, fonts.measure_label)
+    nodes, switches = find_hover_areas(scene, "Node"), find_hover_areas(scene, "Switch")
     assert len(nodes) == count
     assert len(switches) == 2
     assert {area.height for area in nodes} == {2 * RACK_UNIT_HEIGHT}
     assert {area.height for area in switches} == {RACK_UNIT_HEIGHT}
-    assert {area.height for area in plates(scene, "Backup server")} == {2 * RACK_UNIT_HEIGHT}
-    for index, one in enumerate(scene.areas):
+    assert {area.height for area in find_hover_areas(scene, "Backup server")} == {2 * RACK_UNIT_HEIGHT}
+    for index, area in enumerate(scene.areas):
         for other in scene.areas[index + 1 :]:
-            beside = one.x + one.width <= other.x + 0.1 or other.x + other.width <= one.x + 0.1
-            assert beside or one.y + one.height <= other.y or other.y + other.height <= one.y, (one, other)
+            beside = area.x + area.width <= other.x + 0.1 or other.x + other.width <= area.x + 0.1
+            assert beside or area.y + area.height <= other.y or other.y + other.height <= area.y, (area, other)
 
 
 @pytest.mark.parametrize("count", [4, 21, 60])
 def test_a_site_has_as_many_racks_as_its_machines_fill(count: int) -> None:
     design = sample.design(count)
-    every = build_rack_elevations(design, VOICE)
-    mounted = [machine for rack in every for machine in rack.machines]
+    racks = build_rack_elevations(design, FORMATTER)
+    mounted = [machine for rack in racks for machine in rack.machines]
     assert sum(machine.units for machine in mounted) == 2 * count + 2 + 2
-    assert all(rack.units <= MAX_RACK_UNITS for rack in every)
-    assert len(every) == -(-(2 * count + 4) // MAX_RACK_UNITS)
-    scene = rack_scene(every, VOICE, fonts.measure_label, 480, len(every))
-    check(scene)
+    assert all(rack.units <= MAX_RACK_UNITS for rack in racks)
+    assert len(racks) == -(-(2 * count + 4) // MAX_RACK_UNITS)
+    scene = rack_scene(racks, FORMATTER, fonts.measure_label, 480, len(racks))
+    assert_valid_layout(scene)
     assert len(scene.areas) == len(mounted)
     assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL_SIZE
 
@@ -136,8 +142,8 @@ def test_a_site_has_as_many_racks_as_its_machines_fill(count: int) -> None:
 @pytest.mark.parametrize("count", [3, 12, 40])
 def test_every_port_of_a_node_has_its_square(count: int) -> None:
     design = sample.design(count)
-    scene = topology_scene(design, VOICE, fonts.measure_label)
-    for area in plates(scene, "Node"):
+    scene = topology_scene(design, FORMATTER, fonts.measure_label)
+    for area in find_hover_areas(scene, "Node"):
         key = f"node-{area.description.split(',')[0].removeprefix('Node ')}"
         cables = sum(link.count for link in design.links if key in link.ends)
         squares = [
@@ -152,129 +158,133 @@ def test_every_port_of_a_node_has_its_square(count: int) -> None:
         assert len(squares) == cables
 
 
-@pytest.mark.parametrize("design", [sample.design(40), sample.design(200), sample.stretch(), sample.fleet(50)])
-def test_a_picture_fits_its_page_and_no_text_is_smaller_than_the_smallest(design: Design) -> None:
-    scene = topology_scene(design, VOICE, fonts.measure_label)
+@pytest.mark.parametrize("design", [sample.design(40), sample.design(200), sample.stretch_design(), sample.fleet(50)])
+def test_diagram_fits_the_page_and_keeps_the_minimum_font_size(design: Design) -> None:
+    scene = topology_scene(design, FORMATTER, fonts.measure_label)
     assert scene.height <= MAX_SCENE_HEIGHT
     assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL_SIZE
 
 
-def test_what_has_no_room_is_grouped_and_the_picture_says_so() -> None:
-    words = "Identical machines and sites are drawn once, with their quantity."
-    small = topology_scene(sample.design(200), VOICE, fonts.measure_label)
+def test_machines_that_do_not_fit_are_grouped_with_a_note() -> None:
+    note = "Identical machines and sites are drawn once, with their quantity."
+    small = topology_scene(sample.design(200), FORMATTER, fonts.measure_label)
     texts = [shape.text for shape in small.shapes if isinstance(shape, Label)]
-    assert {"200 × Node", words} <= set(texts)
-    large = topology_scene(sample.design(200), VOICE, fonts.measure_label, 480, 5_000)
-    assert len(plates(large, "Node")) == 200
-    assert words not in [shape.text for shape in large.shapes if isinstance(shape, Label)]
+    assert {"200 × Node", note} <= set(texts)
+    large = topology_scene(sample.design(200), FORMATTER, fonts.measure_label, 480, 5_000)
+    assert len(find_hover_areas(large, "Node")) == 200
+    assert note not in [shape.text for shape in large.shapes if isinstance(shape, Label)]
 
 
-def test_what_has_room_when_it_stands_closer_is_not_grouped() -> None:
-    high = topology_scene(sample.design(8), VOICE, fonts.measure_label).height
-    closer = topology_scene(sample.design(8), VOICE, fonts.measure_label, max_height=high - 1)
-    assert closer.height < high
-    assert len(plates(closer, "Node")) == 8
-    assert not any("Identical machines" in shape.text for shape in closer.shapes if isinstance(shape, Label))
+def test_compact_spacing_is_tried_before_grouping() -> None:
+    height = topology_scene(sample.design(8), FORMATTER, fonts.measure_label).height
+    compact = topology_scene(sample.design(8), FORMATTER, fonts.measure_label, max_height=height - 1)
+    assert compact.height < height
+    assert len(find_hover_areas(compact, "Node")) == 8
+    assert not any("Identical machines" in shape.text for shape in compact.shapes if isinstance(shape, Label))
 
 
 def test_a_fleet_shows_its_sites_with_their_nodes() -> None:
-    scene = topology_scene(sample.fleet(5), VOICE, fonts.measure_label, 480, 5_000)
-    assert len(plates(scene, "Node")) == 10
+    scene = topology_scene(sample.fleet(5), FORMATTER, fonts.measure_label, 480, 5_000)
+    assert len(find_hover_areas(scene, "Node")) == 10
     texts = [shape.text for shape in scene.shapes if isinstance(shape, Label)]
     assert {f"Branch {n}" for n in range(5)} <= set(texts)
-    grouped = topology_scene(sample.fleet(50), VOICE, fonts.measure_label)
+    grouped = topology_scene(sample.fleet(50), FORMATTER, fonts.measure_label)
     assert "50 sites like Branch 0" in [shape.text for shape in grouped.shapes if isinstance(shape, Label)]
 
 
 def test_networks_differ_by_more_than_colour() -> None:
-    scene = topology_scene(sample.design(4), VOICE, fonts.measure_label)
+    scene = topology_scene(sample.design(4), FORMATTER, fonts.measure_label)
     drawn = {(shape.role, shape.dash) for shape in scene.shapes if isinstance(shape, Line) and shape.width > 1}
     assert len({dash for _, dash in drawn}) == len(drawn) > 2
 
 
-def test_words_say_what_hangs_on_which_switch() -> None:
-    words = topology_alt_text(build_topology_graph(sample.design(4), VOICE), VOICE)
-    assert "Node 1 to Node 4 (1 × AMD EPYC 9355P, 32 cores · 512 GiB, 6 × 7.68 TB NVMe)" in words
-    assert "Ceph: 2 × 25 Gbit/s to Switch 1, Switch 2" in words
-    assert words.count("Ceph:") == 1
-    sites = topology_alt_text(build_topology_graph(sample.fleet(7), VOICE), VOICE)
+def test_alt_text_describes_switch_connections() -> None:
+    alt_text = topology_alt_text(build_topology_graph(sample.design(4), FORMATTER), FORMATTER)
+    assert "Node 1 to Node 4 (1 × AMD EPYC 9355P, 32 cores · 512 GiB, 6 × 7.68 TB NVMe)" in alt_text
+    assert "Ceph: 2 × 25 Gbit/s to Switch 1, Switch 2" in alt_text
+    assert alt_text.count("Ceph:") == 1
+    sites = topology_alt_text(build_topology_graph(sample.fleet(7), FORMATTER), FORMATTER)
     assert sites.startswith("Branch 0 and 6 more sites: Two nodes, ZFS replication.")
 
 
 @pytest.mark.parametrize(("kinds", "end"), [(12, None), (13, "and 1 more site type.")])
-def test_words_name_twelve_kinds_of_sites(kinds: int, end: str | None) -> None:
+def test_alt_text_lists_at_most_twelve_site_types(kinds: int, end: str | None) -> None:
     fleet = sample.fleet(kinds)
     sites = tuple(
-        replace(one, design=sample.design(number, one.site)) for number, one in enumerate(fleet.per_site, start=1)
+        replace(site, design=sample.design(number, site.site)) for number, site in enumerate(fleet.per_site, start=1)
     )
-    words = topology_alt_text(build_topology_graph(replace(fleet, per_site=sites), VOICE), VOICE)
-    assert "Branch 11" in words
-    assert words.endswith(end) if end else "more site type" not in words
+    alt_text = topology_alt_text(build_topology_graph(replace(fleet, per_site=sites), FORMATTER), FORMATTER)
+    assert "Branch 11" in alt_text
+    assert alt_text.endswith(end) if end else "more site type" not in alt_text
 
 
 def test_cables_between_nodes_are_drawn_without_a_switch() -> None:
     links = tuple(
         sample.DiagramLink((f"node-{a}", f"node-{b}"), "ceph", 1, 25) for a in (1, 2, 3) for b in (1, 2, 3) if a < b
     )
-    scene = topology_scene(replace(sample.design(3), links=links), VOICE, fonts.measure_label)
-    check(scene)
+    scene = topology_scene(replace(sample.design(3), links=links), FORMATTER, fonts.measure_label)
+    assert_valid_layout(scene)
     arcs = [shape.points for shape in scene.shapes if isinstance(shape, Line) and len(shape.points) > 4]
     dots = {(shape.x + 1.3, shape.y + 1.3) for shape in scene.shapes if isinstance(shape, Rect) and shape.width == 2.6}
     ends = {end for arc in arcs for end in (arc[0], arc[-1])}
     assert ends
     assert all(any(abs(x - a) + abs(y - b) < 0.01 for a, b in dots) for x, y in ends), "each begins and ends at a port"
-    assert not plates(scene, "sw-")
+    assert not find_hover_areas(scene, "sw-")
     assert not any("switch" in shape.text for shape in scene.shapes if isinstance(shape, Label))
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_the_capacity_bar_is_true_to_scale(code: str) -> None:
     storage = sample.design().storage
-    voice = Formatter(language(code), "EUR")
-    scene = capacity_scene(storage, voice, fonts.measure_label)
-    check(scene)
-    bars = [s for s in scene.shapes if isinstance(s, Rect) and s.height == 20 and s.fill != "surface"]
+    formatter = Formatter(language(code), "EUR")
+    scene = capacity_scene(storage, formatter, fonts.measure_label)
+    assert_valid_layout(scene)
+    bars = [
+        shape for shape in scene.shapes if isinstance(shape, Rect) and shape.height == 20 and shape.fill != "surface"
+    ]
     assert [bar.width for bar in bars] == pytest.approx(
-        [480 * size / storage.raw_bytes for _, size, _, _ in capacity_segments(storage, voice)]
+        [480 * size / storage.raw_bytes for _, size, _, _ in capacity_segments(storage, formatter)]
     )
-    assert sum(size for _, size, _, _ in capacity_segments(storage, voice)) == storage.raw_bytes
+    assert sum(size for _, size, _, _ in capacity_segments(storage, formatter)) == storage.raw_bytes
 
 
 @pytest.mark.parametrize("width", [170.0, 260.0, 480.0])
-def test_the_words_below_the_capacity_bar_keep_within_its_width(width: float) -> None:
-    check(capacity_scene(sample.design().storage, VOICE, fonts.measure_label, width))
+def test_capacity_legend_fits_the_bar_width(width: float) -> None:
+    assert_valid_layout(capacity_scene(sample.design().storage, FORMATTER, fonts.measure_label, width))
 
 
-def test_storage_of_others_has_no_raw_capacity() -> None:
+def test_external_storage_is_drawn_without_raw_capacity() -> None:
     storage = replace(sample.design().storage, kind="external", raw_bytes=0, nominal_bytes=0)
-    check(capacity_scene(storage, VOICE, fonts.measure_label))
-    check(capacity_scene(replace(storage, usable_bytes=0, needed_bytes=0), VOICE, fonts.measure_label))
+    assert_valid_layout(capacity_scene(storage, FORMATTER, fonts.measure_label))
+    assert_valid_layout(
+        capacity_scene(replace(storage, usable_bytes=0, needed_bytes=0), FORMATTER, fonts.measure_label)
+    )
 
 
 def test_each_pool_has_a_bar_of_its_own() -> None:
-    one = sample.design().storage
-    pools = (replace(one, medium="flash"), replace(one, medium="disk", needed_bytes=one.usable_bytes // 2))
-    scene = capacity_scene(replace(one, pools=pools), VOICE, fonts.measure_label)
-    check(scene)
+    storage = sample.design().storage
+    pools = (replace(storage, medium="flash"), replace(storage, medium="disk", needed_bytes=storage.usable_bytes // 2))
+    scene = capacity_scene(replace(storage, pools=pools), FORMATTER, fonts.measure_label)
+    assert_valid_layout(scene)
     marks = [shape.points[0][0] for shape in scene.shapes if isinstance(shape, Line)]
-    assert marks == [pytest.approx(480 * pool.needed_bytes / one.raw_bytes) for pool in pools]
-    assert scene.height > 2 * capacity_scene(one, VOICE, fonts.measure_label).height
+    assert marks == [pytest.approx(480 * pool.needed_bytes / storage.raw_bytes) for pool in pools]
+    assert scene.height > 2 * capacity_scene(storage, FORMATTER, fonts.measure_label).height
 
 
 def test_sites_are_drawn_with_their_links() -> None:
     project = sample.project()
     scene = site_map_scene(project, ENGLISH, fonts.measure_label, 480)
-    check(scene)
+    assert_valid_layout(scene)
     texts = [shape.text for shape in scene.shapes if isinstance(shape, Label)]
     assert {"Vienna", "Graz", "Linz", "1.2 ms", "25 Gbit/s"} <= set(texts)
     unknown = project.model_copy(update={"site_links": (SiteLink(between=("Vienna", "Graz")),)})
     scene = site_map_scene(unknown, ENGLISH, fonts.measure_label, 480)
     assert "latency unknown" in [shape.text for shape in scene.shapes if isinstance(shape, Label)]
-    # Not by colour alone: a link whose time is not known is dashed as well.
+    # Colour is not the only cue: a link with unknown latency is also dashed.
     assert [shape.dash for shape in scene.shapes if isinstance(shape, Line)] == [(4, 3)]
 
 
-def test_twenty_sites_keep_within_the_page() -> None:
+def test_twenty_sites_fit_the_page() -> None:
     names = ["<b>Wien & Söhne</b> " + "lang " * 40, *(f"Branch {n}" for n in range(19))]
     sites = [{"name": name, "role": "branch"} for name in names]
     project = Project.model_validate(
@@ -285,34 +295,36 @@ def test_twenty_sites_keep_within_the_page() -> None:
             "site_links": [{"between": [names[0], name]} for name in names[1:]],
         }
     )
-    check(site_map_scene(project, ENGLISH, fonts.measure_label, 300))
+    assert_valid_layout(site_map_scene(project, ENGLISH, fonts.measure_label, 300))
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
-def test_what_moves_the_price_is_readable_and_keeps_within_its_place(code: str) -> None:
+def test_price_swing_chart_is_legible_and_within_bounds(code: str) -> None:
     swings = [
         PriceSwing("Number of VMs " * 9, Decimal("-123456789.00"), Decimal("98765432.10")),
         PriceSwing("Growth", None, Decimal(0)),
         PriceSwing("Disk", Decimal("-1.50"), None),
     ]
     scene = swing_scene(swings, Formatter(language(code), "EUR"), fonts.measure_label, 480)
-    check(scene)
+    assert_valid_layout(scene)
     assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL_SIZE
 
 
-def test_what_makes_it_cheaper_stands_at_the_left_whether_it_is_less_or_more_of_something() -> None:
+def test_price_decreases_are_always_drawn_on_the_left() -> None:
     swings = [PriceSwing("vCPUs per core", Decimal(3100), Decimal(-2620)), PriceSwing("VMs", Decimal(-50), Decimal(70))]
     scene = swing_scene(swings, Formatter(ENGLISH, "EUR"), fonts.measure_label, 480)
     middle = next(shape.points[0][0] for shape in scene.shapes if isinstance(shape, Line))
     bars = [shape for shape in scene.shapes if isinstance(shape, Rect) and shape.y > 10]
     left = [shape.x + shape.width <= middle for shape in bars]
     assert left == [False, True, True, False]
-    amounts = {one.text: one.x < middle for one in scene.shapes if isinstance(one, Label) and "EUR" in one.text}
+    amounts = {
+        shape.text: shape.x < middle for shape in scene.shapes if isinstance(shape, Label) and "EUR" in shape.text
+    }
     assert list(amounts.values()) == [False, True, True, False]
 
 
-def test_names_beside_each_other_go_on_two_lines_before_they_are_cut() -> None:
-    voice = Formatter(language("de"), "EUR")
+def test_adjacent_names_wrap_instead_of_being_truncated() -> None:
+    formatter = Formatter(language("de"), "EUR")
     ends = ["network", "site", *(f"sw-25g-48-{n}" for n in range(1, 6))]
     runs = [
         CableRun(n, "uplink", 25, "dac", Text("cable"), PortEnd("node-1", 1, n), PortEnd(end, port=n))
@@ -321,12 +333,12 @@ def test_names_beside_each_other_go_on_two_lines_before_they_are_cut() -> None:
     scene = cable_scene(
         runs,
         lambda key: {"network": "Vorhandenes Netz", "site": "Anderer Standort"}.get(key, key),
-        voice,
+        formatter,
         fonts.measure_label,
         440.0,
     )
     assert scene is not None
-    check(scene)
-    written = [shape.text for shape in scene.shapes if isinstance(shape, Label)]
-    assert {"Anderer", "Standort", "Vorhandenes", "Netz"} <= set(written)
-    assert not any("…" in text for text in written)
+    assert_valid_layout(scene)
+    labels = [shape.text for shape in scene.shapes if isinstance(shape, Label)]
+    assert {"Anderer", "Standort", "Vorhandenes", "Netz"} <= set(labels)
+    assert not any("…" in text for text in labels)

@@ -1,4 +1,4 @@
-"""An offer with everything that its first two pages can show."""
+"""Sample offers that use every element of the first two pages."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ CUSTOMER = {
     "tax_number": "ATU11111111",
     "country": "AT",
 }
-SAID = {
+PRINTED_TERMS = {
     "vendor": "Fiktiv Systemhaus GmbH",
     "address": "Beispielgasse 5\n0000 Nirgendwo",
     "tax_number": "ATU00000000",
@@ -32,7 +32,7 @@ SAID = {
     "warranty": "5 Jahre, Techniker am nächsten Arbeitstag",
 }
 TERMS: dict[str, Any] = {
-    **SAID,
+    **PRINTED_TERMS,
     "mode": "binding",
     "contact": {"name": "Max Beispiel", "phone": "+43 0000 00 00", "email": "max@fiktiv.example"},
     "discount_percent": 10,
@@ -45,19 +45,19 @@ TERMS: dict[str, Any] = {
 LETTERHEAD = Brand(letterhead=("Fiktiv Systemhaus GmbH",) * 6)
 
 
-def example(name: str, **parts: Any) -> Offer:
-    """Return the offer of an example in which some parts are others."""
-    given = json.loads(next(path for path in EXAMPLES if path.stem == name).read_text(encoding="utf-8"))
-    project, size = Project.model_validate(given | parts), bundled_sizer().size
+def example_offer(name: str, **overrides: Any) -> Offer:
+    """Build the offer for an example project with some top-level fields overridden."""
+    data = json.loads(next(path for path in EXAMPLES if path.stem == name).read_text(encoding="utf-8"))
+    project, size = Project.model_validate(data | overrides), bundled_sizer().size
     return build_full_offer(project, size(project, DAY), size, on=DAY)
 
 
-def binding(name: str = "small-company-ha", **terms: Any) -> Offer:
-    return replace(example(name, customer=CUSTOMER, offer=TERMS | terms), sendable=True)
+def binding_offer(name: str = "small-company-ha", **terms: Any) -> Offer:
+    return replace(example_offer(name, customer=CUSTOMER, offer=TERMS | terms), sendable=True)
 
 
-def crowded() -> Offer:
-    """Return an offer whose first page has no room for its picture."""
-    long = "Erfundene Dampfschifffahrts- und Hafenbetriebsgesellschaft mbH & Co. KG, Zweigniederlassung Süd"
-    customer = CUSTOMER | {"name": long, "reference": long}
-    return example("fleet", title=long, customer=customer, offer=TERMS | {"vendor": long})
+def crowded_offer() -> Offer:
+    """Return an offer whose first page has no room for its diagram."""
+    long_name = "Erfundene Dampfschifffahrts- und Hafenbetriebsgesellschaft mbH & Co. KG, Zweigniederlassung Süd"
+    customer = CUSTOMER | {"name": long_name, "reference": long_name}
+    return example_offer("fleet", title=long_name, customer=customer, offer=TERMS | {"vendor": long_name})

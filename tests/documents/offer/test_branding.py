@@ -1,4 +1,4 @@
-"""A partner's branding: his look and texts in the file, and a clear sentence about whatever is wrong with them."""
+"""Partner branding: its style and texts appear in the PDF, and errors in them are reported clearly."""
 
 import io
 from dataclasses import replace
@@ -23,38 +23,38 @@ from wizard.persistence.languages import language
 FONTS = asset_folder(AssetKind.RESOURCES) / "fonts"
 
 
-def text(words: str) -> Brand:
-    return Brand(texts={("en", "letter"): BrandFile("letter.txt", words.encode())})
+def brand_with_letter(template: str) -> Brand:
+    return Brand(texts={("en", "letter"): BrandFile("letter.txt", template.encode())})
 
 
-def picture(kind: str = "PNG", size: tuple[int, int] = (300, 80), mode: str = "RGBA") -> BrandFile:
+def logo_file(image_format: str = "PNG", size: tuple[int, int] = (300, 80), mode: str = "RGBA") -> BrandFile:
     target = io.BytesIO()
-    Image.new(mode, size, (200, 30, 30, 128)[: len(mode)]).save(target, kind)
+    Image.new(mode, size, (200, 30, 30, 128)[: len(mode)]).save(target, image_format)
     return BrandFile("logo.png", target.getvalue())
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_the_example_fills_letter_and_terms(code: str) -> None:
     brand = read_brand(asset_folder(AssetKind.TEMPLATES) / "brand")
-    words = pdf_text(pdf(sample.offer(), language(code), brand=brand))
-    assert {"en": "Thank you for your enquiry", "de": "vielen Dank für Ihre Anfrage"}[code] in words
-    assert {"en": "Payable within 30 days", "de": "Zahlbar innerhalb von 30 Tagen"}[code] in words
-    assert "Example Systems Ltd" in words
-    assert language(code).money(sample.offer().total_net) in words
+    text = pdf_text(pdf(sample.offer(), language(code), brand=brand))
+    assert {"en": "Thank you for your enquiry", "de": "vielen Dank für Ihre Anfrage"}[code] in text
+    assert {"en": "Payable within 30 days", "de": "Zahlbar innerhalb von 30 Tagen"}[code] in text
+    assert "Example Systems Ltd" in text
+    assert language(code).money(sample.offer().total_net) in text
 
 
 def test_colours_logo_and_fonts_are_in_the_file() -> None:
     brand = Brand(
         accent="#7A1F5C",
-        logo=picture(),
+        logo=logo_file(),
         regular=BrandFile("Company.ttf", (FONTS / "Inter-Medium.ttf").read_bytes()),
         semibold=BrandFile("Company-Bold.ttf", (FONTS / "Inter-Bold.ttf").read_bytes()),
     )
     with pikepdf.open(io.BytesIO(pdf(sample.offer(), ENGLISH, brand=brand))) as file:
         names = {
-            str(each["/BaseFont"])
-            for each in file.objects
-            if isinstance(each, pikepdf.Dictionary) and each.get("/Type") == "/Font"
+            str(obj["/BaseFont"])
+            for obj in file.objects
+            if isinstance(obj, pikepdf.Dictionary) and obj.get("/Type") == "/Font"
         }
         assert any("Inter-Bold" in name for name in names)
         assert len(file.pages[0].get_images()) == 1
@@ -65,10 +65,10 @@ def test_without_a_branding_nothing_changes() -> None:
     assert pdf(sample.offer(), ENGLISH, brand=Brand()) == pdf(sample.offer(), ENGLISH)
 
 
-def test_a_bid_has_no_own_terms() -> None:
+def test_bid_omits_the_partner_terms() -> None:
     brand = read_brand(asset_folder(AssetKind.TEMPLATES) / "brand")
-    words = pdf_text(pdf(replace(sample.offer(), mode="tender"), ENGLISH, brand=brand))
-    assert "Payable within 30 days" not in words
+    text = pdf_text(pdf(replace(sample.offer(), mode="tender"), ENGLISH, brand=brand))
+    assert "Payable within 30 days" not in text
 
 
 @pytest.mark.parametrize(
@@ -87,20 +87,22 @@ def test_a_bid_has_no_own_terms() -> None:
         ("fine\n{{ nobody }}\nfine", "letter.txt:2: 'nobody' is undefined"),
     ],
 )
-def test_a_bad_text_says_what_is_wrong(words: str, said: str) -> None:
+def test_invalid_template_is_reported(words: str, said: str) -> None:
     with pytest.raises(BrandError, match=said):
-        pdf(sample.offer(), ENGLISH, brand=text(words))
+        pdf(sample.offer(), ENGLISH, brand=brand_with_letter(words))
 
 
-def test_a_text_that_is_no_text() -> None:
+def test_non_utf8_template_is_rejected() -> None:
     brand = Brand(texts={("en", "letter"): BrandFile("letter.txt", b"\xff\xfe")})
     with pytest.raises(BrandError, match="not UTF-8"):
         pdf(sample.offer(), ENGLISH, brand=brand)
 
 
 @pytest.mark.parametrize("name", sample.HOSTILE.values(), ids=sample.HOSTILE)
-def test_a_hostile_name_is_only_words(name: str) -> None:
-    assert "Dear" in pdf_text(pdf(sample.offer(name), ENGLISH, brand=text("Dear {{ customer }} {{ title }}")))
+def test_hostile_name_is_treated_as_plain_text(name: str) -> None:
+    assert "Dear" in pdf_text(
+        pdf(sample.offer(name), ENGLISH, brand=brand_with_letter("Dear {{ customer }} {{ title }}"))
+    )
 
 
 @pytest.mark.parametrize(
@@ -108,7 +110,7 @@ def test_a_hostile_name_is_only_words(name: str) -> None:
     [
         (Brand(accent="#EEDD00"), "too light"),
         (Brand(logo=BrandFile("logo.png", b"no picture")), "logo.png: is not a PNG"),
-        (Brand(logo=picture(size=(5000, 5))), "larger than 4,000 pixels"),
+        (Brand(logo=logo_file(size=(5000, 5))), "larger than 4,000 pixels"),
         (
             Brand(regular=BrandFile("a.ttf", b"x"), semibold=BrandFile("b.ttf", b"x")),
             "a.ttf: is not an embeddable TrueType",
@@ -122,7 +124,7 @@ def test_a_hostile_name_is_only_words(name: str) -> None:
         ),
     ],
 )
-def test_a_bad_look_says_what_is_wrong(brand: Brand, said: str) -> None:
+def test_invalid_colour_logo_or_font_is_reported(brand: Brand, said: str) -> None:
     with pytest.raises(BrandError, match=said):
         pdf(sample.offer(), ENGLISH, brand=brand)
 
@@ -140,13 +142,13 @@ def test_a_bad_look_says_what_is_wrong(brand: Brand, said: str) -> None:
         ("[fonts]\nregular = 'a.ttf'", "semibold"),
     ],
 )
-def test_a_bad_file_says_what_is_wrong(toml: str, said: str, tmp_path: Path) -> None:
+def test_invalid_brand_toml_is_reported(toml: str, said: str, tmp_path: Path) -> None:
     (tmp_path / "brand.toml").write_text(toml, encoding="utf-8")
     with pytest.raises(FileFault, match=said):
         read_brand(tmp_path)
 
 
-def test_every_problem_is_named_with_its_place_and_line() -> None:
+def test_every_problem_is_reported_with_its_field_and_line() -> None:
     brand = Brand(
         accent="#FFEE00",
         ink="#AAAAAA",
@@ -158,12 +160,12 @@ def test_every_problem_is_named_with_its_place_and_line() -> None:
         },
     )
     sources = [offer_source(sample.offer(), language(code)) for code in ("de", "en")]
-    found = {problem.place: problem.line for problem in check_brand(brand, sources)}
-    assert found == {"accent": None, "ink": None, "logo": None, "fonts": None, "en.letter": 2, "de.terms": 1}
+    problem_lines = {problem.place: problem.line for problem in check_brand(brand, sources)}
+    assert problem_lines == {"accent": None, "ink": None, "logo": None, "fonts": None, "en.letter": 2, "de.terms": 1}
     assert list(check_brand(read_brand(asset_folder(AssetKind.TEMPLATES) / "brand"), sources)) == []
 
 
-def test_the_text_has_its_own_colours() -> None:
+def test_brand_text_colours_are_used() -> None:
     with pikepdf.open(io.BytesIO(pdf(sample.offer(), ENGLISH, brand=Brand(ink="#102030", quiet="#405060")))) as file:
         drawn = b"".join(page.Contents.read_bytes() for page in file.pages)
     assert b".062745 .12549 .188235 rg" in drawn

@@ -1,4 +1,4 @@
-"""Which chapters each document has, of an offer that has something to say in all of them."""
+"""The chapters of each edition, for an offer that has content for all of them."""
 
 from __future__ import annotations
 
@@ -24,50 +24,55 @@ from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project
 
 DAY = date(2026, 11, 22)
-ASKED = "request design storage compute network recovery backup drill growth"
-OFFER = f"glance scope bill sums changes running costing {ASKED} data findings assumptions"
+TECHNICAL_CHAPTERS = "request design storage compute network recovery backup drill growth"
+OFFER_CHAPTERS = f"glance scope bill sums changes running costing {TECHNICAL_CHAPTERS} data findings assumptions"
 CHAPTERS: dict[Edition, str] = {
-    "offer": f"{OFFER} prices",
-    "annex": f"{ASKED} assumptions calculations rules cabling search",
-    "complete": f"{OFFER} calculations rules cabling prices search",
-    "self-assessment": f"in-short glance {ASKED} sums findings assumptions",
+    "offer": f"{OFFER_CHAPTERS} prices",
+    "annex": f"{TECHNICAL_CHAPTERS} assumptions calculations rules cabling search",
+    "complete": f"{OFFER_CHAPTERS} calculations rules cabling prices search",
+    "self-assessment": f"in-short glance {TECHNICAL_CHAPTERS} sums findings assumptions",
 }
-BRAND = Brand(texts={("en", place): BrandFile(place, f"Own {place}".encode()) for place in BRAND_TEXT_KINDS})
+BRAND = Brand(texts={("en", kind): BrandFile(kind, f"Own {kind}".encode()) for kind in BRAND_TEXT_KINDS})
 
 
 @cache
-def offer(view: OfferView, mode: str = "tender") -> Offer:
-    """Return a bid after a revision that was sent."""
+def revised_offer(view: OfferView, mode: str = "tender") -> Offer:
+    """Return an offer, by default a bid, that was changed after a revision had been sent."""
     size = bundled_sizer().size
     project = positions.change_terms(read_project(PATHS["small-company-ha"]), vendor="Haus")
     sent = freeze_revision(project, make_offer(project, size(project, DAY), on=DAY, view="internal"), ENGLISH)
-    again = positions.change_terms(sent, discount_percent=Decimal(2), mode=mode)
-    return offer_with_drill_results(build_full_offer(again, size(again, DAY), size, on=DAY, view=view))
+    revised = positions.change_terms(sent, discount_percent=Decimal(2), mode=mode)
+    return offer_with_drill_results(build_full_offer(revised, size(revised, DAY), size, on=DAY, view=view))
 
 
-def chapters(document: Document) -> list[str]:
+def chapter_anchors(document: Document) -> list[str]:
     return [block.anchor for block in document.blocks if isinstance(block, Heading) and block.level == 1]
 
 
 @pytest.mark.parametrize("edition", CHAPTERS)
 def test_each_document_has_its_chapters_in_their_order(edition: Edition) -> None:
-    assert chapters(offer_document(offer("internal"), ENGLISH, edition=edition)) == CHAPTERS[edition].split()
+    assert (
+        chapter_anchors(offer_document(revised_offer("internal"), ENGLISH, edition=edition))
+        == CHAPTERS[edition].split()
+    )
 
 
-def test_only_a_bid_leaves_out_what_is_not_offered() -> None:
-    assert {"expansion", "topologies"} <= set(chapters(offer_document(offer("customer", "indication"), ENGLISH)))
+def test_indicative_offer_includes_expansion_and_topologies() -> None:
+    assert {"expansion", "topologies"} <= set(
+        chapter_anchors(offer_document(revised_offer("customer", "indication"), ENGLISH))
+    )
 
 
 def test_the_customers_documents_have_none_of_the_vendors_chapters() -> None:
-    ours = [one for one in CHAPTERS["complete"].split() if one not in ("costing", "search")]
-    assert chapters(offer_document(offer("customer"), ENGLISH)) == ours
+    expected = [chapter for chapter in CHAPTERS["complete"].split() if chapter not in ("costing", "search")]
+    assert chapter_anchors(offer_document(revised_offer("customer"), ENGLISH)) == expected
 
 
 @pytest.mark.parametrize("edition", CHAPTERS)
-def test_a_self_assessment_alone_says_above_all_that_it_binds_nobody(edition: Edition) -> None:
-    document = offer_document(offer("customer"), ENGLISH, edition=edition)
-    heads = [block.label for block in document.blocks if isinstance(block, NoteBlock)]
-    assert heads.count("Self-assessment, non-binding") == (edition == "self-assessment")
+def test_only_self_assessment_has_the_non_binding_note(edition: Edition) -> None:
+    document = offer_document(revised_offer("customer"), ENGLISH, edition=edition)
+    labels = [block.label for block in document.blocks if isinstance(block, NoteBlock)]
+    assert labels.count("Self-assessment, non-binding") == (edition == "self-assessment")
 
 
 @pytest.mark.parametrize(
@@ -80,7 +85,9 @@ def test_a_self_assessment_alone_says_above_all_that_it_binds_nobody(edition: Ed
         ("self-assessment", "indication", "introduction"),
     ],
 )
-def test_words_of_ones_own_stand_in_the_offer_and_terms_in_no_bid(edition: Edition, mode: str, places: str) -> None:
-    document = offer_document(offer("customer", mode), ENGLISH, edition=edition, brand=BRAND)
-    said = [block.text for block in document.blocks if isinstance(block, Paragraph) and block.text.startswith("Own ")]
-    assert said == [f"Own {place}" for place in places.split()]
+def test_brand_texts_depend_on_edition_and_mode(edition: Edition, mode: str, places: str) -> None:
+    document = offer_document(revised_offer("customer", mode), ENGLISH, edition=edition, brand=BRAND)
+    brand_texts = [
+        block.text for block in document.blocks if isinstance(block, Paragraph) and block.text.startswith("Own ")
+    ]
+    assert brand_texts == [f"Own {kind}" for kind in places.split()]

@@ -1,11 +1,11 @@
-"""What a buyer finds who reads closely, with another offer beside this one."""
+"""Details that a buyer checks when comparing this offer with another."""
 
 from dataclasses import replace
 
 import pytest
 
 from tests.documents.offer.test_reading import PATHS
-from tests.documents.test_examples import DAY, assessed
+from tests.documents.test_examples import DAY, assess_example
 from wizard.documents import fonts
 from wizard.documents.blocks import Figure, Paragraph
 from wizard.documents.drawings.scene import Label, Rect
@@ -20,88 +20,90 @@ from wizard.model.loads import Load, resource_loads
 from wizard.persistence.languages import language
 
 
-def source_of(name: str, code: str = "en") -> DocumentSource:
-    return offer_source(make_offer(*assessed(PATHS[name]), on=DAY), language(code))
+def example_source(name: str, code: str = "en") -> DocumentSource:
+    return offer_source(make_offer(*assess_example(PATHS[name]), on=DAY), language(code))
 
 
-def answers(source: DocumentSource) -> str:
-    return " ".join(one.text for one in comparison_chapter(source) if isinstance(one, Paragraph))
+def comparison_text(source: DocumentSource) -> str:
+    return " ".join(block.text for block in comparison_chapter(source) if isinstance(block, Paragraph))
 
 
-def test_the_answers_have_the_figures_of_the_design() -> None:
-    source = source_of("two-sites")
-    said, backup = answers(source), source.offer.design.backup
-    assert "You are buying 192 cores" in said, "tie-breaker and backup servers run no VMs"
-    assert "that leaves 156 for the VMs, which need 75. With 2 servers down, 78 cores remain." in said
-    assert "96.2 % of the cores" in said
+def test_comparison_states_the_design_figures() -> None:
+    source = example_source("two-sites")
+    text, backup = comparison_text(source), source.offer.design.backup
+    assert "You are buying 192 cores" in text, "tie-breaker and backup servers run no VMs"
+    assert "that leaves 156 for the VMs, which need 75. With 2 servers down, 78 cores remain." in text
+    assert "96.2 % of the cores" in text
     assert backup is not None
-    assert f"{source.formatter.minutes(backup.restore_all_minutes)} for all VMs" in said
-    assert "The memory slots are full" in said
+    assert f"{source.formatter.minutes(backup.restore_all_minutes)} for all VMs" in text
+    assert "The memory slots are full" in text
 
 
-def test_a_single_server_is_promised_no_reserve_for_its_failure() -> None:
-    assert "failure" not in answers(source_of("branch-shop"))
+def test_single_server_claims_no_failover_reserve() -> None:
+    assert "failure" not in comparison_text(example_source("branch-shop"))
 
 
-def test_a_reserve_that_is_not_for_all_vms_says_so() -> None:
-    assert "It covers only" in answers(source_of("small-company-ha"))
-    assert "It covers only" not in answers(source_of("two-sites"))
+def test_partial_failover_reserve_is_stated() -> None:
+    assert "It covers only" in comparison_text(example_source("small-company-ha"))
+    assert "It covers only" not in comparison_text(example_source("two-sites"))
 
 
-def test_an_extension_answers_what_it_knows() -> None:
-    said = answers(source_of("server-check"))
-    assert "of the memory" in said
-    assert "You are buying" not in said
+def test_extension_comparison_has_only_applicable_answers() -> None:
+    text = comparison_text(example_source("server-check"))
+    assert "of the memory" in text
+    assert "You are buying" not in text
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
 @pytest.mark.parametrize("name", ["two-sites", "fleet"])
-def test_devices_have_whole_names_that_no_port_touches(name: str, code: str) -> None:
-    source = source_of(name, code)
+def test_device_names_are_untruncated_and_clear_of_ports(name: str, code: str) -> None:
+    source = example_source(name, code)
     blocks = [*design_chapters(source), *cabling_chapter(source)]
     assert "sw-" not in repr(blocks)
-    shapes = next(one for one in blocks if isinstance(one, Figure)).scene.shapes
-    ports = [one for one in shapes if isinstance(one, Rect) and one.width == one.height < 3]
-    names = [one for one in shapes if isinstance(one, Label) and one.weight == "semibold"]
+    shapes = next(block for block in blocks if isinstance(block, Figure)).scene.shapes
+    ports = [shape for shape in shapes if isinstance(shape, Rect) and shape.width == shape.height < 3]
+    labels = [shape for shape in shapes if isinstance(shape, Label) and shape.weight == "semibold"]
     assert ports
-    assert "Switch 2" in [one.text for one in names]
-    for one in names:
-        assert "…" not in one.text
-        wide = fonts.measure_label(one.text, one.size, one.weight)
-        left = one.x - (wide / 2 if one.anchor == "middle" else 0)
-        above = [port for port in ports if left - port.width < port.x < left + wide]
-        assert not [port for port in above if one.y - one.size - port.height < port.y < one.y + 2], one.text
+    assert "Switch 2" in [label.text for label in labels]
+    for label in labels:
+        assert "…" not in label.text
+        width = fonts.measure_label(label.text, label.size, label.weight)
+        left = label.x - (width / 2 if label.anchor == "middle" else 0)
+        above = [port for port in ports if left - port.width < port.x < left + width]
+        assert not [port for port in above if label.y - label.size - port.height < port.y < label.y + 2], label.text
 
 
-def test_a_storage_system_is_a_device_where_it_is_bought() -> None:
+def test_storage_system_has_specifications_only_if_purchased() -> None:
     for name, units, drives in (("fleet", 2, 13), ("san-reuse", None, 0)):
-        source = source_of(name)
+        source = example_source(name)
         devices = build_topology_graph(source.offer.design, source.formatter).sites[0].devices
-        assert [(one.units, one.drives) for one in devices if "array" in one.keys] == [(units, drives)]
+        assert [(device.units, device.drives) for device in devices if "array" in device.keys] == [(units, drives)]
         assert ("Storage system: " in repr(list(machine_blocks(source)))) == bool(drives)
 
 
-def test_only_headquarters_lacks_a_copy_elsewhere() -> None:
-    (found,) = (one for one in source_of("fleet").offer.design.findings if one.rule == "backup.offsite_copies")
-    assert str(found.text).startswith("Headquarters: ")
+def test_only_headquarters_lacks_an_offsite_copy() -> None:
+    (finding,) = (
+        finding for finding in example_source("fleet").offer.design.findings if finding.rule == "backup.offsite_copies"
+    )
+    assert str(finding.text).startswith("Headquarters: ")
 
 
-def test_the_swiss_have_their_marks_in_the_names_of_parts() -> None:
+def test_part_names_use_swiss_number_separators() -> None:
     name = "SAS SSD 1.92TB for a storage system"
     assert "1.92 TB" in language("de", "CH").translate(name)
     assert "1,92 TB" in language("de", "AT").translate(name)
-    said = " ".join(language("de", "CH").messages.values())
-    assert "7’200 U/min" in said
-    assert "Ceph 19.2.3" in said
+    messages = " ".join(language("de", "CH").messages.values())
+    assert "7’200 U/min" in messages
+    assert "Ceph 19.2.3" in messages
 
 
-def test_where_few_vms_have_ha_everyday_operation_is_what_runs_out() -> None:
-    design = source_of("two-sites").offer.design
+def test_normal_load_is_the_limit_when_few_vms_have_ha() -> None:
+    design = example_source("two-sites").offer.design
     assert resource_loads(design)["cores"] == Load(75, 78, after_failure=True)
-    few = replace(design, compute=replace(design.compute, cores_needed_after_failure=5))
-    assert resource_loads(few)["cores"] == Load(75, 156)
+    few_ha_vms = replace(design, compute=replace(design.compute, cores_needed_after_failure=5))
+    assert resource_loads(few_ha_vms)["cores"] == Load(75, 156)
 
 
-def test_a_shop_needs_no_faster_ports_than_it_has() -> None:
-    said = [str(one.text) for one in source_of("branch-shop").offer.findings]
-    assert "These ports must be free in the existing network: 4 × 1 Gbit/s RJ45." in said
+def test_branch_shop_requires_only_gigabit_ports() -> None:
+    messages = [str(finding.text) for finding in example_source("branch-shop").offer.findings]
+    assert "These ports must be free in the existing network: 4 × 1 Gbit/s RJ45." in messages

@@ -1,12 +1,12 @@
-"""Whom the customer asks at the vendor's: on the cover, in the workbook, in texts of a branding."""
+"""The vendor's contact person on the cover, in the workbook and in branding texts."""
 
 import json
 
 import pytest
 
-from tests.documents.helpers import cells, pdf_text
+from tests.documents.helpers import pdf_text, workbook_cells
 from tests.documents.once import pdf, workbook
-from tests.documents.test_examples import DAY, EXAMPLES, assessed
+from tests.documents.test_examples import DAY, EXAMPLES, assess_example
 from wizard.flow.offers import make_offer
 from wizard.model.brand import Brand, BrandFile
 from wizard.model.commercial import VendorContact
@@ -18,38 +18,43 @@ PATH = next(path for path in EXAMPLES if path.stem == "branch-shop")
 ERIKA = VendorContact(name="Erika Beispiel", phone="+43 1 234 56", email="erika@example.org")
 
 
-def offer(contact: VendorContact, vendor: str = "Systemhaus Muster") -> Offer:
-    project, assessment = assessed(PATH)
+def offer_with_contact(contact: VendorContact, vendor: str = "Systemhaus Muster") -> Offer:
+    project, assessment = assess_example(PATH)
     terms = project.offer.model_copy(update={"vendor": vendor, "contact": contact})
     return make_offer(project.model_copy(update={"offer": terms}), assessment, on=DAY)
 
 
 @pytest.mark.parametrize(("code", "title"), [("en", "Your contact"), ("de", "Ihr Ansprechpartner")])
-def test_it_stands_on_the_cover_and_in_the_summary(code: str, title: str) -> None:
-    made = offer(ERIKA)
-    words = "Erika Beispiel · +43 1 234 56 · erika@example.org"
-    text = pdf_text(pdf(made, language(code)))
-    assert f"Systemhaus Muster {words.replace(' · ', ' ')}" in text
-    assert f"Systemhaus Muster ({words})" in text
-    summary = next(iter(cells(workbook(made, language(code))).values()))
-    assert {title, words} <= set(summary.values())
+def test_contact_appears_on_the_cover_and_in_the_summary(code: str, title: str) -> None:
+    offer = offer_with_contact(ERIKA)
+    contact_line = "Erika Beispiel · +43 1 234 56 · erika@example.org"
+    text = pdf_text(pdf(offer, language(code)))
+    assert f"Systemhaus Muster {contact_line.replace(' · ', ' ')}" in text
+    assert f"Systemhaus Muster ({contact_line})" in text
+    summary = next(iter(workbook_cells(workbook(offer, language(code))).values()))
+    assert {title, contact_line} <= set(summary.values())
 
 
-def test_what_is_not_named_is_not_said() -> None:
-    nobody, known = (pdf_text(pdf(offer(who), language("en"))) for who in (VendorContact(), VendorContact(phone="7 7")))
-    assert "please contact Systemhaus Muster." in nobody
-    assert "Systemhaus Muster (7 7)" in known
-    assert "please contact 7 7." in pdf_text(pdf(offer(VendorContact(phone="7 7"), vendor=""), language("en")))
+def test_empty_contact_fields_are_omitted() -> None:
+    no_contact, phone_only = (
+        pdf_text(pdf(offer_with_contact(contact), language("en")))
+        for contact in (VendorContact(), VendorContact(phone="7 7"))
+    )
+    assert "please contact Systemhaus Muster." in no_contact
+    assert "Systemhaus Muster (7 7)" in phone_only
+    assert "please contact 7 7." in pdf_text(
+        pdf(offer_with_contact(VendorContact(phone="7 7"), vendor=""), language("en"))
+    )
 
 
-def test_texts_name_it() -> None:
+def test_templates_can_use_the_contact_fields() -> None:
     template = b"Ask {{ vendor_contact }}, {{ vendor_phone }} or {{ vendor_email }}."
     brand = Brand(texts={("en", "letter"): BrandFile("letter.txt", template)})
-    text = pdf_text(pdf(offer(ERIKA), language("en"), brand=brand))
+    text = pdf_text(pdf(offer_with_contact(ERIKA), language("en"), brand=brand))
     assert "Ask Erika Beispiel, +43 1 234 56 or erika@example.org." in text
 
 
-def test_projects_of_before_name_nobody() -> None:
-    written = json.loads(PATH.read_text(encoding="utf-8"))
-    assert "contact" not in written.get("offer", {})
-    assert Project.model_validate(written).offer.contact == VendorContact()
+def test_older_projects_default_to_an_empty_contact() -> None:
+    data = json.loads(PATH.read_text(encoding="utf-8"))
+    assert "contact" not in data.get("offer", {})
+    assert Project.model_validate(data).offer.contact == VendorContact()

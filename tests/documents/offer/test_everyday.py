@@ -1,4 +1,4 @@
-"""What a design means in everyday words: each sentence where it is true, and the nearest case where another one is."""
+"""Plain-language consequences of a design: each sentence is tested with its nearest contrasting case."""
 
 from __future__ import annotations
 
@@ -12,16 +12,16 @@ from tests.documents.offer.test_known_offer import BACKUP
 from wizard.documents.offer.plain_language import describe_consequences
 
 DESIGN = sample.design()
-NO_RULE = replace(BACKUP, copy_rule=None)
-NO_MEDIA = replace(NO_RULE, tape=None, removable=None)
+BACKUP_WITHOUT_RULE = replace(BACKUP, copy_rule=None)
+BACKUP_WITHOUT_MEDIA = replace(BACKUP_WITHOUT_RULE, tape=None, removable=None)
 
 
-def said(**changes: object) -> list[str]:
+def consequence_texts(**changes: object) -> list[str]:
     return [str(text) for text in describe_consequences(replace(DESIGN, **changes))]
 
 
-def test_a_design_has_its_consequences() -> None:
-    assert said() == [
+def test_sample_design_consequences() -> None:
+    assert consequence_texts() == [
         "Your applications run on 4 servers.",
         "If a server fails, work resumes after about 3 minutes.",
         "Saved data is not lost.",
@@ -29,13 +29,13 @@ def test_a_design_has_its_consequences() -> None:
         "There is room for 36 TB of data, enough for the whole planning period including growth.",
         "In total, the equipment uses about 2,100 watts and takes up 14 rack units (4.45 cm each) in a server rack.",
     ]
-    assert said(nodes=sample.nodes(1))[0] == "Your applications run on one server."
+    assert consequence_texts(nodes=sample.nodes(1))[0] == "Your applications run on one server."
 
 
-def test_what_is_lost_and_when_work_goes_on() -> None:
+def test_data_loss_sentence_depends_on_the_rpo() -> None:
     recovery = replace(DESIGN.recovery, rto_minutes=None, rpo_minutes=None)
-    assert said(recovery=recovery)[1] == "Anything entered since the last backup is then lost."
-    assert said(recovery=replace(recovery, rpo_minutes=Fraction(15)))[1] == (
+    assert consequence_texts(recovery=recovery)[1] == "Anything entered since the last backup is then lost."
+    assert consequence_texts(recovery=replace(recovery, rpo_minutes=Fraction(15)))[1] == (
         "The most recent changes are lost: at most about 15 minutes of work."
     )
 
@@ -53,18 +53,21 @@ def test_what_is_lost_and_when_work_goes_on() -> None:
             {"backup": replace(BACKUP, copy_rule=replace(BACKUP.copy_rule, offsite=0))},
             "Backups that are taken off site are safe from fire.",
         ),
-        ({"backup": replace(NO_RULE, tape=None)}, "Backups that are taken off site are safe from fire."),
-        ({"backup": replace(NO_RULE, removable=None)}, "Backups that are taken off site are safe from fire."),
+        ({"backup": replace(BACKUP_WITHOUT_RULE, tape=None)}, "Backups that are taken off site are safe from fire."),
         (
-            {"backup": replace(NO_MEDIA, offsite_copy=replace(BACKUP.offsite_copy, mbps_stated=169))},
+            {"backup": replace(BACKUP_WITHOUT_RULE, removable=None)},
+            "Backups that are taken off site are safe from fire.",
+        ),
+        (
+            {"backup": replace(BACKUP_WITHOUT_MEDIA, offsite_copy=replace(BACKUP.offsite_copy, mbps_stated=169))},
             "A fire would also destroy the backups: an off-site copy needs an upload speed of 170 Mbit/s, and your "
             "Internet connection provides 169.",
         ),
         (
-            {"backup": replace(NO_MEDIA, offsite_copy=replace(BACKUP.offsite_copy, mbps_stated=170))},
+            {"backup": replace(BACKUP_WITHOUT_MEDIA, offsite_copy=replace(BACKUP.offsite_copy, mbps_stated=170))},
             "A fire would also destroy the backups.",
         ),
     ],
 )
-def test_what_a_fire_leaves(changes: dict[str, object], words: str) -> None:
-    assert said(**changes)[3] == words
+def test_fire_sentence_depends_on_offsite_protection(changes: dict[str, object], words: str) -> None:
+    assert consequence_texts(**changes)[3] == words

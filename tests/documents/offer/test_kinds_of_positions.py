@@ -1,4 +1,4 @@
-"""Positions of every kind on paper, with discounts on a line, a heading and the offer, worked out by hand."""
+"""Every position kind in the document, with line, group and offer discounts, against precomputed values."""
 
 from __future__ import annotations
 
@@ -9,13 +9,13 @@ from functools import cache
 import openpyxl
 import pytest
 
-from tests.documents.offer.test_known_offer import plain, under_headings
+from tests.documents.offer.test_known_offer import blocks_by_heading, with_plain_spaces
 from tests.documents.once import workbook
-from tests.flow.offer.test_sendable import offered, project
+from tests.flow.offer.test_sendable import binding_project_with, build_single_part_offer
 from wizard.documents.blocks import Block, KeyFigures, Table
 from wizard.model.text import ENGLISH
 
-OWN = (
+CUSTOM_POSITIONS = (
     {"id": "a", "text": "Work", "unit": "day", "quantity": 2, "unit_net": "900.00", "note": "by night"},
     {
         "id": "b",
@@ -43,7 +43,7 @@ OWN = (
     },
 )
 TERMS = {
-    "positions": OWN,
+    "positions": CUSTOM_POSITIONS,
     "discount_percent": 10,
     "groups": ({"group": "services", "discount_percent": 5},),
     "edits": ({"key": "nodes/srv-2u", "list_net": "120.00", "discount_percent": "25"},),
@@ -89,7 +89,7 @@ TABLES = {
         ),
         ("", "Subtotal 08, per year", "", "", "", "50.00"),
     ],
-    # An option brings its price less 5 % and 10 %; the alternative is 200.00 cheaper than the position.
+    # An option adds its price less 5 % and 10 %; the alternative is 200.00 cheaper than its base position.
     "options": [
         ("06.0020", "Remote · Alternative to 06.0010", "2", "day", "800.00", "1600.00", "-171.00"),
         ("06.0030", "Course · Option · VAT 7 %", "1", "each", "500.00", "500.00", "427.50"),
@@ -113,18 +113,18 @@ TABLES = {
 
 
 @cache
-def document() -> dict[str, list[Block]]:
-    return under_headings(offered(project(**TERMS), view="customer"))
+def customer_sections() -> dict[str, list[Block]]:
+    return blocks_by_heading(build_single_part_offer(binding_project_with(**TERMS), view="customer"))
 
 
 @pytest.mark.parametrize("anchor", TABLES)
-def test_each_kind_of_position_stands_where_it_counts(anchor: str) -> None:
-    table = next(block for block in document()[anchor] if isinstance(block, Table))
-    wanted = TABLES[anchor]
+def test_each_position_kind_appears_in_the_right_table(anchor: str) -> None:
+    table = next(block for block in customer_sections()[anchor] if isinstance(block, Table))
+    expected = TABLES[anchor]
     rows = [
         (row.cells[0], f"{row.cells[1]} · {row.note}", *row.cells[2:]) if row.note else row.cells for row in table.rows
     ]
-    assert [tuple(map(plain, cells)) for cells in rows] == wanted
+    assert [tuple(map(with_plain_spaces, cells)) for cells in rows] == expected
 
 
 COSTS = {
@@ -135,8 +135,8 @@ COSTS = {
     "life_years": 1,
     "today": ({"name": "Old", "per_year_net": "1000"}, {"name": "New disks", "once_net": "500", "in_year": 2}),
 }
-INTERNAL = {
-    # 2,100 W for 8,760 hours, twice for the room, at 0.50 are 18,396.00; what recurs is a tenth dearer in year 2.
+INTERNAL_TABLES = {
+    # 2,100 W × 8,760 h × PUE 2 at 0.50 per kWh is 18,396.00; recurring costs rise by 10 % in year 2.
     "running": [
         ("Hardware", "810.00", "0.00", "810.00"),
         ("Services and training", "1795.50", "0.00", "1795.50"),
@@ -150,7 +150,7 @@ INTERNAL = {
         ("Total, status quo", "1000.00", "1600.00", "2600.00"),
         ("Savings", "-20046.50", "-19495.10", "-39541.60"),
     ],
-    # Cost 100.00 each and sold for 90.00.
+    # Purchase price 100.00 each, selling price 90.00.
     "costing": [
         ("01.0010", "2U server, 24 × NVMe, 1 socket ▼", "10", "120.00", "100", "90.00", "-100.00", "-11.11", "-10.00"),
         ("06.0010", "Work", "2", "None", "None", "900.00", "None", "None", "None"),
@@ -164,19 +164,21 @@ INTERNAL = {
 
 
 @cache
-def internal() -> dict[str, list[Block]]:
-    return under_headings(offered(project(**TERMS, costs=COSTS, margin_floor_percent=10)))
+def internal_sections() -> dict[str, list[Block]]:
+    return blocks_by_heading(
+        build_single_part_offer(binding_project_with(**TERMS, costs=COSTS, margin_floor_percent=10))
+    )
 
 
-@pytest.mark.parametrize("anchor", INTERNAL)
-def test_what_it_costs_over_the_years_and_what_it_earns(anchor: str) -> None:
-    table = next(block for block in internal()[anchor] if isinstance(block, Table))
-    assert [tuple(map(plain, row.cells)) for row in table.rows] == INTERNAL[anchor]
+@pytest.mark.parametrize("anchor", INTERNAL_TABLES)
+def test_running_cost_and_margin_tables(anchor: str) -> None:
+    table = next(block for block in internal_sections()[anchor] if isinstance(block, Table))
+    assert [tuple(map(with_plain_spaces, row.cells)) for row in table.rows] == INTERNAL_TABLES[anchor]
 
 
-def test_the_margin_of_all_is_less_the_discounts() -> None:
-    figures = next(block for block in internal()["costing"] if isinstance(block, KeyFigures)).figures
-    assert [plain(f"{one.label}: {one.value} ({one.note})") for one in figures] == [
+def test_total_margin_is_net_of_discounts() -> None:
+    figures = next(block for block in internal_sections()["costing"] if isinstance(block, KeyFigures)).figures
+    assert [with_plain_spaces(f"{figure.label}: {figure.value} ({figure.note})") for figure in figures] == [
         "Cost, net: 1,000.00 EUR (Items without a known purchase price: 3)",
         "Revenue, net: 810.00 EUR (after all discounts)",
         "Margin: −190.00 EUR (−23.46 %, minimum 10 %)",
@@ -184,9 +186,11 @@ def test_the_margin_of_all_is_less_the_discounts() -> None:
 
 
 def test_the_summary_reads_each_discount_from_its_row_of_the_bill() -> None:
-    content = workbook(offered(project(**TERMS), view="customer"), ENGLISH)
+    content = workbook(build_single_part_offer(binding_project_with(**TERMS), view="customer"), ENGLISH)
     book = openpyxl.load_workbook(io.BytesIO(content))
     row = next(row for row in range(4, 40) if book["Bill"][f"H{row}"].value == 10)
     rows = [(str(name.value), str(amount.value)) for name, amount in book["Summary"]["A14:B30"]]
-    read = [(set(re.findall(r"Bill'!\$([A-Z]+\$\d+)", name)), amount) for name, amount in rows if "Discount" in name]
-    assert read == [({f"H${row}", f"L${row}"}, f"='Bill'!${column}${row}") for column in "JK"]
+    references = [
+        (set(re.findall(r"Bill'!\$([A-Z]+\$\d+)", name)), amount) for name, amount in rows if "Discount" in name
+    ]
+    assert references == [({f"H${row}", f"L${row}"}, f"='Bill'!${column}${row}") for column in "JK"]

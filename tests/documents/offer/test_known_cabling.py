@@ -1,4 +1,4 @@
-"""Cables and the load on them, as paper and workbook say it of a few cables that are known."""
+"""Cabling and network load in the document and the workbook, for a fixed set of cables."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import replace
 import openpyxl
 
 from tests.documents import sample
-from tests.documents.offer.test_known_offer import facts, under_headings
+from tests.documents.offer.test_known_offer import blocks_by_heading, fact_lines
 from tests.documents.once import workbook
 from wizard.documents.blocks import Table
 from wizard.model.assessment import Traffic
@@ -44,8 +44,8 @@ ROWS = [
 ]
 
 
-def test_each_cable_has_its_row_on_paper() -> None:
-    table = next(block for block in under_headings(OFFER)["cabling"] if isinstance(block, Table))
+def test_each_cable_has_a_row_in_the_document() -> None:
+    table = next(block for block in blocks_by_heading(OFFER)["cabling"] if isinstance(block, Table))
     assert [row.cells for row in table.rows] == ROWS
 
 
@@ -56,8 +56,8 @@ def test_the_workbook_counts_the_cables_of_each_kind() -> None:
     assert [row[8:] for row in rows] == [["DAC, 1 m", 1], ["DAC, 3 m", 2], ["Total", 3]]
 
 
-def test_the_load_on_the_network() -> None:
-    assert facts(under_headings(OFFER)["traffic"]) == [
+def test_network_load_figures_are_listed() -> None:
+    assert fact_lines(blocks_by_heading(OFFER)["traffic"]) == [
         "Minimum time to evacuate a node: 8 min (VMs, 25 Gbit/s)",
         "Memory to migrate: 400 GiB",
         "Data on a failed node: 7 TiB",

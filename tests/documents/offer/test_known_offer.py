@@ -1,6 +1,6 @@
-"""What a known offer says stands where it belongs, on paper and in the workbook.
+"""Each figure of a fixed offer appears in the right place in the document and the workbook.
 
-The figures are those of ``sample`` and of the backup below; no two that could be taken for one another are equal.
+The figures come from ``sample`` and the backup below. Figures that could be confused have distinct values.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from functools import cache
 import openpyxl
 import pytest
 
-from tests.cli.test_report import FOUND
+from tests.cli.test_report import EXPLORATION
 from tests.documents import sample
 from tests.documents.once import workbook
 from wizard.documents.blocks import Block, FactList, Heading, KeyFigures, Table
@@ -206,52 +206,63 @@ TABLES = {
 
 
 @cache
-def offer() -> Offer:
+def known_offer() -> Offer:
     return sample.offer(chosen=replace(sample.design(), backup=BACKUP))
 
 
-def under_headings(offer: Offer) -> dict[str, list[Block]]:
-    """Return what stands under each heading of the whole document."""
-    found: dict[str, list[Block]] = {"": []}
+def blocks_by_heading(offer: Offer) -> dict[str, list[Block]]:
+    """Return the blocks of the complete document, grouped by heading anchor."""
+    sections: dict[str, list[Block]] = {"": []}
     for block in offer_document(offer, ENGLISH).blocks:
         if isinstance(block, Heading):
-            found[block.anchor] = []
+            sections[block.anchor] = []
         else:
-            found[list(found)[-1]].append(block)
-    return found
+            sections[list(sections)[-1]].append(block)
+    return sections
 
 
 @cache
-def blocks() -> dict[str, list[Block]]:
-    return under_headings(replace(offer(), assessment=replace(offer().assessment, exploration=FOUND)))
+def known_sections() -> dict[str, list[Block]]:
+    return blocks_by_heading(
+        replace(known_offer(), assessment=replace(known_offer().assessment, exploration=EXPLORATION))
+    )
 
 
-def plain(value: object) -> str:
+def with_plain_spaces(value: object) -> str:
     return str(value).replace("\u00a0", " ")
 
 
-def facts(under: list[Block]) -> list[str]:
-    return [plain(f"{one.label}: {one.value}") for block in under if isinstance(block, FactList) for one in block.facts]
+def fact_lines(blocks: list[Block]) -> list[str]:
+    return [
+        with_plain_spaces(f"{fact.label}: {fact.value}")
+        for block in blocks
+        if isinstance(block, FactList)
+        for fact in block.facts
+    ]
 
 
-def lines(written: str) -> list[str]:
-    return [line.strip() for line in written.strip().splitlines()]
+def stripped_lines(text: str) -> list[str]:
+    return [line.strip() for line in text.strip().splitlines()]
 
 
 @pytest.mark.parametrize("anchor", FACTS)
 def test_each_fact_has_its_value(anchor: str) -> None:
-    assert facts(blocks()[anchor]) == lines(FACTS[anchor])
+    assert fact_lines(known_sections()[anchor]) == stripped_lines(FACTS[anchor])
 
 
 @pytest.mark.parametrize("anchor", TABLES)
 def test_each_table_has_its_rows(anchor: str) -> None:
-    table = next(block for block in blocks()[anchor] if isinstance(block, Table))
-    assert [tuple(map(plain, row.cells)) for row in table.rows] == [tuple(map(str, row)) for row in TABLES[anchor]]
+    table = next(block for block in known_sections()[anchor] if isinstance(block, Table))
+    assert [tuple(map(with_plain_spaces, row.cells)) for row in table.rows] == [
+        tuple(map(str, row)) for row in TABLES[anchor]
+    ]
 
 
-def test_key_figures_stand_above_all() -> None:
-    figures = [one for block in blocks()["glance"] if isinstance(block, KeyFigures) for one in block.figures]
-    assert [plain(f"{one.label}: {one.value} ({one.note})") for one in figures] == [
+def test_overview_shows_the_key_figures() -> None:
+    figures = [
+        figure for block in known_sections()["glance"] if isinstance(block, KeyFigures) for figure in block.figures
+    ]
+    assert [with_plain_spaces(f"{figure.label}: {figure.value} ({figure.note})") for figure in figures] == [
         "Nodes: 4 (at one site)",
         "Cores after a failure: 96 (84 are then required)",
         "Memory after a failure: 1.45 TiB (1.07 TiB then required)",
@@ -263,35 +274,37 @@ def test_key_figures_stand_above_all() -> None:
     ]
 
 
-def test_a_fleet_adds_up_its_nodes_for_guests_and_what_its_sites_share() -> None:
-    """Three sites have two nodes for guests each, besides backup servers; 1,000.00 are for all of them."""
+def test_fleet_total_includes_compute_nodes_and_shared_costs() -> None:
+    """Three sites have two compute nodes each, besides backup servers, and share costs of 1,000.00."""
     fleet = sample.fleet(3)
     total = 3 * fleet.price.total_net + 1000
-    chosen = replace(fleet, price=replace(fleet.price, total_net=total))
-    found = [block for under in under_headings(sample.offer(chosen=chosen)).values() for block in under]
-    tables = [block for block in found if isinstance(block, Table)]
-    rows = next(one.rows for one in tables if one.columns[0].title == "Site" and len(one.columns) == 5)
+    design = replace(fleet, price=replace(fleet.price, total_net=total))
+    blocks = [block for section in blocks_by_heading(sample.offer(chosen=design)).values() for block in section]
+    tables = [block for block in blocks if isinstance(block, Table)]
+    rows = next(table.rows for table in tables if table.columns[0].title == "Site" and len(table.columns) == 5)
     assert [row.cells for row in rows[-2:]] == [
         ("Shared by all sites", "", None, None, 1000),
         ("Machines and subscriptions", "", 6, fleet.storage.usable_bytes, total),
     ]
 
 
-def sheet(name: str) -> Iterator[tuple[object, ...]]:
-    """Yield the rows of a sheet without empty cells at their end."""
-    for row in openpyxl.load_workbook(io.BytesIO(workbook(offer(), ENGLISH)), data_only=True)[name].iter_rows():
+def sheet_rows(name: str) -> Iterator[tuple[object, ...]]:
+    """Yield the rows of a sheet without trailing empty cells."""
+    for row in openpyxl.load_workbook(io.BytesIO(workbook(known_offer(), ENGLISH)), data_only=True)[name].iter_rows():
         values = [cell.value for cell in row]
         while values and values[-1] is None:
             values.pop()
         yield tuple(values)
 
 
-def test_the_workbook_has_the_same_figures_of_the_backup() -> None:
-    said = [line for anchor in ("backup", "backup-times", "media", "offsite") for line in lines(FACTS[anchor])]
-    rows = list(sheet("Backup"))
-    assert [plain(f"{row[0]}: {row[1]}") for row in rows[3:] if len(row) == 2] == said
-    head = next(number for number, row in enumerate(rows) if row[:1] == ("3-2-1 rule",))
-    assert rows[head + 1 : head + 6] == [*COPIES, ("No copy is offline",)]
+def test_workbook_has_the_same_backup_figures() -> None:
+    expected = [
+        line for anchor in ("backup", "backup-times", "media", "offsite") for line in stripped_lines(FACTS[anchor])
+    ]
+    rows = list(sheet_rows("Backup"))
+    assert [with_plain_spaces(f"{row[0]}: {row[1]}") for row in rows[3:] if len(row) == 2] == expected
+    header_row = next(number for number, row in enumerate(rows) if row[:1] == ("3-2-1 rule",))
+    assert rows[header_row + 1 : header_row + 6] == [*COPIES, ("No copy is offline",)]
     assert [(row[0], row[1], row[2], round(float(str(row[3])), 2)) for row in rows[-4:]] == [
         ("Space used, low change rate", 18 * TIB, 18, 0.3),
         ("Space used, typical", 27 * TIB, 27, 0.45),
@@ -300,12 +313,12 @@ def test_the_workbook_has_the_same_figures_of_the_backup() -> None:
     ]
 
 
-def test_a_calculation_stands_above_its_inputs_and_reads_them() -> None:
+def test_calculation_row_precedes_and_references_its_inputs() -> None:
     inputs = {"sizes": (3, 4, 5), "times": 2}
-    summed = Calculation("x", Text("All"), "sum(sizes) * times", inputs, 24, "pieces", ("demand.growth",))
-    one = replace(offer(), assessment=replace(offer().assessment, calculations=(summed,)))
-    one = replace(one, sized=replace(one.design, calculations=()))
-    book = openpyxl.load_workbook(io.BytesIO(workbook(one, ENGLISH)))
+    calculation = Calculation("x", Text("All"), "sum(sizes) * times", inputs, 24, "pieces", ("demand.growth",))
+    offer = replace(known_offer(), assessment=replace(known_offer().assessment, calculations=(calculation,)))
+    offer = replace(offer, sized=replace(offer.design, calculations=()))
+    book = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH)))
     rows = [[cell.value or None for cell in row] for row in book["Calculations"].iter_rows(min_row=3)]
     assert rows == [
         ["Figure", "Result", "Unit", "Formula", "Rules", None, None, None, None],
@@ -316,11 +329,11 @@ def test_a_calculation_stands_above_its_inputs_and_reads_them() -> None:
     assert book["Calculations"].freeze_panes == "A4", "the heads stay in sight"
 
 
-def test_the_workbook_has_the_same_figures_of_network_and_capacity() -> None:
-    networks = [(*row[:3], *row[4:]) for row in sheet("Network") if len(row) == 8]
+def test_workbook_has_the_same_network_and_capacity_figures() -> None:
+    networks = [(*row[:3], *row[4:]) for row in sheet_rows("Network") if len(row) == 8]
     assert networks[1:] == NETWORKS
-    assert [row[3] for row in sheet("Network") if len(row) == 8][1:] == [50, 50, 2, 1], "ports times speed"
-    rows = {row[0]: row[1:] for row in sheet("Capacity") if row}
+    assert [row[3] for row in sheet_rows("Network") if len(row) == 8][1:] == [50, 50, 2, 1], "ports times speed"
+    rows = {row[0]: row[1:] for row in sheet_rows("Capacity") if row}
     for name, size in TABLES["storage"]:
         assert rows[name][0] == size
     assert [rows[name] for name in ("Cores", "Cores after the planned failure")] == [

@@ -1,4 +1,4 @@
-"""Flash beside hard disks: offer and workbook show each pool, and what is needed of it."""
+"""Mixed flash and hard-disk storage: the offer and the workbook show each pool and its demand."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from tests.documents.helpers import cells
+from tests.documents.helpers import workbook_cells
 from wizard.documents.blocks import Paragraph, Table
 from wizard.documents.offer.document import offer_document
 from wizard.documents.workbook.document import workbook
@@ -24,33 +24,35 @@ PLANS = {"name": "plans", "vcpus": 4, "memory": "16 GiB", "disk": "60 TiB", "sto
 
 @pytest.fixture(scope="module")
 def offer() -> Offer:
-    asked = {
+    data = {
         "format": "rackwright-project/1",
         "workload": {"groups": [SERVERS, PLANS], "years": 0},
         "availability": {"ha": False},
         "backup": {"wanted": False},
     }
-    project = Project.model_validate(asked)
+    project = Project.model_validate(data)
     return make_offer(project, bundled_sizer().size(project, DAY), on=DAY, view="customer")
 
 
 def test_an_offer_lists_the_pools(offer: Offer) -> None:
     blocks = offer_document(offer, ENGLISH, edition="complete").blocks
-    rows = {str(row.cells[0]): row.cells for one in blocks if isinstance(one, Table) for row in one.rows}
+    rows = {str(row.cells[0]): row.cells for block in blocks if isinstance(block, Table) for row in block.rows}
     flash, disk = (rows[name] for name in ("VMs that need flash", "Files, archives and video"))
     assert flash[-1] == 2000 * 2**30
     assert disk[-1] == 60 * TIB
     assert any(
-        "Hard disks are fast enough for the data of: plans." in b.text for b in blocks if isinstance(b, Paragraph)
+        "Hard disks are fast enough for the data of: plans." in block.text
+        for block in blocks
+        if isinstance(block, Paragraph)
     )
 
 
 def test_a_workbook_calculates_how_full_each_pool_is(offer: Offer) -> None:
     content = workbook(offer, ENGLISH)
-    shown, live = (cells(content, values=values)["Capacity"] for values in (True, False))
-    (row,) = (address[1:] for address, value in shown.items() if value == "Files, archives and video")
-    there, needed, used = (shown[f"{column}{row}"] for column in "BCD")
+    cached, formulas = (workbook_cells(content, values=values)["Capacity"] for values in (True, False))
+    (row,) = (address[1:] for address, value in cached.items() if value == "Files, archives and video")
+    available, needed, used = (cached[f"{column}{row}"] for column in "BCD")
     assert needed == 60
-    assert used == pytest.approx(60 / float(str(there)))
-    assert str(live[f"B{row}"]).startswith("='Calculations'!")
-    assert str(live[f"D{row}"]).startswith("=IF(")
+    assert used == pytest.approx(60 / float(str(available)))
+    assert str(formulas[f"B{row}"]).startswith("='Calculations'!")
+    assert str(formulas[f"D{row}"]).startswith("=IF(")

@@ -1,4 +1,4 @@
-"""Numbers, money and legal words as Germany, Austria, Switzerland and the United Kingdom write them."""
+"""Number, currency and legal wording conventions of Germany, Austria, Switzerland and the United Kingdom."""
 
 import json
 from dataclasses import replace
@@ -20,10 +20,10 @@ from wizard.persistence.languages import language
 from wizard.ui.text.parsers import format_exact_number
 
 
-def offer(country: str) -> Offer:
-    made = sample.offer()
+def offer_for_country(country: str) -> Offer:
+    offer = sample.offer()
     customer = Customer(name="Straßenbau Groß", country=country)
-    return replace(made, project=made.project.model_copy(update={"customer": customer}))
+    return replace(offer, project=offer.project.model_copy(update={"customer": customer}))
 
 
 @pytest.mark.parametrize(
@@ -36,29 +36,33 @@ def offer(country: str) -> Offer:
         ("en", "US", "155,837.04 EUR", ("Offer number", "22 November 2026")),
     ],
 )
-def test_a_country_reads_its_own_conventions(code: str, country: str, money: str, words: tuple[str, ...]) -> None:
-    made = offer(country)
-    text = pdf_text(pdf(made, regional(made, language(code)))).replace("\u00a0", " ")
-    assert [each for each in (money, *words) if each not in text] == []
-    # A name is written as it is, whatever the country does to words.
+def test_offer_follows_the_conventions_of_the_country(
+    code: str, country: str, money: str, words: tuple[str, ...]
+) -> None:
+    offer = offer_for_country(country)
+    text = pdf_text(pdf(offer, regional(offer, language(code)))).replace("\u00a0", " ")
+    assert [phrase for phrase in (money, *words) if phrase not in text] == []
+    # Regional spelling rules do not apply to names.
     assert "Straßenbau Groß" in text
 
 
-def test_the_swiss_write_no_sharp_s() -> None:
-    assert [words for words in language("de", "CH").messages.values() if "ß" in words] == []
+def test_swiss_german_has_no_sharp_s() -> None:
+    assert [message for message in language("de", "CH").messages.values() if "ß" in message] == []
     assert language("de", "LI").messages == language("de", "CH").messages
 
 
-def test_the_currency_stands_where_the_country_sets_it() -> None:
+def test_currency_position_depends_on_the_country() -> None:
     assert Formatter(language("de", "CH"), "CHF").money(Decimal("1234.5")) == "CHF\u00a01’234.50"
     assert Formatter(language("de", "AT"), "EUR").money(Decimal("1234.5")) == "1.234,50\u00a0EUR"
 
 
-def test_one_file_makes_a_country(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    head = {"thousands": " ", "decimal": ",", "money": "{currency} {amount}"}
-    (tmp_path / "en-ZA.json").write_text(json.dumps({"language": head, "here": {"Offer": "Quote"}}), encoding="utf-8")
+def test_one_locale_file_adds_a_country(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    formats = {"thousands": " ", "decimal": ",", "money": "{currency} {amount}"}
+    (tmp_path / "en-ZA.json").write_text(
+        json.dumps({"language": formats, "here": {"Offer": "Quote"}}), encoding="utf-8"
+    )
     monkeypatch.setattr(languages, "_LOCALE_FOLDER", tmp_path)
-    words = language.__wrapped__("en", "ZA")  # Nothing of it is kept for other tests.
-    assert Formatter(words, "ZAR").money(Decimal("1234567.8")) == "ZAR\u00a01 234 567,80"
-    assert format_exact_number(Decimal("1234567.8"), words) == "1234567,8"
-    assert Text("Offer").render(words) == "Quote"
+    locale = language.__wrapped__("en", "ZA")  # Bypass the cache so other tests are unaffected.
+    assert Formatter(locale, "ZAR").money(Decimal("1234567.8")) == "ZAR\u00a01 234 567,80"
+    assert format_exact_number(Decimal("1234567.8"), locale) == "1234567,8"
+    assert Text("Offer").render(locale) == "Quote"

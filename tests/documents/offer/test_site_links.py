@@ -1,4 +1,4 @@
-"""The table of site links says how many rows it leaves out."""
+"""The table of site links states how many rows are omitted."""
 
 from dataclasses import replace
 

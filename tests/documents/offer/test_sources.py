@@ -1,4 +1,4 @@
-"""Sources of rules are links to the web, on paper and in the workbook, where the source has an address."""
+"""Rule sources that have a URL are hyperlinks in the PDF and the workbook."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from wizard.model.text import ENGLISH
 from wizard.persistence.rulebook import bundled_rulebook
 
 
-def test_the_most_special_title_counts():
+def test_most_specific_title_determines_the_url():
     guide = "https://pve.proxmox.com/pve-docs/"
     assert source_url("Proxmox VE Administration Guide, ZFS on Linux") == f"{guide}pve-admin-guide.html"
     assert (
@@ -24,17 +24,21 @@ def test_the_most_special_title_counts():
     assert source_url("Planning value; no vendor source") is None
 
 
-def test_every_manual_that_a_rule_names_has_an_address():
+def test_every_cited_proxmox_manual_has_a_url():
     sources = {rule.source for rule in bundled_rulebook().values()}
-    assert [one for one in sources if one.startswith("Prox") and "ocumentation" in one and not source_url(one)] == []
+    assert [
+        source
+        for source in sources
+        if source.startswith("Prox") and "ocumentation" in source and not source_url(source)
+    ] == []
 
 
-def test_a_source_is_a_link_on_paper_and_in_the_workbook():
+def test_sources_are_hyperlinks_in_pdf_and_workbook():
     offer = sample.offer()
     with pikepdf.open(io.BytesIO(pdf(offer, ENGLISH))) as file:
         links = [link for page in file.pages for link in page.get("/Annots", [])]
-        outside = {str(link.A.URI) for link in links if "/A" in link and "/URI" in link.A}
-    assert outside
-    assert all(one.startswith("https://") for one in outside)
+        urls = {str(link.A.URI) for link in links if "/A" in link and "/URI" in link.A}
+    assert urls
+    assert all(url.startswith("https://") for url in urls)
     sheet = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH)))["Rules"]
-    assert {cell.hyperlink.target for row in sheet for cell in row if cell.hyperlink} == outside
+    assert {cell.hyperlink.target for row in sheet for cell in row if cell.hyperlink} == urls

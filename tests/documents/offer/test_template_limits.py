@@ -7,12 +7,12 @@ from wizard.documents.offer.templating import render_template
 from wizard.model.brand import BrandFile
 
 
-def render(template):
+def render_letter(template):
     return render_template(BrandFile("letter.txt", template.encode()), {"name": "Example"})
 
 
 def test_ordinary_multiplication_and_repetition_work():
-    assert render("{{ 6 * 7 }} {{ 1.5 * 2 }} {{ '-' * 3 }} {{ 2 * name }}") == "42 3.0 --- ExampleExample"
+    assert render_letter("{{ 6 * 7 }} {{ 1.5 * 2 }} {{ '-' * 3 }} {{ 2 * name }}") == "42 3.0 --- ExampleExample"
 
 
 @pytest.mark.parametrize(
@@ -20,9 +20,9 @@ def test_ordinary_multiplication_and_repetition_work():
 )
 def test_excessive_repetition_is_refused_even_if_never_printed(expression):
     with pytest.raises(BrandError):
-        render(f"{{% set unused = {expression} %}}")
+        render_letter(f"{{% set unused = {expression} %}}")
 
 
 def test_repeated_squaring_is_refused_like_a_power():
     with pytest.raises(BrandError, match=r"letter\.txt"):
-        render("{% set n = 10 %}" + "{% set n = n * n %}" * 12)
+        render_letter("{% set n = 10 %}" + "{% set n = n * n %}" * 12)

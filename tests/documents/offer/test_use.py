@@ -1,4 +1,4 @@
-"""An offer says whether it was sized by what VMs use, and with which reserve."""
+"""An offer states whether it was sized by measured VM usage, and with how much headroom."""
 
 from __future__ import annotations
 
@@ -17,27 +17,27 @@ from wizard.model.text import ENGLISH
 DAY = date(2026, 11, 22)
 
 
-def words(edition: Edition, **answers: object) -> tuple[str, str]:
-    """Return the sentences of a document that speak of use, and the cells about it."""
+def usage_texts(edition: Edition, **answers: object) -> tuple[str, str]:
+    """Return a document's sentences about measured usage and the text of its table cells."""
     group = {"name": "all", "count": 20, "vcpus": 4, "memory": "16 GiB", "disk": "100 GiB"}
-    use = {"cpu_percent": 20, "memory": "6 GiB", "days": 30}
-    workload = {"groups": [{**group, "measured": use}], **answers}
+    usage = {"cpu_percent": 20, "memory": "6 GiB", "days": 30}
+    workload = {"groups": [{**group, "measured": usage}], **answers}
     project = Project.model_validate({"format": "rackwright-project/1", "workload": workload})
     offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY, view="customer")
     blocks = offer_document(offer, ENGLISH, edition=edition).blocks
-    said = [one.text for one in blocks if isinstance(one, NoteBlock | Paragraph) and "In use:" in one.text]
-    cells = [str(cell) for one in blocks if isinstance(one, Table) for row in one.rows for cell in row.cells]
-    return " ".join(said).replace("\xa0", " "), " ".join(cells).replace("\xa0", " ")
+    sentences = [block.text for block in blocks if isinstance(block, NoteBlock | Paragraph) and "In use:" in block.text]
+    cells = [str(cell) for block in blocks if isinstance(block, Table) for row in block.rows for cell in row.cells]
+    return " ".join(sentences).replace("\xa0", " "), " ".join(cells).replace("\xa0", " ")
 
 
 @pytest.mark.parametrize("edition", ["offer", "annex", "complete"])
-def test_sizing_by_use_is_never_silent(edition: Edition) -> None:
-    said, cells = words(edition, size_by="measured", reserve_percent=40)
-    assert "20 % of 80 vCPUs, 120 GiB of 320 GiB memory; measured over 30 days" in said
-    assert "for this usage plus 40 % headroom" in said
+def test_sizing_by_measured_usage_is_always_stated(edition: Edition) -> None:
+    text, cells = usage_texts(edition, size_by="measured", reserve_percent=40)
+    assert "20 % of 80 vCPUs, 120 GiB of 320 GiB memory; measured over 30 days" in text
+    assert "for this usage plus 40 % headroom" in text
     assert "20 %, 6 GiB" in cells
 
 
-def test_what_was_measured_stands_beside_what_counts() -> None:
-    said, _ = words("offer")
-    assert "sized by their allocated resources" in said
+def test_usage_note_states_when_sizing_is_by_allocation() -> None:
+    text, _ = usage_texts("offer")
+    assert "sized by their allocated resources" in text

@@ -1,4 +1,4 @@
-"""What stays together on a page: read from finished pages, wherever on a page it would begin."""
+"""Keep-together rules, checked in generated PDFs with the content starting at various heights on the page."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -6,7 +6,7 @@ from dataclasses import replace
 import pypdfium2
 import pytest
 
-from tests.documents.pdf.test_read_out import made
+from tests.documents.pdf.test_read_out import cached_document
 from wizard.documents.blocks import (
     Block,
     Column,
@@ -23,13 +23,13 @@ from wizard.documents.blocks import (
 from wizard.documents.drawings.scene import Label, Scene
 from wizard.documents.pdf.document import render_pdf
 
-_FILLING = tuple(range(2, 52, 3))
-"""Lines that stand on the page before: what follows begins anywhere on it."""
+_FILLER_LINE_COUNTS = tuple(range(2, 52, 3))
+"""Numbers of filler lines, chosen so that the content under test starts anywhere on the page."""
 
 
-def pages(blocks: Sequence[Block], filling: int) -> list[str]:
-    above = (Paragraph("Vorher."),) * filling
-    content = render_pdf(replace(made("sample", "de"), blocks=(*above, *blocks)))
+def render_page_texts(blocks: Sequence[Block], filler_lines: int) -> list[str]:
+    filler = (Paragraph("Vorher."),) * filler_lines
+    content = render_pdf(replace(cached_document("sample", "de"), blocks=(*filler, *blocks)))
     document = pypdfium2.PdfDocument(content)
     try:
         return [page.get_textpage().get_text_range() for page in document]
@@ -37,50 +37,60 @@ def pages(blocks: Sequence[Block], filling: int) -> list[str]:
         document.close()
 
 
-def page_of(words: str, found: Sequence[str]) -> int:
-    return next(number for number, text in enumerate(found) if words in text)
+def page_index(phrase: str, pages: Sequence[str]) -> int:
+    return next(number for number, text in enumerate(pages) if phrase in text)
 
 
-def figure(height: float) -> Figure:
+def build_figure(height: float) -> Figure:
     return Figure(Scene(400.0, height, (Label(10, height / 2, "In der Mitte", 8),)), "Eine Zeichnung", "x" * 60)
 
 
-def table(rows: int) -> Table:
+def build_sample_table(rows: int) -> Table:
     return Table(
         (Column("Teil", weight=2), Column("Netto", "money")), tuple(Row((f"Zeile {n}", n)) for n in range(rows))
     )
 
 
-@pytest.mark.parametrize("filling", _FILLING)
+@pytest.mark.parametrize("filling", _FILLER_LINE_COUNTS)
 def test_a_chapter_begins_with_the_drawing_of_its_first_section(filling: int) -> None:
-    found = pages(
-        (Heading(1, "Kapitel", "a"), Paragraph("Einleitung."), Heading(2, "Abschnitt", "b"), figure(200), table(40)),
+    pages = render_page_texts(
+        (
+            Heading(1, "Kapitel", "a"),
+            Paragraph("Einleitung."),
+            Heading(2, "Abschnitt", "b"),
+            build_figure(200),
+            build_sample_table(40),
+        ),
         filling,
     )
-    assert page_of("Kapitel", found) == page_of("Abschnitt", found) == page_of("In der Mitte", found)
+    assert page_index("Kapitel", pages) == page_index("Abschnitt", pages) == page_index("In der Mitte", pages)
 
 
-@pytest.mark.parametrize("filling", _FILLING)
-def test_a_drawing_stands_on_the_page_of_its_table(filling: int) -> None:
-    found = pages((Heading(1, "Summen", "a"), table(9), Paragraph("Gültig.", "small"), figure(110)), filling)
-    assert page_of("Summen", found) == page_of("Zeile 0", found) == page_of("In der Mitte", found)
+@pytest.mark.parametrize("filling", _FILLER_LINE_COUNTS)
+def test_drawing_stays_on_the_page_of_its_table(filling: int) -> None:
+    pages = render_page_texts(
+        (Heading(1, "Summen", "a"), build_sample_table(9), Paragraph("Gültig.", "small"), build_figure(110)), filling
+    )
+    assert page_index("Summen", pages) == page_index("Zeile 0", pages) == page_index("In der Mitte", pages)
 
 
-@pytest.mark.parametrize("filling", _FILLING)
-def test_a_last_word_does_not_stand_alone_on_the_next_page(filling: int) -> None:
-    found = pages((Heading(1, "Ausbau", "a"), table(14), Paragraph("Ein letztes Wort.", "small")), filling)
-    assert page_of("Ein letztes Wort.", found) == page_of("Zeile 13", found)
+@pytest.mark.parametrize("filling", _FILLER_LINE_COUNTS)
+def test_closing_note_stays_with_the_last_table_row(filling: int) -> None:
+    pages = render_page_texts(
+        (Heading(1, "Ausbau", "a"), build_sample_table(14), Paragraph("Ein letztes Wort.", "small")), filling
+    )
+    assert page_index("Ein letztes Wort.", pages) == page_index("Zeile 13", pages)
 
 
-@pytest.mark.parametrize("filling", _FILLING)
-def test_a_strong_line_stands_above_what_it_heads(filling: int) -> None:
+@pytest.mark.parametrize("filling", _FILLER_LINE_COUNTS)
+def test_bold_paragraph_stays_with_the_next_block(filling: int) -> None:
     facts = FactList(tuple(Fact(f"Eintrag {n}", "Wert") for n in range(8)))
-    found = pages((Paragraph("Überschrift der Variante", "strong"), facts), filling)
-    assert page_of("Überschrift der Variante", found) == page_of("Eintrag 0", found)
+    pages = render_page_texts((Paragraph("Überschrift der Variante", "strong"), facts), filling)
+    assert page_index("Überschrift der Variante", pages) == page_index("Eintrag 0", pages)
 
 
 @pytest.mark.parametrize(("headings", "wanted"), [(40, 1), (44, 1), (90, 2)])
-def test_contents_that_are_little_too_long_stand_on_one_page(headings: int, wanted: int) -> None:
-    each = (Heading(2 if n % 3 else 1, f"Abschnitt {n}", f"a{n}") for n in range(headings))
-    found = pages((ContentsBlock("Inhalt"), PageBreak(), *each), 0)
-    assert page_of(f"Abschnitt {headings - 1}", found) == wanted - 1
+def test_slightly_overlong_contents_are_fitted_on_one_page(headings: int, wanted: int) -> None:
+    heading_blocks = (Heading(2 if n % 3 else 1, f"Abschnitt {n}", f"a{n}") for n in range(headings))
+    pages = render_page_texts((ContentsBlock("Inhalt"), PageBreak(), *heading_blocks), 0)
+    assert page_index(f"Abschnitt {headings - 1}", pages) == wanted - 1

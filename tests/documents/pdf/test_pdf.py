@@ -1,4 +1,4 @@
-"""The PDF: its figures are the offer's, names come through unharmed, nothing depends on the day it is made."""
+"""The PDF has the offer's figures, preserves names and does not depend on the creation date."""
 
 import io
 import unicodedata
@@ -10,7 +10,7 @@ from tests.documents import sample
 from tests.documents.helpers import pdf_text
 from tests.documents.once import pdf
 from wizard.documents.offer.document import offer_document
-from wizard.documents.pdf.document import pdf as written
+from wizard.documents.pdf.document import pdf as uncached_pdf
 from wizard.model.offer import Offer
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
@@ -18,7 +18,7 @@ from wizard.persistence.languages import language
 CODES = ("en", "de")
 
 
-def amounts(offer: Offer, code: str) -> list[str]:
+def formatted_amounts(offer: Offer, code: str) -> list[str]:
     sums = [offer.once_net, offer.per_year_net, offer.total_net, offer.vat.vat, offer.vat.gross]
     sums += [group.once_net or group.per_year_net for group in offer.groups]
     sums += [line.net for group in offer.groups for line in group.lines]
@@ -26,28 +26,28 @@ def amounts(offer: Offer, code: str) -> list[str]:
 
 
 @pytest.mark.parametrize("code", CODES)
-def test_every_sum_and_line_is_the_offers(code: str) -> None:
+def test_every_total_and_line_amount_is_printed(code: str) -> None:
     offer = sample.offer(language=code)
     text = pdf_text(pdf(offer, language(code)))
-    assert [amount for amount in amounts(offer, code) if amount not in text] == []
+    assert [amount for amount in formatted_amounts(offer, code) if amount not in text] == []
 
 
 @pytest.mark.parametrize("code", CODES)
 def test_the_same_offer_gives_the_same_bytes(code: str) -> None:
-    assert written(sample.offer(), language(code)) == pdf(sample.offer(), language(code))
+    assert uncached_pdf(sample.offer(), language(code)) == pdf(sample.offer(), language(code))
 
 
 @pytest.mark.parametrize("key", [key for key in sample.HOSTILE if key not in ("long", "words", "control")])
-def test_a_hostile_name_appears_unharmed(key: str) -> None:
+def test_hostile_name_is_printed_intact(key: str) -> None:
     name = sample.HOSTILE[key]
     text = pdf_text(pdf(sample.offer(name), ENGLISH))
     expected = unicodedata.normalize("NFKC", name).replace("\u200d", "")
-    found = text.replace("\u200d", "")
-    assert " ".join(expected.split()) in found
+    actual = text.replace("\u200d", "")
+    assert " ".join(expected.split()) in actual
 
 
 @pytest.mark.parametrize("key", ["long", "words", "control"])
-def test_an_endless_name_is_cut_and_breaks_nothing(key: str) -> None:
+def test_overlong_name_is_truncated_without_breaking_the_layout(key: str) -> None:
     content = pdf(sample.offer(sample.HOSTILE[key], groups=60), ENGLISH)
     text = pdf_text(content)
     assert "155,837.04" in text
@@ -61,13 +61,13 @@ def test_an_endless_name_is_cut_and_breaks_nothing(key: str) -> None:
 def test_every_font_is_embedded(key: str | None) -> None:
     offer = sample.offer() if key is None else sample.offer(sample.HOSTILE[key])
     with pikepdf.open(io.BytesIO(pdf(offer, ENGLISH))) as file:
-        fonts = [each for each in file.objects if isinstance(each, pikepdf.Dictionary) and each.get("/Type") == "/Font"]
+        fonts = [obj for obj in file.objects if isinstance(obj, pikepdf.Dictionary) and obj.get("/Type") == "/Font"]
         names = {str(font["/BaseFont"]) for font in fonts}
         assert [str(font["/BaseFont"]) for font in fonts if "/FontFile2" not in font["/FontDescriptor"]] == []
         assert not any("Helvetica" in name for name in names)
 
 
-def test_the_file_says_what_it_is() -> None:
+def test_pdf_has_title_language_and_outline() -> None:
     with pikepdf.open(io.BytesIO(pdf(sample.offer(), language("de")))) as file:
         assert str(file.docinfo["/Title"]) == "Richtpreisangebot AN-2026-001 Rev. A: VMware replacement 2027"
         assert str(file.Root.Lang) == "de"
@@ -92,7 +92,7 @@ def test_every_page_has_number_and_fingerprint() -> None:
 
 
 @pytest.mark.parametrize(
-    "design", [sample.stretch(), sample.fleet(), sample.fleet(50), sample.design(50), sample.design(1)]
+    "design", [sample.stretch_design(), sample.fleet(), sample.fleet(50), sample.design(50), sample.design(1)]
 )
 def test_every_shape_of_design_is_drawn(design) -> None:  # type: ignore[no-untyped-def]
     assert len(pdf(sample.offer(chosen=design), ENGLISH)) > 10_000
@@ -115,7 +115,7 @@ def test_the_customer_sees_nothing_internal() -> None:
     assert "SecretDistributor" not in repr(offer_document(sample.offer(), ENGLISH))
 
 
-def test_marks_of_prices_are_explained() -> None:
+def test_price_footnote_marks_are_explained() -> None:
     text = pdf_text(pdf(sample.offer(), ENGLISH))
     assert "64 GB DDR5-6400 RDIMM ‡" in text
     assert "† estimated" in text

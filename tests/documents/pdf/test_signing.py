@@ -1,4 +1,4 @@
-"""A signed PDF: an independent program calls the signature valid, and a changed byte breaks it."""
+"""PDF signing: an independent tool validates the signature, and a changed byte invalidates it."""
 
 import subprocess
 from datetime import UTC, datetime
@@ -13,15 +13,15 @@ from cryptography.x509.oid import NameOID
 
 from tests.documents import sample
 from tests.documents.once import pdf
-from tests.documents.pdf.test_conformance import Judge, faults  # noqa: F401 - a fixture
+from tests.documents.pdf.test_conformance import PdfValidator, faults  # noqa: F401 - a fixture
 from tests.heavy_tools import need_tool
 from wizard.documents.pdf.attachment import Attachment, embedded_project
 from wizard.documents.signing import SigningCertificate, sign_pdf
 from wizard.model.faults import FileFault
 from wizard.model.text import ENGLISH
 
-PHRASE = "correct horse"
-_ATTACHED = Attachment("project.rackwright.json", "The project", b'{"format": "x"}')
+PASSPHRASE = "correct horse"
+_ATTACHMENT = Attachment("project.rackwright.json", "The project", b'{"format": "x"}')
 
 
 @pytest.fixture(scope="module")
@@ -30,7 +30,7 @@ def certificate() -> SigningCertificate:
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "Example Systems (invented)")])
     begin, end = datetime(2026, 1, 1, tzinfo=UTC), datetime(2036, 1, 1, tzinfo=UTC)
     usage = x509.KeyUsage(True, True, False, False, False, False, False, False, False)
-    own = (
+    self_signed = (
         x509.CertificateBuilder()
         .subject_name(name)
         .issuer_name(name)
@@ -41,46 +41,50 @@ def certificate() -> SigningCertificate:
         .add_extension(usage, critical=True)
         .sign(key, hashes.SHA256())
     )
-    content = pkcs12.serialize_key_and_certificates(b"own", key, own, None, BestAvailableEncryption(PHRASE.encode()))
-    return SigningCertificate("own.p12", content, PHRASE)
+    content = pkcs12.serialize_key_and_certificates(
+        b"own", key, self_signed, None, BestAvailableEncryption(PASSPHRASE.encode())
+    )
+    return SigningCertificate("own.p12", content, PASSPHRASE)
 
 
-def judged(content: bytes, path: Path) -> str:
+def run_pdfsig(content: bytes, path: Path) -> str:
     path.write_bytes(content)
-    found = subprocess.run([need_tool("pdfsig"), str(path)], check=False, capture_output=True, text=True, timeout=60)
-    return found.stdout
+    result = subprocess.run([need_tool("pdfsig"), str(path)], check=False, capture_output=True, text=True, timeout=60)
+    return result.stdout
 
 
-def test_pdfsig_calls_it_valid(certificate: SigningCertificate, tmp_path: Path) -> None:
-    content = sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHED), certificate)
-    words = judged(content, tmp_path / "signed.pdf")
-    assert "Signature is Valid" in words
-    assert "Total document signed" in words
-    assert "ETSI.CAdES.detached" in words
-    # The project inside can still be opened.
-    assert embedded_project(content) == _ATTACHED.content
+def test_pdfsig_validates_the_signature(certificate: SigningCertificate, tmp_path: Path) -> None:
+    content = sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHMENT), certificate)
+    report = run_pdfsig(content, tmp_path / "signed.pdf")
+    assert "Signature is Valid" in report
+    assert "Total document signed" in report
+    assert "ETSI.CAdES.detached" in report
+    # The embedded project can still be opened.
+    assert embedded_project(content) == _ATTACHMENT.content
 
 
-def test_a_changed_byte_breaks_it(certificate: SigningCertificate, tmp_path: Path) -> None:
+def test_changed_byte_invalidates_the_signature(certificate: SigningCertificate, tmp_path: Path) -> None:
     content = sign_pdf(pdf(sample.offer(), ENGLISH), certificate)
-    place = content.index(b"/Producer") if b"/Producer" in content else len(content) // 3
-    broken = content[:place] + bytes([content[place] ^ 1]) + content[place + 1 :]
-    assert "Signature is Valid" not in judged(broken, tmp_path / "broken.pdf")
+    offset = content.index(b"/Producer") if b"/Producer" in content else len(content) // 3
+    broken = content[:offset] + bytes([content[offset] ^ 1]) + content[offset + 1 :]
+    assert "Signature is Valid" not in run_pdfsig(broken, tmp_path / "broken.pdf")
 
 
-def test_it_can_still_be_archived_and_read_out(certificate: SigningCertificate, tmp_path: Path, faults: Judge) -> None:  # noqa: F811
+def test_signed_pdf_still_conforms(certificate: SigningCertificate, tmp_path: Path, faults: PdfValidator) -> None:  # noqa: F811
     path = tmp_path / "signed.pdf"
-    path.write_bytes(sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHED), certificate))
+    path.write_bytes(sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHMENT), certificate))
     assert faults(path, "3a") == []
     assert faults(path, "ua1") == []
 
 
 @pytest.mark.parametrize(
     ("content", "phrase"),
-    [(None, "wrong"), (b"no certificate", PHRASE), (b"", PHRASE)],
+    [(None, "wrong"), (b"no certificate", PASSPHRASE), (b"", PASSPHRASE)],
     ids=["phrase", "file", "empty"],
 )
-def test_what_cannot_be_opened_is_said(certificate: SigningCertificate, content: bytes | None, phrase: str) -> None:
+def test_unreadable_certificate_is_reported(
+    certificate: SigningCertificate, content: bytes | None, phrase: str
+) -> None:
     bad = SigningCertificate("own.p12", certificate.content if content is None else content, phrase)
     with pytest.raises(FileFault, match="cannot be opened"):
         sign_pdf(pdf(sample.offer(), ENGLISH), bad)

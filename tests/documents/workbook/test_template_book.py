@@ -1,4 +1,4 @@
-"""A partner's own workbook: names and table are filled, everything else is as it was."""
+"""A partner's workbook template: named cells and the table are filled, and everything else is preserved."""
 
 import io
 import zipfile
@@ -15,19 +15,19 @@ from openpyxl.worksheet.datavalidation import DataValidation
 from openpyxl.worksheet.table import Table
 
 from tests.documents import sample
-from tests.documents.helpers import cells
-from tests.documents.office import recalculated
+from tests.documents.helpers import workbook_cells
+from tests.documents.office import recalculate_workbook
 from wizard.documents.offer.document import offer_source
 from wizard.documents.workbook.partner_template import fill_template
 from wizard.model.faults import FileFault
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 
-Change = Callable[[openpyxl.Workbook], None]
+WorkbookEdit = Callable[[openpyxl.Workbook], None]
 
 
-def template(change: Change | None = None) -> bytes:
-    """Return a workbook as a partner might have it."""
+def build_template(change: WorkbookEdit | None = None) -> bytes:
+    """Return a typical partner workbook template."""
     book = openpyxl.Workbook()
     sheet = book.active
     sheet.title = "Quote"
@@ -39,8 +39,8 @@ def template(change: Change | None = None) -> bytes:
     sheet["B6"].number_format = "dd/mm/yyyy"
     for name, cell in (("Customer", "B3"), ("total_net", "B4"), ("Offer_date", "B6"), ("Ours", "B5")):
         book.defined_names[name] = DefinedName(name, attr_text=f"Quote!${cell[0]}${cell[1]}")
-    for column, head in enumerate(("Position", "Description", "Quantity", "Unit price", "Net", "Check"), start=1):
-        sheet.cell(9, column, head)
+    for column, header in enumerate(("Position", "Description", "Quantity", "Unit price", "Net", "Check"), start=1):
+        sheet.cell(9, column, header)
     sheet["F10"] = "=C10*D10-E10"
     sheet["E10"].number_format = "0.00"
     sheet.add_table(Table(displayName="Bill", ref="A9:F11"))
@@ -64,13 +64,13 @@ def template(change: Change | None = None) -> bytes:
     return target.getvalue()
 
 
-def filled(content: bytes, name: str = "Musterwerk GmbH") -> openpyxl.Workbook:
-    made = fill_template(content, offer_source(sample.offer(name), ENGLISH))
-    return openpyxl.load_workbook(io.BytesIO(made))
+def fill_and_load(content: bytes, name: str = "Musterwerk GmbH") -> openpyxl.Workbook:
+    output = fill_template(content, offer_source(sample.offer(name), ENGLISH))
+    return openpyxl.load_workbook(io.BytesIO(output))
 
 
 def test_names_and_table_are_filled() -> None:
-    offer, book = sample.offer(), filled(template(), "Musterwerk GmbH")
+    offer, book = sample.offer(), fill_and_load(build_template(), "Musterwerk GmbH")
     sheet = book["Quote"]
     lines = [line for line in offer.lines if line.priced]
     assert sheet["B3"].value == "Musterwerk GmbH"
@@ -80,122 +80,124 @@ def test_names_and_table_are_filled() -> None:
     for row, line in enumerate(lines, start=10):
         assert sheet.cell(row, 1).value == line.position
         assert sheet.cell(row, 5).value == float(line.net)
-        # The partner's own column goes along, with its formula and its format.
+        # The partner's extra column is filled down with its formula and format.
         assert sheet.cell(row, 6).value == f"=C{row}*D{row}-E{row}"
         assert sheet.cell(row, 5).number_format == "0.00"
 
 
-def test_nothing_else_is_disturbed() -> None:
-    before, after = openpyxl.load_workbook(io.BytesIO(template())), filled(template())
+def test_other_content_is_preserved() -> None:
+    before, after = openpyxl.load_workbook(io.BytesIO(build_template())), fill_and_load(build_template())
     for sheet in before:
-        same = after[sheet.title]
+        filled_sheet = after[sheet.title]
         for row in sheet.iter_rows():
             for cell in row:
-                other = same[cell.coordinate]
-                assert other._style == cell._style or other.number_format == cell.number_format
+                filled_cell = filled_sheet[cell.coordinate]
+                assert filled_cell._style == cell._style or filled_cell.number_format == cell.number_format
                 if cell.coordinate not in ("B3", "B4", "B6") and (sheet.title != "Quote" or cell.row < 10):
-                    assert other.value == cell.value, cell.coordinate
-        assert str(same.merged_cells) == str(sheet.merged_cells)
-        assert same.freeze_panes == sheet.freeze_panes
-        assert same.protection.sheet == sheet.protection.sheet
-        assert len(same._charts) == len(sheet._charts)
-        assert len(same.data_validations.dataValidation) == len(sheet.data_validations.dataValidation)
-        assert len(same.conditional_formatting) == len(sheet.conditional_formatting)
+                    assert filled_cell.value == cell.value, cell.coordinate
+        assert str(filled_sheet.merged_cells) == str(sheet.merged_cells)
+        assert filled_sheet.freeze_panes == sheet.freeze_panes
+        assert filled_sheet.protection.sheet == sheet.protection.sheet
+        assert len(filled_sheet._charts) == len(sheet._charts)
+        assert len(filled_sheet.data_validations.dataValidation) == len(sheet.data_validations.dataValidation)
+        assert len(filled_sheet.conditional_formatting) == len(sheet.conditional_formatting)
     assert set(before.defined_names) == set(after.defined_names)
     assert after["Quote"]["B4"].number_format == '#,##0.00" EUR"'
     assert after["Quote"]["A1"].font.size == 20
 
 
-def test_german_headings_are_known_too() -> None:
-    def german(book: openpyxl.Workbook) -> None:
-        for column, head in enumerate(("Position", "Bezeichnung", "Menge", "Einzelpreis", "Netto", "Prüfung"), start=1):
-            book["Quote"].cell(9, column, head)
+def test_german_headers_are_recognised() -> None:
+    def set_german_headers(book: openpyxl.Workbook) -> None:
+        for column, header in enumerate(
+            ("Position", "Bezeichnung", "Menge", "Einzelpreis", "Netto", "Prüfung"), start=1
+        ):
+            book["Quote"].cell(9, column, header)
 
-    made = fill_template(template(german), offer_source(sample.offer(), language("de")))
-    sheet = openpyxl.load_workbook(io.BytesIO(made))["Quote"]
+    output = fill_template(build_template(set_german_headers), offer_source(sample.offer(), language("de")))
+    sheet = openpyxl.load_workbook(io.BytesIO(output))["Quote"]
     assert sheet["A10"].value == sample.offer().lines[0].position
     assert sheet["D10"].value == float(sample.offer().lines[0].unit_net)
 
 
-def test_headings_of_older_templates_are_known() -> None:
-    def older(book: openpyxl.Workbook) -> None:
+def test_headers_of_older_templates_are_recognised() -> None:
+    def set_legacy_header(book: openpyxl.Workbook) -> None:
         book["Quote"].cell(9, 2, "Weil")
 
-    made = fill_template(template(older), offer_source(sample.offer(), ENGLISH))
-    sheet = openpyxl.load_workbook(io.BytesIO(made))["Quote"]
+    output = fill_template(build_template(set_legacy_header), offer_source(sample.offer(), ENGLISH))
+    sheet = openpyxl.load_workbook(io.BytesIO(output))["Quote"]
     first = sample.offer().lines[0]
     assert (sheet["A10"].value, sheet["B10"].value) == (first.position, str(first.because))
 
 
 @pytest.mark.parametrize("key", sample.HOSTILE)
 def test_a_hostile_name_stays_a_text(key: str) -> None:
-    cell = filled(template(), sample.HOSTILE[key])["Quote"]["B3"]
+    cell = fill_and_load(build_template(), sample.HOSTILE[key])["Quote"]["B3"]
     assert cell.data_type in ("s", "inlineStr")
 
 
 def test_the_customer_gets_nothing_internal() -> None:
-    made = fill_template(template(), offer_source(sample.offer(), ENGLISH))
-    with zipfile.ZipFile(io.BytesIO(made)) as package:
+    output = fill_template(build_template(), offer_source(sample.offer(), ENGLISH))
+    with zipfile.ZipFile(io.BytesIO(output)) as package:
         assert b"SecretDistributor" not in b"".join(package.read(part) for part in package.namelist())
 
 
-def blocked(book: openpyxl.Workbook) -> None:
+def add_cell_below_table(book: openpyxl.Workbook) -> None:
     book["Quote"]["A13"] = "Signature"
 
 
-def nameless(book: openpyxl.Workbook) -> None:
+def remove_names_and_table(book: openpyxl.Workbook) -> None:
     book.defined_names.clear()
     del book["Quote"].tables["Bill"]
 
 
-def ranged(book: openpyxl.Workbook) -> None:
+def point_name_at_range(book: openpyxl.Workbook) -> None:
     book.defined_names["Customer"] = DefinedName("Customer", attr_text="Quote!$B$3:$B$4")
 
 
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        (blocked, "has room for 3 items"),
-        (nameless, "neither a cell with a known name"),
-        (ranged, "Customer does not"),
+        (add_cell_below_table, "has room for 3 items"),
+        (remove_names_and_table, "neither a cell with a known name"),
+        (point_name_at_range, "Customer does not"),
     ],
 )
-def test_what_cannot_be_filled_is_said(change: Change, said: str) -> None:
+def test_unfillable_template_is_reported(change: WorkbookEdit, said: str) -> None:
     with pytest.raises(FileFault, match=said):
-        filled(template(change))
+        fill_and_load(build_template(change))
 
 
 @pytest.mark.parametrize("part", ["xl/vbaProject.bin", "xl/pivotTables/pivotTable1.xml", "xl/slicers/slicer1.xml"])
-def test_what_would_be_lost_is_refused(part: str) -> None:
-    target = io.BytesIO(template())
+def test_template_with_unsupported_parts_is_rejected(part: str) -> None:
+    target = io.BytesIO(build_template())
     with zipfile.ZipFile(target, "a") as package:
         package.writestr(part, "<x/>")
     with pytest.raises(FileFault, match="would be lost"):
-        filled(target.getvalue())
+        fill_and_load(target.getvalue())
 
 
 @pytest.mark.parametrize("content", [b"", b"no workbook", b"PK\x03\x04 broken"])
-def test_no_workbook_is_refused(content: bytes) -> None:
+def test_invalid_workbook_is_rejected(content: bytes) -> None:
     with pytest.raises(FileFault, match="is not a readable workbook"):
-        filled(content)
+        fill_and_load(content)
 
 
 def test_formulas_of_the_template_are_computed_when_it_is_opened(tmp_path: Path) -> None:
-    """No old result is left in the file, and it asks to be computed."""
-    book = openpyxl.load_workbook(io.BytesIO(template()))
+    """The file has no stale cached results and requests a full recalculation."""
+    book = openpyxl.load_workbook(io.BytesIO(build_template()))
     book.calculation.fullCalcOnLoad = False
     target = io.BytesIO()
     book.save(target)
-    made = fill_template(target.getvalue(), offer_source(sample.offer(), ENGLISH))
-    assert openpyxl.load_workbook(io.BytesIO(made)).calculation.fullCalcOnLoad
-    values, formulas = cells(made), cells(made, values=False)
-    found = [
+    output = fill_template(target.getvalue(), offer_source(sample.offer(), ENGLISH))
+    assert openpyxl.load_workbook(io.BytesIO(output)).calculation.fullCalcOnLoad
+    values, formulas = workbook_cells(output), workbook_cells(output, values=False)
+    formula_cells = [
         (sheet, address)
         for sheet, texts in formulas.items()
         for address, text in texts.items()
         if str(text).startswith("=")
     ]
-    assert found
-    assert all(address not in values[sheet] for sheet, address in found)
-    again = cells(recalculated(made, tmp_path))
-    assert all(again[sheet].get(address) is not None for sheet, address in found)
+    assert formula_cells
+    assert all(address not in values[sheet] for sheet, address in formula_cells)
+    after = workbook_cells(recalculate_workbook(output, tmp_path))
+    assert all(after[sheet].get(address) is not None for sheet, address in formula_cells)

@@ -1,4 +1,4 @@
-"""The workbook: live sums that equal the offer's to the cent, and no formula from outside."""
+"""The workbook: formula totals match the offer to the cent, and user input never becomes a formula."""
 
 import io
 import re
@@ -11,21 +11,21 @@ import openpyxl
 import pytest
 
 from tests.documents import sample
-from tests.documents.helpers import cells
-from tests.documents.office import recalculated
+from tests.documents.helpers import workbook_cells
+from tests.documents.office import recalculate_workbook
 from tests.documents.once import workbook
-from tests.documents.test_examples import DAY, EXAMPLES, assessed
-from tests.flow.offer.test_sendable import SOLD, project
-from wizard.documents.workbook.document import workbook as written
+from tests.documents.test_examples import DAY, EXAMPLES, assess_example
+from tests.flow.offer.test_sendable import SELLING_PRICE_ASSESSMENT, binding_project_with
+from wizard.documents.workbook.document import workbook as uncached_workbook
 from wizard.flow.offers import make_offer
 from wizard.model.offer import Offer
 from wizard.model.text import ENGLISH, Text
 from wizard.persistence.languages import language
 
 
-def shown_sums(content: bytes) -> dict[str, Decimal]:
-    """Return the last amounts of the summary by their labels."""
-    summary = cells(content)["Summary"]
+def summary_amounts(content: bytes) -> dict[str, Decimal]:
+    """Return the amounts on the summary sheet by label; the last one wins if a label repeats."""
+    summary = workbook_cells(content)["Summary"]
     return {
         str(value): Decimal(str(summary[f"B{address[1:]}"])).quantize(Decimal("0.01"))
         for address, value in summary.items()
@@ -52,16 +52,16 @@ def expected_sums(offer: Offer) -> dict[str, Decimal]:
     return sums
 
 
-def test_stored_values_are_the_offers() -> None:
-    assert shown_sums(workbook(sample.offer(), ENGLISH)) == expected_sums(sample.offer())
+def test_cached_values_match_the_offer() -> None:
+    assert summary_amounts(workbook(sample.offer(), ENGLISH)) == expected_sums(sample.offer())
 
 
 def test_libreoffice_computes_the_same_to_the_cent(tmp_path: Path) -> None:
     content = workbook(sample.offer(), ENGLISH)
-    again = recalculated(content, tmp_path)
-    assert shown_sums(again) == expected_sums(sample.offer())
-    before, after = cells(content), cells(again)
-    formulas = cells(content, values=False)
+    recomputed = recalculate_workbook(content, tmp_path)
+    assert summary_amounts(recomputed) == expected_sums(sample.offer())
+    before, after = workbook_cells(content), workbook_cells(recomputed)
+    formulas = workbook_cells(content, values=False)
     for sheet, texts in formulas.items():
         for address, formula in texts.items():
             if str(formula).startswith("=") and sheet in ("Summary", "Bill"):
@@ -69,7 +69,7 @@ def test_libreoffice_computes_the_same_to_the_cent(tmp_path: Path) -> None:
 
 
 def test_the_sums_are_formulas() -> None:
-    formulas = cells(workbook(sample.offer(), ENGLISH), values=False)
+    formulas = workbook_cells(workbook(sample.offer(), ENGLISH), values=False)
     bill = [value for value in formulas["Bill"].values() if isinstance(value, str) and value.startswith("=")]
     lines = sum(len(group.lines) for group in sample.offer().groups)
     assert sum("ROUND" in formula and "*" in formula and "/100" not in formula for formula in bill) == lines
@@ -78,9 +78,9 @@ def test_the_sums_are_formulas() -> None:
     )
 
 
-def test_each_column_of_the_bill_holds_what_it_is_named_after() -> None:
-    """10 servers at 120.00 less 25 %, an option of two days, support per year, a switch that nobody has offered."""
-    terms = project(
+def test_bill_columns_match_their_headers() -> None:
+    """The bill has 10 servers at 120.00 less 25 %, a two-day option, yearly support and an estimated switch."""
+    terms = binding_project_with(
         show_discounts=True,
         edits=({"key": "nodes/srv-2u", "list_net": "120.00", "discount_percent": "25"},),
         positions=(
@@ -88,11 +88,14 @@ def test_each_column_of_the_bill_holds_what_it_is_named_after() -> None:
             {"id": "b", "text": "Care", "group": "support", "per": "year", "unit_net": "50.00", "vat_percent": 7},
         ),
     )
-    best = SOLD.best
+    best = SELLING_PRICE_ASSESSMENT.best
     switch = replace(sample.bill()[5], price_estimated=True)
     bill = replace(best.design, bill=(replace(best.design.bill[0], because=Text("two fail")), switch))
-    judged = tuple(replace(one, design=bill) if one.id is best.id else one for one in SOLD.topologies)
-    offer = make_offer(terms, replace(SOLD, topologies=judged), on=sample.DAY)
+    topologies = tuple(
+        replace(topology, design=bill) if topology.id is best.id else topology
+        for topology in SELLING_PRICE_ASSESSMENT.topologies
+    )
+    offer = make_offer(terms, replace(SELLING_PRICE_ASSESSMENT, topologies=topologies), on=sample.DAY)
     book = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH)), data_only=True)
     rows = [[cell.value or None for cell in row] for row in book["Bill"].iter_rows(min_row=3, max_col=14)]
     assert rows[0] == [
@@ -153,52 +156,54 @@ def test_each_column_of_the_bill_holds_what_it_is_named_after() -> None:
 def test_a_hostile_name_stays_a_text(key: str) -> None:
     name = sample.HOSTILE[key]
     content = workbook(sample.offer(name), ENGLISH)
-    ours = cells(workbook(sample.offer(), ENGLISH), values=False)
-    theirs = cells(content, values=False)
+    baseline = workbook_cells(workbook(sample.offer(), ENGLISH), values=False)
+    hostile = workbook_cells(content, values=False)
     with zipfile.ZipFile(io.BytesIO(content)) as package:
         count = sum(package.read(part).count(b"<f>") for part in package.namelist() if "worksheets/sheet" in part)
         assert not any("externalLink" in part or "comments" in part for part in package.namelist())
-    assert count == sum(isinstance(v, str) and v.startswith("=") for sheet in ours.values() for v in sheet.values())
-    shown = {str(value) for value in theirs["Summary"].values()}
+    assert count == sum(
+        isinstance(value, str) and value.startswith("=") for sheet in baseline.values() for value in sheet.values()
+    )
+    shown = {str(value) for value in hostile["Summary"].values()}
     assert key == "control" or any(name[:50] in value for value in shown)
 
 
 def test_the_same_offer_gives_the_same_bytes() -> None:
-    assert written(sample.offer(), language("de")) == workbook(sample.offer(), language("de"))
+    assert uncached_workbook(sample.offer(), language("de")) == workbook(sample.offer(), language("de"))
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_the_customer_gets_nothing_internal(code: str) -> None:
-    def everything(content: bytes) -> bytes:
+    def unzipped_bytes(content: bytes) -> bytes:
         with zipfile.ZipFile(io.BytesIO(content)) as package:
             return b"".join(package.read(part) for part in package.namelist())
 
-    assert b"SecretDistributor" not in everything(workbook(sample.offer(), language(code)))
-    assert b"SecretDistributor" in everything(workbook(sample.offer(view="internal"), language(code)))
-    assert b"4242" not in everything(workbook(sample.offer(), language(code)))
+    assert b"SecretDistributor" not in unzipped_bytes(workbook(sample.offer(), language(code)))
+    assert b"SecretDistributor" in unzipped_bytes(workbook(sample.offer(view="internal"), language(code)))
+    assert b"4242" not in unzipped_bytes(workbook(sample.offer(), language(code)))
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_every_formula_of_every_sheet_gives_the_stored_value(code: str, tmp_path: Path) -> None:
     example = next(path for path in EXAMPLES if path.stem == "two-sites")
-    content = workbook(make_offer(*assessed(example), on=DAY), language(code))
-    formulas, before = cells(content, values=False), cells(content)
-    after = cells(recalculated(content, tmp_path))
-    seen = 0
+    content = workbook(make_offer(*assess_example(example), on=DAY), language(code))
+    formulas, before = workbook_cells(content, values=False), workbook_cells(content)
+    after = workbook_cells(recalculate_workbook(content, tmp_path))
+    formula_count = 0
     for sheet, texts in formulas.items():
         for address, formula in texts.items():
             if str(formula).startswith("="):
-                seen += 1
-                found, expected = after[sheet].get(address), before[sheet][address]
+                formula_count += 1
+                actual, expected = after[sheet].get(address), before[sheet][address]
                 if not isinstance(expected, str):
                     expected = pytest.approx(expected, rel=1e-9, abs=0.001)
-                assert found == expected, (sheet, address, formula)
-    assert seen > 100
+                assert actual == expected, (sheet, address, formula)
+    assert formula_count > 100
 
 
 def test_sheets_can_be_filtered_printed_and_not_overwritten() -> None:
     example = next(path for path in EXAMPLES if path.stem == "two-sites")
-    book = openpyxl.load_workbook(io.BytesIO(workbook(make_offer(*assessed(example), on=DAY), ENGLISH)))
+    book = openpyxl.load_workbook(io.BytesIO(workbook(make_offer(*assess_example(example), on=DAY), ENGLISH)))
     for sheet in book:
         assert sheet.page_setup.paperSize == 9
         assert sheet.sheet_properties.pageSetUpPr.fitToPage
@@ -208,14 +213,14 @@ def test_sheets_can_be_filtered_printed_and_not_overwritten() -> None:
     for name in ("Network", "Cabling", "Assumptions", "Calculations", "Price dates"):
         assert book[name].auto_filter.ref, name
         assert book[name].freeze_panes, name
-    assert not book["Capacity"][_cell(book, "Growth_per_year")].protection.locked
+    assert not book["Capacity"][_named_cell_address(book, "Growth_per_year")].protection.locked
     assert {"Raw_bytes", "Usable_bytes", "Needed_bytes", "Cables", "Backup_typical_bytes"} <= set(book.defined_names)
     assert len(book["Capacity"]._charts) == 2
     assert len(book["Backup"]._charts) == 1
     assert book["Price dates"]["C4"].is_date
 
 
-def _cell(book: openpyxl.Workbook, name: str) -> str:
+def _named_cell_address(book: openpyxl.Workbook, name: str) -> str:
     return str(book.defined_names[name].attr_text).split("!")[1].replace("$", "")
 
 

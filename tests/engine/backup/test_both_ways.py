@@ -1,4 +1,4 @@
-"""Rules that are asked both ways: what a size holds, and the smallest size that holds so much."""
+"""Inverse formulas agree: the capacity of a size, and the smallest size with a given capacity."""
 
 from hypothesis import given
 from hypothesis import strategies as st
@@ -9,20 +9,20 @@ from wizard.model.units import TB
 from wizard.persistence.rulebook import bundled_rulebook
 
 RULES = bundled_rulebook()
-STORED = st.integers(1, 5_000 * TB)
+STORED_BYTES = st.integers(1, 5_000 * TB)
 
 
-@given(STORED)
-def test_the_pool_that_is_needed_is_the_smallest_that_holds_the_backups(stored: int) -> None:
+@given(STORED_BYTES)
+def test_required_pool_is_the_smallest_that_holds_the_backups(stored: int) -> None:
     pool = required_pool_bytes(stored).value(RULES)
     assert datastore_usable_bytes(pool - 1).value(RULES) < stored <= datastore_usable_bytes(pool).value(RULES)
 
 
-@given(STORED, st.integers(TB, 30 * TB))
-def test_a_removable_set_has_the_fewest_disks_that_hold_the_backups(stored: int, disk: int) -> None:
+@given(STORED_BYTES, st.integers(TB, 30 * TB))
+def test_removable_set_has_the_fewest_sufficient_disks(stored: int, disk: int) -> None:
     disks = disks_per_set(stored, disk).value(RULES)
-    held = [
+    capacities = [
         REMOVABLE_CAPACITY_FORMULA(per_set=number, disk=disk, fill=RULES("backup.fill_limit"))
         for number in (disks - 1, disks)
     ]
-    assert held[0] < stored <= held[1]
+    assert capacities[0] < stored <= capacities[1]

@@ -1,19 +1,19 @@
-"""The selection of Proxmox Backup Server, to the second."""
+"""Pruning keeps exactly the same backups as Proxmox Backup Server."""
 
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from tests.measured import measured
+from tests.measured import load_measurements
 from wizard.engine.backup.prune import daily_backup_gaps, prune_backups, simulate_history
 from wizard.model.project import Keep
 
 
-@pytest.mark.parametrize("case", measured("pbs-prune"), ids=lambda case: str(case["keep"]))
-def test_as_measured(case):
-    truth = [datetime.fromisoformat(moment) for moment in case["kept"]]
+@pytest.mark.parametrize("case", load_measurements("pbs-prune"), ids=lambda case: str(case["keep"]))
+def test_prune_matches_measured_history(case):
+    expected = [datetime.fromisoformat(moment) for moment in case["kept"]]
     step = timedelta(hours=case["hours"])
-    assert simulate_history(truth[0], step, timedelta(days=case["days"]) // step, Keep(**case["keep"])) == truth
+    assert simulate_history(expected[0], step, timedelta(days=case["days"]) // step, Keep(**case["keep"])) == expected
 
 
 def test_a_period_that_is_covered_is_not_counted():
@@ -22,12 +22,12 @@ def test_a_period_that_is_covered_is_not_counted():
     assert kept == [days[0], days[1], datetime(2026, 2, 28, tzinfo=UTC)]
 
 
-def test_without_numbers_everything_stays():
+def test_empty_retention_keeps_every_backup():
     days = [datetime(2026, 3, 31, tzinfo=UTC) - timedelta(days=number) for number in range(5)]
     assert prune_backups(days, Keep()) == days
 
 
-def test_gaps_after_a_long_time():
+def test_steady_state_gaps_between_backups():
     gaps = daily_backup_gaps(Keep(daily=7, weekly=4), 60)
     assert gaps[:6] == (1,) * 6
     assert gaps[7:] == (7,) * 3

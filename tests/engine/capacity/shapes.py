@@ -1,4 +1,4 @@
-"""Layouts for the tests of capacity."""
+"""Layout builders for the capacity tests."""
 
 from fractions import Fraction
 from math import ceil, floor
@@ -15,14 +15,14 @@ RULES = bundled_rulebook()
 FUNCTIONS = {"min": min, "max": max, "sum": sum, "ceil": ceil, "floor": floor, "round": round}
 
 
-def evaluated(step: Calculation) -> Any:
-    """Return what the formula of a calculation gives, without losing a byte to a float."""
+def evaluate_formula(step: Calculation) -> Any:
+    """Evaluate a calculation's formula with exact fractions, so that no byte is lost to rounding."""
     exact = {name: Fraction(value) if isinstance(value, int) else value for name, value in step.inputs.items()}
     return eval(step.formula, {"__builtins__": {}}, {**FUNCTIONS, **exact})
 
 
 def ceph_layout(hosts: list[list[int]], **pool: Any) -> CephLayout:
-    """Return a layout of hosts named a, b, c … with these OSDs."""
+    """Return a layout of hosts named h0, h1, … with the given OSD sizes."""
     lost = pool.pop("lost", {})
     sites = pool.pop("sites", [None] * len(hosts))
     named = [

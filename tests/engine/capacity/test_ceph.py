@@ -1,4 +1,4 @@
-"""Ceph: the published examples, the measured placements, and what must hold for every shape."""
+"""Ceph capacity: published examples, measured placements and invariants of every layout."""
 
 import itertools
 from fractions import Fraction
@@ -9,9 +9,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tests.engine.capacity.shapes import RULES, TIB, ceph_layout, evaluated, row_layout
-from tests.examples import examples
-from tests.measured import measured
+from tests.engine.capacity.shapes import RULES, TIB, ceph_layout, evaluate_formula, row_layout
+from tests.examples import example_count
+from tests.measured import load_measurements
 from wizard.engine.capacity import ceph, crush
 from wizard.engine.capacity.bounds import CopyPlacement
 from wizard.model.assessment import Level
@@ -20,15 +20,15 @@ TB = 10**12
 SIZES = st.sampled_from([2 * TB, 4 * TB, 8 * TB])
 
 
-def whole_figures(layout: Any) -> tuple[int, ...]:
-    answer = ceph.ceph_capacity(layout, RULES)
+def capacity_figures(layout: Any) -> tuple[int, ...]:
+    capacity = ceph.ceph_capacity(layout, RULES)
     return (
-        answer.raw_bytes,
-        answer.nominal_bytes,
-        answer.ideal_bytes,
-        answer.balanced_bytes,
-        answer.nearfull_bytes,
-        answer.usable_bytes,
+        capacity.raw_bytes,
+        capacity.nominal_bytes,
+        capacity.ideal_bytes,
+        capacity.balanced_bytes,
+        capacity.nearfull_bytes,
+        capacity.usable_bytes,
     )
 
 
@@ -50,30 +50,30 @@ def test_bound_of_published_shapes(capacities: list[int], copies: int, expected:
     assert ceph.replicated_bound(capacities, copies) == expected
 
 
-def placeable(capacities: tuple[int, ...], copies: int) -> int:
+def brute_force_max_blocks(capacities: tuple[int, ...], copies: int) -> int:
     """Return the most blocks that fit, by trying every choice of hosts for each block."""
-    left = list(capacities)
+    free = list(capacities)
     best = 0
 
-    def place(done: int, first: int, choices: list[tuple[int, ...]]) -> None:
+    def place_blocks(placed: int, first: int, choices: list[tuple[int, ...]]) -> None:
         nonlocal best
-        best = max(best, done)
+        best = max(best, placed)
         for index in range(first, len(choices)):
-            if all(left[host] for host in choices[index]):
+            if all(free[host] for host in choices[index]):
                 for host in choices[index]:
-                    left[host] -= 1
-                place(done + 1, index, choices)
+                    free[host] -= 1
+                place_blocks(placed + 1, index, choices)
                 for host in choices[index]:
-                    left[host] += 1
+                    free[host] += 1
 
-    place(0, 0, list(itertools.combinations(range(len(capacities)), copies)))
+    place_blocks(0, 0, list(itertools.combinations(range(len(capacities)), copies)))
     return best
 
 
-@settings(max_examples=examples(150), deadline=None)
+@settings(max_examples=example_count(150), deadline=None)
 @given(st.lists(st.integers(0, 4), min_size=1, max_size=4).map(tuple), st.integers(1, 3))
-def test_bound_is_what_brute_force_places(capacities: tuple[int, ...], copies: int) -> None:
-    assert ceph.replicated_bound(capacities, copies) == placeable(capacities, copies)
+def test_bound_matches_brute_force_placement(capacities: tuple[int, ...], copies: int) -> None:
+    assert ceph.replicated_bound(capacities, copies) == brute_force_max_blocks(capacities, copies)
 
 
 def test_bound_of_erasure_code_and_sites() -> None:
@@ -89,83 +89,83 @@ def test_bound_of_erasure_code_and_sites() -> None:
     ("hosts", "copies", "expected"),
     [((10, 10, 10, 20), 3, 14.29), ((8, 8, 8, 8, 32, 32), 3, 23.6), ((10, 20, 30), 2, 24)],
 )
-def test_expectation_of_plain_crush(hosts: tuple[int, ...], copies: int, expected: float) -> None:
+def test_expected_capacity_of_plain_crush(hosts: tuple[int, ...], copies: int, expected: float) -> None:
     site = tuple((host,) for host in hosts)
     assert float(crush.expected_crush_capacity((site,), CopyPlacement(copies, copies), RULES)) == pytest.approx(
         expected, rel=2e-3
     )
 
 
-def test_approximation_of_the_draws_is_close_to_the_exact_ones() -> None:
+def test_approximate_inclusion_probabilities_are_close_to_exact() -> None:
     weights = [float(weight) for weight in (4, 5, 6, 7, 8, 9, 10, 12)]
     exact = crush.inclusion_probabilities(weights, 3, 10**6)
     assert sum(exact) == pytest.approx(3)
     assert crush.inclusion_probabilities(weights, 3, 1) == pytest.approx(exact, rel=0.04)
 
 
-def rows() -> list[dict[str, Any]]:
-    return [row for row in measured("ceph-placements") if "chunks_per_host" not in row["pool"]]
+def measured_rows() -> list[dict[str, Any]]:
+    return [row for row in load_measurements("ceph-placements") if "chunks_per_host" not in row["pool"]]
 
 
-def unequal(row: dict[str, Any]) -> bool:
+def has_unequal_hosts(row: dict[str, Any]) -> bool:
     sites: dict[Any, list[float]] = {}
     for osds, site in zip(row["hosts"], row["sites"] or [None] * len(row["hosts"]), strict=True):
         sites.setdefault(site, []).append(round(sum(osds), 6))
     return len({size for hosts in sites.values() for size in hosts}) > 1 or len({len(h) for h in sites.values()}) > 1
 
 
-def test_measured_rows_ideal_and_promise() -> None:
-    for row in rows():
-        answer = ceph.ceph_capacity(row_layout(row), RULES)
-        assert answer.ideal_bytes / TIB == pytest.approx(row["ideal"], abs=1e-3), row["name"]
-        assert answer.raw_bytes / TIB == pytest.approx(row["raw"]), row["name"]
-        assert answer.usable_bytes <= 0.85 * row["balanced"] * TIB, row["name"]
-        assert answer.usable_bytes <= answer.nearfull_bytes <= answer.balanced_bytes
-        assert all(evaluated(step) == step.result for step in answer.calculations), row["name"]
+def test_ideal_and_usable_capacity_agree_with_measurements() -> None:
+    for row in measured_rows():
+        capacity = ceph.ceph_capacity(row_layout(row), RULES)
+        assert capacity.ideal_bytes / TIB == pytest.approx(row["ideal"], abs=1e-3), row["name"]
+        assert capacity.raw_bytes / TIB == pytest.approx(row["raw"]), row["name"]
+        assert capacity.usable_bytes <= 0.85 * row["balanced"] * TIB, row["name"]
+        assert capacity.usable_bytes <= capacity.nearfull_bytes <= capacity.balanced_bytes
+        assert all(evaluate_formula(step) == step.result for step in capacity.calculations), row["name"]
 
 
-def test_measured_rows_balanced() -> None:
+def test_balanced_capacity_agrees_with_measurements() -> None:
     missed = []
-    for row in rows():
-        answer = ceph.ceph_capacity(row_layout(row), RULES)
-        error = abs(answer.balanced_bytes / TIB / row["balanced"] - 1)
-        if unequal(row):
+    for row in measured_rows():
+        capacity = ceph.ceph_capacity(row_layout(row), RULES)
+        error = abs(capacity.balanced_bytes / TIB / row["balanced"] - 1)
+        if has_unequal_hosts(row):
             missed += [row["name"]] if error > 0.08 else []
         else:
             assert error <= (0.06 if row["lost"] else 0.03), (row["name"], error)
-    assert len(missed) <= len([row for row in rows() if unequal(row)]) // 10, missed
+    assert len(missed) <= len([row for row in measured_rows() if has_unequal_hosts(row)]) // 10, missed
 
 
 def test_chunks_in_one_host_agree_with_the_measured_row() -> None:
-    (row,) = (row for row in measured("ceph-placements") if "chunks_per_host" in row["pool"])
+    (row,) = (row for row in load_measurements("ceph-placements") if "chunks_per_host" in row["pool"])
     assert ceph.erasure_coded_bound(row["hosts"], **row["pool"]) == row["ideal"]
 
 
-# --- the promise ----------------------------------------------------------------------------------------------------
+# --- usable capacity -------------------------------------------------------------------------------------------------
 
 
-def promised_share(hosts: int, osds: int, copies: int, data: int = 1) -> float:
+def usable_share(hosts: int, osds: int, copies: int, data: int = 1) -> float:
     layout = (
         ceph_layout([[4 * TB] * osds] * hosts, copies=copies)
         if data == 1
         else ceph_layout([[4 * TB] * osds] * hosts, data=data, coding=copies - data)
     )
-    answer = ceph.ceph_capacity(layout, RULES)
-    return float(answer.usable_bytes / answer.nominal_bytes / (1 - RULES("ceph.capacity.bluestore_reserve")))
+    capacity = ceph.ceph_capacity(layout, RULES)
+    return float(capacity.usable_bytes / capacity.nominal_bytes / (1 - RULES("ceph.capacity.bluestore_reserve")))
 
 
 @pytest.mark.parametrize(("osds", "share"), [(2, 0.41), (3, 0.55), (4, 0.62), (6, 0.69), (8, 0.72), (12, 0.76)])
 def test_three_hosts_are_limited_by_a_drive(osds: int, share: float) -> None:
-    assert promised_share(3, osds, 3) == pytest.approx(share, abs=0.005)
+    assert usable_share(3, osds, 3) == pytest.approx(share, abs=0.005)
 
 
 @pytest.mark.parametrize(("hosts", "share"), [(4, 0.57), (5, 0.61), (6, 0.64), (8, 0.67), (10, 0.69)])
 def test_more_hosts_are_limited_by_a_host(hosts: int, share: float) -> None:
-    assert promised_share(hosts, 4, 3) == pytest.approx(share, abs=0.005)
+    assert usable_share(hosts, 4, 3) == pytest.approx(share, abs=0.005)
 
 
 def test_erasure_code_with_a_spare_host() -> None:
-    assert promised_share(7, 4, 6, data=4) == pytest.approx(0.66, abs=0.005)
+    assert usable_share(7, 4, 6, data=4) == pytest.approx(0.66, abs=0.005)
 
 
 def test_limit_of_three_hosts_is_named_with_figures() -> None:
@@ -176,24 +176,24 @@ def test_limit_of_three_hosts_is_named_with_figures() -> None:
     assert "host" in str(ceph.ceph_capacity(ceph_layout([[4 * TIB] * 4] * 4), RULES).limited_by)
 
 
-def test_exact_fit_of_the_promise() -> None:
-    answer = ceph.ceph_capacity(ceph_layout([[4 * TB] * 4] * 4), RULES)
-    assert answer.usable_bytes == floor(Fraction(99, 100) * Fraction(90, 100) * Fraction(85, 100) * 16 * TB)
+def test_usable_bytes_are_exact() -> None:
+    capacity = ceph.ceph_capacity(ceph_layout([[4 * TB] * 4] * 4), RULES)
+    assert capacity.usable_bytes == floor(Fraction(99, 100) * Fraction(90, 100) * Fraction(85, 100) * 16 * TB)
 
 
-@settings(max_examples=examples(120), deadline=None)
+@settings(max_examples=example_count(120), deadline=None)
 @given(st.integers(1, 12), st.integers(1, 24), st.integers(1, 30 * TB), st.integers(1, 5), st.sampled_from([1, 2]))
 def test_fast_path_equals_the_general_one(hosts: int, osds: int, size: int, copies: int, sites: int) -> None:
-    every, kept = hosts * sites, (copies if sites == 1 else 4)
-    fast = ceph.homogeneous_usable_bytes(every, osds, size, kept, sites, RULES)
-    wanted: dict[str, Any] = {"copies": kept}
+    total_hosts, replicas = hosts * sites, (copies if sites == 1 else 4)
+    fast = ceph.homogeneous_usable_bytes(total_hosts, osds, size, replicas, sites, RULES)
+    pool: dict[str, Any] = {"copies": replicas}
     if sites == 2:
-        wanted |= {"copies_per_site": 2, "sites": ["A", "B"] * hosts}
-    general = ceph.ceph_capacity(ceph_layout([[size] * osds] * every, **wanted), RULES).usable_bytes
+        pool |= {"copies_per_site": 2, "sites": ["A", "B"] * hosts}
+    general = ceph.ceph_capacity(ceph_layout([[size] * osds] * total_hosts, **pool), RULES).usable_bytes
     assert fast == general
 
 
-@settings(max_examples=examples(150), deadline=None)
+@settings(max_examples=example_count(150), deadline=None)
 @given(
     st.integers(1, 12),
     st.integers(1, 24),
@@ -202,70 +202,73 @@ def test_fast_path_equals_the_general_one(hosts: int, osds: int, size: int, copi
     st.sampled_from([1, 2]),
     st.integers(0, 4),
 )
-def test_no_cluster_promises_more_than_its_share(
+def test_usable_bytes_never_exceed_max_usable_share(
     hosts: int, osds: int, size: int, copies: int, sites: int, failures: int
 ) -> None:
-    every, kept = hosts * sites, (copies if sites == 1 else 4)
-    share = ceph.max_usable_share(every, kept, sites, RULES, failures)
-    assert ceph.homogeneous_usable_bytes(every, osds, size, kept, sites, RULES, failures) <= share * every * osds * size
+    total_hosts, replicas = hosts * sites, (copies if sites == 1 else 4)
+    share = ceph.max_usable_share(total_hosts, replicas, sites, RULES, failures)
+    assert (
+        ceph.homogeneous_usable_bytes(total_hosts, osds, size, replicas, sites, RULES, failures)
+        <= share * total_hosts * osds * size
+    )
 
 
 LAYOUTS = st.lists(st.lists(SIZES, min_size=1, max_size=6), min_size=3, max_size=7)
 
 
-@settings(max_examples=examples(150), deadline=None)
+@settings(max_examples=example_count(150), deadline=None)
 @given(LAYOUTS, st.data())
-def test_a_drive_more_never_lowers_the_bound(hosts: list[list[int]], data: st.DataObject) -> None:
-    """The promise may fall: a larger host is one that the balancer cannot fill, and it then does worse on all."""
+def test_extra_drive_never_lowers_the_bound(hosts: list[list[int]], data: st.DataObject) -> None:
+    """Usable capacity may fall: the balancer cannot fill a larger host and then does worse on all hosts."""
     before = ceph.ceph_capacity(ceph_layout(hosts), RULES)
-    where = data.draw(st.integers(0, len(hosts) - 1))
-    more = [[*osds, data.draw(SIZES)] if number == where else osds for number, osds in enumerate(hosts)]
-    assert ceph.ceph_capacity(ceph_layout(more), RULES).ideal_bytes >= before.ideal_bytes
+    host_index = data.draw(st.integers(0, len(hosts) - 1))
+    extended = [[*osds, data.draw(SIZES)] if number == host_index else osds for number, osds in enumerate(hosts)]
+    assert ceph.ceph_capacity(ceph_layout(extended), RULES).ideal_bytes >= before.ideal_bytes
 
 
-@settings(max_examples=examples(150), deadline=None)
+@settings(max_examples=example_count(150), deadline=None)
 @given(st.integers(3, 8), st.integers(1, 12), SIZES)
-def test_a_drive_more_in_every_host_never_lowers_the_promise(hosts: int, osds: int, size: int) -> None:
+def test_extra_drive_in_every_host_never_lowers_usable_bytes(hosts: int, osds: int, size: int) -> None:
     before, after = (ceph.ceph_capacity(ceph_layout([[size] * number] * hosts), RULES) for number in (osds, osds + 1))
     assert after.usable_bytes >= before.usable_bytes
 
 
-@settings(max_examples=examples(100), deadline=None)
+@settings(max_examples=example_count(100), deadline=None)
 @given(LAYOUTS, st.sampled_from([{"copies": 3}, {"copies": 2}, {"data": 2, "coding": 1}, {"data": 4, "coding": 2}]))
 def test_every_figure_follows_from_its_formula(hosts: list[list[int]], pool: dict[str, int]) -> None:
-    answer = ceph.ceph_capacity(ceph_layout(hosts, **pool), RULES)
-    results = {step.key: step.result for step in answer.calculations}
-    assert all(evaluated(step) == step.result for step in answer.calculations)
-    assert all(rule in RULES for step in answer.calculations for rule in step.rules)
-    assert results["storage.usable"] == answer.usable_bytes
-    assert results["storage.balanced"] == answer.balanced_bytes
-    assert answer.usable_bytes <= answer.nearfull_bytes
-    assert answer.balanced_bytes <= answer.ideal_bytes or not answer.ideal_bytes
+    capacity = ceph.ceph_capacity(ceph_layout(hosts, **pool), RULES)
+    results = {step.key: step.result for step in capacity.calculations}
+    assert all(evaluate_formula(step) == step.result for step in capacity.calculations)
+    assert all(rule in RULES for step in capacity.calculations for rule in step.rules)
+    assert results["storage.usable"] == capacity.usable_bytes
+    assert results["storage.balanced"] == capacity.balanced_bytes
+    assert capacity.usable_bytes <= capacity.nearfull_bytes
+    assert capacity.balanced_bytes <= capacity.ideal_bytes or not capacity.ideal_bytes
 
 
 def test_sites_are_counted_site_by_site() -> None:
     layout = ceph_layout([[TB] * 4] * 6, copies=4, copies_per_site=2, sites=["A", "A", "A", "B", "B", "B"])
-    answer = ceph.ceph_capacity(layout, RULES)
-    assert answer.ideal_bytes == 6 * TB
-    assert all(evaluated(step) == step.result for step in answer.calculations)
+    capacity = ceph.ceph_capacity(layout, RULES)
+    assert capacity.ideal_bytes == 6 * TB
+    assert all(evaluate_formula(step) == step.result for step in capacity.calculations)
 
 
 # --- findings -------------------------------------------------------------------------------------------------------
 
 
-def rules_found(layout: Any) -> dict[str, Level]:
-    answer = ceph.ceph_capacity(layout, RULES)
-    for finding in answer.findings:
+def finding_levels_by_rule(layout: Any) -> dict[str, Level]:
+    capacity = ceph.ceph_capacity(layout, RULES)
+    for finding in capacity.findings:
         assert finding.source == RULES[finding.rule].source
         assert str(finding.text)
-    return {finding.rule: finding.level for finding in answer.findings}
+    return {finding.rule: finding.level for finding in capacity.findings}
 
 
 def test_too_few_hosts_hold_nothing() -> None:
     layout = ceph_layout([[TB] * 4] * 2)
-    answer = ceph.ceph_capacity(layout, RULES)
-    assert (answer.ideal_bytes, answer.usable_bytes) == (0, 0)
-    assert rules_found(layout)["ceph.capacity.spare_hosts"] is Level.BLOCKER
+    capacity = ceph.ceph_capacity(layout, RULES)
+    assert (capacity.ideal_bytes, capacity.usable_bytes) == (0, 0)
+    assert finding_levels_by_rule(layout)["ceph.capacity.spare_hosts"] is Level.BLOCKER
 
 
 @pytest.mark.parametrize(
@@ -288,16 +291,16 @@ def test_too_few_hosts_hold_nothing() -> None:
     ],
 )
 def test_findings(hosts: list[list[int]], pool: dict[str, Any], rule: str, level: Level) -> None:
-    assert rules_found(ceph_layout(hosts, **pool))[rule] is level
+    assert finding_levels_by_rule(ceph_layout(hosts, **pool))[rule] is level
 
 
-def test_after_a_loss_only_what_can_be_written_counts() -> None:
+def test_only_writable_capacity_counts_after_host_loss() -> None:
     two_left = ceph.ceph_capacity(ceph_layout([[TB] * 4] * 3, lost={"hosts": ["h0"]}), RULES)
     assert two_left.ideal_bytes == two_left.usable_bytes == 0 < two_left.balanced_bytes
     one_left = ceph.ceph_capacity(ceph_layout([[TB] * 4] * 3, lost={"hosts": ["h0", "h1"]}), RULES)
     assert one_left.balanced_bytes == 0
-    nothing = ceph.ceph_capacity(ceph_layout([[TB]] * 3, lost={"hosts": ["h0", "h1", "h2"]}), RULES)
-    assert (nothing.raw_bytes, nothing.balanced_bytes) == (3 * TB, 0)
+    none_left = ceph.ceph_capacity(ceph_layout([[TB]] * 3, lost={"hosts": ["h0", "h1", "h2"]}), RULES)
+    assert (none_left.raw_bytes, none_left.balanced_bytes) == (3 * TB, 0)
 
 
 def test_hosts_without_drives_do_not_count() -> None:
@@ -305,13 +308,13 @@ def test_hosts_without_drives_do_not_count() -> None:
     assert ceph.ceph_capacity(ceph_layout([[]]), RULES).raw_bytes == 0
 
 
-def test_two_numberings_of_the_same_hosts_give_the_same_figures() -> None:
+def test_host_order_does_not_affect_capacity() -> None:
     hosts = [[2 * TB] * 4, [4 * TB] * 3, [8 * TB] * 4, [4 * TB] * 6]
-    assert whole_figures(ceph_layout(hosts)) == whole_figures(ceph_layout(hosts[::-1]))
+    assert capacity_figures(ceph_layout(hosts)) == capacity_figures(ceph_layout(hosts[::-1]))
 
 
 def test_a_sound_cluster_has_no_finding() -> None:
-    assert rules_found(ceph_layout([[TB] * 6] * 5)) == {}
+    assert finding_levels_by_rule(ceph_layout([[TB] * 6] * 5)) == {}
 
 
 @pytest.mark.parametrize(
@@ -329,28 +332,28 @@ def test_contradictions_name_their_field(change: dict[str, Any], message: str) -
         ceph.ceph_capacity(ceph_layout([[TB] * 2] * 3, **change), RULES)
 
 
-@settings(max_examples=examples(60), deadline=None)
+@settings(max_examples=example_count(60), deadline=None)
 @given(st.integers(3, 12), st.integers(1, 8), st.integers(1, 4), st.integers(1, 5))
-def test_what_is_promised_survives_all_planned_hosts(hosts: int, osds: int, copies: int, failures: int) -> None:
-    """As many lost hosts as leave one for each copy are healed; the fast path says the same, more is never held."""
+def test_usable_capacity_survives_planned_host_failures(hosts: int, osds: int, copies: int, failures: int) -> None:
+    """Lost hosts are healed while one host per copy remains; the fast path agrees, and capacity never rises."""
     if copies > hosts:
         return
     layouts = [ceph_layout([[4 * TB] * osds] * hosts, copies=copies) for _ in range(2)]
     planned = layouts[0].model_copy(update={"host_failures": failures})
-    promised = ceph.ceph_capacity(planned, RULES)
-    assert promised.usable_bytes <= ceph.ceph_capacity(layouts[1], RULES).usable_bytes
-    assert promised.usable_bytes == ceph.homogeneous_usable_bytes(hosts, osds, 4 * TB, copies, 1, RULES, failures)
-    healing = min(failures, hosts - copies)
-    if healing:
-        left = Fraction((hosts - healing) * osds * 4 * TB, copies)
+    capacity = ceph.ceph_capacity(planned, RULES)
+    assert capacity.usable_bytes <= ceph.ceph_capacity(layouts[1], RULES).usable_bytes
+    assert capacity.usable_bytes == ceph.homogeneous_usable_bytes(hosts, osds, 4 * TB, copies, 1, RULES, failures)
+    healed_hosts = min(failures, hosts - copies)
+    if healed_hosts:
+        remaining = Fraction((hosts - healed_hosts) * osds * 4 * TB, copies)
         backfill, heal, reserve = (
             RULES(f"ceph.{name}") for name in ("full.backfillfull", "heal.host_equal", "capacity.bluestore_reserve")
         )
-        assert promised.usable_bytes <= floor((1 - reserve) * backfill * heal * left)
+        assert capacity.usable_bytes <= floor((1 - reserve) * backfill * heal * remaining)
 
 
 def test_the_only_drive_of_a_host_is_lost_with_it():
-    # Two hosts and two copies: nobody else could take what is lost. 1 TB × 90 % × 92 %, less 1 % for BlueStore
+    # Two hosts and two copies: no other host could take the lost data. 1 TB × 90 % × 92 %, less 1 % for BlueStore
     assert ceph.homogeneous_usable_bytes(2, 1, 10**12, 2, 1, RULES) == 819_720_000_000
-    # With a third host its data move there: 2 TB are left for two copies, filled to 90 % × 85 %
+    # With a third host the data moves there: 2 TB remain for two copies, filled to 90 % × 85 %
     assert ceph.homogeneous_usable_bytes(3, 1, 10**12, 2, 1, RULES) == 757_350_000_000

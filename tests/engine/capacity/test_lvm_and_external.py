@@ -1,10 +1,10 @@
-"""Hardware RAID, LVM-thin, and shared storage that exists."""
+"""Capacity of hardware RAID, LVM-thin and existing shared storage."""
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.engine.capacity.shapes import RULES, evaluated
+from tests.engine.capacity.shapes import RULES, evaluate_formula
 from wizard.engine.capacity import external, lvm
 
 GIB = 2**30
@@ -28,7 +28,7 @@ def test_raid_levels(level: str, drives: int, data: int, tolerated: int) -> None
 
 
 @pytest.mark.parametrize(("level", "fewest"), [("raid1", 2), ("raid5", 3), ("raid6", 4), ("raid50", 6), ("raid60", 8)])
-def test_the_smallest_sets(level: str, fewest: int) -> None:
+def test_minimum_drives_per_raid_level(level: str, fewest: int) -> None:
     assert lvm.min_raid_drives(level, RULES) == fewest
 
 
@@ -36,18 +36,18 @@ def test_the_smallest_sets(level: str, fewest: int) -> None:
     ("disk", "memory", "swap", "root", "free"),
     [(480, 64, 8, 96, 16), (480, 2, 4, 96, 16), (480, 6, 6, 96, 16), (100, 64, 8, 37, 12.5), (56, 64, 7, 26, 7)],
 )
-def test_layout_of_the_installer(disk: int, memory: int, swap: int, root: int, free: float) -> None:
-    found = lvm.installer_thin_pool(disk * GIB, memory * GIB, RULES)
-    assert [size / GIB for size in (found.swap_bytes, found.root_bytes, found.free_bytes)] == [swap, root, free]
+def test_installer_partition_sizes(disk: int, memory: int, swap: int, root: int, free: float) -> None:
+    pool = lvm.installer_thin_pool(disk * GIB, memory * GIB, RULES)
+    assert [size / GIB for size in (pool.swap_bytes, pool.root_bytes, pool.free_bytes)] == [swap, root, free]
 
 
 @given(st.integers(49 * GIB, 200 * TB), st.integers(0, 4096 * GIB))
 def test_thin_pool_adds_up(disk: int, memory: int) -> None:
-    found = lvm.installer_thin_pool(disk, memory, RULES)
-    assert GIB <= found.metadata_bytes <= 16 * GIB
-    assert 0 < found.usable_bytes < found.pool_bytes < disk
-    assert all(evaluated(step) == step.result for step in found.calculations)
-    assert lvm.dedicated_thin_pool(disk, RULES).pool_bytes > found.pool_bytes
+    pool = lvm.installer_thin_pool(disk, memory, RULES)
+    assert GIB <= pool.metadata_bytes <= 16 * GIB
+    assert 0 < pool.usable_bytes < pool.pool_bytes < disk
+    assert all(evaluate_formula(step) == step.result for step in pool.calculations)
+    assert lvm.dedicated_thin_pool(disk, RULES).pool_bytes > pool.pool_bytes
 
 
 def test_a_small_disk_is_refused() -> None:
@@ -56,11 +56,11 @@ def test_a_small_disk_is_refused() -> None:
 
 
 @given(st.sampled_from(["nfs", "cifs", "ceph", "iscsi", "fc", "sas"]), st.integers(0, 100 * TB), st.integers(0, 5))
-def test_disks_and_their_snapshots_fill_a_shared_storage_to_four_fifths(kind: str, stated: int, snapshots: int) -> None:
-    found = external.shared_storage_capacity(kind, stated, RULES, snapshots)
-    times = 1 + snapshots if kind in ("iscsi", "fc", "sas") else 1
-    assert 5 * found.usable_bytes * times <= 4 * stated < 5 * (found.usable_bytes + 1) * times
-    assert all(evaluated(step) == step.result for step in found.calculations)
+def test_disks_and_snapshots_fill_shared_storage_to_80_percent(kind: str, stated: int, snapshots: int) -> None:
+    capacity = external.shared_storage_capacity(kind, stated, RULES, snapshots)
+    factor = 1 + snapshots if kind in ("iscsi", "fc", "sas") else 1
+    assert 5 * capacity.usable_bytes * factor <= 4 * stated < 5 * (capacity.usable_bytes + 1) * factor
+    assert all(evaluate_formula(step) == step.result for step in capacity.calculations)
 
 
 def test_snapshots_on_a_lun_take_the_full_size_of_the_disk() -> None:

@@ -1,4 +1,4 @@
-"""The four clusters of the source, whose safe data it works out: the promise is that, less the metadata reserve."""
+"""The source's four worked clusters: usable capacity equals its safe data less the metadata reserve."""
 
 import pytest
 
@@ -7,16 +7,16 @@ from wizard.model.layout import LAYOUT_ADAPTER
 from wizard.model.units import TIB, drive_bytes, parse_size
 from wizard.persistence.rulebook import bundled_rulebook
 
-FOUR = parse_size("4 TiB")
+FOUR_TIB = parse_size("4 TiB")
 CLUSTERS = {
     "A: 3 x 4 x 3.84 TB": ([[drive_bytes("3.84")] * 4] * 3, {"kind": "replicated"}, 8.7),
     "B: 10/10/10/20": ([[parse_size("5 TiB")] * number for number in (2, 2, 2, 4)], {"kind": "replicated"}, 6.9),
-    "C: 6 x 4 x 4, 4+2": ([[FOUR] * 4] * 6, {"kind": "erasure", "data": 4, "coding": 2}, 39.7),
-    "D: 4 x 4 x 4": ([[FOUR] * 4] * 4, {"kind": "replicated"}, 12.2),
+    "C: 6 x 4 x 4, 4+2": ([[FOUR_TIB] * 4] * 6, {"kind": "erasure", "data": 4, "coding": 2}, 39.7),
+    "D: 4 x 4 x 4": ([[FOUR_TIB] * 4] * 4, {"kind": "replicated"}, 12.2),
 }
 
 
-def capacity(hosts, pool):
+def cluster_capacity(hosts, pool):
     layout = LAYOUT_ADAPTER.validate_python(
         {
             "format": "rackwright-layout/1",
@@ -29,28 +29,28 @@ def capacity(hosts, pool):
 
 
 @pytest.mark.parametrize("name", CLUSTERS)
-def test_safe_data(name):
+def test_usable_capacity_matches_published_safe_data(name):
     hosts, pool, safe = CLUSTERS[name]
     reserve = 1 - float(bundled_rulebook()("ceph.capacity.bluestore_reserve"))
-    assert capacity(hosts, pool).usable_bytes / TIB == pytest.approx(safe * reserve, abs=0.06)
+    assert cluster_capacity(hosts, pool).usable_bytes / TIB == pytest.approx(safe * reserve, abs=0.06)
 
 
 LIMITS = [
-    ([[FOUR] * 4] * 2, 3, "too few hosts: a block needs 3 at 1 site, one per replica; 2 remain"),
-    # With a host for each copy the other drive of the same host takes all
+    ([[FOUR_TIB] * 4] * 2, 3, "too few hosts: a block needs 3 at 1 site, one per replica; 2 remain"),
+    # With one host per copy, the other drive in the same host takes all the data
     (
-        [[FOUR] * 2] * 5,
+        [[FOUR_TIB] * 2] * 5,
         5,
         "when a drive fails, its data must fit on the other drives in the same host (at most 4 TiB). A failed host’s "
         "replicas are not rebuilt until it is repaired or replaced",
     ),
-    # Without a drive of 4 TiB 16 TiB are left for three copies
-    ([[FOUR, TIB]] * 4, 3, "the loss of a drive, whose data must fit on the others (at most 5.33 TiB)"),
+    # After losing a 4 TiB drive, 16 TiB remain for three copies
+    ([[FOUR_TIB, TIB]] * 4, 3, "the loss of a drive, whose data must fit on the others (at most 5.33 TiB)"),
     # 19 hosts of 40 TiB
-    ([[FOUR] * 10] * 20, 3, "the loss of a host, whose data must fit on the others (at most 253.33 TiB)"),
+    ([[FOUR_TIB] * 10] * 20, 3, "the loss of a host, whose data must fit on the others (at most 253.33 TiB)"),
 ]
 
 
 @pytest.mark.parametrize(("hosts", "copies", "limit"), LIMITS)
-def test_what_limits_a_cluster(hosts, copies, limit):
-    assert str(capacity(hosts, {"kind": "replicated", "copies": copies}).limited_by) == limit
+def test_limiting_factor_is_named(hosts, copies, limit):
+    assert str(cluster_capacity(hosts, {"kind": "replicated", "copies": copies}).limited_by) == limit

@@ -1,4 +1,4 @@
-"""ZFS: pools made with OpenZFS, the published tables, and what must hold for every layout."""
+"""ZFS capacity: pools created with OpenZFS, published tables and invariants of every layout."""
 
 from fractions import Fraction
 from typing import Any
@@ -7,37 +7,44 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.engine.capacity.shapes import RULES, TIB, evaluated
-from tests.measured import measured
+from tests.engine.capacity.shapes import RULES, TIB, evaluate_formula
+from tests.measured import load_measurements
 from wizard.engine.capacity import layout as layouts
 from wizard.engine.capacity import zfs
 from wizard.engine.capacity.zfs_layouts import parse_vdev
 from wizard.model.assessment import Level
 from wizard.model.layout import LAYOUT_ADAPTER, ZfsCapacity, ZfsLayout
 
-DRIVE = 3840755982336
+DRIVE_BYTES = 3840755982336
 
 
-def zfs_layout(layout: str, disks: int, **more: Any) -> ZfsLayout:
-    value = {"format": "rackwright-layout/1", "storage": "zfs", "layout": layout, "disks": disks, "disk": DRIVE, **more}
-    found = LAYOUT_ADAPTER.validate_python(value)
-    assert isinstance(found, ZfsLayout)
-    return found
+def zfs_layout(layout: str, disks: int, **overrides: Any) -> ZfsLayout:
+    value = {
+        "format": "rackwright-layout/1",
+        "storage": "zfs",
+        "layout": layout,
+        "disks": disks,
+        "disk": DRIVE_BYTES,
+        **overrides,
+    }
+    parsed = LAYOUT_ADAPTER.validate_python(value)
+    assert isinstance(parsed, ZfsLayout)
+    return parsed
 
 
-def capacity(layout: str, disks: int, **more: Any) -> ZfsCapacity:
-    return zfs.zfs_capacity(zfs_layout(layout, disks, **more), RULES)
+def pool_capacity(layout: str, disks: int, **overrides: Any) -> ZfsCapacity:
+    return zfs.zfs_capacity(zfs_layout(layout, disks, **overrides), RULES)
 
 
-def test_every_pool_made_with_openzfs_agrees_to_the_byte() -> None:
-    for row in measured("zfs-pools"):
+def test_pool_space_matches_openzfs_to_the_byte() -> None:
+    for row in load_measurements("zfs-pools"):
         pool = zfs.empty_pool_space(row["layout"], row["disks"], row["vdevs"], row["disk"], RULES)
-        found = (pool.pool_bytes, pool.slop_bytes, pool.log_bytes, pool.deflate)
-        assert found == (row["pool"], row["slop"], row["log"], row["deflate"]), row
+        actual = (pool.pool_bytes, pool.slop_bytes, pool.log_bytes, pool.deflate)
+        assert actual == (row["pool"], row["slop"], row["log"], row["deflate"]), row
 
 
 def test_usable_fractions_of_the_tables() -> None:
-    for row in measured("zfs-blocks"):
+    for row in load_measurements("zfs-blocks"):
         vdev, block = parse_vdev(row["layout"], row["disks"]), row["volblocksize_kib"] * 1024
         size = zfs.allocated_block_bytes(vdev, block, RULES)
         working = Fraction(vdev.disks - vdev.spares, vdev.disks)
@@ -46,12 +53,12 @@ def test_usable_fractions_of_the_tables() -> None:
 
 
 def test_used_per_byte_of_the_tables() -> None:
-    """What a pool shows as used for each byte of a full volume, metadata apart."""
-    for row in measured("zfs-blocks"):
+    """Compare the pool space charged per byte of a full volume, excluding metadata."""
+    for row in load_measurements("zfs-blocks"):
         if row["charged"] is not None:
             block = row["volblocksize_kib"]
-            answer = capacity(row["layout"], row["disks"], volblocksize_kib=block)
-            charged = answer.pool_bytes / (answer.zvol_bytes * (1 + RULES(f"zfs.metadata.{block}k")))
+            capacity = pool_capacity(row["layout"], row["disks"], volblocksize_kib=block)
+            charged = capacity.pool_bytes / (capacity.zvol_bytes * (1 + RULES(f"zfs.metadata.{block}k")))
             assert float(charged) == pytest.approx(row["charged"], abs=1e-6), row
 
 
@@ -68,15 +75,15 @@ def test_used_per_byte_of_the_tables() -> None:
     ],
 )
 def test_published_pools(layout: str, disks: int, vdevs: int, pool: float, zvol: float | None) -> None:
-    answer = capacity(layout, disks, vdevs=vdevs)
-    assert answer.pool_bytes / TIB == pytest.approx(pool, abs=0.001)
+    capacity = pool_capacity(layout, disks, vdevs=vdevs)
+    assert capacity.pool_bytes / TIB == pytest.approx(pool, abs=0.001)
     if zvol is not None:
-        assert float(answer.zvol_bytes / TIB * (1 + RULES("zfs.metadata.16k"))) == pytest.approx(zvol, abs=0.001)
+        assert float(capacity.zvol_bytes / TIB * (1 + RULES("zfs.metadata.16k"))) == pytest.approx(zvol, abs=0.001)
 
 
-def test_draid_offers_less_than_its_disks_and_whole_stripes() -> None:
-    pool = zfs.empty_pool_space("draid2:8d:24c:2s", 24, 1, DRIVE, RULES)
-    assert 0.70 < pool.pool_bytes / (24 * DRIVE) < 22 / 24 * 8 / 10
+def test_draid_space_is_below_nominal_and_stripe_aligned() -> None:
+    pool = zfs.empty_pool_space("draid2:8d:24c:2s", 24, 1, DRIVE_BYTES, RULES)
+    assert 0.70 < pool.pool_bytes / (24 * DRIVE_BYTES) < 22 / 24 * 8 / 10
     assert pool.vdev_bytes % (10 * 16 * 2**20) == 0
 
 
@@ -87,18 +94,18 @@ def test_draid_offers_less_than_its_disks_and_whole_stripes() -> None:
     st.sampled_from([4, 8, 16, 32, 64, 128]),
 )
 def test_formulas_give_the_figures_and_the_fast_path_agrees(layout: str, disks: int, vdevs: int, block: int) -> None:
-    answer = capacity(layout, disks, vdevs=vdevs, volblocksize_kib=block)
-    assert all(evaluated(step) == step.result for step in answer.calculations)
-    figures = (answer.raw_bytes, answer.pool_bytes, answer.zvol_bytes, answer.usable_bytes)
-    assert figures == zfs.zfs_pool_sizes(layout, disks, vdevs, DRIVE, block, RULES)
-    assert capacity(layout, disks, vdevs=vdevs + 1, volblocksize_kib=block).usable_bytes > answer.usable_bytes
-    assert answer.usable_bytes < answer.raw_bytes
+    capacity = pool_capacity(layout, disks, vdevs=vdevs, volblocksize_kib=block)
+    assert all(evaluate_formula(step) == step.result for step in capacity.calculations)
+    figures = (capacity.raw_bytes, capacity.pool_bytes, capacity.zvol_bytes, capacity.usable_bytes)
+    assert figures == zfs.zfs_pool_sizes(layout, disks, vdevs, DRIVE_BYTES, block, RULES)
+    assert pool_capacity(layout, disks, vdevs=vdevs + 1, volblocksize_kib=block).usable_bytes > capacity.usable_bytes
+    assert capacity.usable_bytes < capacity.raw_bytes
 
 
 def test_boot_partitions_come_off_every_disk() -> None:
-    assert capacity("mirror", 2, boot_reserve="300 GB").pool_bytes < capacity("mirror", 2).pool_bytes
+    assert pool_capacity("mirror", 2, boot_reserve="300 GB").pool_bytes < pool_capacity("mirror", 2).pool_bytes
     with pytest.raises(ValueError, match="boot_reserve"):
-        capacity("mirror", 2, boot_reserve=DRIVE)
+        pool_capacity("mirror", 2, boot_reserve=DRIVE_BYTES)
 
 
 @pytest.mark.parametrize(
@@ -116,14 +123,14 @@ def test_boot_partitions_come_off_every_disk() -> None:
     ],
 )
 def test_findings(layout: str, disks: int, rule: str, level: Level) -> None:
-    found = {finding.rule: finding for finding in capacity(layout, disks).findings}
-    assert found[rule].level is level
-    assert found[rule].source == RULES[rule].source
-    assert str(found[rule].text)
+    findings = {finding.rule: finding for finding in pool_capacity(layout, disks).findings}
+    assert findings[rule].level is level
+    assert findings[rule].source == RULES[rule].source
+    assert str(findings[rule].text)
 
 
-def test_mirrors_need_no_remark() -> None:
-    assert capacity("mirror", 2, vdevs=3).findings == ()
+def test_mirrors_have_no_findings() -> None:
+    assert pool_capacity("mirror", 2, vdevs=3).findings == ()
 
 
 @pytest.mark.parametrize(
@@ -144,11 +151,11 @@ def test_impossible_layouts_name_their_field(layout: str, disks: int, message: s
 
 
 def test_tiny_disks_hold_nothing_and_do_not_fail() -> None:
-    answer = capacity("draid1:4d:8c:1s", 8, disk="10 MiB")
-    assert answer.usable_bytes == 0
+    capacity = pool_capacity("draid1:4d:8c:1s", 8, disk="10 MiB")
+    assert capacity.usable_bytes == 0
 
 
 @pytest.mark.parametrize(("layout", "disks"), [("draid1:2d:5c:0s", 4), ("draid2:4d:11c:1s", 8)])
-def test_a_draid_has_a_disk_more_than_its_parts(layout, disks):
-    """Data, parity and spares, and one besides (Proxmox VE Administration Guide, ZFS dRAID)."""
+def test_minimum_draid_disks(layout, disks):
+    """Data, parity and spare disks, plus one (Proxmox VE Administration Guide, ZFS dRAID)."""
     assert zfs.min_vdev_disks(layout, RULES) == disks

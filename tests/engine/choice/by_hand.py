@@ -1,7 +1,7 @@
-"""What the judges of the search work out for themselves: what a host keeps, and what its drives hold and serve.
+"""Independent calculations for checking the search: host reserves, drive capacity and IOPS.
 
-The search and the calculations that are printed share their formulas. These are written anew, from the sentences of the
-rulebook, so that a wrong one is found.
+The search and the printed calculations share their formulas. These are reimplemented from the rulebook's text, so that
+they expose a wrong formula.
 """
 
 from dataclasses import dataclass
@@ -13,24 +13,28 @@ from wizard.engine.topologies.spec import StorageKind
 from wizard.model.units import TB, TIB
 
 
-def slots(platform, sockets):
-    """Return the slots for PCIe and OCP cards that so many processors open."""
-    one = sockets == 1 < platform.sockets
+def card_slots(platform, sockets):
+    """Return the PCIe and OCP slots available with this number of processors."""
+    partly_populated = sockets == 1 < platform.sockets
     return (
-        platform.pcie_slots_one_cpu if one and platform.pcie_slots_one_cpu is not None else platform.pcie_slots,
-        platform.ocp_slots_one_cpu if one and platform.ocp_slots_one_cpu is not None else platform.ocp_slots,
+        platform.pcie_slots_one_cpu
+        if partly_populated and platform.pcie_slots_one_cpu is not None
+        else platform.pcie_slots,
+        platform.ocp_slots_one_cpu
+        if partly_populated and platform.ocp_slots_one_cpu is not None
+        else platform.ocp_slots,
     )
 
 
-def goes_into(cpu, platform):
-    """Whether a processor fits the socket, and its heat the chassis."""
-    most = platform.maximum_cpu_watts
-    return cpu.family in platform.cpu_families and (most is None or cpu.tdp_watts <= most)
+def cpu_fits_platform(cpu, platform):
+    """Return whether the platform supports the processor's family and TDP."""
+    max_watts = platform.maximum_cpu_watts
+    return cpu.family in platform.cpu_families and (max_watts is None or cpu.tdp_watts <= max_watts)
 
 
 @dataclass(frozen=True)
-class Kept:
-    """What the host of a node keeps: threads, memory, and of a node with ZFS the least and the most of its cache."""
+class HostReserve:
+    """Threads and memory reserved for the host, and the minimum and maximum ZFS ARC size."""
 
     threads: int
     memory: int
@@ -39,53 +43,55 @@ class Kept:
     share: Fraction = Fraction(0)
 
     def cache_of(self, memory):
-        """Return what the cache grows to with the memory, before it is compared with the least."""
+        """Return the ARC size for this much memory, before the minimum is applied."""
         return min(ceil(memory * self.share), self.most_cache)
 
     def of(self, memory):
         return self.memory + max(self.cache, self.cache_of(memory))
 
 
-def kept(shape, drive, number, pool, rules):
-    """Return what the host keeps with so many drives, which make a ZFS pool of so many bytes, or none."""
+def expected_host_reserve(shape, drive, drive_count, pool_bytes, rules):
+    """Return the host reserve for these drives; `pool_bytes` is 0 without ZFS."""
     threads, memory = rules("host.threads"), rules("host.memory")
     if shape.storage is StorageKind.CEPH:
-        threads += number * rules("host.osd_threads_nvme" if drive.kind == "nvme" else "host.osd_threads_sata")
+        threads += drive_count * rules("host.osd_threads_nvme" if drive.kind == "nvme" else "host.osd_threads_sata")
         threads += rules("host.monitor_threads") + rules("host.manager_threads")
-        by_size = ceil(Fraction(number * drive.bytes, TB)) * rules("host.osd_memory_per_tb")
-        memory += max(number * rules("host.osd_memory"), by_size)
+        by_size = ceil(Fraction(drive_count * drive.bytes, TB)) * rules("host.osd_memory_per_tb")
+        memory += max(drive_count * rules("host.osd_memory"), by_size)
         memory += rules("host.monitor_memory") + rules("host.manager_memory")
-    if not pool:
-        return Kept(int(threads), int(memory))
-    least = rules("host.arc_base") + ceil(Fraction(pool, TIB) * rules("host.arc_per_tib"))
-    return Kept(int(threads), int(memory), int(least), int(rules("host.arc_maximum")), rules("host.arc_share"))
+    if not pool_bytes:
+        return HostReserve(int(threads), int(memory))
+    min_arc = rules("host.arc_base") + ceil(Fraction(pool_bytes, TIB) * rules("host.arc_per_tib"))
+    return HostReserve(int(threads), int(memory), int(min_arc), int(rules("host.arc_maximum")), rules("host.arc_share"))
 
 
-def needed_of_a_node(shape, demand):
-    """Return the least cores and memory that each node gives to guests, so that all fit before and after a failure."""
-    left = shape.nodes - shape.failures
+def required_node_resources(shape, demand):
+    """Return the cores and memory each node must provide for all guests to fit before and after a failure."""
+    survivors = shape.nodes - shape.failures
     vcpus = max(
-        Fraction(demand.surviving_vcpus, left),
+        Fraction(demand.surviving_vcpus, survivors),
         Fraction(demand.weighted_vcpus, shape.nodes),
         demand.largest_weighted_vcpus,
     )
     memory = max(
-        Fraction(demand.surviving_memory_bytes, left),
+        Fraction(demand.surviving_memory_bytes, survivors),
         Fraction(demand.memory_bytes, shape.nodes),
         demand.largest_memory_bytes,
     )
     return ceil(vcpus / demand.vcpus_per_core), ceil(memory)
 
 
-def held_by_ceph(shape, osds, size, rules):
-    """Return the guest data that equal hosts promise [bytes]: the least of what each failure leaves room for."""
+def expected_ceph_usable_bytes(shape, osds, size, rules):
+    """Return the usable bytes of equal Ceph hosts: the minimum over all failure cases."""
     hosts, copies = shape.nodes // shape.sites, shape.copies // shape.sites
     if hosts < copies:
         return 0
-    host = osds * size
-    ideal = hosts * host // copies
-    # One drive is lost: its host is smaller by it, and the largest hosts hold a copy of everything where that is worse.
-    after_osd = min((left * host - size) // (copies - (hosts - left)) for left in range(hosts, hosts - copies, -1))
+    host_bytes = osds * size
+    ideal = hosts * host_bytes // copies
+    # A lost drive shrinks its host. The bound is lower still if the largest hosts must each hold a full copy.
+    after_osd = min(
+        (left * host_bytes - size) // (copies - (hosts - left)) for left in range(hosts, hosts - copies, -1)
+    )
     groups = placement_group_count(shape.nodes * osds, shape.copies, rules) * shape.copies
     fullest = Fraction(groups, groups + rules("ceph.crush.deviation") * shape.nodes * osds)
     heal = rules("ceph.heal.osd_copies_equal_hosts" if hosts == copies else "ceph.heal.osd")
@@ -95,24 +101,24 @@ def held_by_ceph(shape, osds, size, rules):
         nearfull * floor(ideal * fullest),
         backfillfull * heal * after_osd,
     ]
-    healing = min(shape.host_failures, hosts - copies)
-    if healing > 0:
-        limits.append(backfillfull * rules("ceph.heal.host_equal") * ((hosts - healing) * host // copies))
+    healed_hosts = min(shape.host_failures, hosts - copies)
+    if healed_hosts > 0:
+        limits.append(backfillfull * rules("ceph.heal.host_equal") * ((hosts - healed_hosts) * host_bytes // copies))
     return floor((1 - rules("ceph.capacity.bluestore_reserve")) * min(limits))
 
 
-def serves(shape, drive, number, context):
-    """Whether so many drives of each node do the operations that are asked for: a second has room for all of them."""
-    asked, rules = context.demand.iops, context.rules
-    if not asked:
+def meets_iops(shape, drive, drive_count, context):
+    """Return whether this many drives per node deliver the required read and write IOPS together."""
+    iops, rules = context.demand.iops, context.rules
+    if not iops:
         return True
-    writes, every = context.demand.write_share, shape.nodes * number
+    write_share, total_drives = context.demand.write_share, shape.nodes * drive_count
     if shape.storage is StorageKind.CEPH:
         kind = "nvme" if drive.kind == "nvme" else "sata"
         threads = rules(f"host.osd_threads_{kind}")
         read, write = (
-            min(rules(f"ceph.iops_{what}_{kind}"), threads * rules(f"ceph.iops_{what}_thread"))
-            for what in ("read", "write")
+            min(rules(f"ceph.iops_{operation}_{kind}"), threads * rules(f"ceph.iops_{operation}_thread"))
+            for operation in ("read", "write")
         )
         copies = shape.copies
     elif drive.read_iops is None or drive.write_iops is None:
@@ -120,4 +126,4 @@ def serves(shape, drive, number, context):
     else:
         read, write = (rate * rules("local.iops_share") for rate in (drive.read_iops, drive.write_iops))
         copies = max(2, context.answers.disk_failures + 1)
-    return asked * (1 - writes) / (every * read) + asked * writes * copies / (every * write) <= 1
+    return iops * (1 - write_share) / (total_drives * read) + iops * write_share * copies / (total_drives * write) <= 1

@@ -1,14 +1,14 @@
-"""A second opinion on the cheapest design: HiGHS, a solver for mixed-integer programs.
+"""An independent check of the cheapest design with HiGHS, a mixed-integer programming solver.
 
-The search eliminates; the oracle does not. For every shape it writes down what may be bought as variables, and what
-fits together as linear constraints: one platform with a number of sockets, one processor for each socket, one even
-set of memory modules, one number of one kind of drive, a controller, a boot device, one set of networks; then bays,
-lanes, slots, memory, cores and threads. All numbers of drives are variables, not just the fewest that serve, and no
-part is left out because another seems better. What the host keeps, what the nodes need and what their drives hold and
-serve is worked out anew (``by_hand``). What a ZFS pool holds and what the networks cost in so many slots come from the
-engine's own functions, which have tests of their own.
+The search prunes; the oracle does not. For every shape it models purchasable parts as variables and compatibility as
+linear constraints: one platform with a number of sockets, one processor per socket, one balanced set of memory modules,
+one count of one drive model, a controller, a boot device and one set of networks; then bays, lanes, slots, memory,
+cores and threads. Every drive count is a variable, not just the smallest sufficient one, and no part is dropped as
+dominated. Host reserves, node requirements, drive capacity and IOPS are calculated independently (``by_hand``). ZFS
+pool capacity and the network cost for a given number of slots come from the engine's functions, which have their own
+tests.
 
-Only sums are asked for here. Placing the guests one by one is proved apart.
+Only totals are constrained here. The placement of individual guests is tested separately.
 """
 
 from dataclasses import dataclass, field
@@ -16,7 +16,14 @@ from dataclasses import dataclass, field
 import highspy
 import numpy as np
 
-from tests.engine.choice.by_hand import goes_into, held_by_ceph, kept, needed_of_a_node, serves, slots
+from tests.engine.choice.by_hand import (
+    card_slots,
+    cpu_fits_platform,
+    expected_ceph_usable_bytes,
+    expected_host_reserve,
+    meets_iops,
+    required_node_resources,
+)
 from wizard.engine.capacity import zfs
 from wizard.engine.choice.cheapest import qdevice_cents
 from wizard.engine.choice.search_cache import SearchCache, cheapest_subscription
@@ -25,11 +32,11 @@ from wizard.engine.storage.options import required_storage_bytes
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.units import GIB
 
-FREE = highspy.kHighsInf
+INFINITY = highspy.kHighsInf
 
 
 @dataclass
-class Program:
+class IntegerProgram:
     """A mixed-integer program that grows by columns and rows; each row is ``low <= sum <= high``."""
 
     cents: list[int] = field(default_factory=list)
@@ -48,13 +55,13 @@ class Program:
         self.row(1, 1, dict.fromkeys(columns, 1))
 
     def only_with(self, column, hosts):
-        """A column may be chosen only beside one of the hosts."""
-        self.row(-FREE, 0, {column: 1, **dict.fromkeys(hosts, -1)})
+        """Allow `column` only if one of the `hosts` columns is chosen."""
+        self.row(-INFINITY, 0, {column: 1, **dict.fromkeys(hosts, -1)})
 
     def cheapest(self, below=None):
-        """Return the least price [cents], or nothing if there is no solution (below a price that is known)."""
+        """Return the lowest price in cents, or None if there is no solution (cheaper than `below`, if given)."""
         if below is not None:
-            self.row(-FREE, (below - 1) / 100, {column: cents / 100 for column, cents in enumerate(self.cents)})
+            self.row(-INFINITY, (below - 1) / 100, {column: cents / 100 for column, cents in enumerate(self.cents)})
         solver = highspy.Highs()
         for name, value in (("output_flag", False), ("threads", 1), ("mip_rel_gap", 0.0), ("mip_abs_gap", 0.004)):
             solver.setOptionValue(name, value)
@@ -82,46 +89,48 @@ class Program:
         return model
 
     def _check(self, chosen):
-        """A solver works with tolerances: its answer has to hold without them."""
+        """Assert that the solution satisfies every row without the solver's tolerances."""
         for low, high, terms in self.rows:
             total = sum(value * chosen[column] for column, value in terms.items())
             assert low - 1e-9 <= total <= high + 1e-9
 
 
-def cheapest(shapes, context, once_cents=0):
-    """Return the price of the cheapest shape [cents], or nothing if no shape can be built."""
+def solve_cheapest_cents(shapes, context, fixed_cents=0):
+    """Return the price of the cheapest shape in cents, or None if no shape can be built."""
     best = None
-    workshop = SearchCache(context)
+    cache = SearchCache(context)
     for shape in shapes:
-        once = once_cents + (qdevice_cents(context) if shape.qdevice else 0)
-        found = _program(shape, context, workshop, once).cheapest(best)
-        best = best if found is None else found
+        shape_fixed_cents = fixed_cents + (qdevice_cents(context) if shape.qdevice else 0)
+        cents = _build_program(shape, context, cache, shape_fixed_cents).cheapest(best)
+        best = best if cents is None else cents
     return best
 
 
-def _program(shape, context, workshop, once):
-    program = Program()
-    program.exactly_one([program.column(once)])
-    variants = _variants(program, shape, context)
-    cpus = _cpus(program, shape, context, variants)
-    memory = _memory(program, shape, context, variants)
-    drives = _drives(program, shape, context)
-    controllers = _controllers(program, shape, context, drives, variants)
-    _boot(program, shape, context, variants)
-    networks = _networks(program, shape, context, workshop, drives)
-    _bays(program, variants, drives)
-    # Which chassis keeps bays free for growth is taken from the search, and tested apart.
-    most = {(one.platform.id, one.sockets): one.max_drives for one in workshop.compute_variants}
-    room = {column: -most.get((platform.id, sockets), 0) for column, (platform, sockets) in variants.items()}
-    program.row(-FREE, 0, {**{column: one[1] for column, one in drives.items()}, **room})
-    _slots(program, variants, controllers, networks, drives)
-    _sums(program, shape, context, cpus, memory, drives)
+def _build_program(shape, context, cache, fixed_cents):
+    program = IntegerProgram()
+    program.exactly_one([program.column(fixed_cents)])
+    variants = _add_platform_variants(program, shape, context)
+    cpus = _add_cpus(program, shape, context, variants)
+    memory = _add_memory(program, shape, context, variants)
+    drives = _add_drives(program, shape, context)
+    controllers = _add_controllers(program, shape, context, drives, variants)
+    _add_boot_devices(program, shape, context, variants)
+    networks = _add_networks(program, shape, context, cache, drives)
+    _constrain_bays(program, variants, drives)
+    # The drive limit that keeps bays free for growth is taken from the search and tested separately.
+    max_drives = {(variant.platform.id, variant.sockets): variant.max_drives for variant in cache.compute_variants}
+    bay_terms = {column: -max_drives.get((platform.id, sockets), 0) for column, (platform, sockets) in variants.items()}
+    program.row(-INFINITY, 0, {**{column: option[1] for column, option in drives.items()}, **bay_terms})
+    _constrain_slots_and_lanes(program, variants, controllers, networks, drives)
+    _constrain_node_resources(program, shape, context, cpus, memory, drives)
     limits = {column: size / GIB for column, (_, _, size) in memory.items()}
     program.row(
-        -FREE, 0, {**limits, **{column: -cpu.maximum_memory * sockets / GIB for column, (cpu, sockets) in cpus.items()}}
+        -INFINITY,
+        0,
+        {**limits, **{column: -cpu.maximum_memory * sockets / GIB for column, (cpu, sockets) in cpus.items()}},
     )
     program.row(
-        -FREE,
+        -INFINITY,
         0,
         {
             **limits,
@@ -134,172 +143,184 @@ def _program(shape, context, workshop, once):
     return program
 
 
-def _variants(program, shape, context):
-    found = {}
+def _add_platform_variants(program, shape, context):
+    columns = {}
     for platform in context.catalogue.platforms:
         if "compute" not in platform.roles:
             continue
         for sockets in range(1, platform.sockets + 1):
-            key = cheapest_subscription(context, "pve", sockets)
-            node = platform.cents + key.cents * context.answers.subscription_years
-            found[program.column(shape.nodes * node)] = (platform, sockets)
-    program.exactly_one(found)
-    return found
+            subscription = cheapest_subscription(context, "pve", sockets)
+            node_cents = platform.cents + subscription.cents * context.answers.subscription_years
+            columns[program.column(shape.nodes * node_cents)] = (platform, sockets)
+    program.exactly_one(columns)
+    return columns
 
 
-def _cpus(program, shape, context, variants):
-    found = {}
+def _add_cpus(program, shape, context, variants):
+    columns = {}
     for cpu in context.catalogue.cpus:
         for sockets in range(1, cpu.maximum_sockets + 1):
             hosts = [
                 column
                 for column, (platform, filled) in variants.items()
-                if filled == sockets and goes_into(cpu, platform)
+                if filled == sockets and cpu_fits_platform(cpu, platform)
             ]
             if hosts and context.answers.cpu_vendor in (None, cpu.vendor):
                 column = program.column(shape.nodes * sockets * cpu.cents)
                 program.only_with(column, hosts)
-                found[column] = (cpu, sockets)
-    program.exactly_one(found)
-    return found
+                columns[column] = (cpu, sockets)
+    program.exactly_one(columns)
+    return columns
 
 
-def _memory(program, shape, context, variants):
-    found = {}
+def _add_memory(program, shape, context, variants):
+    columns = {}
     share = context.rules("host.channel_share")
     for module in context.catalogue.memory:
         for sockets in {filled for _, filled in variants.values()}:
-            for each in range(1, 49):
+            for per_socket in range(1, 49):
                 hosts = [
                     column
                     for column, (platform, filled) in variants.items()
                     if filled == sockets
                     and platform.memory_type == module.type
-                    and _even(platform, each, share)
-                    and not _gives_way(platform, module, each, context)
+                    and _fills_channels_evenly(platform, per_socket, share)
+                    and not _has_expandable_alternative(platform, module, per_socket, context)
                 ]
                 if hosts:
-                    number = each * sockets
+                    number = per_socket * sockets
                     column = program.column(shape.nodes * number * module.cents)
                     program.only_with(column, hosts)
-                    found[column] = (module, number, number * module.size)
-    program.exactly_one(found)
-    return found
+                    columns[column] = (module, number, number * module.size)
+    program.exactly_one(columns)
+    return columns
 
 
-def _gives_way(platform, module, each, context):
-    """Whether, with growth, modules that fill a socket yield to fewer of the same size in all that cost little more."""
-    share, dearer = context.rules("host.channel_share"), 1 + context.rules("expansion.room_share")
+def _has_expandable_alternative(platform, module, per_socket, context):
+    """Return whether growth favours fewer, larger modules over a set that fills the socket.
 
-    def counts(one):
-        most = platform.maximum_memory // platform.sockets // one.size
-        return [number for number in range(1, min(most, 48) + 1) if _even(platform, number, share)]
+    The alternative must have the same total size and cost only slightly more.
+    """
+    share, price_factor = context.rules("host.channel_share"), 1 + context.rules("expansion.room_share")
+
+    def balanced_counts(dimm):
+        max_modules = platform.maximum_memory // platform.sockets // dimm.size
+        return [
+            number for number in range(1, min(max_modules, 48) + 1) if _fills_channels_evenly(platform, number, share)
+        ]
 
     return (
         context.answers.growth
         and context.answers.years
-        and [each] == counts(module)[-1:]
+        and [per_socket] == balanced_counts(module)[-1:]
         and any(
-            number * other.size == each * module.size and number * other.cents <= each * module.cents * dearer
+            number * other.size == per_socket * module.size
+            and number * other.cents <= per_socket * module.cents * price_factor
             for other in context.catalogue.memory
             if other.type == module.type
-            for number in counts(other)[:-1]
+            for number in balanced_counts(other)[:-1]
         )
     )
 
 
-def _even(platform, each, share):
-    """Whether so many modules of a socket fill the channels evenly: a part that divides them, or all of them twice."""
+def _fills_channels_evenly(platform, per_socket, share):
+    """Return whether the modules per socket are a divisor of the channel count, or two per channel."""
     channels, slots = platform.channels_per_socket, platform.dimm_slots // platform.sockets
-    if each > slots:
+    if per_socket > slots:
         return False
-    return each == 2 * channels or (each >= channels * share and channels % each == 0)
+    return per_socket == 2 * channels or (per_socket >= channels * share and channels % per_socket == 0)
 
 
-def _drives(program, shape, context):
-    """Every number of every kind of drive that holds and serves enough; its reserves come with it."""
-    found = {}
-    most = max(sum(bay.count for bay in platform.bays) for platform in context.catalogue.platforms)
+def _add_drives(program, shape, context):
+    """Add a column, with its host reserve, for every drive model and count with enough capacity and IOPS."""
+    columns = {}
+    max_bays = max(sum(bay.count for bay in platform.bays) for platform in context.catalogue.platforms)
     if shape.storage is StorageKind.EXTERNAL:
         column = program.column(0)
-        found[column] = (None, 0, kept(shape, None, 0, 0, context.rules))
+        columns[column] = (None, 0, expected_host_reserve(shape, None, 0, 0, context.rules))
     for drive in context.catalogue.drives if shape.storage is not StorageKind.EXTERNAL else ():
         if drive.kind == "hdd" or not drive.power_loss_protection:
             continue
-        for number in range(1, most + 1):
-            pool = _serves(shape, context, drive, number)
+        for number in range(1, max_bays + 1):
+            pool = _sufficient_pool_bytes(shape, context, drive, number)
             if pool is not None:
                 column = program.column(shape.nodes * number * drive.cents)
-                found[column] = (drive, number, kept(shape, drive, number, pool, context.rules))
-    program.exactly_one(found)
-    return found
+                columns[column] = (drive, number, expected_host_reserve(shape, drive, number, pool, context.rules))
+    program.exactly_one(columns)
+    return columns
 
 
-def _serves(shape, context, drive, number):
-    """Return the node's pool [bytes] (0 without ZFS) if so many drives serve, or nothing."""
-    rules, wanted = context.rules, required_storage_bytes(shape, context)
+def _sufficient_pool_bytes(shape, context, drive, number):
+    """Return the node's pool size (0 without ZFS) if this many drives suffice, otherwise None."""
+    rules, required = context.rules, required_storage_bytes(shape, context)
     if shape.storage is StorageKind.CEPH:
         enough = number * shape.nodes >= rules("ceph.osds_minimum") and number * rules("ceph.osd_share_maximum") >= 1
-        held = held_by_ceph(shape, number, drive.bytes, rules)
-        return 0 if enough and held >= wanted and serves(shape, drive, number, context) else None
+        ceph_usable = expected_ceph_usable_bytes(shape, number, drive.bytes, rules)
+        return 0 if enough and ceph_usable >= required and meets_iops(shape, drive, number, context) else None
     ways = max(2, context.answers.disk_failures + 1)
     groups, rest = divmod(number, ways)
     if rest:
         return None
     block = rules.whole("zfs.volblocksize_kib")
     _, pool, _, usable = zfs.zfs_pool_sizes("mirror", ways, groups, drive.bytes, block, rules)
-    return pool if usable * shape.nodes >= wanted and serves(shape, drive, number, context) else None
+    return pool if usable * shape.nodes >= required and meets_iops(shape, drive, number, context) else None
 
 
-def _controllers(program, shape, context, drives, variants):
-    """Drives that are not NVMe need a controller that passes them through, or the board: a port for each."""
-    wanting = {column: one[1] for column, one in drives.items() if one[0] is not None and one[0].kind != "nvme"}
-    found = {program.column(shape.nodes * one.cents): one for one in context.catalogue.controllers if one.mode == "hba"}
-    ports = max(one.drives for one in found.values())  # more bays than these are behind an expander
+def _add_controllers(program, shape, context, drives, variants):
+    """Require a port on an HBA or on the mainboard for every drive that is not NVMe."""
+    ports_needed = {
+        column: option[1] for column, option in drives.items() if option[0] is not None and option[0].kind != "nvme"
+    }
+    columns = {
+        program.column(shape.nodes * controller.cents): controller
+        for controller in context.catalogue.controllers
+        if controller.mode == "hba"
+    }
+    ports = max(controller.drives for controller in columns.values())  # more bays than these are behind an expander
     boards = {}
     for host, (platform, _) in variants.items():
         if platform.sata_ports:
             boards[column := program.column(0)] = platform.sata_ports
             program.only_with(column, [host])
-    program.row(0, 0, {**dict.fromkeys([*found, *boards], 1), **dict.fromkeys(wanting, -1)})
+    program.row(0, 0, {**dict.fromkeys([*columns, *boards], 1), **dict.fromkeys(ports_needed, -1)})
     program.row(
         0,
-        FREE,
+        INFINITY,
         {
             **boards,
-            **{column: one.drives for column, one in found.items()},
-            **{column: -min(number, ports) for column, number in wanting.items()},
+            **{column: controller.drives for column, controller in columns.items()},
+            **{column: -min(number, ports) for column, number in ports_needed.items()},
         },
     )
-    return found
+    return columns
 
 
-def _boot(program, shape, context, variants):
-    found = []
+def _add_boot_devices(program, shape, context, variants):
+    columns = []
     for device in context.catalogue.boot_devices:
         column = program.column(shape.nodes * device.cents * (1 if device.mirrored else 2))
-        found.append(column)
+        columns.append(column)
         if not device.mirrored:
-            program.only_with(column, [one for one, (platform, _) in variants.items() if platform.boot == "m.2"])
-    program.exactly_one(found)
+            program.only_with(column, [host for host, (platform, _) in variants.items() if platform.boot == "m.2"])
+    program.exactly_one(columns)
 
 
-def _networks(program, shape, context, workshop, drives):
-    """The networks in the slots that any platform has, with a controller and without: fewer slots may be dearer.
+def _add_networks(program, shape, context, cache, drives):
+    """Add the cabling for each platform's slots, with and without a controller; fewer slots may cost more.
 
-    Many NVMe OSDs only go with the faster ones.
+    Nodes with many NVMe OSDs require the faster networks.
     """
-    rooms = {
+    free_slots = {
         (pcie - taken, ocp)
         for platform in context.catalogue.platforms
-        for pcie, ocp in (slots(platform, sockets) for sockets in range(1, platform.sockets + 1))
+        for pcie, ocp in (card_slots(platform, sockets) for sockets in range(1, platform.sockets + 1))
         for taken in (0, 1)
     }
     plain, faster = (
         {
-            program.column(one.cents): (pcie, ocp, one.cards.lanes)
-            for pcie, ocp in sorted(rooms)
-            if (one := workshop.wiring_for(wired).cheapest_cabling(pcie, ocp)) is not None
+            program.column(cabling.cents): (pcie, ocp, cabling.cards.lanes)
+            for pcie, ocp in sorted(free_slots)
+            if (cabling := cache.wiring_for(wired).cheapest_cabling(pcie, ocp)) is not None
         }
         for wired in (shape, rebuild.with_fast_ceph_ports(shape, context))
     )
@@ -314,77 +335,85 @@ def _networks(program, shape, context, workshop, drives):
     return {**plain, **faster}
 
 
-def _bays(program, variants, drives):
-    kinds = {(one[0].form, one[0].interface) for one in drives.values() if one[0] is not None}
+def _constrain_bays(program, variants, drives):
+    kinds = {(option[0].form, option[0].interface) for option in drives.values() if option[0] is not None}
     for form, interface in kinds:
-        wanted = {
-            column: one[1]
-            for column, one in drives.items()
-            if one[0] is not None and (one[0].form, one[0].interface) == (form, interface)
+        needed = {
+            column: option[1]
+            for column, option in drives.items()
+            if option[0] is not None and (option[0].form, option[0].interface) == (form, interface)
         }
-        there = {
+        available = {
             column: -sum(bay.count for bay in platform.bays if bay.form == form and interface in bay.interfaces)
             for column, (platform, _) in variants.items()
         }
-        # The bays bind only the drives of their kind: without one of these the row is slack.
-        program.row(-FREE, 0, {**wanted, **there})
+        # Bays constrain only drives of their kind: if none is chosen, the row is slack.
+        program.row(-INFINITY, 0, {**needed, **available})
 
 
-def _slots(program, variants, controllers, networks, drives):
+def _constrain_slots_and_lanes(program, variants, controllers, networks, drives):
     program.row(
-        -FREE,
+        -INFINITY,
         0,
         {
-            **{column: -slots(*machine)[0] for column, machine in variants.items()},
+            **{column: -card_slots(*machine)[0] for column, machine in variants.items()},
             **dict.fromkeys(controllers, 1),
             **{column: pcie for column, (pcie, _, _) in networks.items()},
         },
     )
     program.row(
-        -FREE,
+        -INFINITY,
         0,
         {
-            **{column: -slots(*machine)[1] for column, machine in variants.items()},
+            **{column: -card_slots(*machine)[1] for column, machine in variants.items()},
             **{column: ocp for column, (_, ocp, _) in networks.items()},
         },
     )
     program.row(
-        -FREE,
+        -INFINITY,
         0,
         {
             **{
                 column: -(platform.nvme_lanes * filled // platform.sockets)
                 for column, (platform, filled) in variants.items()
             },
-            **{column: one.lanes for column, one in controllers.items()},
+            **{column: controller.lanes for column, controller in controllers.items()},
             **{column: lanes for column, (_, _, lanes) in networks.items()},
-            **{column: 4 * one[1] for column, one in drives.items() if one[0] is not None and one[0].kind == "nvme"},
+            **{
+                column: 4 * option[1]
+                for column, option in drives.items()
+                if option[0] is not None and option[0].kind == "nvme"
+            },
         },
     )
 
 
-def _sums(program, shape, context, cpus, memory, drives):
-    """Memory, cores and threads of one node, after what its host keeps."""
-    cores, size = needed_of_a_node(shape, context.demand)
+def _constrain_node_resources(program, shape, context, cpus, memory, drives):
+    """Require enough memory, cores and threads per node after the host reserve."""
+    cores, size = required_node_resources(shape, context.demand)
     threads = {column: cpu.threads * sockets for column, (cpu, sockets) in cpus.items()}
-    program.row(context.demand.largest_vcpus, FREE, threads)
-    # floor((threads - kept) * cores / threads) >= need, multiplied out: linear in both choices.
+    program.row(context.demand.largest_vcpus, INFINITY, threads)
+    # floor((threads - reserved) * cores / threads) >= need, multiplied out: linear in both choices.
     program.row(
         0,
-        FREE,
+        INFINITY,
         {
             **{
                 column: threads[column] - cores * cpu.threads / float(cpu.cores * cpu.core_share)
                 for column, (cpu, _) in cpus.items()
             },
-            **{column: -one.threads for column, (_, _, one) in drives.items()},
+            **{column: -reserve.threads for column, (_, _, reserve) in drives.items()},
         },
     )
-    least = {column: -(one.memory + one.cache) / GIB for column, (_, _, one) in drives.items()}
+    min_reserves = {column: -(reserve.memory + reserve.cache) / GIB for column, (_, _, reserve) in drives.items()}
     sizes = {column: bytes_ / GIB for column, (_, _, bytes_) in memory.items()}
-    program.row(size / GIB, FREE, {**sizes, **least})
+    program.row(size / GIB, INFINITY, {**sizes, **min_reserves})
     # A read cache also grows with the memory; every ZFS option has the same share.
-    cached = next((one for _, _, one in drives.values() if one.cache), None)
+    cached = next((reserve for _, _, reserve in drives.values() if reserve.cache), None)
     if cached is not None:
-        left = {column: (bytes_ - cached.cache_of(bytes_)) / GIB for column, (_, _, bytes_) in memory.items()}
-        program.row(size / GIB, FREE, {**left, **{column: -one.memory / GIB for column, (_, _, one) in drives.items()}})
+        after_cache = {column: (bytes_ - cached.cache_of(bytes_)) / GIB for column, (_, _, bytes_) in memory.items()}
+        program.row(
+            size / GIB,
+            INFINITY,
+            {**after_cache, **{column: -reserve.memory / GIB for column, (_, _, reserve) in drives.items()}},
+        )

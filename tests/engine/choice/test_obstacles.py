@@ -1,6 +1,6 @@
-"""Why a handful of parts gives no design: said just beyond what they can do, and not at it.
+"""With a small catalogue, an exclusion reason appears just beyond the parts' limits and not at them.
 
-A node has 16 cores with 32 threads, of which its host keeps two, at most 192 GiB, of which it keeps 2, and ten bays.
+A node has 16 cores with 32 threads (2 reserved for the host), at most 192 GiB (2 GiB reserved) and ten bays.
 """
 
 from __future__ import annotations
@@ -10,91 +10,93 @@ from fnmatch import fnmatchcase
 import pytest
 
 from tests.engine.conftest import group, make_project
-from tests.engine.designs import judge
-from tests.engine.handful import handful
-from tests.sentences import unsaid, whole_sentences
+from tests.engine.designs import judge_with_catalogue
+from tests.engine.handful import minimal_catalogue
+from tests.sentences import sentence_templates, uncovered_templates
 from wizard.engine.choice import exclusion_reasons, pins
 from wizard.model.project import Topology
 
-ALONE = {"availability": {"ha": False}}
-STORED = {"existing": {"quorum_host": True, "storage": [{"kind": "nfs", "usable": "60 TiB", "redundant": True}]}}
+NO_HA = {"availability": {"ha": False}}
+EXISTING_STORAGE = {
+    "existing": {"quorum_host": True, "storage": [{"kind": "nfs", "usable": "60 TiB", "redundant": True}]}
+}
 
 
-def guests(**parts):
+def workload_of(**parts):
     return {"workload": {"groups": [group(**{"count": 1, **parts})], "years": 0}}
 
 
-def dense(number):
-    """Return so many guests with one vCPU and 1 GiB."""
+def dense_workload(number):
+    """Return a workload of `number` guests with one vCPU and 1 GiB each."""
     small = group(count=number, vcpus=1, memory="1 GiB")
     return {"workload": {"groups": [small], "years": 0, "vcpus_per_core": 2.5}}
 
 
-def three(number):
-    """Return a project of so many guests of 100 GiB on three nodes, of which one may fail: each has room for one."""
-    return {**STORED, **guests(count=number, memory="100 GiB"), "preferences": {"nodes_per_site": 3}}
+def three_node_project(number):
+    """Return a project of 100 GiB guests on three nodes: each node fits one guest, and one node may fail."""
+    return {**EXISTING_STORAGE, **workload_of(count=number, memory="100 GiB"), "preferences": {"nodes_per_site": 3}}
 
 
 CASES = [
     (
         "single-external",
         "With 1 node, each would need 191 GiB of memory for VMs; the largest available node provides 190 GiB.",
-        {**ALONE, **STORED, **guests(memory="191 GiB")},
-        {**ALONE, **STORED, **guests(memory="190 GiB")},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(memory="191 GiB")},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(memory="190 GiB")},
     ),
     (
         "single-external",
         "The largest VM has 33 vCPUs; the largest available node has 32 threads.",
-        {**ALONE, **STORED, **guests(vcpus=33)},
-        {**ALONE, **STORED, **guests(vcpus=32)},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(vcpus=33)},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(vcpus=32)},
     ),
     # 4 vCPUs on a core
     (
         "single-external",
         "With 1 node, each would need 17 cores for VMs; the largest available node has 16.",
-        {**ALONE, **STORED, **guests(count=17, memory="1 GiB")},
-        {**ALONE, **STORED, **guests(count=15, memory="1 GiB")},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(count=17, memory="1 GiB")},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(count=15, memory="1 GiB")},
     ),
     (
         "single-external",
         "Each node needs cores (16), memory (16 GiB) and drives (1.56 TiB) for VMs, plus network ports (4): no "
         "machine in the catalogue has enough bays, lanes and slots. Nodes tried: up to 1.",
-        {**ALONE, **STORED, **guests(count=16, memory="1 GiB")},
-        {**ALONE, **STORED, **guests(count=15, memory="1 GiB")},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(count=16, memory="1 GiB")},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(count=15, memory="1 GiB")},
     ),
     (
         "single-external",
         "Each node needs cores (16), memory (16 GiB) and drives (1.56 TiB, 1,600 IOPS) for VMs, plus network ports "
         "(4): no machine in the catalogue has enough bays, lanes and slots. Nodes tried: up to 1.",
-        {**ALONE, **STORED, **guests(count=16, memory="1 GiB", iops=100)},
-        {**ALONE, **STORED, **guests(count=15, memory="1 GiB", iops=100)},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(count=16, memory="1 GiB", iops=100)},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(count=15, memory="1 GiB", iops=100)},
     ),
     # 2.5 vCPUs on a core: 15 cores give 37.5
     (
         "single-external",
         "Each node needs cores (16), memory (38 GiB) *",
-        {**ALONE, **STORED, **dense(38)},
-        {**ALONE, **STORED, **dense(37)},
+        {**NO_HA, **EXISTING_STORAGE, **dense_workload(38)},
+        {**NO_HA, **EXISTING_STORAGE, **dense_workload(37)},
     ),
     # Five mirrors of 3.84 TB, filled to 80 %: 13.97 TiB before metadata
     (
         "single-zfs",
         "The drives cannot safely store 14 TiB (nodes: 1).",
-        {**ALONE, **guests(disk="14 TiB", storage="flash")},
-        {**ALONE, **guests(disk="13 TiB", storage="flash")},
+        {**NO_HA, **workload_of(disk="14 TiB", storage="flash")},
+        {**NO_HA, **workload_of(disk="13 TiB", storage="flash")},
     ),
-    # 35 % of 98,000 reads from ten drives and of 30,000 writes to five mirrors: 70 % and 30 % of 128,947 operations
+    # 35 % of 98,000 reads from ten drives and of 30,000 writes to five mirrors: 128,947 IOPS at 70 % reads
     (
         "single-zfs",
         "The drives cannot provide 100 GiB and 129,000 IOPS (nodes: 1).",
-        {**ALONE, **guests(iops=129_000)},
-        {**ALONE, **guests(iops=128_900)},
+        {**NO_HA, **workload_of(iops=129_000)},
+        {**NO_HA, **workload_of(iops=128_900)},
     ),
     (
         "cluster-shared",
         "After the planned failure, there is no capacity for application (100 GiB, 4 vCPUs), even with 3 nodes.",
-        three(3),
-        three(2),
+        three_node_project(3),
+        three_node_project(2),
     ),
     (
         "hci-ceph",
@@ -106,16 +108,18 @@ CASES = [
 NO_PORTS = "With 50 nodes, no cards, switches and cables in the catalogue can provide 5 ports per node."
 
 
-def said(topology, parts, **catalogue):
-    found = judge(handful(platforms=("sp6-1u-10n",), **catalogue), Topology(topology), make_project(**parts))
-    return [str(one.text) for one in found.reasons]
+def exclusion_texts(topology, parts, **catalogue):
+    judged = judge_with_catalogue(
+        minimal_catalogue(platforms=("sp6-1u-10n",), **catalogue), Topology(topology), make_project(**parts)
+    )
+    return [str(reason.text) for reason in judged.reasons]
 
 
-@pytest.mark.parametrize(("topology", "sentence", "beyond", "enough"), CASES, ids=[one[1][:50] for one in CASES])
-def test_an_obstacle_is_said_just_beyond_what_the_parts_can_do(topology, sentence, beyond, enough):
-    (text,) = said(topology, beyond)
+@pytest.mark.parametrize(("topology", "sentence", "beyond", "enough"), CASES, ids=[case[1][:50] for case in CASES])
+def test_exclusion_reason_appears_just_beyond_the_limit(topology, sentence, beyond, enough):
+    (text,) = exclusion_texts(topology, beyond)
     assert fnmatchcase(text, sentence), text
-    assert said(topology, enough) == []
+    assert exclusion_texts(topology, enough) == []
 
 
 AM5 = {"platforms": ("sp6-1u-10n", "am5-1u", "backup-2u-12lff"), "cpus": ("epyc-8124p", "epyc-4245p")}
@@ -166,29 +170,31 @@ PINS = [
 ]
 
 
-@pytest.mark.parametrize(("sentence", "asked", "possible", "parts"), PINS, ids=[one[0][:50] for one in PINS])
-def test_a_part_that_is_asked_for_stands_in_the_way(sentence, asked, possible, parts):
-    def told(preferences, disk):
-        project = make_project(**ALONE, **guests(disk=disk, storage="flash"), preferences=preferences)
-        found = judge(handful(**parts), Topology.SINGLE_ZFS, project)
-        return [str(one.text) for one in found.reasons]
+@pytest.mark.parametrize(("sentence", "asked", "possible", "parts"), PINS, ids=[case[0][:50] for case in PINS])
+def test_unusable_pinned_part_is_the_exclusion_reason(sentence, asked, possible, parts):
+    def reasons_for(preferences, disk):
+        project = make_project(**NO_HA, **workload_of(disk=disk, storage="flash"), preferences=preferences)
+        judged = judge_with_catalogue(minimal_catalogue(**parts), Topology.SINGLE_ZFS, project)
+        return [str(reason.text) for reason in judged.reasons]
 
-    (text,) = told(asked, "14 TiB" if "bays" in sentence else "1 TiB")
+    (text,) = reasons_for(asked, "14 TiB" if "bays" in sentence else "1 TiB")
     assert fnmatchcase(text, sentence), text
-    assert told(possible, "1 TiB") == []
+    assert reasons_for(possible, "1 TiB") == []
 
 
 @pytest.mark.parametrize("missing", ["switches", "adapters"])
-def test_without_a_kind_of_part_there_are_no_networks(missing):
-    assert said("hci-ceph", {}, **{missing: ()}) == [NO_PORTS]
+def test_missing_switches_or_adapters_exclude_the_topology(missing):
+    assert exclusion_texts("hci-ceph", {}, **{missing: ()}) == [NO_PORTS]
 
 
-def test_no_obstacle_is_without_its_case():
-    of_time = "VMs must recover"  # beside the other reasons against a topology
-    templates = [one for one in whole_sentences(exclusion_reasons) if not one.startswith(of_time)]
+def test_every_exclusion_reason_has_a_test_case():
+    recovery_prefix = "VMs must recover"  # tested with the other topology exclusions
+    templates = [
+        template for template in sentence_templates(exclusion_reasons) if not template.startswith(recovery_prefix)
+    ]
     assert len(templates) > 8
-    assert unsaid(templates, [NO_PORTS, *(sentence for _, sentence, *_ in CASES)]) == []
-    of_shapes = ("{asked:node per site", "{asked:replica")  # beside the other reasons, too
-    templates = [one for one in whole_sentences(pins) if not one.startswith(of_shapes)]
+    assert uncovered_templates(templates, [NO_PORTS, *(sentence for _, sentence, *_ in CASES)]) == []
+    shape_prefixes = ("{asked:node per site", "{asked:replica")  # also tested with the topology exclusions
+    templates = [template for template in sentence_templates(pins) if not template.startswith(shape_prefixes)]
     assert len(templates) > 6
-    assert unsaid(templates, [sentence for sentence, *_ in PINS]) == []
+    assert uncovered_templates(templates, [sentence for sentence, *_ in PINS]) == []

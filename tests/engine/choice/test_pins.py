@@ -1,4 +1,4 @@
-"""Pinned choices: the rest is sized around them, and an impossible pin says why in figures."""
+"""Pinned choices: the rest is sized around them, and an impossible pin is explained with figures."""
 
 import pytest
 
@@ -9,36 +9,36 @@ from wizard.model.assessment import Verdict
 from wizard.model.project import Topology
 
 
-def size(catalogue, rules, preferences, **parts):
+def assess_with_pins(catalogue, rules, preferences, **parts):
     return assess(make_project(preferences=preferences, **parts), catalogue, rules, DAY)
 
 
-def nodes_of(found, topology):
-    return next(one for one in found.judged(Topology(topology)).design.nodes if one.role == "compute")
+def compute_nodes(assessment, topology):
+    return next(nodes for nodes in assessment.judged(Topology(topology)).design.nodes if nodes.role == "compute")
 
 
-def price_of(found, topology):
-    return found.judged(Topology(topology)).design.price.total_net
+def total_price(assessment, topology):
+    return assessment.judged(Topology(topology)).design.price.total_net
 
 
-def drive_of(nodes):
-    return next(one.part for one in nodes.drives if one.use != "boot")
+def data_drive(nodes):
+    return next(drives.part for drives in nodes.drives if drives.use != "boot")
 
 
-def test_what_the_search_found_is_found_again_when_it_is_pinned(catalogue, rules):
-    free = size(catalogue, rules, {})
-    nodes = nodes_of(free, "hci-ceph")
+def test_pinning_the_search_result_keeps_the_price(catalogue, rules):
+    unpinned = assess_with_pins(catalogue, rules, {})
+    nodes = compute_nodes(unpinned, "hci-ceph")
     pins = {
         "nodes_per_site": nodes.count,
         "platform": nodes.platform,
         "cpu": nodes.cpu,
-        "drive": drive_of(nodes),
+        "drive": data_drive(nodes),
         "copies": 3,
     }
-    for kept in ([one] for one in pins):
-        found = size(catalogue, rules, {name: pins[name] for name in kept})
-        assert price_of(found, "hci-ceph") == price_of(free, "hci-ceph"), kept
-    assert price_of(size(catalogue, rules, pins), "hci-ceph") == price_of(free, "hci-ceph")
+    for subset in ([name] for name in pins):
+        pinned = assess_with_pins(catalogue, rules, {name: pins[name] for name in subset})
+        assert total_price(pinned, "hci-ceph") == total_price(unpinned, "hci-ceph"), subset
+    assert total_price(assess_with_pins(catalogue, rules, pins), "hci-ceph") == total_price(unpinned, "hci-ceph")
 
 
 @pytest.mark.parametrize(
@@ -52,39 +52,47 @@ def test_what_the_search_found_is_found_again_when_it_is_pinned(catalogue, rules
     ],
 )
 def test_a_pin_is_kept_and_never_cheaper(catalogue, rules, pins):
-    free, found = size(catalogue, rules, {}), size(catalogue, rules, pins)
-    nodes, design = nodes_of(found, "hci-ceph"), found.judged(Topology.HCI_CEPH).design
-    is_there = {
+    unpinned, pinned = assess_with_pins(catalogue, rules, {}), assess_with_pins(catalogue, rules, pins)
+    nodes, design = compute_nodes(pinned, "hci-ceph"), pinned.judged(Topology.HCI_CEPH).design
+    actual = {
         "nodes_per_site": nodes.count,
         "platform": nodes.platform,
         "cpu": nodes.cpu,
-        "drive": drive_of(nodes),
+        "drive": data_drive(nodes),
         "copies": design.storage.copies,
     }
-    assert {name: is_there[name] for name in pins} == pins
-    assert price_of(found, "hci-ceph") >= price_of(free, "hci-ceph")
+    assert {name: actual[name] for name in pins} == pins
+    assert total_price(pinned, "hci-ceph") >= total_price(unpinned, "hci-ceph")
     assert design.storage.usable_bytes >= design.storage.needed_bytes
 
 
 def test_nodes_per_site_count_at_every_site(catalogue, rules):
-    found = size(catalogue, rules, {"nodes_per_site": 4}, **TWO_SITES, availability={"survive_site_loss": True})
-    assert [one.count for one in found.best.design.nodes if one.role == "compute"] == [4, 4]
+    assessment = assess_with_pins(
+        catalogue, rules, {"nodes_per_site": 4}, **TWO_SITES, availability={"survive_site_loss": True}
+    )
+    assert [nodes.count for nodes in assessment.best.design.nodes if nodes.role == "compute"] == [4, 4]
 
 
 def test_a_tie_breaker_has_its_own_processor(catalogue, rules):
     parts = {**TWO_SITES, "availability": {"survive_site_loss": True}}
-    free = size(catalogue, rules, {}, **parts)
-    found = size(catalogue, rules, {"cpu": "epyc-9455p"}, **parts)
-    breakers = [next(one for one in each.best.design.nodes if one.role == "tie-breaker") for each in (free, found)]
+    unpinned = assess_with_pins(catalogue, rules, {}, **parts)
+    pinned = assess_with_pins(catalogue, rules, {"cpu": "epyc-9455p"}, **parts)
+    breakers = [
+        next(nodes for nodes in assessment.best.design.nodes if nodes.role == "tie-breaker")
+        for assessment in (unpinned, pinned)
+    ]
     assert breakers[0] == breakers[1]
-    assert nodes_of(found, "stretch-ceph").cpu == "epyc-9455p"
+    assert compute_nodes(pinned, "stretch-ceph").cpu == "epyc-9455p"
 
 
 def test_a_backup_server_keeps_its_own_parts(catalogue, rules):
     parts = {"backup": {"wanted": True}}
-    free = size(catalogue, rules, {}, **parts)
-    found = size(catalogue, rules, {"cpu": "epyc-9455p", "drive": "ssd-nvme-ri-7.68tb"}, **parts)
-    servers = [next(one for one in each.best.design.nodes if one.role == "backup") for each in (free, found)]
+    unpinned = assess_with_pins(catalogue, rules, {}, **parts)
+    pinned = assess_with_pins(catalogue, rules, {"cpu": "epyc-9455p", "drive": "ssd-nvme-ri-7.68tb"}, **parts)
+    servers = [
+        next(nodes for nodes in assessment.best.design.nodes if nodes.role == "backup")
+        for assessment in (unpinned, pinned)
+    ]
     assert servers[0] == servers[1]
 
 
@@ -97,9 +105,9 @@ def test_a_backup_server_keeps_its_own_parts(catalogue, rules):
         ({"cpu": "<b>🙂 {n} %s"}, r"^preferences\.cpu: .*it lists 56 others"),
     ],
 )
-def test_an_unknown_part_is_refused_with_the_nearest(catalogue, rules, pins, message):
+def test_unknown_part_is_rejected_with_a_suggestion(catalogue, rules, pins, message):
     with pytest.raises(ValueError, match=message):
-        size(catalogue, rules, pins)
+        assess_with_pins(catalogue, rules, pins)
 
 
 LARGE = {"workload": {"groups": [group(count=100, disk="4 TiB")], "years": 0}}
@@ -139,11 +147,13 @@ LARGE = {"workload": {"groups": [group(count=100, disk="4 TiB")], "years": 0}}
         ),
     ],
 )
-def test_an_impossible_pin_says_why_in_figures(catalogue, rules, pins, parts, excluded, because):
-    judged = size(catalogue, rules, pins, **parts).judged(Topology(excluded))
+def test_impossible_pin_is_explained_with_figures(catalogue, rules, pins, parts, excluded, because):
+    judged = assess_with_pins(catalogue, rules, pins, **parts).judged(Topology(excluded))
     assert judged.verdict is Verdict.EXCLUDED
-    said = [str(one.text) for one in judged.reasons]
+    reasons = [str(reason.text) for reason in judged.reasons]
     names = {part.name: part.id for part in catalogue.cpus}
-    assert any(because in text or because in {names[name] for name in names if name in text} for text in said), said
-    assert any(sign.isdigit() for sign in said[0])
-    assert all(one.source for one in judged.reasons)
+    assert any(because in text or because in {names[name] for name in names if name in text} for text in reasons), (
+        reasons
+    )
+    assert any(char.isdigit() for char in reasons[0])
+    assert all(reason.source for reason in judged.reasons)

@@ -1,4 +1,4 @@
-"""Which topology is recommended, and why: prices and budgets of offers that are made up."""
+"""The recommended topology and its explanation, for synthetic prices and budgets."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from decimal import Decimal
 import pytest
 
 from tests.engine.conftest import make_context, make_project
-from tests.engine.designs import design
-from tests.sentences import unsaid, whole_sentences
+from tests.engine.designs import design_for
+from tests.sentences import sentence_templates, uncovered_templates
 from wizard.engine.choice import ranking
 from wizard.model.assessment import JudgedTopology, Verdict
 from wizard.model.project import Topology
@@ -17,60 +17,60 @@ from wizard.model.project import Topology
 MESH, CEPH, SAN = Topology.HCI_CEPH_MESH, Topology.HCI_CEPH, Topology.CLUSTER_SHARED
 
 
-def priced(one: JudgedTopology, total: int) -> JudgedTopology:
-    return replace(one, design=replace(one.design, price=replace(one.design.price, total_net=Decimal(total))))
+def with_total_price(judged: JudgedTopology, total: int) -> JudgedTopology:
+    return replace(judged, design=replace(judged.design, price=replace(judged.design.price, total_net=Decimal(total))))
 
 
-def offer(topology: Topology, total: int, *, both_sites: bool = False) -> JudgedTopology:
-    made = design("hci-ceph")
-    made = replace(made, recovery=replace(made.recovery, site_loss_survived=both_sites))
-    return priced(JudgedTopology(topology, Verdict.FITS, (), made), total)
+def make_offer(topology: Topology, total: int, *, both_sites: bool = False) -> JudgedTopology:
+    sized = design_for("hci-ceph")
+    sized = replace(sized, recovery=replace(sized.recovery, site_loss_survived=both_sites))
+    return with_total_price(JudgedTopology(topology, Verdict.FITS, (), sized), total)
 
 
-def ranked(*offers, budget=None, pinned=None, lost=False, then=()):
-    """Return the offers and the recommendation; ``then`` are their prices after some were set by hand."""
+def rank_offers(*offers, budget=None, pinned=None, lost=False, then=()):
+    """Return the ranked offers, the recommendation and its reason; ``then`` overrides prices after ranking."""
     money = None if budget is None else Decimal(budget)
     answers = replace(
         make_context(make_project()).answers, budget_net=money, pinned=pinned, survive_site_loss=lost, currency="EUR"
     )
-    known = ranking.rank_by_price(offers)
-    known = tuple(map(priced, known, then)) if then else known
-    judged = tuple(ranking.apply_budget(one, money) for one in ranking.explain_ranking(known, answers))
+    ranked = ranking.rank_by_price(offers)
+    ranked = tuple(map(with_total_price, ranked, then)) if then else ranked
+    judged = tuple(ranking.apply_budget(offer, money) for offer in ranking.explain_ranking(ranked, answers))
     chosen, why = ranking.recommend_topology(judged, answers)
     return judged, chosen, str(why)
 
 
-TWO = (offer(MESH, 200), offer(CEPH, 100))
+TWO_OFFERS = (make_offer(MESH, 200), make_offer(CEPH, 100))
 
 CASES = [
-    (TWO, {}, CEPH, "The cheapest of 2 topologies that meet every requirement."),
+    (TWO_OFFERS, {}, CEPH, "The cheapest of 2 topologies that meet every requirement."),
     (
-        TWO,
+        TWO_OFFERS,
         {"budget": "200"},
         CEPH,
         "The cheapest of 2 topologies that meet every requirement within budget.",
     ),
     (
-        TWO,
+        TWO_OFFERS,
         {"budget": "199.99"},
         CEPH,
         "The only topology that meets every requirement within budget.",
     ),
     (
-        TWO,
+        TWO_OFFERS,
         {"budget": "99.99"},
         CEPH,
         "No design is within budget. This is the cheapest that meets the requirements; it is 0.01 EUR over budget.",
     ),
-    (TWO, {"pinned": MESH}, MESH, "This topology is specified in the project."),
+    (TWO_OFFERS, {"pinned": MESH}, MESH, "This topology is specified in the project."),
     (
-        TWO,
+        TWO_OFFERS,
         {"pinned": MESH, "budget": "150"},
         MESH,
         "This topology is specified in the project; it is 50.00 EUR over budget.",
     ),
     (
-        TWO,
+        TWO_OFFERS,
         {"pinned": SAN},
         CEPH,
         "The project specifies * which is excluded. The cheapest of 2 topologies that meet every requirement.",
@@ -78,36 +78,36 @@ CASES = [
     ((), {}, None, "No topology meets every requirement; the reasons show which requirement each one fails."),
     # --- the loss of a site
     (
-        TWO,
+        TWO_OFFERS,
         {"lost": True},
         CEPH,
         "No topology survives the loss of a site automatically. This one comes closest: the VMs are restored manually "
         "at another site. The reasons for excluding a stretch cluster show what is missing.",
     ),
     (
-        TWO,
+        TWO_OFFERS,
         {"lost": True, "budget": "60"},
         CEPH,
         "No topology survives the loss of a site automatically, and no design is within budget. This one comes "
         "closest: the VMs are restored manually at another site, and it is 40.00 EUR over budget.",
     ),
     (
-        TWO,
+        TWO_OFFERS,
         {"lost": True, "pinned": MESH},
         MESH,
         "The project specifies this topology, which does not survive the loss of a site automatically: the VMs are "
         "restored manually at another site.",
     ),
     (
-        (offer(CEPH, 100, both_sites=True),),
+        (make_offer(CEPH, 100, both_sites=True),),
         {"lost": True},
         CEPH,
         "The only topology that meets every requirement.",
     ),
-    # --- the first one has become the dearest by a price of one position
-    (TWO, {"then": (200, 300)}, CEPH, "One of 2 topologies that meet every requirement."),
+    # --- prices set manually after the ranking make the first offer the most expensive
+    (TWO_OFFERS, {"then": (200, 300)}, CEPH, "One of 2 topologies that meet every requirement."),
     (
-        TWO,
+        TWO_OFFERS,
         {"then": (200, 300), "budget": "250"},
         CEPH,
         "It meets every requirement but is 50.00 EUR over budget.",
@@ -116,8 +116,8 @@ CASES = [
 
 
 @pytest.mark.parametrize(("offers", "asked", "topology", "sentence"), CASES)
-def test_what_is_recommended_and_why(offers, asked, topology, sentence):
-    _, chosen, why = ranked(*offers, **asked)
+def test_recommendation_and_reason(offers, asked, topology, sentence):
+    _, chosen, why = rank_offers(*offers, **asked)
     assert chosen is topology
     begin, _, end = sentence.partition("*")
     assert why.startswith(begin)
@@ -125,18 +125,23 @@ def test_what_is_recommended_and_why(offers, asked, topology, sentence):
     assert end or why == sentence
 
 
-def test_what_each_offer_costs_more():
-    judged, _, _ = ranked(*TWO, offer(SAN, 100))
-    assert [(one.rank, str(one.ranking)) for one in judged] == [
+def test_ranking_states_the_extra_cost_of_each_offer():
+    judged, _, _ = rank_offers(*TWO_OFFERS, make_offer(SAN, 100))
+    assert [(offer.rank, str(offer.ranking)) for offer in judged] == [
         (3, "100.00 EUR more than the cheapest design that meets every requirement."),
         (2, "Cheapest design that meets every requirement."),
         (1, "Cheapest design that meets every requirement."),  # the first in every list
     ]
-    (closest, *_), _, _ = ranked(offer(CEPH, 100), offer(MESH, 101), lost=True)
+    (closest, *_), _, _ = rank_offers(make_offer(CEPH, 100), make_offer(MESH, 101), lost=True)
     assert str(closest.ranking) == ("Closest match: if a site is lost, its VMs are restored manually at another site.")
 
 
-def test_no_recommendation_is_without_its_case():
-    written = [sentence.replace("*", "a topology,") for *_, sentence in CASES]
-    of_one = ("Closest match", "Cheapest design", "{more:money}")
-    assert unsaid((one for one in whole_sentences(ranking) if not one.startswith(of_one)), written) == []
+def test_every_recommendation_text_has_a_test_case():
+    covered = [sentence.replace("*", "a topology,") for *_, sentence in CASES]
+    ranking_prefixes = ("Closest match", "Cheapest design", "{more:money}")
+    assert (
+        uncovered_templates(
+            (template for template in sentence_templates(ranking) if not template.startswith(ranking_prefixes)), covered
+        )
+        == []
+    )

@@ -1,4 +1,4 @@
-"""The search finds the cheapest design: as cheap as trying everything, on catalogues drawn at random."""
+"""The search finds the same lowest price as exhaustive enumeration, on random catalogues."""
 
 from decimal import Decimal
 from fractions import Fraction
@@ -9,9 +9,9 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from tests.engine.choice.by_hand import goes_into, held_by_ceph, kept, slots
+from tests.engine.choice.by_hand import card_slots, cpu_fits_platform, expected_ceph_usable_bytes, expected_host_reserve
 from tests.engine.conftest import group, make_context, make_project
-from tests.examples import examples
+from tests.examples import example_count
 from wizard.engine.capacity import zfs
 from wizard.engine.choice.cheapest import find_cheapest_design, qdevice_cents
 from wizard.engine.choice.search_cache import SearchCache
@@ -26,33 +26,39 @@ from wizard.engine.topologies.spec import StorageKind
 from wizard.model.project import Topology
 from wizard.persistence.catalogues import bundled_catalogue
 
-KINDS = {kind.id: kind for kind in TOPOLOGY_SPECS}
+SPECS_BY_TOPOLOGY = {spec.id: spec for spec in TOPOLOGY_SPECS}
 PRICES = st.integers(100, 9000)
 
 
 @st.composite
 def catalogues(draw):
-    """A few parts of the bundled catalogue, at prices drawn anew: what is cheap there may be dear here."""
+    """Draw a few parts of the bundled catalogue with random prices, so that their price order changes."""
     full = bundled_catalogue()
 
-    def some(parts, least, most):
-        chosen = draw(st.lists(st.sampled_from(parts), min_size=least, max_size=most, unique_by=lambda part: part.id))
-        return tuple(repriced(part, draw(PRICES)) for part in chosen)
+    def draw_parts(parts, min_size, max_size):
+        chosen = draw(
+            st.lists(st.sampled_from(parts), min_size=min_size, max_size=max_size, unique_by=lambda part: part.id)
+        )
+        return tuple(with_price(part, draw(PRICES)) for part in chosen)
 
-    usable = [one for one in full.platforms if one.cpu_families[0].startswith(("SP", "AM5")) and "compute" in one.roles]
-    platforms = some(usable, 1, 3)
-    families = {family for one in platforms for family in one.cpu_families}
+    usable = [
+        platform
+        for platform in full.platforms
+        if platform.cpu_families[0].startswith(("SP", "AM5")) and "compute" in platform.roles
+    ]
+    platforms = draw_parts(usable, 1, 3)
+    families = {family for platform in platforms for family in platform.cpu_families}
     return full.model_copy(
         update={
             "platforms": platforms,
-            "cpus": some([cpu for cpu in full.cpus if cpu.family in families], 2, 4),
-            "memory": some(full.memory, 2, 4),
-            "drives": some([drive for drive in full.drives if drive.kind != "hdd"], 2, 4),
+            "cpus": draw_parts([cpu for cpu in full.cpus if cpu.family in families], 2, 4),
+            "memory": draw_parts(full.memory, 2, 4),
+            "drives": draw_parts([drive for drive in full.drives if drive.kind != "hdd"], 2, 4),
         }
     )
 
 
-def repriced(part, euros):
+def with_price(part, euros):
     return part.at(Decimal(euros))
 
 
@@ -76,36 +82,36 @@ projects = st.builds(
 @pytest.mark.parametrize(
     "topology", [Topology.HCI_CEPH, Topology.HCI_CEPH_MESH, Topology.CLUSTER_SHARED, Topology.TWO_NODE_SHARED]
 )
-@settings(max_examples=examples(25), deadline=None, suppress_health_check=list(HealthCheck))
+@settings(max_examples=example_count(25), deadline=None, suppress_health_check=list(HealthCheck))
 @given(catalogue=catalogues(), project=projects)
-def test_as_cheap_as_trying_everything(topology, catalogue, project):
+def test_search_matches_exhaustive_enumeration(topology, catalogue, project):
     context = make_context(project, catalogue)
-    kind = KINDS[topology]
-    if kind.exclusion_reasons(context):
+    spec = SPECS_BY_TOPOLOGY[topology]
+    if spec.exclusion_reasons(context):
         return
-    found = find_cheapest_design(list(kind.shapes(context)), SearchCache(context)).candidate
-    everything = [price for shape in kind.shapes(context) for price in every_price(shape, context)]
-    assert (None if found is None else found.cents) == min(everything, default=None)
+    candidate = find_cheapest_design(list(spec.shapes(context)), SearchCache(context)).candidate
+    prices = [price for shape in spec.shapes(context) for price in enumerate_prices(shape, context)]
+    assert (None if candidate is None else candidate.cents) == min(prices, default=None)
 
 
 @pytest.mark.parametrize("kind", TOPOLOGY_SPECS, ids=lambda kind: kind.id)
-@settings(max_examples=examples(8), deadline=None, suppress_health_check=list(HealthCheck))
+@settings(max_examples=example_count(8), deadline=None, suppress_health_check=list(HealthCheck))
 @given(catalogue=catalogues(), project=projects, share=st.fractions(0, 1))
-def test_a_limit_leaves_out_what_is_dearer_and_nothing_else(kind, catalogue, project, share):
+def test_price_limit_prunes_only_more_expensive_options(kind, catalogue, project, share):
     context = make_context(project, catalogue)
-    most = max_platform_bays(catalogue)
+    max_bays = max_platform_bays(catalogue)
     for shape in kind.shapes(context):
-        every = storage.find_storage_options(shape, context, most)
-        limit = int(share * max((option.cents for option in every), default=0))
+        options = storage.find_storage_options(shape, context, max_bays)
+        limit = int(share * max((option.cents for option in options), default=0))
         within = [
-            option for option in storage.find_storage_options(shape, context, most, limit) if option.cents <= limit
+            option for option in storage.find_storage_options(shape, context, max_bays, limit) if option.cents <= limit
         ]
-        assert within == [option for option in every if option.cents <= limit]
+        assert within == [option for option in options if option.cents <= limit]
 
 
-@settings(max_examples=examples(50), deadline=None)
+@settings(max_examples=example_count(50), deadline=None)
 @given(asked=st.none() | st.fractions(0, 40), disk=st.integers(1, 4000), number=st.integers(1, 400))
-def test_replication_runs_as_rarely_as_its_loss_allows(asked, disk, number):
+def test_replication_interval_is_the_longest_within_the_rpo(asked, disk, number):
     context = make_context(
         make_project(
             workload={"groups": [group(count=number, disk=f"{disk} GiB")], "years": 0},
@@ -114,58 +120,64 @@ def test_replication_runs_as_rarely_as_its_loss_allows(asked, disk, number):
     )
     longest, shortest = (context.rules.whole(f"replication.interval_{end}") for end in ("default", "minimum"))
     runs = ((interval, transfer_minutes(context, Fraction(interval))) for interval in range(longest, shortest - 1, -1))
-    expected = (one for one, takes in runs if takes < one and (asked is None or one + takes <= asked))
+    expected = (
+        interval
+        for interval, duration in runs
+        if duration < interval and (asked is None or interval + duration <= asked)
+    )
     assert replication_interval_minutes(context) == next(expected, None)
 
 
-def every_price(shape, context):
-    """Yield the price of every combination of parts that fits together and carries the guests."""
-    workshop, catalogue, rules = SearchCache(context), context.catalogue, context.rules
-    once = qdevice_cents(context) if shape.qdevice else 0
-    for variant in workshop.compute_variants:
+def enumerate_prices(shape, context):
+    """Yield the price of every compatible combination of parts on which the guests fit."""
+    cache, catalogue, rules = SearchCache(context), context.catalogue, context.rules
+    fixed_cents = qdevice_cents(context) if shape.qdevice else 0
+    for variant in cache.compute_variants:
         platform = variant.platform
-        cpus = [cpu for cpu in catalogue.cpus if goes_into(cpu, platform) and variant.sockets <= cpu.maximum_sockets]
-        for drive, drives in every_drive(shape, variant, context):
+        cpus = [
+            cpu for cpu in catalogue.cpus if cpu_fits_platform(cpu, platform) and variant.sockets <= cpu.maximum_sockets
+        ]
+        for drive, drives in enumerate_drive_options(shape, variant, context):
             controller = None
             if drive is not None and drive.kind != "nvme" and drives > platform.sata_ports:
                 # More bays than 16 are behind an expander
                 ports = min(drives, 16)
-                fitting = [one for one in catalogue.controllers if one.mode == "hba" and one.drives >= ports]
+                fitting = [hba for hba in catalogue.controllers if hba.mode == "hba" and hba.drives >= ports]
                 if not fitting:
                     continue
-                controller = min(fitting, key=lambda one: one.cents)
-            pcie, ocp = slots(platform, variant.sockets)
+                controller = min(fitting, key=lambda hba: hba.cents)
+            pcie, ocp = card_slots(platform, variant.sockets)
             pcie -= controller is not None
             faster = shape.storage is StorageKind.CEPH and drive.kind == "nvme" and drives > 4
             wired = rebuild.with_fast_ceph_ports(shape, context) if faster else shape
-            network = None if pcie < 0 else workshop.wiring_for(wired).cheapest_cabling(pcie, ocp)
+            network = None if pcie < 0 else cache.wiring_for(wired).cheapest_cabling(pcie, ocp)
             lanes = (4 * drives if drive is not None and drive.kind == "nvme" else 0) + (8 if controller else 0)
             if network is None or lanes + network.cards.lanes > variant.lanes:
                 continue
-            boot = 2 * min(one.cents for one in catalogue.boot_devices if not one.mirrored)
+            boot = 2 * min(device.cents for device in catalogue.boot_devices if not device.mirrored)
             fixed = variant.cents + boot + (0 if drive is None else drives * drive.cents)
             fixed += 0 if controller is None else controller.cents
-            host = kept(shape, drive, drives, 0, rules)
+            host = expected_host_reserve(shape, drive, drives, 0, rules)
             for cpu, memory in product(cpus, platform_memory_sets(platform, variant.sockets, catalogue, rules)):
                 if memory.bytes > cpu.maximum_memory * variant.sockets:
                     continue
-                if carries(shape, context, cpu, variant.sockets, memory.bytes - host.of(memory.bytes), host.threads):
+                if guests_fit(shape, context, cpu, variant.sockets, memory.bytes - host.of(memory.bytes), host.threads):
                     node = fixed + memory.cents + variant.sockets * cpu.cents
-                    yield shape.nodes * node + network.cents + once
+                    yield shape.nodes * node + network.cents + fixed_cents
 
 
-def every_drive(shape, variant, context):
+def enumerate_drive_options(shape, variant, context):
     if shape.storage is StorageKind.EXTERNAL:
         yield None, 0
         return
     for drive in context.catalogue.drives:
         for drives in range(4, variant.bays_for(drive) + 1):
-            held = held_by_ceph(shape, drives, drive.bytes, context.rules)
-            if held >= context.demand.disk_bytes and drives * shape.nodes >= 12:
+            usable = expected_ceph_usable_bytes(shape, drives, drive.bytes, context.rules)
+            if usable >= context.demand.disk_bytes and drives * shape.nodes >= 12:
                 yield drive, drives
 
 
-def carries(shape, context, cpu, sockets, memory, reserved):
+def guests_fit(shape, context, cpu, sockets, memory, reserved):
     threads = cpu.threads * sockets
     if threads < context.demand.largest_vcpus or threads <= reserved or memory <= 0:
         return False
@@ -195,20 +207,22 @@ def test_more_guests_never_cost_less(kind):
         )
         context = make_context(project)
         assert kind.exclusion_reasons(context) == ()
-        found = find_cheapest_design(list(kind.shapes(context)), SearchCache(context)).candidate
-        if found is not None:
-            prices.append(found.cents)
+        candidate = find_cheapest_design(list(kind.shapes(context)), SearchCache(context)).candidate
+        if candidate is not None:
+            prices.append(candidate.cents)
     assert prices
     assert prices == sorted(prices)
 
 
-def test_the_zfs_search_takes_no_drive_too_many():
+def test_zfs_search_uses_the_fewest_mirrors():
     context = make_context(make_project(availability={"ha": False}))
-    found = find_cheapest_design(list(KINDS[Topology.SINGLE_ZFS].shapes(context)), SearchCache(context)).candidate
-    (pool,) = found.storage.pools
+    candidate = find_cheapest_design(
+        list(SPECS_BY_TOPOLOGY[Topology.SINGLE_ZFS].shapes(context)), SearchCache(context)
+    ).candidate
+    (pool,) = candidate.storage.pools
 
-    def held(groups):
+    def usable_bytes(groups):
         return zfs.zfs_pool_sizes("mirror", 2, groups, pool.drive.bytes, 16, context.rules)[-1]
 
-    assert held(pool.groups) >= context.demand.disk_bytes
-    assert pool.groups == 1 or held(pool.groups - 1) < context.demand.disk_bytes
+    assert usable_bytes(pool.groups) >= context.demand.disk_bytes
+    assert pool.groups == 1 or usable_bytes(pool.groups - 1) < context.demand.disk_bytes

@@ -1,4 +1,4 @@
-"""Guests that must not share a node, and guests that cannot leave theirs."""
+"""Guests that must not share a node, and guests that cannot migrate."""
 
 from fractions import Fraction
 from itertools import product
@@ -18,31 +18,33 @@ from wizard.model.units import GIB
 SAN = {"quorum_host": True, "storage": [{"kind": "nfs", "usable": "60 TiB", "redundant": True}]}
 
 
-def guests(number, memory, vcpus=1, name="guest", apart=None):
+def guest_class(number, memory, vcpus=1, name="guest", apart=None):
     members = number if apart else 0
     return GuestClass(name, vcpus, memory, Fraction(number), True, False, apart, members)
 
 
-def size(catalogue, rules, groups, **parts):
+def assess_groups(catalogue, rules, groups, **parts):
     return assess(make_project(workload={"groups": groups, "years": 0}, **parts), catalogue, rules, DAY)
 
 
 def test_guests_of_one_label_never_share_a_node():
-    three = GuestSet.from_classes([guests(3, 10, apart="dc")])
+    three = GuestSet.from_classes([guest_class(3, 10, apart="dc")])
     assert place_on_equal_nodes(three, 3, 100, Fraction(9), 5000) is None
     assert place_on_equal_nodes(three, 2, 100, Fraction(9), 5000).name == "guest"
 
 
-def test_a_label_of_several_groups_is_one_label():
-    both = GuestSet.from_classes([guests(1, 10, apart="dc"), guests(1, 20, apart="dc"), guests(1, 20, apart="db")])
+def test_label_applies_across_groups():
+    both = GuestSet.from_classes(
+        [guest_class(1, 10, apart="dc"), guest_class(1, 20, apart="dc"), guest_class(1, 20, apart="db")]
+    )
     assert place_on_equal_nodes(both, 1, 100, Fraction(9), 5000) is not None
     assert place_on_equal_nodes(both, 2, 100, Fraction(9), 5000) is None
 
 
-def test_guests_apart_come_first_where_the_largest_first_fails():
-    # The largest first would put both of 50 on one node, and leave the pair one node for two.
-    crowd = GuestSet.from_classes([guests(2, 50), guests(2, 30, apart="dc")])
-    assert place_on_equal_nodes(crowd, 2, 100, Fraction(9), 5000) is None
+def test_anti_affinity_guests_go_first_if_largest_first_fails():
+    # Largest-first would put both guests of size 50 on one node, leaving only one node for the pair.
+    guest_set = GuestSet.from_classes([guest_class(2, 50), guest_class(2, 30, apart="dc")])
+    assert place_on_equal_nodes(guest_set, 2, 100, Fraction(9), 5000) is None
 
 
 @given(
@@ -51,63 +53,71 @@ def test_guests_apart_come_first_where_the_largest_first_fails():
     ),
     st.integers(1, 3),
 )
-def test_it_never_claims_what_cannot_be(sizes, nodes):
-    crowd = GuestSet.from_classes([guests(1, size, width, apart=label) for size, width, label in sizes])
-    if place_on_equal_nodes(crowd, nodes, 10, Fraction(5), 5000) is not None:
+def test_placement_succeeds_only_if_a_valid_assignment_exists(sizes, nodes):
+    guest_set = GuestSet.from_classes([guest_class(1, size, width, apart=label) for size, width, label in sizes])
+    if place_on_equal_nodes(guest_set, nodes, 10, Fraction(5), 5000) is not None:
         return
-    assert any(_valid(sizes, where, nodes) for where in product(range(nodes), repeat=len(sizes)))
+    assert any(
+        _is_valid_assignment(sizes, assignment, nodes) for assignment in product(range(nodes), repeat=len(sizes))
+    )
 
 
-def _valid(sizes, where, nodes):
+def _is_valid_assignment(sizes, assignment, nodes):
     for node in range(nodes):
-        here = [one for one, at in zip(sizes, where, strict=True) if at == node]
-        labels = [label for _, _, label in here if label]
-        if sum(one[0] for one in here) > 10 or sum(one[1] for one in here) > 5 or len(set(labels)) < len(labels):
+        on_node = [guest for guest, at in zip(sizes, assignment, strict=True) if at == node]
+        labels = [label for _, _, label in on_node if label]
+        if (
+            sum(guest[0] for guest in on_node) > 10
+            or sum(guest[1] for guest in on_node) > 5
+            or len(set(labels)) < len(labels)
+        ):
             return False
     return True
 
 
 @pytest.mark.parametrize("failures", [1, 2])
 @pytest.mark.parametrize("number", [2, 3, 5])
-def test_as_many_nodes_as_the_rule_says(catalogue, rules, number, failures):
-    """N is at least k + F."""
+def test_node_count_covers_anti_affinity_and_failures(catalogue, rules, number, failures):
+    """The node count is at least the number of guests kept apart plus the tolerated failures."""
     groups = [group(count=10), group(name="dc", count=number, apart="domain controllers")]
     availability = {"ha": True, "node_failures": failures}
-    found = size(catalogue, rules, groups, existing=SAN, availability=availability)
-    design = found.judged(Topology.CLUSTER_SHARED).design
+    assessment = assess_groups(catalogue, rules, groups, existing=SAN, availability=availability)
+    design = assessment.judged(Topology.CLUSTER_SHARED).design
     assert design.nodes[0].count >= number + failures
-    (needed,) = [one for one in design.calculations if one.key == "compute.apart_nodes.1"]
+    (needed,) = [calculation for calculation in design.calculations if calculation.key == "compute.apart_nodes.1"]
     assert needed.result == number + failures
     assert "cluster.apart_guests_per_node" in needed.rules
 
 
-def test_too_few_nodes_exclude_with_the_figure(catalogue, rules):
+def test_exclusion_states_the_required_node_count(catalogue, rules):
     groups = [group(name="dc", count=5, apart="dc")]
-    found = size(catalogue, rules, groups)
-    mesh = found.judged(Topology.HCI_CEPH_MESH)
+    assessment = assess_groups(catalogue, rules, groups)
+    mesh = assessment.judged(Topology.HCI_CEPH_MESH)
     assert mesh.verdict is Verdict.EXCLUDED
     assert "6 nodes" in str(mesh.reasons[0].text)
-    assert found.judged(Topology.HCI_CEPH).design.nodes[0].count >= 6
-    alone = size(catalogue, rules, groups, availability={"ha": False}).judged(Topology.SINGLE_ZFS)
-    assert "at most 1" in str(alone.reasons[0].text)
+    assert assessment.judged(Topology.HCI_CEPH).design.nodes[0].count >= 6
+    single_node = assess_groups(catalogue, rules, groups, availability={"ha": False}).judged(Topology.SINGLE_ZFS)
+    assert "at most 1" in str(single_node.reasons[0].text)
 
 
-def test_a_stretch_cluster_has_them_apart_at_one_site(catalogue, rules):
+def test_stretch_cluster_keeps_guests_apart_within_one_site(catalogue, rules):
     sites = [{"name": "A"}, {"name": "B"}, {"name": "C", "role": "witness"}]
     groups = [group(), group(name="dc", count=3, apart="dc")]
-    found = size(catalogue, rules, groups, sites=sites, availability={"survive_site_loss": True})
-    design = found.judged(Topology.STRETCH_CEPH).design
-    assert sum(one.count for one in design.nodes if one.role == "compute") >= 6
+    assessment = assess_groups(catalogue, rules, groups, sites=sites, availability={"survive_site_loss": True})
+    design = assessment.judged(Topology.STRETCH_CEPH).design
+    assert sum(nodes.count for nodes in design.nodes if nodes.role == "compute") >= 6
 
 
 def test_growth_adds_no_member_to_a_label():
     project = make_project(workload={"groups": [group(count=2, apart="dc")], "growth_percent_per_year": 20, "years": 3})
     demand = make_context(project).demand
-    (one,) = demand.classes
-    crowd = GuestSet.from_classes(demand.classes)
-    assert [number for number, *_ in crowd.anti_affinity] == [2]
-    assert sum(number * size for number, size, *_ in (*crowd.guests, *crowd.anti_affinity)) >= demand.memory_bytes
-    assert one.grown_count == 2 * Fraction(12, 10) ** 3
+    (grown,) = demand.classes
+    guest_set = GuestSet.from_classes(demand.classes)
+    assert [number for number, *_ in guest_set.anti_affinity] == [2]
+    assert (
+        sum(number * size for number, size, *_ in (*guest_set.guests, *guest_set.anti_affinity)) >= demand.memory_bytes
+    )
+    assert grown.grown_count == 2 * Fraction(12, 10) ** 3
 
 
 def test_a_guest_bound_to_its_node_does_not_survive_unless_stated(catalogue, rules):
@@ -116,16 +126,20 @@ def test_a_guest_bound_to_its_node_does_not_survive_unless_stated(catalogue, rul
     assert demand.surviving_memory_bytes == 4 * 16 * GIB
     stated = make_context(make_project(workload={"groups": [plain, {**bound, "ha": True}], "years": 0})).demand
     assert stated.surviving_memory_bytes == 6 * 16 * GIB
-    for ha, words in ((None, "no restart elsewhere if it fails: gpu"), (True, "same device")):
-        found = size(catalogue, rules, [plain, {**bound, "ha": ha}])
-        texts = [str(one.text) for one in found.best.design.findings if one.rule == "cluster.local_resources"]
+    for ha, phrase in ((None, "no restart elsewhere if it fails: gpu"), (True, "same device")):
+        assessment = assess_groups(catalogue, rules, [plain, {**bound, "ha": ha}])
+        texts = [
+            str(finding.text)
+            for finding in assessment.best.design.findings
+            if finding.rule == "cluster.local_resources"
+        ]
         assert len(texts) == 2
         assert "Passthrough devices are not included in the sizing" in texts[0]
-        assert words in texts[1]
+        assert phrase in texts[1]
 
 
-def test_guests_without_ha_that_have_to_give_way_are_said(catalogue, rules):
-    found = size(catalogue, rules, [group(count=4), group(count=60, ha=False)])
-    design = found.judged(Topology.HCI_CEPH).design
-    told = any("may have to be stopped" in str(one.text) for one in design.findings)
-    assert told == (design.compute.memory_after_failure_bytes < design.compute.memory_needed_bytes)
+def test_stopping_non_ha_guests_after_failure_is_reported(catalogue, rules):
+    assessment = assess_groups(catalogue, rules, [group(count=4), group(count=60, ha=False)])
+    design = assessment.judged(Topology.HCI_CEPH).design
+    reported = any("may have to be stopped" in str(finding.text) for finding in design.findings)
+    assert reported == (design.compute.memory_after_failure_bytes < design.compute.memory_needed_bytes)

@@ -1,4 +1,4 @@
-"""A placement is a proof: whoever has no place is named, and who has one does not overflow it."""
+"""Guest placement never overfills a node, and names a guest that does not fit."""
 
 from fractions import Fraction
 from itertools import product
@@ -14,84 +14,87 @@ from wizard.persistence.rulebook import bundled_rulebook
 STEPS = bundled_rulebook().whole("placement.steps")
 
 
-def place(classes, nodes, memory, vcpus):
+def find_unplaced_guest(classes, nodes, memory, vcpus):
     return place_on_equal_nodes(GuestSet.from_classes(classes), nodes, memory, vcpus, STEPS)
 
 
-def guests(number, memory, vcpus=1, name="guest"):
+def guest_class(number, memory, vcpus=1, name="guest"):
     return GuestClass(name, vcpus, memory, Fraction(number), True, False)
 
 
 def test_an_exact_fit_is_found():
-    assert place([guests(4, 50)], 2, 100, Fraction(100)) is None
+    assert find_unplaced_guest([guest_class(4, 50)], 2, 100, Fraction(100)) is None
 
 
-def test_one_byte_too_much_is_not():
-    left = place([guests(4, 50), guests(1, 1, name="last")], 2, 100, Fraction(100))
-    assert left is not None
-    assert left.name == "last"
+def test_one_byte_over_capacity_is_not_placed():
+    unplaced = find_unplaced_guest([guest_class(4, 50), guest_class(1, 1, name="last")], 2, 100, Fraction(100))
+    assert unplaced is not None
+    assert unplaced.name == "last"
 
 
-def test_sums_that_fit_are_no_placement():
-    """Three guests of 60 fit into two nodes of 100 by their sum, and not in truth."""
-    assert place([guests(3, 60)], 2, 100, Fraction(100)) is not None
+def test_fitting_totals_do_not_imply_a_placement():
+    """Three guests of 60 fit two nodes of 100 in total, but not individually."""
+    assert find_unplaced_guest([guest_class(3, 60)], 2, 100, Fraction(100)) is not None
 
 
-def test_a_tight_node_is_filled_another_way_than_the_largest_first():
-    """Even shares leave 14 on each of six nodes and two guests of 21; without a vCPU more it went the same way."""
+def test_tight_fit_is_found_where_largest_first_fails():
+    """An even spread leaves 14 free on each of six nodes, too little for two guests of 21, with 1 or 2 vCPUs."""
     for width in (1, 2):
-        crowd = [guests(24, 38), guests(60, 52, vcpus=12), guests(2, 21, vcpus=width)]
-        assert place(crowd, 6, 686, Fraction(400)) is None
-        assert place(crowd, 6, 678, Fraction(400)) is not None
-    wide = [guests(7, 17, vcpus=11), guests(9, 56, vcpus=12), guests(60, 41, vcpus=3)]
-    assert place(wide, 6, 534, Fraction(72)) is None
+        classes = [guest_class(24, 38), guest_class(60, 52, vcpus=12), guest_class(2, 21, vcpus=width)]
+        assert find_unplaced_guest(classes, 6, 686, Fraction(400)) is None
+        assert find_unplaced_guest(classes, 6, 678, Fraction(400)) is not None
+    wide = [guest_class(7, 17, vcpus=11), guest_class(9, 56, vcpus=12), guest_class(60, 41, vcpus=3)]
+    assert find_unplaced_guest(wide, 6, 534, Fraction(72)) is None
 
 
-def test_vcpus_bind_as_well():
-    assert place([guests(3, 1, vcpus=6)], 2, 100, Fraction(10)) is not None
-    assert place([guests(2, 1, vcpus=6)], 2, 100, Fraction(10)) is None
+def test_vcpus_also_limit_placement():
+    assert find_unplaced_guest([guest_class(3, 1, vcpus=6)], 2, 100, Fraction(10)) is not None
+    assert find_unplaced_guest([guest_class(2, 1, vcpus=6)], 2, 100, Fraction(10)) is None
 
 
-def test_a_rest_of_growth_is_placed():
+def test_fractional_guest_from_growth_is_placed():
     half = GuestClass("half", 4, 40, Fraction(5, 2), True, False)
-    assert place([half], 1, 100, Fraction(10)) is None
-    assert place([half], 1, 99, Fraction(10)) is not None
+    assert find_unplaced_guest([half], 1, 100, Fraction(10)) is None
+    assert find_unplaced_guest([half], 1, 99, Fraction(10)) is not None
 
 
 @given(st.lists(st.tuples(st.integers(1, 9), st.integers(1, 4)), min_size=1, max_size=5), st.integers(1, 3))
-def test_it_claims_exactly_what_can_be(sizes, nodes):
-    """Whatever is placed, trying every arrangement finds a place for it too, and the other way round."""
+def test_placement_agrees_with_brute_force(sizes, nodes):
+    """Placement succeeds exactly when exhaustive search finds a valid assignment."""
     memory, vcpus = 10, 5
-    placed = place([guests(1, size, width) for size, width in sizes], nodes, memory, Fraction(vcpus)) is None
+    placed = (
+        find_unplaced_guest([guest_class(1, size, width) for size, width in sizes], nodes, memory, Fraction(vcpus))
+        is None
+    )
     assert placed == any(
         all(
-            sum(size for (size, _), at in zip(sizes, where, strict=True) if at == node) <= memory
-            and sum(width for (_, width), at in zip(sizes, where, strict=True) if at == node) <= vcpus
+            sum(size for (size, _), at in zip(sizes, assignment, strict=True) if at == node) <= memory
+            and sum(width for (_, width), at in zip(sizes, assignment, strict=True) if at == node) <= vcpus
             for node in range(nodes)
         )
-        for where in product(range(nodes), repeat=len(sizes))
+        for assignment in product(range(nodes), repeat=len(sizes))
     )
 
 
 @pytest.mark.parametrize("number", [5000])
 def test_many_guests_on_many_nodes(number):
-    assert place([guests(number, 8), guests(40, 100)], 32, 1400, Fraction(2000)) is None
+    assert find_unplaced_guest([guest_class(number, 8), guest_class(40, 100)], 32, 1400, Fraction(2000)) is None
 
 
-def test_equal_guests_of_many_groups_are_one_size():
-    crowd = GuestSet.from_classes([guests(1, 50, name=f"vm-{number}") for number in range(1000)])
-    assert [(number, size) for number, size, _, _ in crowd.guests] == [(1000, 50)]
+def test_equal_guests_of_many_groups_are_merged():
+    guest_set = GuestSet.from_classes([guest_class(1, 50, name=f"vm-{number}") for number in range(1000)])
+    assert [(number, size) for number, size, _, _ in guest_set.guests] == [(1000, 50)]
 
 
-def test_what_a_smaller_room_carried_is_not_asked_again():
-    crowd = GuestSet.from_classes([guests(4, 50)])
-    places = PlacementCache(crowd, STEPS)
-    assert places.find_unplaced(2, 99, Fraction(9)).name == "guest"
-    assert places.find_unplaced(2, 100, Fraction(9)) is None
-    blind = PlacementCache(crowd, STEPS)
-    blind.guest_set = None  # whoever asks the crowd itself fails
-    blind._successes, blind._failures = places._successes, places._failures
-    assert blind.find_unplaced(3, 100, Fraction(10)) is None
-    assert blind.find_unplaced(2, 98, Fraction(9)).name == "guest"
+def test_cache_infers_results_from_smaller_and_larger_nodes():
+    guest_set = GuestSet.from_classes([guest_class(4, 50)])
+    cache = PlacementCache(guest_set, STEPS)
+    assert cache.find_unplaced(2, 99, Fraction(9)).name == "guest"
+    assert cache.find_unplaced(2, 100, Fraction(9)) is None
+    cache_only = PlacementCache(guest_set, STEPS)
+    cache_only.guest_set = None  # a cache miss now raises
+    cache_only._successes, cache_only._failures = cache._successes, cache._failures
+    assert cache_only.find_unplaced(3, 100, Fraction(10)) is None
+    assert cache_only.find_unplaced(2, 98, Fraction(9)).name == "guest"
     with pytest.raises(AttributeError):
-        blind.find_unplaced(3, 99, Fraction(9))
+        cache_only.find_unplaced(3, 99, Fraction(9))

@@ -1,4 +1,4 @@
-"""Each assumption is listed where the project leaves something open, with its value, and not where it says it."""
+"""Each assumption is listed with its value when the project omits the setting, and only then."""
 
 from __future__ import annotations
 
@@ -8,137 +8,142 @@ import inspect
 import pytest
 
 from tests.engine.conftest import DAY, group, make_project
-from tests.sentences import unsaid, whole_sentences
+from tests.sentences import sentence_templates, uncovered_templates
 from wizard.engine import assess
 from wizard.engine.demand import defaults
 
 SITES = [{"name": "Wien"}, {"name": "Graz"}]
 
 
-USED = group(measured={"cpu_percent": 10})
+MEASURED_GROUP = group(measured={"cpu_percent": 10})
 
 
-def work(**parts):
+def with_workload(**parts):
     return {"workload": {"groups": [group()], "years": 0, **parts}}
 
 
-def guests(*groups, **more):
-    return {"workload": {"groups": list(groups), "years": 0, **more}}
+def with_groups(*groups, **overrides):
+    return {"workload": {"groups": list(groups), "years": 0, **overrides}}
 
 
-def existing(**parts):
+def with_existing(**parts):
     return {"existing": parts}
 
 
-def backup(**parts):
+def with_backup(**parts):
     return {"backup": {"wanted": True, **parts}}
 
 
-KEPT = existing(servers=[{"count": 3, "cores": 32, "memory": "256 GiB"}], keep_nodes=True)
+KEPT_SERVERS = with_existing(servers=[{"count": 3, "cores": 32, "memory": "256 GiB"}], keep_nodes=True)
 CASES = [
     ("sites", "No site specified: everything is planned at a single site.", {}, {"sites": SITES[:1]}),
     (
         "backup.wanted",
         "No backup server requested: a new design includes one, an extension does not.",
-        {**KEPT, "backup": None},
-        {**KEPT, **backup()},
+        {**KEPT_SERVERS, "backup": None},
+        {**KEPT_SERVERS, **with_backup()},
     ),
     # --- the workload
     (
         "workload.growth_percent_per_year",
         "No growth specified: 0 % per year is assumed.",
         {},
-        work(growth_percent_per_year=0),
+        with_workload(growth_percent_per_year=0),
     ),
-    ("workload.years", "No planning period specified: 3 years are assumed.", work(years=None), work(years=0)),
+    (
+        "workload.years",
+        "No planning period specified: 3 years are assumed.",
+        with_workload(years=None),
+        with_workload(years=0),
+    ),
     (
         "workload.vcpus_per_core",
         "No vCPU-to-core ratio specified: 4 vCPUs per physical core are assumed.",
         {},
-        work(vcpus_per_core=4),
+        with_workload(vcpus_per_core=4),
     ),
     (
         "workload.vcpus_per_core",
         "No overall vCPU-to-core ratio specified: for groups without their own ratio, 4 vCPUs per physical core are "
         "assumed.",
-        guests(group(vcpus_per_core=1), group()),
-        guests(group(), group()),
+        with_groups(group(vcpus_per_core=1), group()),
+        with_groups(group(), group()),
     ),
     (
         "workload.reserve_percent",
         "No headroom on measured usage specified: 30 % is assumed.",
-        guests(USED, size_by="measured"),
-        guests(USED, size_by="measured", reserve_percent=30),
+        with_groups(MEASURED_GROUP, size_by="measured"),
+        with_groups(MEASURED_GROUP, size_by="measured", reserve_percent=30),
     ),
     (
         "workload.size_by",
         "VMs are sized by their CPU and memory usage plus 30 % headroom, not by their allocation. Unmeasured VMs are "
         "treated like others of their size, or counted in full.",
-        guests(USED, size_by="measured"),
-        guests(USED),
+        with_groups(MEASURED_GROUP, size_by="measured"),
+        with_groups(MEASURED_GROUP),
     ),
     (
         "workload.size_by",
         "Sizing by usage was requested, but there is no usage data: VMs are sized by their allocation.",
-        work(size_by="measured"),
-        guests(USED, size_by="measured"),
+        with_workload(size_by="measured"),
+        with_groups(MEASURED_GROUP, size_by="measured"),
     ),
     (
         "workload.groups.iops",
         "No IOPS specified: drives are selected by capacity. Measure the load.",
         {},
-        guests(group(), group(iops=0)),
+        with_groups(group(), group(iops=0)),
     ),
     (
         "workload.groups.iops",
         "Some groups have no IOPS specified and count as zero: measure their load.",
-        guests(group(), group(iops=10, write_percent=30)),
-        guests(group(iops=0), group(iops=10, write_percent=30)),
+        with_groups(group(), group(iops=10, write_percent=30)),
+        with_groups(group(iops=0), group(iops=10, write_percent=30)),
     ),
     (
         "workload.groups.write_percent",
         "Some groups have no write ratio specified: 30 % is assumed.",
-        guests(group(iops=10), group(iops=10, write_percent=30)),
-        guests(group(iops=10, write_percent=30), group(iops=0)),
+        with_groups(group(iops=10), group(iops=10, write_percent=30)),
+        with_groups(group(iops=10, write_percent=30), group(iops=0)),
     ),
     (
         "workload.groups.storage",
         "Storage performance not specified: flash is assumed.",
         {},
-        guests(group(storage="flash")),
+        with_groups(group(storage="flash")),
     ),
     (
         "workload.groups.storage",
         "Some groups have no storage performance specified: flash is assumed for these.",
-        guests(group(storage="disk"), group()),
-        guests(group(), group()),
+        with_groups(group(storage="disk"), group()),
+        with_groups(group(), group()),
     ),
     (
         "workload.groups.storage",
         "Storage performance not specified for files: with 10 TiB or more per VM, hard disks are assumed to be fast "
         "enough, as for files, archives and video.",
-        guests(group(), group(name="files", count=1, disk="10 TiB", iops=100)),
-        guests(group(), group(name="files", count=1, disk="10 TiB", iops=101)),
+        with_groups(group(), group(name="files", count=1, disk="10 TiB", iops=100)),
+        with_groups(group(), group(name="files", count=1, disk="10 TiB", iops=101)),
     ),
     (
         "workload.groups.ha",
         "The project does not require HA, but some VMs do: HA is planned for these only.",
-        {"availability": {"ha": False}, **guests(group(), group(ha=True))},
+        {"availability": {"ha": False}, **with_groups(group(), group(ha=True))},
         {"availability": {"ha": False}},
     ),
     (
         "workload.groups.apart",
         "Growth adds no VMs that must be kept apart; new VMs can run on any node.",
-        guests(group(), group(count=2, apart="db"), years=1, growth_percent_per_year=1),
-        guests(group(), group(count=2, apart="db"), years=1, growth_percent_per_year=0),
+        with_groups(group(), group(count=2, apart="db"), years=1, growth_percent_per_year=1),
+        with_groups(group(), group(count=2, apart="db"), years=1, growth_percent_per_year=0),
     ),
     (
         "workload.groups.apart",
         "Growth adds no VMs that must be kept apart; new VMs can run on any node.",
-        guests(group(), group(count=2, apart="db"), years=1, growth_percent_per_year=1),
-        guests(group(), group(count=2), years=1, growth_percent_per_year=1),
+        with_groups(group(), group(count=2, apart="db"), years=1, growth_percent_per_year=1),
+        with_groups(group(), group(count=2), years=1, growth_percent_per_year=1),
     ),
-    # --- what may fail
+    # --- availability
     ("availability.ha", "Availability not specified: HA is assumed.", {}, {"availability": {"ha": True}}),
     (
         "availability.ha",
@@ -179,14 +184,14 @@ CASES = [
     (
         "availability.rpo_minutes",
         "Acceptable data loss not specified: without HA, restoring from backup is assumed to be sufficient.",
-        {"availability": {"ha": False}, **backup()},
-        {"availability": {"ha": False}, **backup(wanted=False)},
+        {"availability": {"ha": False}, **with_backup()},
+        {"availability": {"ha": False}, **with_backup(wanted=False)},
     ),
     (
         "availability.rpo_minutes",
         "Acceptable data loss not specified, and no backup requested: all data may be lost.",
-        {"availability": {"ha": False}, **backup(wanted=False)},
-        {"availability": {"ha": False}, **backup()},
+        {"availability": {"ha": False}, **with_backup(wanted=False)},
+        {"availability": {"ha": False}, **with_backup()},
     ),
     (
         "availability.survive_site_loss",
@@ -216,82 +221,92 @@ CASES = [
     (
         "backup.keep",
         "No retention specified: 7 daily and 4 weekly backups are kept.",
-        backup(),
-        backup(keep={"daily": 7, "weekly": 4}),
+        with_backup(),
+        with_backup(keep={"daily": 7, "weekly": 4}),
     ),
     (
         "backup.daily_change_percent",
         "No daily change rate specified: 3 % is assumed. Measure it, as it determines the datastore size.",
-        backup(),
-        backup(daily_change_percent=3),
+        with_backup(),
+        with_backup(daily_change_percent=3),
     ),
     (
         "backup.daily_change_percent",
         "No daily change rate specified: 3 % is assumed for the replication snapshots.",
-        backup(wanted=False),
-        backup(),
+        with_backup(wanted=False),
+        with_backup(),
     ),
-    ("backup.streams", "Number of concurrent backups not specified: 4 is assumed.", backup(), backup(streams=4)),
+    (
+        "backup.streams",
+        "Number of concurrent backups not specified: 4 is assumed.",
+        with_backup(),
+        with_backup(streams=4),
+    ),
     *(
         (
             "backup.offsite_window_hours",
             "No window specified for the off-site copy: 8 hours a day are assumed.",
-            backup(**copy),
+            with_backup(**copy),
             other,
         )
         for copy in ({"offsite": "one-way"}, {"s3": True})
-        for other in (backup(), backup(**copy, offsite_window_hours=8))
+        for other in (with_backup(), with_backup(**copy, offsite_window_hours=8))
     ),
     (
         "backup.tape_sets",
         "Number of tape sets not specified: a rotation of 5 is assumed.",
-        backup(tape=True),
-        backup(tape=True, tape_sets=5),
+        with_backup(tape=True),
+        with_backup(tape=True, tape_sets=5),
     ),
-    ("backup.tape_sets", "Number of tape sets not specified: a rotation of 5 is assumed.", backup(tape=True), backup()),
+    (
+        "backup.tape_sets",
+        "Number of tape sets not specified: a rotation of 5 is assumed.",
+        with_backup(tape=True),
+        with_backup(),
+    ),
     (
         "backup.removable_sets",
         "Number of removable disk sets not specified: a rotation of 2 is assumed.",
-        backup(removable=True),
-        backup(removable=True, removable_sets=2),
+        with_backup(removable=True),
+        with_backup(removable=True, removable_sets=2),
     ),
     (
         "backup.removable_sets",
         "Number of removable disk sets not specified: a rotation of 2 is assumed.",
-        backup(removable=True),
-        backup(),
+        with_backup(removable=True),
+        with_backup(),
     ),
-    # --- what is there
+    # --- existing infrastructure
     (
         "existing.storage",
         "No existing storage specified: VM disks are planned on new drives.",
         {},
-        existing(storage=[{"kind": "nfs", "usable": "9 TiB"}]),
+        with_existing(storage=[{"kind": "nfs", "usable": "9 TiB"}]),
     ),
     (
         "existing.storage",
         "The existing storage fabric has free ports for the new nodes.",
-        existing(storage=[{"kind": "nfs", "usable": "9 TiB"}]),
+        with_existing(storage=[{"kind": "nfs", "usable": "9 TiB"}]),
         {},
     ),
     (
         "existing.quorum_host",
         "No QDevice machine specified: one is included if needed.",
-        existing(),
-        existing(quorum_host=False),
+        with_existing(),
+        with_existing(quorum_host=False),
     ),
     (
         "existing.switch_gbps",
         "The speed of the existing switches is unknown: 1 Gbit/s is assumed. Faster switches shorten backups, "
         "restores and migrations.",
-        existing(),
-        existing(switch_gbps=10),
+        with_existing(),
+        with_existing(switch_gbps=10),
     ),
     (
         "existing.switch_gbps",
         "The existing switches have enough free 10 Gbit/s ports and operate as a pair.",
-        existing(switch_gbps=10),
-        existing(switch_gbps=25),
+        with_existing(switch_gbps=10),
+        with_existing(switch_gbps=25),
     ),
     (
         "site_links",
@@ -305,7 +320,7 @@ CASES = [
         {"sites": [SITES[0], {"name": "Linz", "role": "witness"}]},
         {},
     ),
-    # --- money
+    # --- budget and subscriptions
     ("budget.net", "No budget specified: the cheapest design is recommended.", {}, {"budget": {"net": "0.00"}}),
     (
         "budget.subscription_years",
@@ -327,23 +342,25 @@ CASES = [
         {},
     ),
 ]
-ALWAYS = "Memory is not overcommitted; ballooning and KSM do not count as capacity."
+MEMORY_ASSUMPTION = "Memory is not overcommitted; ballooning and KSM do not count as capacity."
 
 
 @pytest.mark.parametrize(("key", "sentence", "left_open", "stated"), CASES)
-def test_an_assumption_is_listed_where_something_was_left_open(catalogue, rules, key, sentence, left_open, stated):
-    def assumed(parts):
-        found = assess.assess(make_project(**parts), catalogue, rules, DAY).assumptions
-        said = [(one.key, str(one.text)) for one in found]
-        assert ("workload.memory", ALWAYS) in said
-        return said
+def test_assumption_is_listed_only_for_unspecified_setting(catalogue, rules, key, sentence, left_open, stated):
+    def listed_assumptions(parts):
+        assumptions = assess.assess(make_project(**parts), catalogue, rules, DAY).assumptions
+        listed = [(assumption.key, str(assumption.text)) for assumption in assumptions]
+        assert ("workload.memory", MEMORY_ASSUMPTION) in listed
+        return listed
 
-    assert assumed(left_open).count((key, sentence)) == 1
-    assert (key, sentence) not in assumed(stated)
+    assert listed_assumptions(left_open).count((key, sentence)) == 1
+    assert (key, sentence) not in listed_assumptions(stated)
 
 
-def test_no_assumption_is_without_its_case():
-    given = (node for node in ast.walk(ast.parse(inspect.getsource(defaults))) if isinstance(node, ast.Constant))
-    texts = [one.value for one in given if isinstance(one.value, str) and " specified" in one.value]
-    texts += [text for module in (defaults, assess) for text in whole_sentences(module) if "Changed for" not in text]
-    assert unsaid(texts, [ALWAYS, *(sentence for _, sentence, *_ in CASES)]) == []
+def test_every_assumption_has_a_test_case():
+    constants = (node for node in ast.walk(ast.parse(inspect.getsource(defaults))) if isinstance(node, ast.Constant))
+    texts = [
+        constant.value for constant in constants if isinstance(constant.value, str) and " specified" in constant.value
+    ]
+    texts += [text for module in (defaults, assess) for text in sentence_templates(module) if "Changed for" not in text]
+    assert uncovered_templates(texts, [MEMORY_ASSUMPTION, *(sentence for _, sentence, *_ in CASES)]) == []

@@ -34,17 +34,18 @@ def test_growth_in_decimals_is_exact():
     growth=st.decimals(0, 60, places=1),
     years=st.integers(0, 10),
 )
-def test_the_guests_that_are_placed_are_the_sum(number, vcpus, memory, growth, years):
-    found = demand_of(
+def test_placement_items_add_up_to_the_demand(number, vcpus, memory, growth, years):
+    demand = demand_of(
         [group(count=number, vcpus=vcpus, memory=f"{memory} GiB"), group(count=1)],
         growth=float(growth),
         years=years,
     )
-    pieces = [piece for one in found.classes for piece in one.placement_items()]
-    assert ceil_exact(sum(amount * width for amount, _, width in pieces)) == found.vcpus
-    # Each rest is a guest of whole bytes, so the placed sum is at most one byte a class above the exact one.
-    placed = sum(amount * size for amount, size, _ in pieces)
-    assert found.memory_bytes <= placed <= found.memory_bytes + 2
+    items = [item for guest_class in demand.classes for item in guest_class.placement_items()]
+    assert ceil_exact(sum(amount * width for amount, _, width in items)) == demand.vcpus
+    # Each fractional guest is rounded up to whole bytes, so the placed sum exceeds the exact one by at most one byte
+    # per class.
+    placed = sum(amount * size for amount, size, _ in items)
+    assert demand.memory_bytes <= placed <= demand.memory_bytes + 2
 
 
 def test_guests_without_ha_need_not_survive():
@@ -52,27 +53,27 @@ def test_guests_without_ha_need_not_survive():
         workload={"groups": [group(count=4), group(count=6, ha=False)], "years": 0},
         availability={"ha": True},
     )
-    found = make_context(project).demand
-    assert found.guests == 10
-    assert found.surviving_guests == 4
-    assert found.surviving_memory_bytes == 4 * 16 * GIB
+    demand = make_context(project).demand
+    assert demand.guests == 10
+    assert demand.surviving_guests == 4
+    assert demand.surviving_memory_bytes == 4 * 16 * GIB
 
 
-def test_guests_that_ask_for_ha_have_it_though_the_project_asks_for_none():
+def test_group_ha_overrides_project_without_ha():
     groups = [group(count=4, ha=True), group(count=6)]
     project = make_project(workload={"groups": groups, "years": 0}, availability={"ha": False})
     context = make_context(project)
     assert (context.answers.ha, context.answers.node_failures, context.answers.rpo_minutes) == (True, 1, 0)
     assert context.demand.surviving_guests == 4
-    assert "workload.groups.ha" in {one.key for one in context.answers.assumptions}
+    assert "workload.groups.ha" in {assumption.key for assumption in context.answers.assumptions}
     without = make_context(make_project(workload={"groups": [group()], "years": 0}, availability={"ha": False}))
     assert (without.answers.ha, without.demand.surviving_guests) == (False, 0)
 
 
-def test_the_largest_of_anything_is_kept():
-    found = demand_of([group(vcpus=32, memory="8 GiB"), group(vcpus=2, memory="256 GiB", disk="2 TiB")])
-    assert (found.largest_vcpus, found.largest_memory_bytes) == (32, 256 * GIB)
-    assert found.largest_disk_bytes == 2048 * GIB
+def test_demand_records_largest_vcpus_memory_and_disk():
+    demand = demand_of([group(vcpus=32, memory="8 GiB"), group(vcpus=2, memory="256 GiB", disk="2 TiB")])
+    assert (demand.largest_vcpus, demand.largest_memory_bytes) == (32, 256 * GIB)
+    assert demand.largest_disk_bytes == 2048 * GIB
 
 
 def test_unknown_iops_stay_unknown():

@@ -1,4 +1,4 @@
-"""Formulas are exact, and only what is meant to be a formula is run."""
+"""Formulas evaluate exactly, and any other Python expression is rejected."""
 
 from decimal import Decimal
 from fractions import Fraction
@@ -38,13 +38,13 @@ def test_formulas_are_exact(text, inputs, result):
     assert Formula(text).evaluate({**inputs, "besides": None}) == result
 
 
-def test_noted_inputs_may_be_money():
+def test_recorded_inputs_may_be_decimals():
     assert compile_formula("sum(lines) / n").evaluate(
         {"lines": [Decimal("0.10"), Decimal("0.20")], "n": Decimal(3)}
     ) == Fraction(1, 10)
 
 
-def test_a_formula_has_no_room_for_what_is_not_exact():
+def test_float_inputs_are_rejected():
     with pytest.raises(AttributeError):
         Formula("ceil(a / b)")(a=0.1, b=3)
 
@@ -72,12 +72,12 @@ def test_a_formula_has_no_room_for_what_is_not_exact():
         "(a := 1)",
     ],
 )
-def test_nothing_else_is_a_formula(text):
+def test_unsupported_syntax_is_rejected(text):
     with pytest.raises(ValueError, match="a formula cannot contain"):
         Formula(text)
 
 
-def test_a_long_sum_is_a_formula_too():
-    """What a year's lines add up to is written out, however many there are."""
+def test_long_sum_is_supported():
+    """A yearly total is written out term by term, however many lines it has."""
     names = [f"line_{number}" for number in range(300)]
     assert Formula(" + ".join(names))(**dict.fromkeys(names, 2)) == 600

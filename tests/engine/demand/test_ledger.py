@@ -1,4 +1,4 @@
-"""A figure is worked out from its formula, and kept with what it was made of."""
+"""The ledger evaluates a figure from its formula and records it with its inputs."""
 
 import pickle
 from fractions import Fraction
@@ -13,13 +13,13 @@ def test_a_figure_is_recorded_with_its_rules(rules):
         "key", Text("Title"), "amount * limit", "bytes", {"amount": (100, "bytes")}, limit="zfs.fill_limit"
     )
     assert (value, value.unit, value.key) == (80, "bytes", "key")
-    (made,) = ledger.calculations
-    assert (made.key, made.result, made.rules) == ("key", 80, ("zfs.fill_limit",))
-    assert made.inputs == {"amount": 100, "limit": Fraction(4, 5)}
-    assert made.units == {"amount": "bytes", "limit": "share"}
+    (calculation,) = ledger.calculations
+    assert (calculation.key, calculation.result, calculation.rules) == ("key", 80, ("zfs.fill_limit",))
+    assert calculation.inputs == {"amount": 100, "limit": Fraction(4, 5)}
+    assert calculation.units == {"amount": "bytes", "limit": "share"}
 
 
-def test_a_result_that_goes_into_another_formula_says_where_it_comes_from(rules):
+def test_result_used_as_input_keeps_its_source_key(rules):
     ledger = Ledger(rules)
     votes = ledger.record_figure("votes", Text("Votes"), "nodes", "votes", {"nodes": (5, "votes")})
     half = ledger.record_figure(
@@ -31,5 +31,5 @@ def test_a_result_that_goes_into_another_formula_says_where_it_comes_from(rules)
     same = ledger.record_figure("same", Text("The same"), "votes", "votes", {"votes": votes})
     assert (same, same.key) == (5, "same"), "what is given on is a figure of its own"
     for figure in (votes, half):
-        again = pickle.loads(pickle.dumps(figure))
-        assert (again, again.unit, again.key) == (figure, figure.unit, figure.key)
+        restored = pickle.loads(pickle.dumps(figure))
+        assert (restored, restored.unit, restored.key) == (figure, figure.unit, figure.key)

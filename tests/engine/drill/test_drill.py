@@ -1,4 +1,4 @@
-"""Every topology through every failure, held against the figures of its design."""
+"""Every failure of every topology is simulated and checked against the design's figures."""
 
 import json
 import math
@@ -8,7 +8,7 @@ from functools import cache
 import pytest
 
 from tests.engine.conftest import DAY, group, make_project
-from tests.engine.designs import design
+from tests.engine.designs import design_for
 from wizard.cli import main
 from wizard.engine.demand.formula import compile_formula
 from wizard.flow.results.drill import build_drill
@@ -18,96 +18,99 @@ from wizard.model.project import Topology
 from wizard.persistence.languages import language
 
 
-def guests(*groups):
+def with_groups(*groups):
     return {"workload": {"groups": list(groups), "years": 0}}
 
 
-def stored(kind, **more):
-    return {"existing": {"storage": [{"kind": kind, "usable": "40 TiB", "redundant": True, **more}]}}
+def with_storage(kind, **overrides):
+    return {"existing": {"storage": [{"kind": kind, "usable": "40 TiB", "redundant": True, **overrides}]}}
 
 
-def nodes(number):
+def with_node_count(number):
     return {"preferences": {"nodes_per_site": number}}
 
 
-ALONE = {"availability": {"ha": False}}
+NO_HA = {"availability": {"ha": False}}
 BACKUP = {"backup": {"wanted": True}}
-TWO = {"availability": {"node_failures": 2, "rpo_minutes": 15}}
-LOSSY = {"availability": {"rpo_minutes": 15}}
-POOLS = guests(group(), group(name="archive", count=2, disk="40 TiB", storage="disk"))
+TWO_FAILURES = {"availability": {"node_failures": 2, "rpo_minutes": 15}}
+RPO_15_MINUTES = {"availability": {"rpo_minutes": 15}}
+TWO_POOLS = with_groups(group(), group(name="archive", count=2, disk="40 TiB", storage="disk"))
 SITES = [{"name": "A", "role": "data"}, {"name": "B", "role": "data"}]
 STRETCH = {"sites": [*SITES, {"name": "C", "role": "witness"}], "availability": {"survive_site_loss": True}}
-FLEET = {"sites": SITES, **guests(group(site="A"), group(name="till", site="B")), **BACKUP}
+FLEET = {"sites": SITES, **with_groups(group(site="A"), group(name="till", site="B")), **BACKUP}
 CASES = {
     "disk": ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **BACKUP}),
-    "raid": ("single-raid", ALONE),
-    "zfs pools": ("single-zfs", ALONE | POOLS | BACKUP),
-    "nfs": ("single-external", ALONE | stored("nfs")),
-    "pair": ("two-node-replicated", LOSSY | {"existing": {}}),
-    "vote on backup": ("two-node-replicated", LOSSY | {"backup": {"wanted": True, "qdevice": True}}),
+    "raid": ("single-raid", NO_HA),
+    "zfs pools": ("single-zfs", NO_HA | TWO_POOLS | BACKUP),
+    "nfs": ("single-external", NO_HA | with_storage("nfs")),
+    "pair": ("two-node-replicated", RPO_15_MINUTES | {"existing": {}}),
+    "vote on backup": ("two-node-replicated", RPO_15_MINUTES | {"backup": {"wanted": True, "qdevice": True}}),
     "array": ("two-node-shared", {}),
-    "large array": ("cluster-shared", nodes(9) | POOLS),
-    "iscsi": ("cluster-shared", stored("iscsi")),
-    "foreign ceph": ("cluster-shared", stored("ceph")),
-    "replicas": ("cluster-replicated", LOSSY | nodes(4)),
-    "two replicas": ("cluster-replicated", TWO),
-    "ceph": ("hci-ceph", nodes(3) | {"backup": {"wanted": True, "own_network": True}}),
-    "ceph pools": ("hci-ceph", POOLS | nodes(5)),
-    "four copies": ("hci-ceph", TWO),
-    "no ha": ("hci-ceph", ALONE),
-    "racks": ("hci-ceph", {"availability": {"survive_rack_loss": True}} | nodes(6)),
-    "mesh": ("hci-ceph-mesh", nodes(3)),
-    "mixed": ("hci-ceph-mesh", guests(group(name="db", count=2, memory="200 GiB", apart="db"), group(ha=False))),
+    "large array": ("cluster-shared", with_node_count(9) | TWO_POOLS),
+    "iscsi": ("cluster-shared", with_storage("iscsi")),
+    "foreign ceph": ("cluster-shared", with_storage("ceph")),
+    "replicas": ("cluster-replicated", RPO_15_MINUTES | with_node_count(4)),
+    "two replicas": ("cluster-replicated", TWO_FAILURES),
+    "ceph": ("hci-ceph", with_node_count(3) | {"backup": {"wanted": True, "own_network": True}}),
+    "ceph pools": ("hci-ceph", TWO_POOLS | with_node_count(5)),
+    "four copies": ("hci-ceph", TWO_FAILURES),
+    "no ha": ("hci-ceph", NO_HA),
+    "racks": ("hci-ceph", {"availability": {"survive_rack_loss": True}} | with_node_count(6)),
+    "mesh": ("hci-ceph-mesh", with_node_count(3)),
+    "mixed": ("hci-ceph-mesh", with_groups(group(name="db", count=2, memory="200 GiB", apart="db"), group(ha=False))),
     "stretch": ("stretch-ceph", STRETCH | BACKUP),
-    "far": ("stretch-ceph", STRETCH | nodes(3) | {"site_links": [{"between": ["A", "C"], "rtt_ms": 40}]}),
-    "wide": ("stretch-ceph", STRETCH | nodes(5)),
-    "fleet": ("fleet", FLEET | LOSSY),
+    "far": ("stretch-ceph", STRETCH | with_node_count(3) | {"site_links": [{"between": ["A", "C"], "rtt_ms": 40}]}),
+    "wide": ("stretch-ceph", STRETCH | with_node_count(5)),
+    "fleet": ("fleet", FLEET | RPO_15_MINUTES),
     "standby": ("fleet", {"sites": SITES, "availability": {"survive_site_loss": True}, **BACKUP}),
 }
 every_case = pytest.mark.parametrize("name", CASES)
 
 
 @cache
-def played(name):
+def design_and_drill(name):
     topology, parts = CASES[name]
-    return design(topology, parts), build_drill(make_project(**parts), design(topology, parts))
+    return design_for(topology, parts), build_drill(make_project(**parts), design_for(topology, parts))
 
 
-def judge(name, keys):
-    return played(name)[1].simulate(keys.split())
+def simulate_failure(name, keys):
+    return design_and_drill(name)[1].simulate(keys.split())
 
 
-def test_every_topology_is_played():
+def test_cases_cover_every_topology():
     assert {topology for topology, _ in CASES.values()} == set(Topology)
 
 
 @every_case
-def test_any_failure_adds_up(name):
-    drill, chance, german = played(name)[1], random.Random(name), language("de")
-    number = sum(one.count for one in make_project(**CASES[name][1]).workload.groups)
-    some = [drill.simulate(chance.sample(list(drill.devices), size)) for size in (0, 2, 3, 5) * 4]
-    for one in (*drill.scenarios, *some, drill.simulate(drill.devices)):
-        assert one.guests.run + one.guests.restart + one.guests.down == number
-        assert min(node.own.run for node in one.nodes) >= 0
-        assert len(set(one.down_names)) == one.guests.down
-        assert sum(node.taken for node in one.nodes if node.device not in one.dark) == one.guests.restart
-        assert (one.state == "runs") == (one.guests.run == number) == (one.seconds == 0)
-        assert (one.state == "stops") == (one.seconds is None)
-        assert calculation_of(one.cores_left, one.calculations)
-        assert one.text.render(german) != str(one.text)
-    for one in (*drill.downtime.calculations, *(each for row in drill.scenarios for each in row.calculations)):
-        assert compile_formula(one.formula).evaluate(one.inputs) == one.result
+def test_outcome_of_any_failure_is_consistent(name):
+    drill, rng, german = design_and_drill(name)[1], random.Random(name), language("de")
+    guest_count = sum(entry.count for entry in make_project(**CASES[name][1]).workload.groups)
+    random_outcomes = [drill.simulate(rng.sample(list(drill.devices), size)) for size in (0, 2, 3, 5) * 4]
+    for item in (*drill.scenarios, *random_outcomes, drill.simulate(drill.devices)):
+        assert item.guests.run + item.guests.restart + item.guests.down == guest_count
+        assert min(node.own.run for node in item.nodes) >= 0
+        assert len(set(item.down_names)) == item.guests.down
+        assert sum(node.taken for node in item.nodes if node.device not in item.dark) == item.guests.restart
+        assert (item.state == "runs") == (item.guests.run == guest_count) == (item.seconds == 0)
+        assert (item.state == "stops") == (item.seconds is None)
+        assert calculation_of(item.cores_left, item.calculations)
+        assert item.text.render(german) != str(item.text)
+    for item in (
+        *drill.downtime.calculations,
+        *(calculation for row in drill.scenarios for calculation in row.calculations),
+    ):
+        assert compile_formula(item.formula).evaluate(item.inputs) == item.result
     minutes = drill.downtime.minutes_per_year
     assert 0 < minutes.low < minutes.typical < minutes.high
 
 
 @every_case
-def test_no_single_device_does_more_than_the_design_says(name):
-    sized, drill = played(name)
+def test_single_device_failures_match_the_design(name):
+    sized, drill = design_and_drill(name)
     for key, device in drill.devices.items():
         if key.split(":")[-1] in ("lan", "array", "pool") or name == "standby":
             continue
-        one, expected = drill.simulate([key]), "runs"
+        outcome, expected = drill.simulate([key]), "runs"
         if device.what == "node" or key in ("site-link", "rack-1", "rack-2", "rack-3"):
             expected = "returns" if sized.compute.failures_tolerated else "stops"
         elif device.what == "site":
@@ -116,40 +119,43 @@ def test_no_single_device_does_more_than_the_design_says(name):
             expected = "stops"
         if key == "site-link":
             expected = "manual"
-        if name == "mixed" and device.what == "node":  # the third has no guest with HA, and has to make room
+        if name == "mixed" and device.what == "node":  # node 3 has no HA guest, and must free capacity
             expected = "stops" if key == "node-3" else "manual"
-        assert one.state == expected, key
+        assert outcome.state == expected, key
         if expected != "stops":
-            assert (one.quorum, one.storage, one.data_lost) == (True, "writes", False), key
-            assert one.fill_percent <= 90, key
+            assert (outcome.quorum, outcome.storage, outcome.data_lost) == (True, "writes", False), key
+            assert outcome.fill_percent <= 90, key
 
 
 @pytest.mark.parametrize(
     "name", [name for name, (kind, _) in CASES.items() if not kind.startswith(("single", "fleet"))]
 )
 def test_the_planned_failure_has_the_figures_of_the_design(name):
-    sized, drill = played(name)
+    sized, drill = design_and_drill(name)
     compute = sized.compute
     planned = [f"node-{n + 1}" for n in range(compute.failures_tolerated)]
-    one = drill.simulate(["rack-1"] if sized.racks > 1 else planned)
-    assert (one.cores_left, one.memory_left_bytes) == (compute.cores_after_failure, compute.memory_after_failure_bytes)
+    outcome = drill.simulate(["rack-1"] if sized.racks > 1 else planned)
+    assert (outcome.cores_left, outcome.memory_left_bytes) == (
+        compute.cores_after_failure,
+        compute.memory_after_failure_bytes,
+    )
     if planned:
-        assert (one.seconds, math.ceil(one.seconds_at_most / 60)) == (123, sized.recovery.rto_minutes)
+        assert (outcome.seconds, math.ceil(outcome.seconds_at_most / 60)) == (123, sized.recovery.rto_minutes)
     if sized.storage.min_size:
-        times = {each.key: each.result for each in drill.simulate(["node-1"]).calculations}
+        times = {calculation.key: calculation.result for calculation in drill.simulate(["node-1"]).calculations}
         assert times.get("failure.refill_minutes") == sized.traffic.rebuild_minutes
-    most = [f"node-{n + 1}" for n in range(sized.quorum.node_failures_tolerated + 1)]
-    assert drill.simulate(most[:-1]).quorum
-    assert not drill.simulate(most).quorum
+    too_many = [f"node-{n + 1}" for n in range(sized.quorum.node_failures_tolerated + 1)]
+    assert drill.simulate(too_many[:-1]).quorum
+    assert not drill.simulate(too_many).quorum
 
 
 @every_case
-def test_where_any_further_node_may_fail_each_does(name):
-    drill = played(name)[1]
+def test_next_may_fail_holds_for_every_node(name):
+    drill = design_and_drill(name)[1]
     for row in (row for row in drill.scenarios if row.next_may_fail):
         for node in row.nodes:
-            then = drill.simulate([*row.devices, node.device])
-            assert then.state != "stops", (row.devices, node.device)
+            outcome = drill.simulate([*row.devices, node.device])
+            assert outcome.state != "stops", (row.devices, node.device)
 
 
 @pytest.mark.parametrize(
@@ -182,66 +188,75 @@ def test_where_any_further_node_may_fail_each_does(name):
         ("fleet", "2:site-link 2:node-1", "stops", False, "writes"),
     ],
 )
-def test_pairs(name, keys, state, quorum, storage):
-    one = judge(name, keys)
-    assert (one.state, one.quorum, one.storage) == (state, quorum, storage)
+def test_outcome_of_combined_failures(name, keys, state, quorum, storage):
+    outcome = simulate_failure(name, keys)
+    assert (outcome.state, outcome.quorum, outcome.storage) == (state, quorum, storage)
 
 
 def test_a_mesh_routes_around_a_cable_while_the_third_node_runs():
-    sized, _ = played("mesh")
+    sized, _ = design_and_drill("mesh")
     first, second, _ = (f"cable-{run.number}" for run in sized.cabling if run.network == "ceph")
-    assert not judge("mesh", first).next_may_fail
-    assert judge("mesh", f"{first} node-3").storage == "stopped"
-    cut = judge("mesh", f"{first} {second}")
-    assert (cut.guests.restart, cut.guests.down) == (0, judge("mesh", "").nodes[0].own.run)
+    assert not simulate_failure("mesh", first).next_may_fail
+    assert simulate_failure("mesh", f"{first} node-3").storage == "stopped"
+    cut = simulate_failure("mesh", f"{first} {second}")
+    assert (cut.guests.restart, cut.guests.down) == (0, simulate_failure("mesh", "").nodes[0].own.run)
 
 
 def test_a_pool_stops_only_its_own_guests():
-    flash = played("ceph pools")[0].drive_groups[0]
+    flash = design_and_drill("ceph pools")[0].drive_groups[0]
     disk = flash.groups * flash.width + 1
-    assert judge("ceph pools", f"node-1/drive-{disk} node-2/drive-{disk}").down_names == ("archive 1", "archive 2")
+    assert simulate_failure("ceph pools", f"node-1/drive-{disk} node-2/drive-{disk}").down_names == (
+        "archive 1",
+        "archive 2",
+    )
 
 
 def test_guests_stay_apart_and_need_a_replica():
-    assert judge("mixed", "node-1").nodes[2].taken_names == ("db 1",)
-    assert "has a replica of" in str(judge("replicas", "node-1 node-4").text)
+    assert simulate_failure("mixed", "node-1").nodes[2].taken_names == ("db 1",)
+    assert "has a replica of" in str(simulate_failure("replicas", "node-1 node-4").text)
 
 
-def test_fire_takes_the_backups_of_its_own_site_and_a_power_cut_nothing():
-    assert str(judge("fleet", "1:site-1").data.short) == "No, backups are lost too"
-    assert str(judge("fleet", "2:site-1").data.short) == "Only up to the last backup"
-    assert not judge("fleet", "1:feed-1 1:feed-2").data_lost
+def test_fire_destroys_local_backups_and_power_cut_loses_no_data():
+    assert str(simulate_failure("fleet", "1:site-1").data.short) == "No, backups are lost too"
+    assert str(simulate_failure("fleet", "2:site-1").data.short) == "Only up to the last backup"
+    assert not simulate_failure("fleet", "1:feed-1 1:feed-2").data_lost
 
 
 def downtime_with(**rules):
     parts = CASES["mesh"][1] | {"rules": {f"downtime.{id}": value for id, value in rules.items()}}
-    return build_drill(make_project(**parts), played("mesh")[0]).downtime
+    return build_drill(make_project(**parts), design_and_drill("mesh")[0]).downtime
 
 
-def test_three_nodes_worked_by_hand():
-    found = downtime_with()
-    assert [round(float(one.minutes), 3) for one in found.causes[:4]] == [7.2, 1, 0.739, 0.01]
-    assert "about 5 to 38 min" in str(found.text)
+def test_three_node_downtime_matches_worked_example():
+    downtime = downtime_with()
+    assert [round(float(cause.minutes), 3) for cause in downtime.causes[:4]] == [7.2, 1, 0.739, 0.01]
+    assert "about 5 to 38 min" in str(downtime.text)
     assert downtime_with(common_share=0.05).minutes_per_year.typical == 20
 
 
 @pytest.mark.parametrize("value", [-1, 0, 10**9])
-def test_any_parameter_leaves_a_range_within_a_year(value):
+def test_downtime_range_stays_within_a_year_for_any_parameter(value):
     for rule in downtime_with().parameters:
         if rule.startswith("downtime."):
             minutes = downtime_with(**{rule.removeprefix("downtime."): value}).minutes_per_year
             assert 0 <= minutes.low <= minutes.typical <= minutes.high <= 525_600, rule
 
 
-def test_a_sizing_plays_nothing_and_its_json_everything(capsys):
+def test_sizing_skips_the_drill_but_json_output_includes_it(capsys):
     assert not bundled_sizer().size(make_project(), DAY).best.design.failures
     assert main(["size", "templates/examples/small-company-ha.json", "--json"]) == 0
-    for sized in filter(None, (one["design"] for one in json.loads(capsys.readouterr().out)["topologies"])):
-        assert {one["what"] for one in sized["failures"]} >= {"node", "node+node", "drive", "link", "backup-server"}
+    for sized in filter(None, (topology["design"] for topology in json.loads(capsys.readouterr().out)["topologies"])):
+        assert {failure["what"] for failure in sized["failures"]} >= {
+            "node",
+            "node+node",
+            "drive",
+            "link",
+            "backup-server",
+        }
         assert set(sized["downtime"]["minutes_per_year"]) == {"low", "typical", "high"}
 
 
 def test_guests_of_a_stretch_cluster_run_at_their_own_site():
-    parts = STRETCH | guests(group(count=8, site="A"), group(name="till", count=2, site="B"))
-    drill = build_drill(make_project(**parts), design("stretch-ceph", parts))
+    parts = STRETCH | with_groups(group(count=8, site="A"), group(name="till", count=2, site="B"))
+    drill = build_drill(make_project(**parts), design_for("stretch-ceph", parts))
     assert [drill.simulate(frozenset([site])).guests.restart for site in ("site-1", "site-2")] == [8, 2]

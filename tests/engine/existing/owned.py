@@ -1,4 +1,4 @@
-"""Projects with servers that are there."""
+"""Builders for projects with existing servers."""
 
 from datetime import date
 
@@ -8,29 +8,42 @@ from wizard.model.project import Project
 DAY = date(2026, 11, 22)
 
 
-def flash(count=8, size="3.84 TB", kind="flash"):
+def flash_drives(count=8, size="3.84 TB", kind="flash"):
     return [{"count": count, "size": size, "kind": kind}]
 
 
-def server(count=3, **other):
-    """Under Ceph it gives 22 cores and 182 GiB: its host keeps 2 + 8 × 2 + 2 threads, and 2 + 8 × 8 + 8 GiB."""
-    usual = {"cores": 32, "threads": 64, "memory": "256 GiB", "drives": flash(), "ports": [{"count": 2, "gbps": 25}]}
-    return {"count": count, **usual, **other}
+def existing_server(count=3, **overrides):
+    """Return servers that each provide 22 cores and 182 GiB under Ceph.
+
+    The host reserves 2 + 8 × 2 + 2 threads and 2 + 8 × 8 + 8 GiB.
+    """
+    defaults = {
+        "cores": 32,
+        "threads": 64,
+        "memory": "256 GiB",
+        "drives": flash_drives(),
+        "ports": [{"count": 2, "gbps": 25}],
+    }
+    return {"count": count, **defaults, **overrides}
 
 
-def vms(count=40, vcpus=4, memory=8, disk=100, **other):
-    return {"count": count, "vcpus": vcpus, "memory": f"{memory} GiB", "disk": f"{disk} GiB", **other}
+def vm_group(count=40, vcpus=4, memory=8, disk=100, **overrides):
+    return {"count": count, "vcpus": vcpus, "memory": f"{memory} GiB", "disk": f"{disk} GiB", **overrides}
 
 
-def assessed(servers, *groups, growth=0, there=None, **parts):
-    workload = {"groups": groups or [vms()], "growth_percent_per_year": growth, "years": 3}
-    asked = {"format": "rackwright-project/1", "workload": workload, "existing": {"servers": servers, **(there or {})}}
-    return bundled_sizer().size(Project.model_validate(asked | parts), DAY)
+def assess_with_servers(servers, *groups, growth=0, there=None, **parts):
+    workload = {"groups": groups or [vm_group()], "growth_percent_per_year": growth, "years": 3}
+    project = {
+        "format": "rackwright-project/1",
+        "workload": workload,
+        "existing": {"servers": servers, **(there or {})},
+    }
+    return bundled_sizer().size(Project.model_validate(project | parts), DAY)
 
 
-def verdict(*given, **more):
-    return assessed(*given, **more).existing
+def existing_assessment(*args, **kwargs):
+    return assess_with_servers(*args, **kwargs).existing
 
 
-def bought(way):
-    return {line.part: line.quantity for line in way.bill if line.group != "kept"}
+def purchased_quantities(extension):
+    return {line.part: line.quantity for line in extension.bill if line.group != "kept"}

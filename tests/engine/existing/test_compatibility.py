@@ -1,4 +1,4 @@
-"""What is said of servers that stay, and not of the nearest other ones. The period ends on 22 November 2029."""
+"""Compatibility findings for kept servers, each with a near miss. The period ends on 22 November 2029."""
 
 import pytest
 
@@ -10,7 +10,7 @@ from wizard.persistence.hardware import bundled_hardware
 
 ADVICE, WARNING = Level.ADVICE, Level.WARNING
 GOLD = {"cpu": "Xeon Gold 6226R"}
-MEETING_PAIRS = [
+COMPATIBILITY_PAIRS = [
     (
         ADVICE,
         "Assumed for R740, based on its model or processor: 2 processors, 64 threads, DDR4 RDIMM, 8 free memory slots "
@@ -88,16 +88,16 @@ MEETING_PAIRS = [
 ]
 
 
-def said(new=None, version=None, topology=None, **stated):
-    plain = {"name": "pve", "count": 3, "cores": 32, "memory": "256 GiB"}
-    existing = Existing(servers=[plain | stated], version=version, topology=topology)
+def compatibility_findings(new=None, version=None, topology=None, **overrides):
+    defaults = {"name": "pve", "count": 3, "cores": 32, "memory": "256 GiB"}
+    existing = Existing(servers=[defaults | overrides], version=version, topology=topology)
     context = make_context(make_project(workload={"groups": [group()], "years": 3}))
-    found = check_compatibility(existing, [Server(**plain, cpu=new)] if new else [], bundled_hardware(), context)
-    return {(one.level, str(one.text)): one.text.template for one in found}
+    findings = check_compatibility(existing, [Server(**defaults, cpu=new)] if new else [], bundled_hardware(), context)
+    return {(finding.level, str(finding.text)): finding.text.template for finding in findings}
 
 
-@pytest.mark.parametrize(("level", "sentence", "concerned", "other"), MEETING_PAIRS)
-def test_it_is_said_where_it_applies(level, sentence, concerned, other):
-    found = said(**concerned)
-    assert (level, sentence) in found
-    assert found[level, sentence] not in said(**other).values()
+@pytest.mark.parametrize(("level", "sentence", "concerned", "other"), COMPATIBILITY_PAIRS)
+def test_finding_appears_only_where_it_applies(level, sentence, concerned, other):
+    findings = compatibility_findings(**concerned)
+    assert (level, sentence) in findings
+    assert findings[level, sentence] not in compatibility_findings(**other).values()

@@ -1,4 +1,4 @@
-"""Servers that are there: exact fits, what is added, and what holds for any of them."""
+"""Assessment of existing servers: exact fits, extensions and invariants."""
 
 import random
 from datetime import date
@@ -6,9 +6,16 @@ from fnmatch import fnmatchcase
 
 import pytest
 
-from tests.engine.existing.owned import assessed, bought, flash, server, verdict, vms
+from tests.engine.existing.owned import (
+    assess_with_servers,
+    existing_assessment,
+    existing_server,
+    flash_drives,
+    purchased_quantities,
+    vm_group,
+)
 from tests.engine.storage.storage_pairs import STRETCHED
-from tests.sentences import unsaid, whole_sentences
+from tests.sentences import sentence_templates, uncovered_templates
 from wizard.engine.existing import findings
 from wizard.model.existing import Shortfall
 from wizard.model.units import GIB
@@ -17,203 +24,245 @@ SAN = {"storage": [{"kind": "fc", "usable": "90 TiB", "redundant": True}]}
 BARE = {"count": 3, "cores": 32, "memory": "256 GiB"}
 
 
-def test_three_servers_carry_what_two_of_them_hold():
-    found = verdict([server()])
-    assert (found.verdict, found.topology, found.failures_tolerated) == ("enough", "hci-ceph", 1)
-    left = {one.resource: (one.available, one.needed) for one in found.lasting if one.failures}
-    assert (left["cores"], left["memory"]) == ((44, 40), (364 * GIB, 320 * GIB))
-    assert (found.extension.bill, found.missing) == ((), Shortfall())
+def test_three_servers_suffice_if_the_load_fits_on_two():
+    result = existing_assessment([existing_server()])
+    assert (result.verdict, result.topology, result.failures_tolerated) == ("enough", "hci-ceph", 1)
+    after_failure = {row.resource: (row.available, row.needed) for row in result.lasting if row.failures}
+    assert (after_failure["cores"], after_failure["memory"]) == ((44, 40), (364 * GIB, 320 * GIB))
+    assert (result.extension.bill, result.missing) == ((), Shortfall())
 
 
 @pytest.mark.parametrize(
     ("fits", "too_much", "missing"),
     [
-        (vms(44), vms(45), Shortfall(cores=1)),
-        (vms(2, memory=182), vms(2, memory=183), Shortfall(memory_bytes=2 * GIB)),
-        (vms(4, memory=91), vms(3, memory=92), Shortfall()),  # the sum fits, the third VM does not
-        (vms(1, vcpus=64), vms(1, vcpus=65), Shortfall()),
+        (vm_group(44), vm_group(45), Shortfall(cores=1)),
+        (vm_group(2, memory=182), vm_group(2, memory=183), Shortfall(memory_bytes=2 * GIB)),
+        (vm_group(4, memory=91), vm_group(3, memory=92), Shortfall()),  # the sum fits, the third VM does not
+        (vm_group(1, vcpus=64), vm_group(1, vcpus=65), Shortfall()),
     ],
 )
 def test_exact_fits(fits, too_much, missing):
-    assert verdict([server()], fits).verdict == "enough"
-    found = verdict([server()], too_much)
-    assert (found.verdict, found.lasts_until, found.missing, found.failures_tolerated) == ("extend", None, missing, 0)
+    assert existing_assessment([existing_server()], fits).verdict == "enough"
+    result = existing_assessment([existing_server()], too_much)
+    assert (result.verdict, result.lasts_until, result.missing, result.failures_tolerated) == (
+        "extend",
+        None,
+        missing,
+        0,
+    )
 
 
-def test_it_is_the_largest_server_that_fails():
-    servers = [server(2, drives=[]), server(1, drives=[], memory="2048 GiB")]
-    assert verdict(servers, vms(2, memory=254), there=SAN).verdict == "enough"
-    assert verdict(servers, vms(3, memory=254), there=SAN).missing == Shortfall(memory_bytes=254 * GIB)
+def test_largest_server_is_assumed_to_fail():
+    servers = [existing_server(2, drives=[]), existing_server(1, drives=[], memory="2048 GiB")]
+    assert existing_assessment(servers, vm_group(2, memory=254), there=SAN).verdict == "enough"
+    assert existing_assessment(servers, vm_group(3, memory=254), there=SAN).missing == Shortfall(memory_bytes=254 * GIB)
 
 
 def test_one_large_host_does_not_help_three_copies():
-    data = vms(1, disk=8000)
-    assert verdict([server(drives=flash(4))], data).verdict == "enough"
-    assert verdict([server(2, drives=flash(2)), server(1, drives=flash(8))], data).missing.usable_bytes > 0
+    data = vm_group(1, disk=8000)
+    assert existing_assessment([existing_server(drives=flash_drives(4))], data).verdict == "enough"
+    assert (
+        existing_assessment(
+            [existing_server(2, drives=flash_drives(2)), existing_server(1, drives=flash_drives(8))], data
+        ).missing.usable_bytes
+        > 0
+    )
 
 
-def test_growth_has_a_date_and_memory_goes_into_free_slots():
-    """320 GiB are 364 in ln(364 / 320) / ln(1.1) = 1.35 years, and 425.92 in three: 31 GiB more in each of two."""
-    small = vms(320, vcpus=1, memory=1, disk=1, vcpus_per_core=20)
-    found = verdict([server(free_memory_slots=2)], small, growth=10)
-    assert (found.verdict, found.lasts_until) == ("extend", date(2028, 3, 22))
-    assert str(found.answer).startswith("Yes, until March 2028, if the topology is")
-    assert [one.memory for one in found.extension.kept] == [288 * GIB]
-    assert [(line.quantity, line.net) for line in found.extension.bill if line.group == "kept"] == [(3, 0)]
-    assert verdict([server(free_memory_slots=0)], small, growth=10).extension.way == "nodes"
+def test_growth_sets_the_runway_and_memory_fills_free_slots():
+    """320 GiB grow to 364 in ln(364 / 320) / ln(1.1) = 1.35 years.
+
+    After three years they are 425.92 GiB: 31 GiB more on each of two surviving servers.
+    """
+    small = vm_group(320, vcpus=1, memory=1, disk=1, vcpus_per_core=20)
+    result = existing_assessment([existing_server(free_memory_slots=2)], small, growth=10)
+    assert (result.verdict, result.lasts_until) == ("extend", date(2028, 3, 22))
+    assert str(result.answer).startswith("Yes, until March 2028, if the topology is")
+    assert [kept.memory for kept in result.extension.kept] == [288 * GIB]
+    assert [(line.quantity, line.net) for line in result.extension.bill if line.group == "kept"] == [(3, 0)]
+    assert existing_assessment([existing_server(free_memory_slots=0)], small, growth=10).extension.way == "nodes"
 
 
-def test_memory_that_no_catalogue_has_is_on_request():
-    line = verdict([server(memory_type="DDR3")], vms(memory=12)).extension.bill[0]
+def test_memory_missing_from_the_catalogue_is_on_request():
+    line = existing_assessment([existing_server(memory_type="DDR3")], vm_group(memory=12)).extension.bill[0]
     assert (line.on_request, line.net, str(line.text)) == (True, 0, "32 GB DDR3")
 
 
 def test_slow_ports_get_cards_and_slow_switches_a_pair():
-    found = verdict([server(6, ports=[{"count": 4, "gbps": 1}])], there={"topology": "hci-ceph"})
-    assert str(found.extension.title) == "Add 6 cards, 2 switches"
+    result = existing_assessment([existing_server(6, ports=[{"count": 4, "gbps": 1}])], there={"topology": "hci-ceph"})
+    assert str(result.extension.title) == "Add 6 cards, 2 switches"
 
 
-def test_a_host_that_cannot_feed_its_drives_is_no_ceph_node():
-    found = verdict([server(cores=4, threads=4, free_pcie_slots=0)])
-    assert found.verdict == "replace"
-    assert "alone use all cores" in str(found.findings[0].text)
+def test_host_with_too_few_cores_for_its_osds_is_replaced():
+    result = existing_assessment([existing_server(cores=4, threads=4, free_pcie_slots=0)])
+    assert result.verdict == "replace"
+    assert "alone use all cores" in str(result.findings[0].text)
 
 
-def test_only_a_backup_server():
-    made = assessed([], there={"keep_nodes": True})
-    assert made.recommended is None
-    assert [one.role for one in made.extension.nodes] == ["backup"]
+def test_extension_without_servers_is_only_a_backup_server():
+    assessment = assess_with_servers([], there={"keep_nodes": True})
+    assert assessment.recommended is None
+    assert [nodes.role for nodes in assessment.extension.nodes] == ["backup"]
 
 
 def test_a_second_site_gets_as_many_nodes_and_a_tie_breaker():
-    way = verdict([server()], **STRETCHED).extension
-    assert (way.topology, [(one.site, one.count) for one in way.added]) == ("stretch-ceph", [("Graz", 3)])
-    assert any(line.group == "quorum" for line in way.bill)
+    extension = existing_assessment([existing_server()], **STRETCHED).extension
+    assert (extension.topology, [(added.site, added.count) for added in extension.added]) == (
+        "stretch-ceph",
+        [("Graz", 3)],
+    )
+    assert any(line.group == "quorum" for line in extension.bill)
 
 
 def test_a_new_branch_leaves_the_first_site_alone():
-    way = verdict([server()], vms(), vms(5, site="Graz"), sites=[{"name": "Wien"}, {"name": "Graz"}]).extension
-    assert ({one.site for one in way.added}, way.way) == ({"Graz"}, "nodes")
+    extension = existing_assessment(
+        [existing_server()], vm_group(), vm_group(5, site="Graz"), sites=[{"name": "Wien"}, {"name": "Graz"}]
+    ).extension
+    assert ({added.site for added in extension.added}, extension.way) == ({"Graz"}, "nodes")
 
 
-def test_the_oldest_go_and_new_ones_are_of_the_same_vendor():
-    servers = [server(4, year=2022, cpu="Xeon Gold 6326"), server(2, year=2016)]
-    way = verdict(servers, vms(100), there={"retire": 2}).extension
-    assert [(one.count, one.year) for one in way.kept] == [(4, 2022)]
-    assert "Xeon" in way.added[0].cpu
+def test_oldest_servers_retire_and_new_ones_match_the_vendor():
+    servers = [existing_server(4, year=2022, cpu="Xeon Gold 6326"), existing_server(2, year=2016)]
+    extension = existing_assessment(servers, vm_group(100), there={"retire": 2}).extension
+    assert [(kept.count, kept.year) for kept in extension.kept] == [(4, 2022)]
+    assert "Xeon" in extension.added[0].cpu
 
 
-def test_subscriptions_are_of_one_level():
-    def keys(**parts):
-        way = verdict([server(sockets=2)], vms(50), there={"subscription": "standard"}, **parts).extension
-        return {part: n for part, n in bought(way).items() if part.startswith("pve")}
+def test_all_nodes_get_the_same_subscription_level():
+    def subscriptions(**parts):
+        extension = existing_assessment(
+            [existing_server(sockets=2)], vm_group(50), there={"subscription": "standard"}, **parts
+        ).extension
+        return {part: n for part, n in purchased_quantities(extension).items() if part.startswith("pve")}
 
-    assert keys() == {"pve-standard-1": 1}
-    assert keys(preferences={"subscription": "premium"}) == {"pve-premium-1": 1, "pve-premium-2": 3}
+    assert subscriptions() == {"pve-standard-1": 1}
+    assert subscriptions(preferences={"subscription": "premium"}) == {"pve-premium-1": 1, "pve-premium-2": 3}
 
 
-def test_an_extension_is_offered_only_to_who_keeps_the_servers():
-    def offered(**there):
-        way = assessed([server()], vms(memory=12), there=there).extension
-        return way and way.way
+def test_extension_is_offered_only_if_servers_are_kept():
+    def offered_way(**existing):
+        extension = assess_with_servers([existing_server()], vm_group(memory=12), there=existing).extension
+        return extension and extension.way
 
-    assert (offered(), offered(keep_nodes=True), offered(keep_nodes=True, way="nodes")) == (None, "parts", "nodes")
+    assert (offered_way(), offered_way(keep_nodes=True), offered_way(keep_nodes=True, extension="nodes")) == (
+        None,
+        "parts",
+        "nodes",
+    )
 
 
 @pytest.mark.parametrize(("runs", "count"), [("single-zfs", 1), ("cluster-replicated", 3), ("hci-ceph", 3)])
-def test_what_runs_is_judged_as_it_was_built(runs, count):
-    for drives, answer in ((flash(), "Yes"), ([], "Yes, if the storage is sufficient")):
-        found = verdict([server(count, drives=drives)], vms(10), there={"topology": runs, "switch_gbps": 25})
-        assert (found.topology, str(found.answer)) == (runs, answer)
+def test_running_system_is_assessed_with_its_own_topology(runs, count):
+    for drives, answer in ((flash_drives(), "Yes"), ([], "Yes, if the storage is sufficient")):
+        result = existing_assessment(
+            [existing_server(count, drives=drives)], vm_group(10), there={"topology": runs, "switch_gbps": 25}
+        )
+        assert (result.topology, str(result.answer)) == (runs, answer)
 
 
-def test_the_disks_of_a_replicated_vm_are_whole_in_one_node():
+def test_replicated_vm_disks_must_fit_on_one_node():
     """Four mirrors of 3.84 TB hold about 10 TiB, and four such nodes twice that with replicas."""
-    runs = {"topology": "cluster-replicated"}
-    assert verdict([server(4)], vms(2, disk=7000), there=runs).verdict == "enough"
-    made = assessed([server(4)], vms(1, disk=14000), there=runs)
-    assert str(made.existing.because) == "The largest VM needs 13.67 TiB on each of 2 servers."
-    new = next(one.design for one in made.topologies if one.id == "cluster-replicated")
+    existing = {"topology": "cluster-replicated"}
+    assert existing_assessment([existing_server(4)], vm_group(2, disk=7000), there=existing).verdict == "enough"
+    assessment = assess_with_servers([existing_server(4)], vm_group(1, disk=14000), there=existing)
+    assert str(assessment.existing.because) == "The largest VM needs 13.67 TiB on each of 2 servers."
+    new = next(topology.design for topology in assessment.topologies if topology.id == "cluster-replicated")
     assert new.storage.usable_bytes * 2 >= new.nodes[0].count * 14000 * GIB
 
 
 def test_a_pool_of_four_copies_holds_three_quarters():
-    def held(copies):
-        found = verdict([server(6)], preferences={"copies": copies})
-        return next(one.available for one in found.lasting if one.resource == "storage")
+    def storage_available(copies):
+        result = existing_assessment([existing_server(6)], preferences={"copies": copies})
+        return next(row.available for row in result.lasting if row.resource == "storage")
 
-    assert held(4) == pytest.approx(held(3) * 3 / 4)
-    assert held(2) == held(3)
-
-
-def test_the_limits_of_luns_are_said_of_kept_and_of_new_storage():
-    def said(**there):
-        way = verdict([server(drives=[], free_bays=0)], there=there).extension
-        return any(one.rule == "lvm.chain.snapshots" for one in way.findings)
-
-    assert (said(), said(**SAN), said(storage=[{"kind": "nfs", "usable": "90 TiB"}])) == (True, True, False)
+    assert storage_available(4) == pytest.approx(storage_available(3) * 3 / 4)
+    assert storage_available(2) == storage_available(3)
 
 
-SAID = [
-    ("The thread count is unknown*", [BARE], vms()),
-    ("No drives or storage system*3.91 TiB*", [BARE], vms()),
-    ("The network ports are unknown*2 × 10 Gbit/s.", [server(ports=[])], vms()),
-    ("A server has 2 ports where a new one would have 5*", [server()], vms()),
-    ("It is not known whether the storage delivers 400 *", [BARE], vms(iops=10)),
-    ("Drives of unspecified type*", [server(drives=flash(kind=None))], vms()),
-    ("The hard disks are not counted*", [server(drives=flash(4) + flash(2, kind="disk"))], vms()),
-    ("Ceph and ZFS need*", [server()], vms()),
-    ("Free memory slots not specified*has 2.", [server()], vms(memory=10)),
-    ("The memory type is unknown*", [server()], vms(memory=10)),
-    ("Free drive bays not specified*", [server()], vms(disk=700)),
-    ("Free PCIe slots not specified*has 1.", [server(ports=[{"count": 4, "gbps": 1}])], vms()),
-    ("The new nodes have no Ceph drives*", [server()], vms(50)),
-    ("No backup server is included*", [server()], vms()),
-    ("Subscriptions for the existing*", [server()], vms()),
+def test_lun_limits_are_reported_for_kept_and_new_storage():
+    def is_reported(**existing):
+        extension = existing_assessment([existing_server(drives=[], free_bays=0)], there=existing).extension
+        return any(finding.rule == "lvm.chain.snapshots" for finding in extension.findings)
+
+    assert (is_reported(), is_reported(**SAN), is_reported(storage=[{"kind": "nfs", "usable": "90 TiB"}])) == (
+        True,
+        True,
+        False,
+    )
+
+
+FINDING_CASES = [
+    ("The thread count is unknown*", [BARE], vm_group()),
+    ("No drives or storage system*3.91 TiB*", [BARE], vm_group()),
+    ("The network ports are unknown*2 × 10 Gbit/s.", [existing_server(ports=[])], vm_group()),
+    ("A server has 2 ports where a new one would have 5*", [existing_server()], vm_group()),
+    ("It is not known whether the storage delivers 400 *", [BARE], vm_group(iops=10)),
+    ("Drives of unspecified type*", [existing_server(drives=flash_drives(kind=None))], vm_group()),
+    (
+        "The hard disks are not counted*",
+        [existing_server(drives=flash_drives(4) + flash_drives(2, kind="disk"))],
+        vm_group(),
+    ),
+    ("Ceph and ZFS need*", [existing_server()], vm_group()),
+    ("Free memory slots not specified*has 2.", [existing_server()], vm_group(memory=10)),
+    ("The memory type is unknown*", [existing_server()], vm_group(memory=10)),
+    ("Free drive bays not specified*", [existing_server()], vm_group(disk=700)),
+    ("Free PCIe slots not specified*has 1.", [existing_server(ports=[{"count": 4, "gbps": 1}])], vm_group()),
+    ("The new nodes have no Ceph drives*", [existing_server()], vm_group(50)),
+    ("No backup server is included*", [existing_server()], vm_group()),
+    ("Subscriptions for the existing*", [existing_server()], vm_group()),
 ]
 
 
-def test_what_is_not_known_is_said_and_only_then():
-    known = [server(drives=[], ports=[{"count": 4, "gbps": 10}])]
-    quiet = verdict(known, there={**SAN, "subscription": "basic"}, backup={"wanted": True}).extension.findings
-    every = []
-    for sentence, servers, guests in SAID:
-        said = [str(one.text) for one in verdict(servers, guests).extension.findings]
-        assert any(fnmatchcase(one, sentence) for one in said), sentence
-        assert not any(fnmatchcase(str(one.text), sentence) for one in quiet), sentence
-        every += said
-    assert unsaid(whole_sentences(findings), every) == []
+def test_missing_information_is_reported_only_when_missing():
+    known = [existing_server(drives=[], ports=[{"count": 4, "gbps": 10}])]
+    baseline = existing_assessment(
+        known, there={**SAN, "subscription": "basic"}, backup={"wanted": True}
+    ).extension.findings
+    all_texts = []
+    for sentence, servers, guests in FINDING_CASES:
+        texts = [str(finding.text) for finding in existing_assessment(servers, guests).extension.findings]
+        assert any(fnmatchcase(text, sentence) for text in texts), sentence
+        assert not any(fnmatchcase(str(finding.text), sentence) for finding in baseline), sentence
+        all_texts += texts
+    assert uncovered_templates(sentence_templates(findings), all_texts) == []
 
 
 @pytest.mark.parametrize("seed", range(24))
-def test_what_holds_for_any_servers(seed):
+def test_extensions_suffice_and_cost_no_more_than_a_new_design(seed):
     pick = random.Random(seed).choice
     servers = [
-        server(
+        existing_server(
             pick((1, 2)),
             cores=cores,
             threads=2 * cores,
             memory=pick((128, 256, 512)) * GIB,
-            drives=flash(pick((2, 4, 6))),
+            drives=flash_drives(pick((2, 4, 6))),
             free_memory_slots=pick((0, 4, 12)),
             free_bays=pick((0, 2, 6)),
         )
         for cores in (pick((16, 32)), pick((24, 48)))
     ]
     guests = [
-        vms(pick((5, 20, 50)), memory=pick((4, 12))),
-        vms(pick((1, 3)), vcpus=8, memory=48, disk=pick((200, 2000))),
+        vm_group(pick((5, 20, 50)), memory=pick((4, 12))),
+        vm_group(pick((1, 3)), vcpus=8, memory=48, disk=pick((200, 2000))),
     ]
-    asked = {
+    options = {
         "growth": pick((0, 10)),
         "there": {"quorum_host": True, **pick(({}, {}, SAN))},
         "availability": {"rpo_minutes": pick((0, 30))},
         "preferences": {"array": "none"},
     }
-    made = assessed(servers, *guests, **asked)
-    assert made.existing.ways or made.existing.verdict == "replace"
-    for way in made.existing.ways:
-        assert way.price.total_net <= made.best.design.price.total_net
-        first, *others = (*way.kept, *way.added)
-        for more in ({}, {"memory": first.memory + 16 * GIB}, {"cores": first.cores + 2, "threads": first.threads + 4}):
-            assert verdict([first.model_copy(update=more), *others], *guests, **asked).verdict == "enough", more
+    assessment = assess_with_servers(servers, *guests, **options)
+    assert assessment.existing.ways or assessment.existing.verdict == "replace"
+    for extension in assessment.existing.ways:
+        assert extension.price.total_net <= assessment.best.design.price.total_net
+        first, *others = (*extension.kept, *extension.added)
+        for upgrade in (
+            {},
+            {"memory": first.memory + 16 * GIB},
+            {"cores": first.cores + 2, "threads": first.threads + 4},
+        ):
+            assert (
+                existing_assessment([first.model_copy(update=upgrade), *others], *guests, **options).verdict == "enough"
+            ), upgrade

@@ -1,11 +1,11 @@
-"""Which parts a project can have, and why not the others."""
+"""Feasibility of each catalogue part for a project, with the reason for an unusable part."""
 
 from datetime import date
 
 import pytest
 
 from tests.engine.conftest import group, make_project
-from tests.engine.handful import handful
+from tests.engine.handful import minimal_catalogue
 from wizard.engine.assess import assess
 from wizard.engine.explore.part_feasibility import PartKind, evaluate_parts
 from wizard.model.faults import InputFault
@@ -36,9 +36,7 @@ PARTS = {
         ("drive", ["is not one of the flash drives with power-loss protection used for VMs (18 ", None]),
     ],
 )
-def test_a_part_that_cannot_be_had_has_the_reason_that_asking_for_it_gives(
-    kind: PartKind, reasons: list[str | None]
-) -> None:
+def test_part_has_a_reason_exactly_when_pinning_it_fails(kind: PartKind, reasons: list[str | None]) -> None:
     catalogue, rulebook = bundled_catalogue(), bundled_rulebook()
     guests = [{"name": "database", "count": 1, "vcpus": 48, "memory": "64 GiB", "disk": "200 GiB"}]
     project = Project.model_validate(
@@ -49,34 +47,34 @@ def test_a_part_that_cannot_be_had_has_the_reason_that_asking_for_it_gives(
             "backup": {"wanted": False},
         }
     )
-    found = dict(evaluate_parts(project, catalogue, rulebook, DAY, kind))
+    results = dict(evaluate_parts(project, catalogue, rulebook, DAY, kind))
     for id, reason in zip(PARTS[kind], reasons, strict=True):
-        said = found[id]
-        assert (said is None) == (reason is None), (id, str(said))
-        assert reason is None or reason in str(said)
+        actual = results[id]
+        assert (actual is None) == (reason is None), (id, str(actual))
+        assert reason is None or reason in str(actual)
         pinned = project.model_copy(update={"preferences": project.preferences.model_copy(update={kind: id})})
         best = assess(pinned, catalogue, rulebook, DAY).best
-        assert (best is None) == (said is not None)
+        assert (best is None) == (actual is not None)
 
 
-def test_a_project_that_cannot_be_sized_says_so_here_too() -> None:
+def test_project_without_vms_is_rejected() -> None:
     project = Project.model_validate({"format": "rackwright-project/1", "workload": {"groups": []}})
     with pytest.raises(InputFault, match="no VMs"):
         list(evaluate_parts(project, bundled_catalogue(), bundled_rulebook(), DAY, "cpu"))
 
 
-def test_parts_are_tried_in_the_topology_that_is_asked_for():
-    """Ten drives of 0.96 TB are too small for 12 TiB on the node; beside a storage that is there none is needed."""
-    catalogue = handful(platforms=("sp6-1u-10n",), drives=("ssd-sata-ri-3.84tb", "ssd-nvme-ri-0.96tb"))
+def test_parts_are_evaluated_in_the_pinned_topology():
+    """Ten drives of 0.96 TB cannot hold 12 TiB locally; with existing storage no drives are needed."""
+    catalogue = minimal_catalogue(platforms=("sp6-1u-10n",), drives=("ssd-sata-ri-3.84tb", "ssd-nvme-ri-0.96tb"))
     parts = {
         "workload": {"groups": [group(count=1, disk="12 TiB")], "years": 0},
         "availability": {"ha": False},
         "existing": {"storage": [{"kind": "nfs", "usable": "60 TiB", "redundant": True}]},
     }
-    found = {}
+    results = {}
     for topology in (None, "single-zfs"):
-        asked = make_project(**parts, preferences={"topology": topology})
-        found[topology] = dict(evaluate_parts(asked, catalogue, bundled_rulebook(), DAY, "drive"))
-    assert found[None] == {"ssd-sata-ri-3.84tb": None, "ssd-nvme-ri-0.96tb": None}
-    assert "has 10 bays for them" in str(found["single-zfs"].pop("ssd-nvme-ri-0.96tb"))
-    assert found["single-zfs"] == {"ssd-sata-ri-3.84tb": None}
+        project = make_project(**parts, preferences={"topology": topology})
+        results[topology] = dict(evaluate_parts(project, catalogue, bundled_rulebook(), DAY, "drive"))
+    assert results[None] == {"ssd-sata-ri-3.84tb": None, "ssd-nvme-ri-0.96tb": None}
+    assert "has 10 bays for them" in str(results["single-zfs"].pop("ssd-nvme-ri-0.96tb"))
+    assert results["single-zfs"] == {"ssd-sata-ri-3.84tb": None}

@@ -1,6 +1,6 @@
-"""What a project could ask less of: each requirement that it has, by one step, and none that it does not have.
+"""Each requirement that a project has is relaxed by one step, and no other.
 
-Designs of a handful of parts are judged in a moment, so every step is a whole assessment.
+The minimal catalogue is fast to size, so every step runs a full assessment.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from fractions import Fraction
 import pytest
 
 from tests.engine.conftest import DAY, group, make_project
-from tests.engine.handful import handful
+from tests.engine.handful import minimal_catalogue
 from wizard.engine.assess import assess
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.explore.exploration import explore_alternatives
@@ -28,13 +28,16 @@ from wizard.persistence.rulebook import bundled_rulebook
 RULES = bundled_rulebook()
 
 
-def trials(project: Project) -> TrialRunner:
-    best = assess(project, handful(), RULES, DAY).best
-    return TrialRunner(project, resolve_answers(project, RULES), handful(), RULES, RULES, DAY, best)
+def make_trial_runner(project: Project) -> TrialRunner:
+    best = assess(project, minimal_catalogue(), RULES, DAY).best
+    return TrialRunner(project, resolve_answers(project, RULES), minimal_catalogue(), RULES, RULES, DAY, best)
 
 
-def relaxed(**parts) -> dict[str, str]:
-    return {one.requirement: str(one.text) for one in find_relaxations(trials(make_project(**parts)))}
+def relaxation_texts(**parts) -> dict[str, str]:
+    return {
+        relaxation.requirement: str(relaxation.text)
+        for relaxation in find_relaxations(make_trial_runner(make_project(**parts)))
+    }
 
 
 GROWING = {"groups": [group()], "growth_percent_per_year": 10, "years": 3}
@@ -52,7 +55,7 @@ LOOSE = {
 
 
 def test_each_requirement_is_relaxed_by_its_smallest_step():
-    assert relaxed(**STRICT) == {
+    assert relaxation_texts(**STRICT) == {
         "preferences": "no longer pinned: topology, processor",
         "availability.rto_minutes": "VM recovery time of 24 h instead of 10 min",
         "workload.years": "growth over 2 years instead of 3",
@@ -66,35 +69,35 @@ def test_each_requirement_is_relaxed_by_its_smallest_step():
     }
 
 
-def test_what_is_not_asked_for_is_not_relaxed():
-    assert relaxed(**LOOSE) == {}
+def test_absent_requirements_are_not_relaxed():
+    assert relaxation_texts(**LOOSE) == {}
 
 
-def available(**parts):
+def with_availability(**parts):
     return {"availability": parts}
 
 
-def kept(daily):
+def with_daily_backups(daily):
     return {"backup": {"wanted": True, "keep": {"daily": daily}}}
 
 
-NEAREST = [
-    # A repair takes 1440 minutes: who waits for it can only wait without a limit
+BOUNDARY_CASES = [
+    # A repair takes 1440 minutes: beyond that, the only relaxation is no limit at all
     (
         "availability.rto_minutes",
-        available(rto_minutes=1439),
+        with_availability(rto_minutes=1439),
         "VM recovery time of 24 h instead of 23 h 59 min",
     ),
     (
         "availability.rto_minutes",
-        available(rto_minutes=1440),
+        with_availability(rto_minutes=1440),
         "no recovery time limit instead of 24 h",
     ),
     ("workload.years", {"workload": {**GROWING, "years": 1}}, "growth over 0 years instead of 1"),
     ("workload.years", {"workload": {**GROWING, "years": 0}}, None),
     ("workload.years", {"workload": {**GROWING, "growth_percent_per_year": 0}}, None),
-    ("backup.keep", kept(2), "1 backup kept per VM instead of 2"),
-    ("backup.keep", kept(1), None),
+    ("backup.keep", with_daily_backups(2), "1 backup kept per VM instead of 2"),
+    ("backup.keep", with_daily_backups(1), None),
     (
         "preferences.subscription",
         {"preferences": {"subscription": "basic"}},
@@ -107,21 +110,21 @@ NEAREST = [
         "subscription level Standard instead of Premium",
     ),
     ("preferences.subscription", {"air_gapped": True, "preferences": {"subscription": "standard"}}, None),
-    # Replication every 15 minutes loses these and the time of a run
+    # Replication every 15 minutes loses that interval plus the duration of a run
     (
         "availability.rpo_minutes",
-        available(rpo_minutes=15),
+        with_availability(rpo_minutes=15),
         "data loss of up to 15 min * instead of 15 min when a node fails",
     ),
-    ("availability.rpo_minutes", available(rpo_minutes=1440), None),
-    ("availability.node_failures", available(node_failures=1), None),
+    ("availability.rpo_minutes", with_availability(rpo_minutes=1440), None),
+    ("availability.node_failures", with_availability(node_failures=1), None),
 ]
 
 
-@pytest.mark.parametrize(("requirement", "asked", "step"), NEAREST)
-def test_the_last_step_is_the_last(requirement, asked, step):
-    found = relaxed(**asked).get(requirement)
-    assert found is step is None or fnmatchcase(found, step), found
+@pytest.mark.parametrize(("requirement", "asked", "step"), BOUNDARY_CASES)
+def test_relaxation_steps_at_their_boundaries(requirement, asked, step):
+    text = relaxation_texts(**asked).get(requirement)
+    assert text is step is None or fnmatchcase(text, step), text
 
 
 @pytest.mark.parametrize(
@@ -133,51 +136,53 @@ def test_the_last_step_is_the_last(requirement, asked, step):
         ("a cent", "Economy: the cheapest design with one requirement relaxed; still over budget"),
     ],
 )
-def test_economy_says_what_the_budget_has_to_do_with_it(budget, title):
-    price = trials(make_project()).baseline_price
+def test_economy_title_reflects_the_budget(budget, title):
+    price = make_trial_runner(make_project()).baseline_price
     cent = Decimal("0.01")
     money = {None: None, "all of it": price, "a cent less": price - cent, "a cent": cent}[budget]
-    known = trials(make_project(budget={"net": None if money is None else str(money)}))
-    assert str(economy_variant(find_relaxations(known), known).title) == title
+    runner = make_trial_runner(make_project(budget={"net": None if money is None else str(money)}))
+    assert str(economy_variant(find_relaxations(runner), runner).title) == title
 
 
 def test_economy_makes_a_design_possible():
     """Nothing restarts within a minute."""
-    known = trials(make_project(**available(rto_minutes=1)))
-    assert str(economy_variant(find_relaxations(known), known).title) == (
+    runner = make_trial_runner(make_project(**with_availability(rto_minutes=1)))
+    assert str(economy_variant(find_relaxations(runner), runner).title) == (
         "Economy: a design is possible if one requirement is relaxed"
     )
 
 
-def test_how_long_a_design_lasts():
-    """Of 21 % to spare two years of 10 % are left; the age at which servers are replaced is ten years."""
-    known = trials(make_project())
+def test_runway_years_and_date():
+    """21 % headroom lasts two more years at 10 % growth; servers are replaced after ten years."""
+    runner = make_trial_runner(make_project())
 
-    def lasts(spare, sized=3, growth=10):
+    def runway(spare, sized=3, growth=10):
         figures = DesignSummary(Topology.HCI_CEPH, 3, 48, GIB, GIB, Decimal(1), Fraction(spare) / 100)
-        return known.runway_years(figures, Fraction(growth, 100), sized)
+        return runner.runway_years(figures, Fraction(growth, 100), sized)
 
-    assert [lasts(spare) for spare in ("20.99", 21, 22, "33.1")] == [4, 5, 5, 6]
-    assert (lasts(900), lasts(900, sized=12), lasts(900, growth=0)) == (10, 12, None)
-    assert (known.date_after_years(5), known.date_after_years(None)) == (date(2031, 11, 22), None)
+    assert [runway(spare) for spare in ("20.99", 21, 22, "33.1")] == [4, 5, 5, 6]
+    assert (runway(900), runway(900, sized=12), runway(900, growth=0)) == (10, 12, None)
+    assert (runner.date_after_years(5), runner.date_after_years(None)) == (date(2031, 11, 22), None)
 
 
-def test_how_far_a_design_is_from_the_recommended_one():
-    """That has three nodes of 16 cores and 192 GiB."""
-    known = trials(make_project(preferences={"array": "none"}))
-    usable = known.best.design.storage.usable_bytes
+def test_difference_from_the_recommended_design():
+    """The recommended design has three nodes of 16 cores and 192 GiB."""
+    runner = make_trial_runner(make_project(preferences={"array": "none"}))
+    usable = runner.best.design.storage.usable_bytes
     other = DesignSummary(
-        Topology.HCI_CEPH, 5, 40, 600 * GIB, usable + 7, known.baseline_price + Decimal("4.50"), Fraction(0)
+        Topology.HCI_CEPH, 5, 40, 600 * GIB, usable + 7, runner.baseline_price + Decimal("4.50"), Fraction(0)
     )
-    assert known.difference_from_baseline(other, "key") == Difference(2, -8, 24 * GIB, 7, Decimal("4.50"))
+    assert runner.difference_from_baseline(other, "key") == Difference(2, -8, 24 * GIB, 7, Decimal("4.50"))
 
 
-def test_every_other_price_has_its_calculation():
-    """Variants and relaxed requirements that have a design: its price less that of the recommended one."""
-    project = make_project(**available(ha=False))
-    found = explore_alternatives(project, handful(), RULES, DAY, assess(project, handful(), RULES, DAY))
-    prices = [one.difference_net for one in found.relaxations if one.figures is not None]
-    prices += [one.difference.total_net for one in found.variants]
-    wanted = {one.key: one for one in prices}
-    assert {"exploration.relaxation.preferences.subscription", "exploration.variant.economy"} <= set(wanted)
-    assert {one.key: one.result for one in found.calculations} == wanted
+def test_every_price_difference_has_a_calculation():
+    """Each variant and feasible relaxation records its price less the recommended design's."""
+    project = make_project(**with_availability(ha=False))
+    exploration = explore_alternatives(
+        project, minimal_catalogue(), RULES, DAY, assess(project, minimal_catalogue(), RULES, DAY)
+    )
+    prices = [relaxation.difference_net for relaxation in exploration.relaxations if relaxation.figures is not None]
+    prices += [variant.difference.total_net for variant in exploration.variants]
+    expected = {price.key: price for price in prices}
+    assert {"exploration.relaxation.preferences.subscription", "exploration.variant.economy"} <= set(expected)
+    assert {calculation.key: calculation.result for calculation in exploration.calculations} == expected

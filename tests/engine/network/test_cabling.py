@@ -1,10 +1,10 @@
-"""The cabling table: every cable of the bill once, no port twice, everything at the right kind of port."""
+"""The cabling table lists every billed cable once, uses no port twice and matches port types."""
 
 from collections import Counter
 
 import pytest
 
-from tests.engine.choice.test_compatibility import MORE
+from tests.engine.choice.test_compatibility import EXTRA_PROJECTS
 from tests.engine.conftest import DAY, group, make_project
 from tests.engine.test_assess import PROJECTS, TWO_SITES
 from wizard.engine.assess import assess
@@ -12,7 +12,7 @@ from wizard.model.assessment import Level
 from wizard.model.catalogue import Adapter, Cable, Switch
 from wizard.model.project import Topology
 
-WIDE = {
+CABLING_PROJECTS = {
     "24 nodes at two sites": {
         **TWO_SITES,
         "workload": {"groups": [group(count=1500, vcpus=8, memory="64 GiB", disk="200 GiB")], "years": 0},
@@ -25,25 +25,28 @@ WIDE = {
         "workload": {"groups": [group(count=100, disk="1 TiB")], "years": 0},
     },
 }
-OWN = {"backup": {"own_network": True, "offsite": "one-way"}, "preferences": {"management_network": True}}
-WIDE |= {
-    "own networks": {**OWN, "availability": {"ha": False}},
-    "own networks at two sites": {**OWN, **TWO_SITES},
-    # With uplink and joints, 21 nodes leave no port of 24 to the backup server.
-    "a full backup switch": {**OWN, "preferences": {"nodes_per_site": 21, "max_nodes_per_site": 21}},
+DEDICATED_NETWORKS = {
+    "backup": {"own_network": True, "offsite": "one-way"},
+    "preferences": {"management_network": True},
 }
-EVERY = {**PROJECTS, **MORE, **WIDE}
+CABLING_PROJECTS |= {
+    "own networks": {**DEDICATED_NETWORKS, "availability": {"ha": False}},
+    "own networks at two sites": {**DEDICATED_NETWORKS, **TWO_SITES},
+    # With the uplink and peer links, 21 nodes leave none of the 24 ports for the backup server.
+    "a full backup switch": {**DEDICATED_NETWORKS, "preferences": {"nodes_per_site": 21, "max_nodes_per_site": 21}},
+}
+ALL_PROJECTS = {**PROJECTS, **EXTRA_PROJECTS, **CABLING_PROJECTS}
 
 
-@pytest.fixture(params=EVERY, scope="module")
+@pytest.fixture(params=ALL_PROJECTS, scope="module")
 def designs(request, catalogue, rules):
-    found = assess(make_project(**EVERY[request.param]), catalogue, rules, DAY)
-    return [judged.design for judged in found.topologies if judged.design is not None]
+    assessment = assess(make_project(**ALL_PROJECTS[request.param]), catalogue, rules, DAY)
+    return [judged.design for judged in assessment.topologies if judged.design is not None]
 
 
-def tables(design):
-    """The cabling of a design, of a fleet the one of each site and its own."""
-    return [design.cabling, *(one.design.cabling for one in design.per_site)]
+def cabling_tables(design):
+    """Return the design's cabling table and, for a fleet, that of each site."""
+    return [design.cabling, *(entry.design.cabling for entry in design.per_site)]
 
 
 def test_every_cable_of_the_bill_has_one_row(designs, catalogue):
@@ -52,15 +55,15 @@ def test_every_cable_of_the_bill_has_one_row(designs, catalogue):
         for line in design.bill:
             if isinstance(catalogue.parts[line.part], Cable):
                 bought[line.part] += line.quantity
-        rows = Counter(run.part for table in tables(design) for run in table)
+        rows = Counter(run.part for table in cabling_tables(design) for run in table)
         assert rows == bought
-        for table in tables(design):
+        for table in cabling_tables(design):
             assert [run.number for run in table] == list(range(1, len(table) + 1))
 
 
 def test_no_port_is_used_twice(designs):
     for design in designs:
-        for table in tables(design):
+        for table in cabling_tables(design):
             ends = Counter(
                 (end.device, end.card, end.port, run.network if end.port is None else "")
                 for run in table
@@ -72,34 +75,34 @@ def test_no_port_is_used_twice(designs):
 
 def test_a_cable_fits_both_of_its_ports(designs, catalogue):
     for design in designs:
-        for table in tables(design):
+        for table in cabling_tables(design):
             for run in table:
                 cable = catalogue.parts[run.part]
                 assert cable.gbps >= run.gbps
                 for end in (run.start, run.end):
                     switch = catalogue.parts.get(end.device.rpartition("-")[0])
                     if isinstance(switch, Switch):
-                        kinds = [one for ports in switch.ports for one in [ports] * ports.count]
+                        kinds = [port for ports in switch.ports for port in [ports] * ports.count]
                         assert (kinds[end.port - 1].connector, kinds[end.port - 1].gbps) == (cable.connector, run.gbps)
 
 
 def test_ports_of_a_node_are_on_its_cards(designs, catalogue):
-    for design in (one for one in designs if not one.per_site):
+    for design in (sized for sized in designs if not sized.per_site):
         cards = Counter()
         for line in design.bill:
             if isinstance(catalogue.parts[line.part], Adapter) and line.group == "nodes":
                 cards[line.part] += line.quantity
-        nodes = sum(one.count for one in design.nodes if one.role == "compute")
-        most = max(catalogue.parts[part].ports.count for part in cards)
-        number = sum(cards.values()) // nodes
+        nodes = sum(entry.count for entry in design.nodes if entry.role == "compute")
+        max_ports = max(catalogue.parts[part].ports.count for part in cards)
+        cards_per_node = sum(cards.values()) // nodes
         used = [end for run in design.cabling for end in (run.start, run.end) if end.device.startswith("node-")]
-        assert {end.device for end in used} == {f"node-{place}" for place in range(1, nodes + 1)}
-        assert all(end.card <= number and end.port <= most for end in used if end.port is not None)
+        assert {end.device for end in used} == {f"node-{index}" for index in range(1, nodes + 1)}
+        assert all(end.card <= cards_per_node and end.port <= max_ports for end in used if end.port is not None)
 
 
 def test_both_links_of_a_bond_end_at_different_switches(designs):
     for design in designs:
-        for table in tables(design):
+        for table in cabling_tables(design):
             ends = {}
             for run in table:
                 if run.start.device.startswith("node-") and not run.end.device.startswith("node-"):
@@ -108,20 +111,26 @@ def test_both_links_of_a_bond_end_at_different_switches(designs):
             assert all(len(set(targets)) == len(targets) for targets in ends.values())
 
 
-def test_both_links_of_a_bond_leave_from_different_cards_where_there_are_two(catalogue, rules):
+def test_bond_links_use_different_cards_if_there_are_two(catalogue, rules):
     for cards in (2, 1):
-        few = [one for one in catalogue.adapters if cards == 1 or one.ports.count == 2 or one.ports.gbps == 1]
-        changed = catalogue.model_copy(update={"adapters": tuple(few)})
-        asked = make_project(existing={"quorum_host": True})
-        design = assess(asked, changed, rules, DAY).judged(Topology.HCI_CEPH).design
+        adapters = [
+            adapter
+            for adapter in catalogue.adapters
+            if cards == 1 or adapter.ports.count == 2 or adapter.ports.gbps == 1
+        ]
+        changed = catalogue.model_copy(update={"adapters": tuple(adapters)})
+        project = make_project(existing={"quorum_host": True})
+        design = assess(project, changed, rules, DAY).judged(Topology.HCI_CEPH).design
         for network in ("ceph", "production"):
             ends = [run.start for run in design.cabling if run.start.device == "node-1" and run.network == network]
             assert len({end.card for end in ends}) == cards
-        assert any("all their ports on a single card" in str(one.text) for one in design.findings) == (cards == 1)
+        assert any("all their ports on a single card" in str(finding.text) for finding in design.findings) == (
+            cards == 1
+        )
 
 
 def test_a_site_has_its_own_switches(catalogue, rules):
-    project = make_project(**EVERY["stretch"])
+    project = make_project(**ALL_PROJECTS["stretch"])
     design = assess(project, catalogue, rules, DAY).judged(Topology.STRETCH_CEPH).design
     sites = {}
     for run in design.cabling:
@@ -129,66 +138,72 @@ def test_a_site_has_its_own_switches(catalogue, rules):
             if end.device.startswith("sw-"):
                 sites.setdefault(end.device, set()).add(run.site)
     assert sites
-    assert all(len(one) == 1 for one in sites.values())
+    assert all(len(names) == 1 for names in sites.values())
     assert {run.site for run in design.cabling if run.start.device == "tie-breaker"} == {"Linz"}
 
 
 def test_switches_of_a_pair_are_joined(catalogue, rules):
     design = assess(make_project(), catalogue, rules, DAY).judged(Topology.HCI_CEPH).design
-    joints = [run for run in design.cabling if run.network == "peer"]
-    assert len(joints) >= rules("network.peer_links")
-    assert all(run.start.device != run.end.device for run in joints)
+    peer_links = [run for run in design.cabling if run.network == "peer"]
+    assert len(peer_links) >= rules("network.peer_links")
+    assert all(run.start.device != run.end.device for run in peer_links)
 
 
-def test_ports_that_have_to_be_there_are_counted(catalogue, rules):
-    """What ends at the existing network, by kind; boards without a switch of ours are counted too."""
+def test_required_ports_on_the_existing_network_are_counted(catalogue, rules):
+    """Cables to the existing network are counted by type, as are BMCs without a new switch."""
     for existing in ({"quorum_host": False}, {"switch_gbps": 25}):
         parts = {"backup": {"wanted": True}, "availability": {"ha": True, "rpo_minutes": 15}}
-        found = assess(make_project(existing=existing, **parts), catalogue, rules, DAY)
-        design = found.judged(Topology.TWO_NODE_REPLICATED).design
-        told = next(one for one in design.findings if "must be free" in str(one.text))
-        assert told.level is Level.ADVICE
-        wanted = Counter(
+        assessment = assess(make_project(existing=existing, **parts), catalogue, rules, DAY)
+        design = assessment.judged(Topology.TWO_NODE_REPLICATED).design
+        advice = next(finding for finding in design.findings if "must be free" in str(finding.text))
+        assert advice.level is Level.ADVICE
+        required = Counter(
             (run.gbps, catalogue.parts[run.part].connector) for run in design.cabling if run.end.device == "lan"
         )
-        assert sum(wanted.values()) >= 2 * 2 + 2  # two per node, two of the backup server
-        for (gbps, connector), number in wanted.items():
-            assert f"{number} × {gbps} Gbit/s {connector}" in str(told.text)
-        boards = next(str(one.text) for one in design.findings if "(BMC)" in str(one.text))
-        assert boards.startswith(
+        assert sum(required.values()) >= 2 * 2 + 2  # two per node, two of the backup server
+        for (gbps, connector), number in required.items():
+            assert f"{number} × {gbps} Gbit/s {connector}" in str(advice.text)
+        bmc_text = next(str(finding.text) for finding in design.findings if "(BMC)" in str(finding.text))
+        assert bmc_text.startswith(
             "3 remote management ports"
         )  # two nodes and the backup server; the machine for the QDevice has none
 
 
 def test_ports_at_the_existing_storage_are_counted(catalogue, rules):
     storage = [{"kind": "fc", "usable": "40 TiB", "redundant": True}]
-    found = assess(make_project(existing={"storage": storage}), catalogue, rules, DAY)
-    design = found.judged(Topology.CLUSTER_SHARED).design
-    told = next(str(one.text) for one in design.findings if one.rule == "network.storage_links")
-    assert f"{2 * design.nodes[0].count} × 32 Gbit/s FC" in told
+    assessment = assess(make_project(existing={"storage": storage}), catalogue, rules, DAY)
+    design = assessment.judged(Topology.CLUSTER_SHARED).design
+    text = next(str(finding.text) for finding in design.findings if finding.rule == "network.storage_links")
+    assert f"{2 * design.nodes[0].count} × 32 Gbit/s FC" in text
 
 
-def test_ports_faster_than_the_existing_network_are_said(catalogue, rules):
-    found = assess(make_project(existing={"switch_gbps": 1}, backup={"wanted": True}), catalogue, rules, DAY)
-    told = next(one for one in found.judged(Topology.HCI_CEPH).design.findings if "must be free" in str(one.text))
-    assert told.level is Level.WARNING
-    assert "network is assumed to run at 1 Gbit/s" in str(told.text)
+def test_ports_faster_than_the_existing_network_are_a_warning(catalogue, rules):
+    assessment = assess(make_project(existing={"switch_gbps": 1}, backup={"wanted": True}), catalogue, rules, DAY)
+    warning = next(
+        finding
+        for finding in assessment.judged(Topology.HCI_CEPH).design.findings
+        if "must be free" in str(finding.text)
+    )
+    assert warning.level is Level.WARNING
+    assert "network is assumed to run at 1 Gbit/s" in str(warning.text)
 
 
 def test_a_fleet_names_the_sites_of_its_findings(catalogue, rules):
     project = make_project(
-        **EVERY["fleet"]
-        if "fleet" in EVERY
+        **ALL_PROJECTS["fleet"]
+        if "fleet" in ALL_PROJECTS
         else {
             "sites": [{"name": "Wien"}, {"name": "Graz", "role": "branch"}, {"name": "Linz", "role": "branch"}],
             "workload": {"groups": [group(), group(count=3, site="Graz"), group(count=3, site="Linz")], "years": 0},
         }
     )
     design = assess(project, catalogue, rules, DAY).judged(Topology.FLEET).design
-    alone = [str(one.text) for one in design.findings if "There is only one node" in str(one.text)]
-    assert all("Graz" in one or "Linz" in one or "At each of the" in one for one in alone)
-    told = [str(one.text) for one in design.findings]
-    assert len(told) == len(set(told))
+    single_node_texts = [
+        str(finding.text) for finding in design.findings if "There is only one node" in str(finding.text)
+    ]
+    assert all("Graz" in text or "Linz" in text or "At each of the" in text for text in single_node_texts)
+    texts = [str(finding.text) for finding in design.findings]
+    assert len(texts) == len(set(texts))
     for site in design.per_site:
         for finding in site.design.findings:
-            assert any(str(finding.text) in one for one in told) or finding.rule == "cluster.qdevice_port"
+            assert any(str(finding.text) in text for text in texts) or finding.rule == "cluster.qdevice_port"

@@ -6,8 +6,8 @@ from fractions import Fraction
 import pytest
 
 from tests.engine.conftest import DAY, group, make_context, make_project
-from tests.engine.designs import made_of
-from tests.engine.handful import handful
+from tests.engine.designs import design_from_catalogue
+from tests.engine.handful import minimal_catalogue
 from wizard.engine.assess import assess
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.storage.arrays import attach_external_storage
@@ -19,15 +19,15 @@ from wizard.model.catalogue import Ports
 from wizard.model.project import Topology
 from wizard.model.units import TIB, ceil_exact
 
-KINDS = {kind.id: kind for kind in TOPOLOGY_SPECS}
+SPECS_BY_TOPOLOGY = {spec.id: spec for spec in TOPOLOGY_SPECS}
 SITES = [{"name": "A"}, {"name": "B"}, {"name": "C", "role": "witness"}]
 
 
-def stored(kind):
+def existing_storage(kind):
     return {"quorum_host": True, "storage": [{"kind": kind, "usable": "60 TiB", "redundant": True}]}
 
 
-def size(catalogue, rules, **parts):
+def assess_project(catalogue, rules, **parts):
     return assess(make_project(**parts), catalogue, rules, DAY)
 
 
@@ -37,15 +37,15 @@ def size(catalogue, rules, **parts):
         ("single-disk", {}, 1, 2, 0),
         ("single-raid", {}, 1, 2, 0),
         ("single-zfs", {}, 1, 2, 0),
-        ("single-external", {"existing": stored("nfs")}, 1, 4, 0),
-        ("single-external", {"existing": stored("iscsi")}, 1, 4, 0),
-        ("single-external", {"existing": stored("fc")}, 1, 2, 2),
-        ("single-external", {"existing": stored("ceph")}, 1, 4, 0),
+        ("single-external", {"existing": existing_storage("nfs")}, 1, 4, 0),
+        ("single-external", {"existing": existing_storage("iscsi")}, 1, 4, 0),
+        ("single-external", {"existing": existing_storage("fc")}, 1, 2, 2),
+        ("single-external", {"existing": existing_storage("ceph")}, 1, 4, 0),
         ("two-node-replicated", {}, 2, 4, 0),
-        ("two-node-shared", {"existing": stored("nfs")}, 2, 5, 0),
-        ("two-node-shared", {"existing": stored("fc")}, 2, 3, 2),
-        ("cluster-shared", {"existing": stored("cifs")}, 3, 5, 0),
-        ("cluster-shared", {"existing": stored("sas")}, 4, 3, 2),
+        ("two-node-shared", {"existing": existing_storage("nfs")}, 2, 5, 0),
+        ("two-node-shared", {"existing": existing_storage("fc")}, 2, 3, 2),
+        ("cluster-shared", {"existing": existing_storage("cifs")}, 3, 5, 0),
+        ("cluster-shared", {"existing": existing_storage("sas")}, 4, 3, 2),
         ("cluster-replicated", {"availability": {"ha": True, "rpo_minutes": 15}}, 3, 5, 0),
         ("hci-ceph", {}, 3, 5, 0),
         ("hci-ceph", {}, 8, 5, 0),
@@ -59,7 +59,7 @@ def size(catalogue, rules, **parts):
 def test_ports_per_node(topology, parts, nodes, ethernet, fibre):
     """Production 2, Corosync 1, storage or Ceph 2, a mesh N - 1 (Proxmox VE manual, network requirements)."""
     context = make_context(make_project(**parts))
-    shape = next(one for one in KINDS[Topology(topology)].shapes(context) if one.nodes == nodes)
+    shape = next(option for option in SPECS_BY_TOPOLOGY[Topology(topology)].shapes(context) if option.nodes == nodes)
     if shape.storage is StorageKind.EXTERNAL:
         (shape,) = attach_external_storage([shape], (), context)
     assert sum(need.links for need in shape.networks if need.medium == "ethernet") == ethernet
@@ -73,8 +73,12 @@ def test_ports_of_a_tie_breaker():
 
 def test_block_storage_is_never_bonded(catalogue, rules):
     for kind in ("iscsi", "fc", "sas"):
-        found = size(catalogue, rules, existing=stored(kind))
-        network = next(one for one in found.judged(Topology.CLUSTER_SHARED).design.networks if one.name == "storage")
+        assessment = assess_project(catalogue, rules, existing=existing_storage(kind))
+        network = next(
+            network
+            for network in assessment.judged(Topology.CLUSTER_SHARED).design.networks
+            if network.name == "storage"
+        )
         assert "not bonded" in str(network.redundancy)
         assert "separate switches" in str(network.redundancy)
 
@@ -82,11 +86,13 @@ def test_block_storage_is_never_bonded(catalogue, rules):
 def test_each_kind_of_block_storage_gets_its_own_ports(catalogue, rules):
     """Fibre Channel has its adapter, SAS another, and each iSCSI path a card that nothing else uses."""
     for kind, card in (("fc", "FC"), ("sas", "SAS")):
-        design = size(catalogue, rules, existing=stored(kind)).judged(Topology.CLUSTER_SHARED).design
-        adapters = {one.id: one for one in catalogue.adapters}
+        design = (
+            assess_project(catalogue, rules, existing=existing_storage(kind)).judged(Topology.CLUSTER_SHARED).design
+        )
+        adapters = {adapter.id: adapter for adapter in catalogue.adapters}
         bought = {adapters[line.part].ports.connector for line in design.bill if line.part in adapters}
         assert bought & {"FC", "SAS"} == {card}
-    design = size(catalogue, rules, existing=stored("iscsi")).judged(Topology.CLUSTER_SHARED).design
+    design = assess_project(catalogue, rules, existing=existing_storage("iscsi")).judged(Topology.CLUSTER_SHARED).design
     on_node = [run for run in design.cabling if run.start.device == "node-1"]
     paths = {run.start.card for run in on_node if run.network == "storage"}
     others = {run.start.card for run in on_node if run.network != "storage"}
@@ -94,12 +100,14 @@ def test_each_kind_of_block_storage_gets_its_own_ports(catalogue, rules):
     assert not paths & others
 
 
-def test_iscsi_goes_over_switches_where_the_nodes_are_more_than_an_array_has_ports_for(catalogue, rules):
-    """Two nodes reach the array itself; three have one path over each of two switches, which reach both controllers."""
-    found = size(catalogue, rules, existing=stored("iscsi"), preferences={"max_nodes_per_site": 4})
-    two = found.judged(Topology.TWO_NODE_SHARED).design
-    assert {run.end.device for run in two.cabling if run.network == "storage"} == {"array"}
-    design = found.judged(Topology.CLUSTER_SHARED).design
+def test_iscsi_uses_switches_if_nodes_exceed_array_ports(catalogue, rules):
+    """Two nodes connect directly; three have one path over each of two switches, which reach both controllers."""
+    assessment = assess_project(
+        catalogue, rules, existing=existing_storage("iscsi"), preferences={"max_nodes_per_site": 4}
+    )
+    two_node = assessment.judged(Topology.TWO_NODE_SHARED).design
+    assert {run.end.device for run in two_node.cabling if run.network == "storage"} == {"array"}
+    design = assessment.judged(Topology.CLUSTER_SHARED).design
     for node in range(1, design.nodes[0].count + 1):
         ends = [
             run.end.device for run in design.cabling if run.network == "storage" and run.start.device == f"node-{node}"
@@ -108,102 +116,112 @@ def test_iscsi_goes_over_switches_where_the_nodes_are_more_than_an_array_has_por
         assert all(end.startswith("sw-") for end in ends)
     to_array = [(run.start.device, run.end.path) for run in design.cabling if run.end.device == "array"]
     assert len(to_array) == len(set(to_array)) == 4
-    there = size(catalogue, rules, existing={**stored("iscsi"), "switch_gbps": 10})
+    with_switches = assess_project(catalogue, rules, existing={**existing_storage("iscsi"), "switch_gbps": 10})
     assert all(
         run.end.device == "lan"
-        for run in there.judged(Topology.CLUSTER_SHARED).design.cabling
+        for run in with_switches.judged(Topology.CLUSTER_SHARED).design.cabling
         if run.network == "storage"
     )
 
 
-def test_new_switches_are_joined_to_what_is_there(catalogue, rules):
-    """Each switch with the guests' network has an uplink in the bill; those of a stretch reach the other site."""
-    ceph = size(catalogue, rules).judged(Topology.HCI_CEPH).design
+def test_new_switches_have_uplinks_to_the_existing_network(catalogue, rules):
+    """Each switch with guest traffic has a billed uplink; a stretch cluster's switches reach the other site."""
+    ceph = assess_project(catalogue, rules).judged(Topology.HCI_CEPH).design
     uplinks = Counter(run.start.device for run in ceph.cabling if run.network == "uplink")
-    carrying = {run.end.device for run in ceph.cabling if run.network == "production"}
-    assert uplinks == dict.fromkeys(carrying, 1)
-    stretch = size(catalogue, rules, sites=SITES, availability={"survive_site_loss": True})
+    guest_switches = {run.end.device for run in ceph.cabling if run.network == "production"}
+    assert uplinks == dict.fromkeys(guest_switches, 1)
+    stretch = assess_project(catalogue, rules, sites=SITES, availability={"survive_site_loss": True})
     stretch = stretch.judged(Topology.STRETCH_CEPH).design
-    over = [run for run in stretch.cabling if run.end.device == "site"]
-    assert {run.start.device for run in over} == {run.end.device for run in stretch.cabling if run.network == "ceph"}
-    assert Counter((run.site, run.gbps) for run in over) == {("A", 25): 2, ("B", 25): 2}
-    told = [str(one.text) for one in stretch.findings if one.rule == "network.uplinks_per_switch"]
-    assert sum("other site" in one for one in told) == 1
+    inter_site = [run for run in stretch.cabling if run.end.device == "site"]
+    assert {run.start.device for run in inter_site} == {
+        run.end.device for run in stretch.cabling if run.network == "ceph"
+    }
+    assert Counter((run.site, run.gbps) for run in inter_site) == {("A", 25): 2, ("B", 25): 2}
+    texts = [str(finding.text) for finding in stretch.findings if finding.rule == "network.uplinks_per_switch"]
+    assert sum("other site" in text for text in texts) == 1
     lan = [run for run in stretch.cabling if run.end.device == "lan"]
-    free = next(one for one in told if "must be free" in one)
-    assert f"{sum(run.gbps == 1 for run in lan)} × 1 Gbit/s RJ45" in free
+    free_ports_text = next(text for text in texts if "must be free" in text)
+    assert f"{sum(run.gbps == 1 for run in lan)} × 1 Gbit/s RJ45" in free_ports_text
 
 
-def test_switches_without_mlag_make_active_backup(catalogue, rules):
-    plain = [one.model_copy(update={"mlag": False}) for one in catalogue.switches]
-    for switches, words in ((catalogue.switches, "LACP bond"), (tuple(plain), "active-backup")):
-        found = size(catalogue.model_copy(update={"switches": switches}), rules)
-        design = found.judged(Topology.HCI_CEPH).design
-        assert all(words in str(one.redundancy) for one in design.networks if one.name in ("ceph", "production"))
-        told = [one for one in design.findings if "does not support MLAG" in str(one.text)]
-        assert bool(told) == (words == "active-backup")
+def test_switches_without_mlag_use_active_backup_bonds(catalogue, rules):
+    without_mlag = [switch.model_copy(update={"mlag": False}) for switch in catalogue.switches]
+    for switches, bond_mode in ((catalogue.switches, "LACP bond"), (tuple(without_mlag), "active-backup")):
+        assessment = assess_project(catalogue.model_copy(update={"switches": switches}), rules)
+        design = assessment.judged(Topology.HCI_CEPH).design
+        assert all(
+            bond_mode in str(network.redundancy)
+            for network in design.networks
+            if network.name in ("ceph", "production")
+        )
+        mlag_findings = [finding for finding in design.findings if "does not support MLAG" in str(finding.text)]
+        assert bool(mlag_findings) == (bond_mode == "active-backup")
 
 
 def test_switches_are_joined_at_the_speed_of_the_nodes_or_faster():
-    """Copper of 10 Gbit/s is the cheaper cable, and would be slower than what it joins."""
-    parts, copper = handful(), Ports(count=8, gbps=10, connector="RJ45")
-    wide = tuple(one.model_copy(update={"ports": (*one.ports, copper)}) for one in parts.switches)
-    found = made_of(parts.model_copy(update={"switches": wide}), Topology.HCI_CEPH, make_project())
-    speeds = [run.gbps for run in found.cabling if run.network == "peer"]
+    """10 Gbit/s copper is the cheaper cable, but would be slower than the nodes' links."""
+    parts, copper = minimal_catalogue(), Ports(count=8, gbps=10, connector="RJ45")
+    with_copper = tuple(switch.model_copy(update={"ports": (*switch.ports, copper)}) for switch in parts.switches)
+    design = design_from_catalogue(
+        parts.model_copy(update={"switches": with_copper}), Topology.HCI_CEPH, make_project()
+    )
+    speeds = [run.gbps for run in design.cabling if run.network == "peer"]
     assert speeds
     assert min(speeds) >= 25
 
 
 def test_corosync_has_a_port_of_its_own_and_a_second_link(catalogue, rules):
-    for judged in size(catalogue, rules, existing=stored("nfs")).topologies:
+    for judged in assess_project(catalogue, rules, existing=existing_storage("nfs")).topologies:
         if judged.design is not None and judged.design.nodes[0].count > 1:
-            corosync = next(one for one in judged.design.networks if one.name == "corosync")
+            corosync = next(network for network in judged.design.networks if network.name == "corosync")
             assert corosync.dedicated
             assert corosync.links == 1
             assert "not a bond" in str(corosync.redundancy)
-            assert any("LACP rate to fast" in str(one.text) for one in judged.design.findings)
+            assert any("LACP rate to fast" in str(finding.text) for finding in judged.design.findings)
 
 
 LARGE = {"workload": {"groups": [group(count=100, disk="1 TiB")], "years": 0}}
 
 
 def ceph_speed(design):
-    return next(one.gbps for one in design.networks if one.name == "ceph")
+    return next(network.gbps for network in design.networks if network.name == "ceph")
 
 
 def test_a_rebuild_in_time_takes_faster_ports_or_more_nodes(catalogue, rules):
-    free = size(catalogue, rules, **LARGE).judged(Topology.HCI_CEPH).design
+    baseline = assess_project(catalogue, rules, **LARGE).judged(Topology.HCI_CEPH).design
     for hours in (8, 2, 1):
-        found = size(catalogue, rules, **LARGE, preferences={"rebuild_hours": hours}).judged(Topology.HCI_CEPH)
-        design = found.design
+        judged = assess_project(catalogue, rules, **LARGE, preferences={"rebuild_hours": hours}).judged(
+            Topology.HCI_CEPH
+        )
+        design = judged.design
         assert design.traffic.rebuild_minutes <= hours * 60
-        assert design.price.total_net >= free.price.total_net
-    assert ceph_speed(design) == 100 or design.nodes[0].count > free.nodes[0].count
+        assert design.price.total_net >= baseline.price.total_net
+    assert ceph_speed(design) == 100 or design.nodes[0].count > baseline.nodes[0].count
     if ceph_speed(design) > 25:
-        because = str(next(one.because for one in design.networks if one.name == "ceph"))
+        because = str(next(network.because for network in design.networks if network.name == "ceph"))
         assert "within 1 h" in because
 
 
-def test_the_target_alone_can_ask_for_faster_ports(catalogue, rules):
+def test_rebuild_target_alone_can_require_faster_ports(catalogue, rules):
     parts = {**LARGE, "preferences": {"rebuild_hours": 2, "max_nodes_per_site": 4}}
-    judged = size(catalogue, rules, **parts).judged(Topology.HCI_CEPH)
+    judged = assess_project(catalogue, rules, **parts).judged(Topology.HCI_CEPH)
     assert ceph_speed(judged.design) == 100
     assert judged.design.traffic.rebuild_minutes <= 120
 
 
-def test_a_rebuild_that_no_port_reaches_says_why(catalogue, rules):
-    for hours, words in ((0.1, "0.17 h"), (0.2, "Gbit/s")):
+def test_unreachable_rebuild_target_is_explained(catalogue, rules):
+    for hours, phrase in ((0.1, "0.17 h"), (0.2, "Gbit/s")):
         parts = {**LARGE, "preferences": {"rebuild_hours": hours, "max_nodes_per_site": 5}}
-        judged = size(catalogue, rules, **parts).judged(Topology.HCI_CEPH)
+        judged = assess_project(catalogue, rules, **parts).judged(Topology.HCI_CEPH)
         assert judged.verdict is Verdict.EXCLUDED
-        assert words in str(judged.reasons[0].text)
-    three = {"preferences": {"rebuild_hours": 24, "max_nodes_per_site": 3}}
-    judged = size(catalogue, rules, **three).judged(Topology.HCI_CEPH)
+        assert phrase in str(judged.reasons[0].text)
+    three_nodes = {"preferences": {"rebuild_hours": 24, "max_nodes_per_site": 3}}
+    judged = assess_project(catalogue, rules, **three_nodes).judged(Topology.HCI_CEPH)
     assert "no other node" in str(judged.reasons[0].text)
 
 
-def test_the_published_rebuild(rules):
-    """4 nodes, 8 TB on the lost one, 25 Gbit/s, four NVMe each: 46 minutes and ten (Ceph sizing practice)."""
+def test_rebuild_time_matches_published_example(rules):
+    """4 nodes, 8 TB on the lost one, 25 Gbit/s, four NVMe each: 46 + 10 minutes (Ceph sizing practice)."""
     links = 3 * rules("ceph.recovery_link_share") * rules("ceph.recovery_client_share") * 25 * 10**9 / 8
     drives = 3 * 4 * rules("ceph.recovery_rate_nvme")
     minutes = (rules("ceph.recovery_out_s") + 8 * 10**12 / min(links, drives)) / 60
@@ -211,27 +229,29 @@ def test_the_published_rebuild(rules):
 
 
 def test_three_nodes_do_not_rebuild(catalogue, rules):
-    found = size(catalogue, rules, preferences={"max_nodes_per_site": 3}).judged(Topology.HCI_CEPH)
-    assert found.design.traffic.rebuild_minutes is None
-    assert "not rebuilt" in str(found.design.traffic.text)
-    assert any(one.level is Level.WARNING and "not rebuilt" in str(one.text) for one in found.design.findings)
+    judged = assess_project(catalogue, rules, preferences={"max_nodes_per_site": 3}).judged(Topology.HCI_CEPH)
+    assert judged.design.traffic.rebuild_minutes is None
+    assert "not rebuilt" in str(judged.design.traffic.text)
+    assert any(
+        finding.level is Level.WARNING and "not rebuilt" in str(finding.text) for finding in judged.design.findings
+    )
 
 
-def test_evacuation_counts_what_moves(catalogue, rules):
+def test_evacuation_counts_only_live_migratable_vms(catalogue, rules):
     groups = [group(count=6), group(count=3, kind="container"), group(count=3, migratable=False)]
-    found = size(catalogue, rules, workload={"groups": groups, "years": 0})
-    for judged in found.topologies:
+    assessment = assess_project(catalogue, rules, workload={"groups": groups, "years": 0})
+    for judged in assessment.topologies:
         if judged.design is not None:
             nodes = judged.design.nodes[0].count
             assert judged.design.traffic.evacuation_bytes == ceil_exact(Fraction(6 * 16 * 2**30, nodes))
 
 
 @pytest.mark.parametrize(("gbps", "words"), [(None, "is unknown"), (1, "is not enough"), (25, None)])
-def test_the_link_between_the_sites(catalogue, rules, gbps, words):
+def test_inter_site_link_load_and_findings(catalogue, rules, gbps, words):
     links = [{"between": ["A", "B"], "rtt_ms": 1, "gbps": gbps}]
     workload = {"groups": [group(count=40, iops=300)], "years": 0}
-    # A line below Ceph's least is sized only where stretching was insisted on.
-    found = size(
+    # A link below Ceph's minimum is sized only if the stretch topology is pinned.
+    assessment = assess_project(
         catalogue,
         rules,
         sites=SITES,
@@ -240,44 +260,48 @@ def test_the_link_between_the_sites(catalogue, rules, gbps, words):
         availability={"survive_site_loss": True},
         preferences={"topology": "stretch-ceph"},
     )
-    design = found.judged(Topology.STRETCH_CEPH).design
-    texts = [str(one.text) for one in design.findings if one.rule == "network.ceph_gbps_minimum"]
+    design = assessment.judged(Topology.STRETCH_CEPH).design
+    texts = [str(finding.text) for finding in design.findings if finding.rule == "network.ceph_gbps_minimum"]
     assert (words is None and not texts) or any(words in text for text in texts)
-    # 12,000 operations of 16 KiB: what is written goes to the other site twice, of what is read every second one.
+    # 12,000 operations of 16 KiB: each write crosses to the other site twice, and every second read crosses once.
     share = make_context(make_project(workload=workload)).demand.write_share
     across = 12000 * (2 * share + (1 - share) / 2)
     assert design.traffic.site_load_gbps == pytest.approx(float(across * 16384 * 8 / 10**9))
 
 
 def test_figures_of_traffic_are_explained(catalogue, rules):
-    found = size(catalogue, rules, **LARGE, existing=stored("nfs"))
-    for judged in found.topologies:
+    assessment = assess_project(catalogue, rules, **LARGE, existing=existing_storage("nfs"))
+    for judged in assessment.topologies:
         if judged.design is not None and judged.design.traffic is not None:
-            made = {one.key: one.result for one in judged.design.calculations}
+            results = {calculation.key: calculation.result for calculation in judged.design.calculations}
             record = judged.design.traffic
             for name in record.__dataclass_fields__:
                 value = getattr(record, name)
                 if isinstance(value, int | Fraction):
-                    assert made[f"traffic.{name}"] == value, name
+                    assert results[f"traffic.{name}"] == value, name
 
 
 def test_a_lone_node_has_no_traffic(catalogue, rules):
-    found = size(catalogue, rules, availability={"ha": False})
-    assert found.judged(Topology.SINGLE_ZFS).design.traffic is None
+    assessment = assess_project(catalogue, rules, availability={"ha": False})
+    assert assessment.judged(Topology.SINGLE_ZFS).design.traffic is None
 
 
-def test_the_data_of_a_node_is_what_is_rebuilt(catalogue, rules):
-    design = size(catalogue, rules, **LARGE, preferences={"max_nodes_per_site": 4}).judged(Topology.HCI_CEPH).design
+def test_rebuild_bytes_equal_the_data_of_one_node(catalogue, rules):
+    design = (
+        assess_project(catalogue, rules, **LARGE, preferences={"max_nodes_per_site": 4})
+        .judged(Topology.HCI_CEPH)
+        .design
+    )
     nodes = design.nodes[0].count
     assert design.traffic.rebuild_bytes == (None if nodes == 3 else 100 * TIB * 3 // nodes)
 
 
-def test_what_clients_can_write_is_bounded_by_the_link_between_the_sites(catalogue, rules):
-    """Of four copies two go to the other site: 1 Gbit/s carries 62.5 MB/s of writes twice, no more."""
+def test_inter_site_link_limits_the_write_rate(catalogue, rules):
+    """Two of four copies go to the other site, so 1 Gbit/s carries at most 62.5 MB/s of writes."""
 
-    def limit(gbps):
+    def write_limit(gbps):
         links = [{"between": ["A", "B"], "rtt_ms": 1, "gbps": gbps}]
-        found = size(
+        assessment = assess_project(
             catalogue,
             rules,
             sites=SITES,
@@ -285,15 +309,15 @@ def test_what_clients_can_write_is_bounded_by_the_link_between_the_sites(catalog
             availability={"survive_site_loss": True},
             preferences={"topology": "stretch-ceph"},
         )
-        return found.judged(Topology.STRETCH_CEPH).design.traffic.write_limit_bytes_per_second
+        return assessment.judged(Topology.STRETCH_CEPH).design.traffic.write_limit_bytes_per_second
 
-    assert limit(1) == 10**9 // 8 // 2
-    # A wider line than our ports to it does not count: two switches with one port each.
-    assert limit(1000) == limit(400) > 10 * limit(1)
-    assert limit(1000) == 2 * 25 * limit(1)
+    assert write_limit(1) == 10**9 // 8 // 2
+    # Bandwidth beyond the ports to the link is unused: two switches with one port each.
+    assert write_limit(1000) == write_limit(400) > 10 * write_limit(1)
+    assert write_limit(1000) == 2 * 25 * write_limit(1)
 
 
-def test_many_nvme_of_a_node_take_faster_ports(catalogue, rules):
+def test_many_nvme_osds_per_node_need_faster_ports(catalogue, rules):
     """Up to four NVMe OSDs are served by 25 Gbit/s; a fifth takes 100, and the rule can be changed for a project."""
     pins = {"max_nodes_per_site": 4, "nodes_per_site": 4, "drive": "ssd-nvme-ri-3.84tb"}
     speeds = {}
@@ -303,16 +327,16 @@ def test_many_nvme_of_a_node_take_faster_ports(catalogue, rules):
             design = (
                 assess(make_project(**parts, rules=changed), catalogue, rules, DAY).judged(Topology.HCI_CEPH).design
             )
-            drives = next(one.count for one in design.nodes[0].drives if one.use == "osd")
+            drives = next(entry.count for entry in design.nodes[0].drives if entry.use == "osd")
             speeds[drives > 4, bool(changed)] = ceph_speed(design)
     assert speeds == {(False, False): 25, (False, True): 25, (True, False): 100, (True, True): 25}
 
 
-def test_a_line_below_cephs_least_excludes_a_stretch_cluster(catalogue, rules):
-    """At exactly the documented 10 Gbit/s it stands; below it two clusters are offered, with both figures."""
+def test_link_below_ceph_minimum_excludes_a_stretch_cluster(catalogue, rules):
+    """The documented 10 Gbit/s is enough; below it two clusters are offered, and the reason has both figures."""
     for gbps, excluded in ((9.9, True), (10, False)):
         links = [{"between": ["A", "B"], "rtt_ms": 1, "gbps": gbps}]
-        found = size(
+        assessment = assess_project(
             catalogue,
             rules,
             sites=SITES,
@@ -320,51 +344,55 @@ def test_a_line_below_cephs_least_excludes_a_stretch_cluster(catalogue, rules):
             availability={"survive_site_loss": True},
             backup={"wanted": True},
         )
-        judged = found.judged(Topology.STRETCH_CEPH)
+        judged = assessment.judged(Topology.STRETCH_CEPH)
         assert (judged.verdict is Verdict.EXCLUDED) == excluded
-        told = [str(one.text) for one in judged.reasons if one.rule == "network.ceph_gbps_minimum"]
-        assert bool(told) == excluded
-        assert all("9.9 Gbit/s" in one and "10 Gbit/s" in one for one in told)
-        assert excluded == (found.recommended is Topology.FLEET)
+        reasons = [str(reason.text) for reason in judged.reasons if reason.rule == "network.ceph_gbps_minimum"]
+        assert bool(reasons) == excluded
+        assert all("9.9 Gbit/s" in text and "10 Gbit/s" in text for text in reasons)
+        assert excluded == (assessment.recommended is Topology.FLEET)
 
 
-def test_emptying_a_node_without_spare_room_is_told(catalogue, rules):
+def test_evacuation_without_spare_capacity_is_reported(catalogue, rules):
     for failures in (0, 1):
-        found = size(catalogue, rules, availability={"ha": True, "node_failures": failures})
-        told = [str(one.text) for one in found.judged(Topology.HCI_CEPH).design.findings]
-        emptied = next(one for one in told if "Evacuating a node" in one)
-        assert ("may have to be stopped" in emptied) == (failures == 0)
+        assessment = assess_project(catalogue, rules, availability={"ha": True, "node_failures": failures})
+        texts = [str(finding.text) for finding in assessment.judged(Topology.HCI_CEPH).design.findings]
+        evacuation = next(text for text in texts if "Evacuating a node" in text)
+        assert ("may have to be stopped" in evacuation) == (failures == 0)
 
 
 def test_an_existing_ceph_cluster_is_reached_over_uplinks_not_controllers(catalogue, rules):
     existing = {"quorum_host": True, "storage": [{"kind": "ceph", "usable": "60 TiB"}]}
-    design = size(catalogue, rules, existing=existing).judged(Topology.CLUSTER_SHARED).design
+    design = assess_project(catalogue, rules, existing=existing).judged(Topology.CLUSTER_SHARED).design
     to_pool = [run for run in design.cabling if run.end.device == "pool"]
     assert Counter(run.start.device for run in to_pool) == {
         run.end.device: 1 for run in design.cabling if run.network == "storage" and run.start.device == "node-1"
     }
-    told = next(str(one.text) for one in design.findings if "existing Ceph cluster" in str(one.text))
-    assert f"{sum(run.gbps for run in to_pool)} Gbit/s in total" in told
+    text = next(str(finding.text) for finding in design.findings if "existing Ceph cluster" in str(finding.text))
+    assert f"{sum(run.gbps for run in to_pool)} Gbit/s in total" in text
 
 
 def test_guests_are_kept_off_the_tie_breaker(catalogue, rules):
-    design = size(catalogue, rules, sites=SITES, availability={"survive_site_loss": True})
+    design = assess_project(catalogue, rules, sites=SITES, availability={"survive_site_loss": True})
     design = design.judged(Topology.STRETCH_CEPH).design
-    nodes = sum(one.count for one in design.nodes if one.role == "compute")
-    assert any(f"affinity rule for the {nodes} nodes" in str(one.text) for one in design.findings)
+    nodes = sum(entry.count for entry in design.nodes if entry.role == "compute")
+    assert any(f"affinity rule for the {nodes} nodes" in str(finding.text) for finding in design.findings)
 
 
 @pytest.mark.parametrize("kind", ["ceph", "nfs", "iscsi"])
-def test_uplinks_to_the_storage_that_are_too_narrow_are_told(catalogue, rules, kind):
-    """Operations of 16 KiB over the ports that lead to the storage, of which a link reaches its planned share."""
+def test_insufficient_storage_uplinks_are_reported(catalogue, rules, kind):
+    """Operations of 16 KiB are compared with the planned share of the storage ports' bandwidth."""
     existing = {"quorum_host": True, "storage": [{"kind": kind, "usable": "90 TiB", "redundant": True}]}
 
-    def told(iops):
+    def reported_and_overloaded(iops):
         workload = {"groups": [group(count=100, iops=iops)], "years": 0}
-        design = size(catalogue, rules, existing=existing, workload=workload).judged(Topology.CLUSTER_SHARED).design
+        design = (
+            assess_project(catalogue, rules, existing=existing, workload=workload)
+            .judged(Topology.CLUSTER_SHARED)
+            .design
+        )
         ports = sum(run.gbps for run in design.cabling if run.end.device in ("array", "pool"))
         needed = 100 * iops * 16384 * 8 / 10**9 / float(rules("network.link_share"))
-        return any("storage system ports" in str(one.text) for one in design.findings), needed > ports
+        return any("storage system ports" in str(finding.text) for finding in design.findings), needed > ports
 
-    assert told(10) == (False, False)
-    assert told(9000) == (True, True)
+    assert reported_and_overloaded(10) == (False, False)
+    assert reported_and_overloaded(9000) == (True, True)

@@ -1,11 +1,11 @@
-"""Findings on storage systems, racks and third votes: a project that each concerns, and the nearest other."""
+"""Finding cases for storage systems, racks and third votes: a triggering project and the closest others."""
 
 from wizard.model.assessment import Level
 
 ADVICE, WARNING = Level.ADVICE, Level.WARNING
 RACKS = {"availability": {"survive_rack_loss": True}}
 HOSTED = {"backup": {"wanted": True, "offsite": "hosted"}}
-VOTING = {"backup": {"wanted": True, "qdevice": True}}
+QDEVICE_ON_BACKUP = {"backup": {"wanted": True, "qdevice": True}}
 SITES = [{"name": "Wien"}, {"name": "Graz"}, {"name": "Linz", "role": "witness"}]
 STRETCHED = {
     "sites": SITES,
@@ -16,16 +16,18 @@ STRETCHED = {
 }
 
 
-def kept(kind, usable="60 TiB", **more):
-    return "cluster-shared", {"existing": {"storage": [{"kind": kind, "usable": usable, "redundant": True, **more}]}}
+def existing_storage_case(kind, usable="60 TiB", **overrides):
+    return "cluster-shared", {
+        "existing": {"storage": [{"kind": kind, "usable": usable, "redundant": True, **overrides}]}
+    }
 
 
-def bought(protocol):
+def new_array_case(protocol):
     return "cluster-shared", {"preferences": {"array": protocol}}
 
 
-def growing(topology, memory=8, disk=10, growth=1, **pins):
-    """Ten guests of so many GiB, on machines with six slots for modules and ten bays."""
+def growth_case(topology, memory=8, disk=10, growth=1, **pins):
+    """Return a case of ten guests (sizes in GiB) on machines with six memory slots and ten bays."""
     guests = {
         "name": "app",
         "count": 10,
@@ -41,10 +43,10 @@ def growing(topology, memory=8, disk=10, growth=1, **pins):
     }
 
 
-PAIR, NVME, TWO = "two-node-replicated", {"drive": "ssd-nvme-ri-1.92tb"}, {"max_nodes_per_site": 2}
+PAIR, NVME, MAX_TWO_NODES = "two-node-replicated", {"drive": "ssd-nvme-ri-1.92tb"}, {"max_nodes_per_site": 2}
 ARRAY = {"platform": None, "array": "iscsi"}
-FULL, LAST = growing(PAIR, 48, 600, **NVME), growing(PAIR, 48, 600, **NVME, **TWO)
-ROOMY = growing(PAIR, 6, **NVME)
+FULL, FULL_AT_NODE_LIMIT = growth_case(PAIR, 48, 600, **NVME), growth_case(PAIR, 48, 600, **NVME, **MAX_TWO_NODES)
+ROOMY = growth_case(PAIR, 6, **NVME)
 
 STORAGE_PAIRS = [
     (
@@ -52,7 +54,7 @@ STORAGE_PAIRS = [
         "Each node has room for 3 more memory modules, up to 192 GiB.",
         ROOMY,
         FULL,
-        growing(PAIR, 6, growth=0),
+        growth_case(PAIR, 6, growth=0),
     ),
     (ADVICE, "Each node has 8 free bays for more drives of the same type.", ROOMY, FULL),
     (
@@ -60,65 +62,66 @@ STORAGE_PAIRS = [
         "No PCIe lanes are left for the free bays: no NVMe drives can be added.",
         (
             PAIR,
-            growing(PAIR, 6, platform="am5-1u", **NVME)[1] | {"availability": {"rpo_minutes": 60, "disk_failures": 2}},
+            growth_case(PAIR, 6, platform="am5-1u", **NVME)[1]
+            | {"availability": {"rpo_minutes": 60, "disk_failures": 2}},
         ),
         ROOMY,
     ),
-    (ADVICE, "The memory slots are full: adding memory means adding nodes.", FULL, LAST, ROOMY),
-    (ADVICE, "The memory slots are full: adding memory means replacing the modules.", LAST, FULL),
-    (ADVICE, "The drive bays are full: adding capacity means adding nodes.", FULL, LAST, ROOMY),
-    (ADVICE, "The drive bays are full: adding capacity means replacing the drives.", LAST, FULL),
-    (ADVICE, "The storage system has * free bays.", growing("cluster-shared", **ARRAY), ROOMY),
+    (ADVICE, "The memory slots are full: adding memory means adding nodes.", FULL, FULL_AT_NODE_LIMIT, ROOMY),
+    (ADVICE, "The memory slots are full: adding memory means replacing the modules.", FULL_AT_NODE_LIMIT, FULL),
+    (ADVICE, "The drive bays are full: adding capacity means adding nodes.", FULL, FULL_AT_NODE_LIMIT, ROOMY),
+    (ADVICE, "The drive bays are full: adding capacity means replacing the drives.", FULL_AT_NODE_LIMIT, FULL),
+    (ADVICE, "The storage system has * free bays.", growth_case("cluster-shared", **ARRAY), ROOMY),
     (
         ADVICE,
         "The storage system’s bays are full: adding capacity means a second system.",
-        growing("cluster-shared", disk=5750, **ARRAY),
-        growing("cluster-shared", **ARRAY),
+        growth_case("cluster-shared", disk=5750, **ARRAY),
+        growth_case("cluster-shared", **ARRAY),
     ),
     (
         WARNING,
         "The storage plugin comes from the storage manufacturer, not from Proxmox: have it confirmed for each new "
         "Proxmox VE version. The design assumes Ethernet, with all nodes seeing the same disks.",
-        kept("plugin"),
-        kept("nfs"),
+        existing_storage_case("plugin"),
+        existing_storage_case("nfs"),
     ),
     (
         WARNING,
         "The existing storage does not support snapshots.",
-        kept("plugin", snapshots=False),
-        kept("plugin", live_migration=False),
+        existing_storage_case("plugin", snapshots=False),
+        existing_storage_case("plugin", live_migration=False),
     ),
     (
         WARNING,
         "It is not known whether the plugin supports live migration: ask the manufacturer.",
-        kept("plugin"),
-        kept("plugin", live_migration=True),
-        kept("nfs"),
+        existing_storage_case("plugin"),
+        existing_storage_case("plugin", live_migration=True),
+        existing_storage_case("nfs"),
     ),
     (
         ADVICE,
         "The plugin supports snapshots, as specified in the project.",
-        kept("plugin", snapshots=True),
-        kept("plugin"),
+        existing_storage_case("plugin", snapshots=True),
+        existing_storage_case("plugin"),
     ),
     (
         ADVICE,
         "A SAS enclosure without controllers is not a storage system*. A new one is included.",
-        kept("sas-enclosure"),
-        kept("sas"),
+        existing_storage_case("sas-enclosure"),
+        existing_storage_case("sas"),
     ),
     (
         ADVICE,
         "The storage system has two controllers: if one fails, the other takes over after a brief pause. All VMs "
         "depend on this one device, so it needs a support contract. Bays used: * of *.",
-        bought("iscsi"),
-        kept("iscsi"),
+        new_array_case("iscsi"),
+        existing_storage_case("iscsi"),
     ),
     (
         ADVICE,
         "The nodes are cabled directly to the storage system, which has ports for 4.",
-        bought("sas"),
-        bought("nfs"),
+        new_array_case("sas"),
+        new_array_case("nfs"),
     ),
     (
         WARNING,
@@ -138,19 +141,19 @@ STORAGE_PAIRS = [
         ADVICE,
         "Run a Ceph manager alongside each monitor: one is active, the others are on standby.",
         ("hci-ceph", {}),
-        kept("ceph"),
+        existing_storage_case("ceph"),
     ),
     (
         WARNING,
         "The QDevice runs on the backup server (TCP port 5403). Setup gives the cluster root access to it: remove "
         "that key afterwards. The QDevice must never run on a node or in a VM of this cluster.",
-        ("two-node-shared", VOTING),
+        ("two-node-shared", QDEVICE_ON_BACKUP),
         ("two-node-shared", {"backup": {"wanted": False, "qdevice": True}}),
     ),
     (
         ADVICE,
         "The backup server cannot provide the third vote here: it would be lost along with its site.",
-        ("stretch-ceph", {**STRETCHED, **VOTING}),
+        ("stretch-ceph", {**STRETCHED, **QDEVICE_ON_BACKUP}),
         ("stretch-ceph", STRETCHED),
     ),
     (
@@ -175,6 +178,6 @@ STORAGE_PAIRS = [
         ADVICE,
         "The SATA drives connect to the onboard controller, without a card: order its cables and set it to AHCI.",
         ("hci-ceph", {"preferences": {"drive": "ssd-sata-mu-1.92tb", "platform": "sr635-v3"}}),
-        kept("nfs"),
+        existing_storage_case("nfs"),
     ),
 ]

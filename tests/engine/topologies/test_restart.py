@@ -1,21 +1,19 @@
-"""How soon HA has restarted guests: 120 s until they are released, 60 s more for the HA
-master, 30 s of rounds, and 20 s for each start.
-"""
+"""HA restart time: 120 s until guests are released, 60 s for the HA master, 30 s of rounds, 20 s a start."""
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.engine.choice.choices import KINDS
+from tests.engine.choice.choices import SPECS_BY_TOPOLOGY
 from tests.engine.conftest import group, make_context, make_project
 from wizard.engine.topologies.restart import ha_restart_minutes, min_ha_restart_minutes
 from wizard.model.project import Topology
 
 
-def restarted(guests: int, nodes: int) -> int:
-    """Return the minutes after which the guests of a lost node of a Ceph cluster run again."""
+def restart_minutes(guests: int, nodes: int) -> int:
+    """Return the minutes until the guests of a failed Ceph node run again."""
     context = make_context(make_project(workload={"groups": [group(count=guests)], "years": 0}))
-    shape = next(shape for shape in KINDS[Topology.HCI_CEPH].shapes(context) if shape.nodes == nodes)
+    shape = next(shape for shape in SPECS_BY_TOPOLOGY[Topology.HCI_CEPH].shapes(context) if shape.nodes == nodes)
     minutes: int = ha_restart_minutes(shape, context).value(context.rules)
     return minutes
 
@@ -29,10 +27,10 @@ def restarted(guests: int, nodes: int) -> int:
     ],
 )
 def test_the_guests_of_a_lost_node_start_four_at_a_time(guests: int, minutes: int) -> None:
-    assert restarted(guests, 4) == minutes
+    assert restart_minutes(guests, 4) == minutes
 
 
 @given(st.integers(1, 3_000), st.integers(4, 9))
-def test_no_restart_is_shorter_than_the_least(guests: int, nodes: int) -> None:
-    least = min_ha_restart_minutes().value(make_context(make_project()).rules)
-    assert least == 4 <= restarted(guests, nodes)
+def test_no_restart_is_shorter_than_the_minimum(guests: int, nodes: int) -> None:
+    minimum = min_ha_restart_minutes().value(make_context(make_project()).rules)
+    assert minimum == 4 <= restart_minutes(guests, nodes)

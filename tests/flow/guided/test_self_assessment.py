@@ -1,4 +1,4 @@
-"""A self-assessment in one line, and what one could do without where the limit is not enough."""
+"""The one-line estimate of a self-assessment, and the concessions proposed when it is over budget."""
 
 from __future__ import annotations
 
@@ -31,8 +31,8 @@ from wizard.persistence.languages import language
 DAY = date(2026, 11, 22)
 
 
-def priced(total: str, currency: str = "EUR") -> Assessment:
-    """Return an assessment whose recommended design costs so much."""
+def assessment_with_total(total: str, currency: str = "EUR") -> Assessment:
+    """Return an assessment whose recommended design costs ``total``."""
     design = sample.design()
     return sample.assessment(replace(design, price=replace(design.price, total_net=Decimal(total), currency=currency)))
 
@@ -47,30 +47,32 @@ def priced(total: str, currency: str = "EUR") -> Assessment:
         ("0.00", 0, 0),
     ],
 )
-def test_a_range_has_two_digits_and_holds_the_share_to_both_sides(amount: str, low: int, high: int) -> None:
+def test_price_range_covers_the_tolerance_with_two_significant_digits(amount: str, low: int, high: int) -> None:
     assert price_range(Decimal(amount)) == PriceRange(low, high)
 
 
-def test_the_line_says_how_the_price_has_moved() -> None:
-    now = priced("100000.00")
-    said = str(running_estimate(now))
-    assert said.endswith("roughly 70,000 to 130,000 EUR")
+def test_running_estimate_states_how_the_price_changed() -> None:
+    current = assessment_with_total("100000.00")
+    estimate = str(running_estimate(current))
+    assert estimate.endswith("roughly 70,000 to 130,000 EUR")
     assert running_estimate(None) is None
-    assert str(running_estimate(now, priced("50000.00"))) == f"{said}, more than before"
-    assert str(running_estimate(now, priced("200000.00"))) == f"{said}, less than before"
-    # What the range cannot tell is no change, and another currency cannot be compared.
-    assert str(running_estimate(priced("75010.00"), priced("75000.00"))).endswith("52,000 to 98,000 EUR")
-    assert str(running_estimate(now, priced("50000.00", "CHF"))) == said
+    assert str(running_estimate(current, assessment_with_total("50000.00"))) == f"{estimate}, more than before"
+    assert str(running_estimate(current, assessment_with_total("200000.00"))) == f"{estimate}, less than before"
+    # A change too small to alter the range is not reported, and different currencies are not compared.
+    assert str(running_estimate(assessment_with_total("75010.00"), assessment_with_total("75000.00"))).endswith(
+        "52,000 to 98,000 EUR"
+    )
+    assert str(running_estimate(current, assessment_with_total("50000.00", "CHF"))) == estimate
 
 
-def test_what_one_can_do_without_is_tried_with_the_answers_that_one_knows() -> None:
+def test_each_concession_is_a_survey_answer_that_meets_the_budget() -> None:
     sizer = bundled_sizer()
 
     def size(project: Project) -> Assessment:
         return sizer.size(project, DAY)
 
     project = with_answer(with_default_applications(new_project(), ENGLISH), "budget.net", Decimal("40000.00"))
-    downtime = next(one for one in load_questionnaire().questions if one.id == "downtime")
+    downtime = next(question for question in load_questionnaire().questions if question.id == "downtime")
     project = answer_question(project, downtime, downtime.option_by_id("half-day"))
     assert is_over_budget(size(project))
     concessions = find_concessions(project, size).concessions
@@ -78,27 +80,29 @@ def test_what_one_can_do_without_is_tried_with_the_answers_that_one_knows() -> N
     for concession in concessions:
         assert concession.question.negotiable
         assert concession.option is not selected_option(concession.question, project)
-        eased = size(answer_question(project, concession.question, concession.option))
-        assert not is_over_budget(eased)
-        assert eased.best is not None
-        assert eased.best.design is not None
-        assert concession.band == price_range(eased.best.design.price.total_net)
+        relaxed = size(answer_question(project, concession.question, concession.option))
+        assert not is_over_budget(relaxed)
+        assert relaxed.best is not None
+        assert relaxed.best.design is not None
+        assert concession.band == price_range(relaxed.best.design.price.total_net)
 
 
-def judged(project: Project) -> Assessment:
-    """Price a project at 60,000, less 20,000 without a restart in time and less 10,000 with fewer years to last."""
+def fake_size(project: Project) -> Assessment:
+    """Price a project at 60,000, less 20,000 for a long downtime and 10,000 for a three-year horizon."""
     price = Decimal(60_000)
-    if selected_option(question("downtime"), project) == question("downtime").option_by_id("days"):
+    if selected_option(question_by_id("downtime"), project) == question_by_id("downtime").option_by_id("days"):
         price -= 20_000
-    if selected_option(question("years"), project) == question("years").option_by_id("3"):
+    if selected_option(question_by_id("years"), project) == question_by_id("years").option_by_id("3"):
         price -= 10_000
-    made = priced(str(price))
+    assessment = assessment_with_total(str(price))
     verdict = Verdict.OVER_BUDGET if project.budget.net is not None and price > project.budget.net else Verdict.FITS
-    return replace(made, topologies=tuple(replace(one, verdict=verdict) for one in made.topologies))
+    return replace(
+        assessment, topologies=tuple(replace(topology, verdict=verdict) for topology in assessment.topologies)
+    )
 
 
-def question(id: str) -> SurveyQuestion:
-    return next(one for one in load_questionnaire().questions if one.id == id)
+def question_by_id(question_id: str) -> SurveyQuestion:
+    return next(question for question in load_questionnaire().questions if question.id == question_id)
 
 
 @pytest.mark.parametrize(
@@ -109,14 +113,16 @@ def question(id: str) -> SurveyQuestion:
         (25_000, ["downtime", "years"], True, PriceRange(21_000, 39_000)),
     ],
 )
-def test_a_limit_that_is_too_low_is_never_left_without_a_way(
+def test_too_low_a_budget_always_yields_concessions(
     limit: int, answers: list[str], together: bool, least: PriceRange | None
 ) -> None:
     project = with_answer(with_default_applications(new_project(), ENGLISH), "budget.net", Decimal(limit))
-    for id, option in (("downtime", "half-day"), ("years", "5")):
-        project = answer_question(project, question(id), question(id).option_by_id(option))
-    found = find_concessions(project, judged)
-    assert ([concession.question.id for concession in found.concessions], found.together, found.lowest_band) == (
+    for question_id, option in (("downtime", "half-day"), ("years", "5")):
+        project = answer_question(
+            project, question_by_id(question_id), question_by_id(question_id).option_by_id(option)
+        )
+    result = find_concessions(project, fake_size)
+    assert ([concession.question.id for concession in result.concessions], result.together, result.lowest_band) == (
         answers,
         together,
         least,
@@ -135,7 +141,7 @@ def test_a_limit_that_is_too_low_is_never_left_without_a_way(
         (3 * 1440, "about 3 days"),
     ],
 )
-def test_a_time_is_said_as_long_as_it_is(minutes: int, words: str) -> None:
+def test_duration_is_approximated_in_a_suitable_unit(minutes: int, words: str) -> None:
     assert str(approximate_duration(minutes)) == words
 
 
@@ -148,11 +154,11 @@ def test_a_time_is_said_as_long_as_it_is(minutes: int, words: str) -> None:
         ("no", "100", "would also destroy the backups."),
     ],
 )
-def test_it_says_whether_a_backup_survives_a_fire(safety: str, line: str, said: str) -> None:
-    """A copy that the line does not carry is none, whatever was wished."""
+def test_consequences_state_whether_a_backup_survives_a_fire(safety: str, line: str, said: str) -> None:
+    """An off-site copy that the Internet connection cannot carry does not count, even if requested."""
     project = with_default_applications(new_project(), ENGLISH)
     for name, option in (("safety", safety), ("line", line)):
-        question = next(one for one in load_questionnaire().questions if one.id == name)
+        question = next(candidate for candidate in load_questionnaire().questions if candidate.id == name)
         project = answer_question(project, question, question.option_by_id(option))
     best = bundled_sizer().size(project, DAY).best
     assert best is not None
@@ -160,17 +166,17 @@ def test_it_says_whether_a_backup_survives_a_fire(safety: str, line: str, said: 
     assert said in " ".join(map(str, describe_consequences(best.design)))
 
 
-def test_a_question_that_was_passed_over_is_neither_answered_nor_unknown() -> None:
+def test_skipped_questions_exclude_answered_and_unknown_ones() -> None:
     project = new_project()
     first, second, *_ = load_questionnaire().questions
     assert skipped_questions(project)[:2] == [first, second]
     project = answer_question(
         answer_question(project, first, first.assumed_option, known=False), second, second.visible_options[1]
     )
-    assert [one.id for one in skipped_questions(project)][:1] == [load_questionnaire().questions[2].id]
+    assert [question.id for question in skipped_questions(project)][:1] == [load_questionnaire().questions[2].id]
 
 
-def test_a_size_as_it_is_sold() -> None:
+def test_sold_size_uses_decimal_units() -> None:
     assert ENGLISH.sold_size(1_890 * 10**9) == "1.9 TB"
     assert language("de").sold_size(2 * TB) == "2 TB"
     assert ENGLISH.sold_size(600 * 10**9) == "600 GB"

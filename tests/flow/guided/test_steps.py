@@ -1,4 +1,4 @@
-"""Steps and history without a window."""
+"""Wizard steps and undo history, without a GUI."""
 
 from __future__ import annotations
 
@@ -26,11 +26,11 @@ from wizard.model.project import GuestGroup, Keep, Project
 from wizard.model.text import Text
 from wizard.persistence.languages import language
 
-_BY_ID = {step.id: step for step in WIZARD_STEPS}
+_STEPS_BY_ID = {step.id: step for step in WIZARD_STEPS}
 
 
-def problems(step: StepId, project: Project) -> list[str]:
-    return [str(problem.text) for problem in _BY_ID[step].problems(project, None)]
+def problem_texts(step: StepId, project: Project) -> list[str]:
+    return [str(problem.text) for problem in _STEPS_BY_ID[step].problems(project, None)]
 
 
 def test_nine_steps_edit_every_part_of_the_project_once() -> None:
@@ -41,23 +41,25 @@ def test_nine_steps_edit_every_part_of_the_project_once() -> None:
     assert step_for_field("workload.groups.3.memory: too small") is StepId.WORKLOAD
 
 
-def test_subtitles_say_the_figure_of_a_step() -> None:
+def test_subtitles_show_the_key_figure_of_each_step() -> None:
     project = sample.project()
-    made = sample.assessment(sample.design())
-    words = {step.id: str(step.subtitle(project, made)) for step in WIZARD_STEPS}
-    assert words[StepId.WORKLOAD] == "255 VMs"
-    assert words[StepId.SITES] == "3 sites"
-    assert words[StepId.STORAGE] == "40 TiB existing"
-    assert words[StepId.BACKUP] == "14 d, 8 w, 12 m"
-    assert words[StepId.BUDGET] == "150,000.00 EUR"
-    assert words[StepId.RECOMMENDATION] == "Hyper-converged Ceph"
-    subtitle = _BY_ID[StepId.BUDGET].subtitle(project, made)
+    assessment = sample.assessment(sample.design())
+    subtitles = {step.id: str(step.subtitle(project, assessment)) for step in WIZARD_STEPS}
+    assert subtitles[StepId.WORKLOAD] == "255 VMs"
+    assert subtitles[StepId.SITES] == "3 sites"
+    assert subtitles[StepId.STORAGE] == "40 TiB existing"
+    assert subtitles[StepId.BACKUP] == "14 d, 8 w, 12 m"
+    assert subtitles[StepId.BUDGET] == "150,000.00 EUR"
+    assert subtitles[StepId.RECOMMENDATION] == "Hyper-converged Ceph"
+    subtitle = _STEPS_BY_ID[StepId.BUDGET].subtitle(project, assessment)
     assert subtitle is not None
     assert subtitle.render(language("de")) == "150.000,00 EUR"
 
 
-def test_a_new_project_lacks_guests_and_nothing_else_blocks() -> None:
-    blocking = [p.field for step in WIZARD_STEPS for p in step.problems(new_project(), None) if p.blocking]
+def test_only_missing_guests_block_a_new_project() -> None:
+    blocking = [
+        problem.field for step in WIZARD_STEPS for problem in step.problems(new_project(), None) if problem.blocking
+    ]
     assert blocking == ["workload.groups"]
     assert new_project("de").customer.language == "de"
 
@@ -75,20 +77,20 @@ def test_a_new_project_lacks_guests_and_nothing_else_blocks() -> None:
     ],
 )
 def test_problems_name_their_field(step: StepId, path: str, value: object, good: object, words: str) -> None:
-    assert words in problems(step, with_answer(sample.project(), path, value))
-    assert words not in problems(step, with_answer(sample.project(), path, good))
+    assert words in problem_texts(step, with_answer(sample.project(), path, value))
+    assert words not in problem_texts(step, with_answer(sample.project(), path, good))
     assert step_for_field(path) is step
 
 
-def test_a_single_place_needs_no_link() -> None:
-    alone = remove_sites(sample.project(), {1})  # a data site and a witness
-    assert problems(StepId.SITES, with_answer(alone, "site_links", ())) == []
+def test_a_single_data_site_needs_no_link() -> None:
+    single_site = remove_sites(sample.project(), {1})  # a data site and a witness
+    assert problem_texts(StepId.SITES, with_answer(single_site, "site_links", ())) == []
 
 
-def test_a_witness_holds_no_guests() -> None:
+def test_a_witness_site_cannot_host_guests() -> None:
     witness = remove_sites(sample.project(), {0, 1})
-    assert problems(StepId.SITES, witness) == ["Sites: none can host VMs"]
-    assert problems(StepId.SITES, remove_sites(witness, {0})) == [], "one place needs no row"
+    assert problem_texts(StepId.SITES, witness) == ["Sites: none can host VMs"]
+    assert problem_texts(StepId.SITES, remove_sites(witness, {0})) == [], "one place needs no row"
 
 
 @pytest.mark.parametrize(
@@ -114,28 +116,34 @@ def test_subtitles_follow_the_answers(step: StepId, changes: dict[str, object], 
     project = sample.project()
     for path, value in changes.items():
         project = with_answer(project, path, value)
-    subtitle = _BY_ID[step].subtitle(project, None)
+    subtitle = _STEPS_BY_ID[step].subtitle(project, None)
     assert (None if subtitle is None else str(subtitle)) == words
 
 
-def test_loss_of_a_site_needs_sites() -> None:
+def test_surviving_site_loss_needs_two_data_sites_and_a_witness() -> None:
     project = with_answer(sample.project(), "availability.survive_site_loss", True)
-    assert problems(StepId.AVAILABILITY, project) == []
+    assert problem_texts(StepId.AVAILABILITY, project) == []
     without_witness = remove_sites(project, {2})
-    assert problems(StepId.AVAILABILITY, without_witness) == ["Site failure: no third site for the witness"]
-    one = remove_sites(project, {1})
-    assert problems(StepId.AVAILABILITY, one) == ["Site failure: requires two data sites, found 1"]
-    assert one.site_links == ()
+    assert problem_texts(StepId.AVAILABILITY, without_witness) == ["Site failure: no third site for the witness"]
+    single_site = remove_sites(project, {1})
+    assert problem_texts(StepId.AVAILABILITY, single_site) == ["Site failure: requires two data sites, found 1"]
+    assert single_site.site_links == ()
 
 
-def test_the_recommendation_says_what_the_budget_lacks() -> None:
-    made = sample.assessment(sample.design())
-    best = replace(made.best, verdict=Verdict.OVER_BUDGET, missing_net=Decimal("5837.04"))
-    over = replace(made, topologies=tuple(best if judged.id is best.id else judged for judged in made.topologies))
-    step = _BY_ID[StepId.RECOMMENDATION]
-    assert [str(p.text) for p in step.problems(sample.project(), over)] == ["Budget: 5,837.04 EUR short"]
-    none = replace(made, recommended=None)
-    assert [str(p.text) for p in step.problems(sample.project(), none)] == ["Topology: none meets every requirement"]
+def test_recommendation_step_reports_the_budget_shortfall() -> None:
+    assessment = sample.assessment(sample.design())
+    best = replace(assessment.best, verdict=Verdict.OVER_BUDGET, missing_net=Decimal("5837.04"))
+    over_budget = replace(
+        assessment, topologies=tuple(best if topology.id is best.id else topology for topology in assessment.topologies)
+    )
+    step = _STEPS_BY_ID[StepId.RECOMMENDATION]
+    assert [str(problem.text) for problem in step.problems(sample.project(), over_budget)] == [
+        "Budget: 5,837.04 EUR short"
+    ]
+    no_recommendation = replace(assessment, recommended=None)
+    assert [str(problem.text) for problem in step.problems(sample.project(), no_recommendation)] == [
+        "Topology: none meets every requirement"
+    ]
 
 
 def test_answers_are_read_and_replaced_by_path() -> None:
@@ -147,7 +155,7 @@ def test_answers_are_read_and_replaced_by_path() -> None:
     assert not is_answered(project, "availability.ha")
     project = with_answer(project, "backup.keep.daily", 14)
     assert get_answer(project, "backup.keep.daily") == 14
-    # Taking back the last answer of a part is as if nobody had asked.
+    # Clearing the last answer of a section resets the section to unspecified.
     project = with_answer(with_answer(project, "availability.rpo_minutes", None), "backup.keep.daily", None)
     assert project == new_project()
     with pytest.raises(ValidationError):
@@ -169,12 +177,12 @@ def test_sites_are_renamed_with_links_and_guests() -> None:
 def test_totals_keep_unknown_iops_unknown() -> None:
     project = sample.project()
     assert workload_totals(project)["iops"] == 255 * 120
-    silent = tuple(validated_copy(group, iops=None) for group in project.workload.groups)
-    assert workload_totals(with_answer(project, "workload.groups", silent))["iops"] is None
+    without_iops = tuple(validated_copy(group, iops=None) for group in project.workload.groups)
+    assert workload_totals(with_answer(project, "workload.groups", without_iops))["iops"] is None
     assert used_share(1, 0) is None
 
 
-def test_history_joins_edits_of_one_field_until_it_is_left() -> None:
+def test_history_merges_edits_of_one_field_until_the_step_is_sealed() -> None:
     history = UndoHistory(new_project())
     for text in ("M", "Mu", "Mus"):
         assert history.record_change(with_answer(history.value, "title", text), Text("Title"), "title")
@@ -196,7 +204,7 @@ def test_history_joins_edits_of_one_field_until_it_is_left() -> None:
     assert not history.redo()
 
 
-def test_history_forgets_an_edit_that_was_typed_back() -> None:
+def test_history_drops_an_edit_that_restores_the_original_value() -> None:
     history = UndoHistory(new_project())
     history.record_change(with_answer(history.value, "title", "M"), Text("Title"), "title")
     history.record_change(with_answer(history.value, "title", None), Text("Title"), "title")
@@ -204,7 +212,7 @@ def test_history_forgets_an_edit_that_was_typed_back() -> None:
     assert history.undo_name is None
 
 
-def test_a_new_edit_ends_the_redo() -> None:
+def test_a_new_edit_clears_the_redo_stack() -> None:
     history = UndoHistory(new_project())
     history.record_change(with_answer(history.value, "title", "A"), Text("Title"), None)
     history.undo()

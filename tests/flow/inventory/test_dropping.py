@@ -1,4 +1,4 @@
-"""What is said of files before they are dropped: by what they hold, not by their names."""
+"""The drag-and-drop preview, which recognises files by their content instead of their names."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import xlsxwriter
 
 from wizard.flow.inventory.file_drop import preview_drop
 
-TEXTS = {
+TEXT_FILES = {
     "project.txt": '\ufeff {"format": "rackwright-project/1"}',
     "offer.txt": "%PDF-1.7 …",
     "guests.csv": "VM,Powerstate,CPUs,Memory\na,poweredOn,1,1024\n",
@@ -21,34 +21,34 @@ TEXTS = {
 }
 
 
-def old_workbook(words: list[str]) -> bytes:
-    """Return the beginning of a workbook of the old kind: after its first sector the record of its texts."""
-    texts = b"".join(struct.pack("<HB", len(word), 1) + word.encode("utf-16-le") for word in words)
-    body = struct.pack("<II", len(words), len(words)) + texts
+def legacy_xls_prefix(strings: list[str]) -> bytes:
+    """Return the start of a legacy XLS workbook: the header sector, then the shared string record."""
+    texts = b"".join(struct.pack("<HB", len(string), 1) + string.encode("utf-16-le") for string in strings)
+    body = struct.pack("<II", len(strings), len(strings)) + texts
     return bytes.fromhex("d0cf11e0a1b11ae1").ljust(512, b"\0") + struct.pack("<HH", 0xFC, len(body)) + body
 
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    home = tmp_path_factory.mktemp("dropped")
-    for name, text in TEXTS.items():
-        (home / name).write_text(text, encoding="utf-8")
-    for name, sheet, heads in (
+    directory = tmp_path_factory.mktemp("dropped")
+    for name, text in TEXT_FILES.items():
+        (directory / name).write_text(text, encoding="utf-8")
+    for name, sheet, headers in (
         ("guests.xlsx", "vInfo", ["VM"]),
         ("prices.xlsx", "List", ["Part", "List price"]),
         ("other.xlsx", "Other", ["a", "b"]),
     ):
-        with xlsxwriter.Workbook(home / name) as book:
-            book.add_worksheet(sheet).write_row(0, 0, heads)
-    for name, words in (
+        with xlsxwriter.Workbook(directory / name) as book:
+            book.add_worksheet(sheet).write_row(0, 0, headers)
+    for name, strings in (
         ("prices.xls", ["Dezember", "Artikelnr.", "EK-Preis €"]),
         ("guests.xls", ["VM", "CPUs", "Prices"]),
     ):
-        (home / name).write_bytes(old_workbook(words))
-    (home / "export").mkdir()
-    (home / "export" / "RVTools_tabvInfo.CSV").write_text("VM")
-    (home / "empty").mkdir()
-    return home
+        (directory / name).write_bytes(legacy_xls_prefix(strings))
+    (directory / "export").mkdir()
+    (directory / "export" / "RVTools_tabvInfo.CSV").write_text("VM")
+    (directory / "empty").mkdir()
+    return directory
 
 
 @pytest.mark.parametrize(
@@ -77,9 +77,9 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
         ("", "inventory", None),
     ],
 )
-def test_files_are_known_by_what_they_hold(folder: Path, names: str, action: str, title: str | None) -> None:
-    found = preview_drop([folder / name for name in names.split()], at_start=False)
-    assert (found.action, str(found.title), found.acceptable) == (
+def test_files_are_recognised_by_their_content(folder: Path, names: str, action: str, title: str | None) -> None:
+    preview = preview_drop([folder / name for name in names.split()], at_start=False)
+    assert (preview.action, str(preview.title), preview.acceptable) == (
         action,
         title or "This cannot be imported",
         title is not None,
@@ -99,10 +99,12 @@ def test_files_are_known_by_what_they_hold(folder: Path, names: str, action: str
         (False, 0, "The VMs from guests.csv will be added to this project. You can undo this."),
     ],
 )
-def test_guests_that_are_there_already_are_asked_about(folder: Path, at_start: bool, guests: int, words: str) -> None:
+def test_preview_explains_how_existing_guests_are_handled(
+    folder: Path, at_start: bool, guests: int, words: str
+) -> None:
     assert str(preview_drop([folder / "guests.csv"], at_start=at_start, guests=guests).text) == words
 
 
 def test_a_requirement_list_needs_a_project(folder: Path) -> None:
-    found = preview_drop([folder / "asked.csv"], at_start=True)
-    assert (str(found.title), found.acceptable) == ("Open the project first", False)
+    preview = preview_drop([folder / "asked.csv"], at_start=True)
+    assert (str(preview.title), preview.acceptable) == ("Open the project first", False)

@@ -1,4 +1,4 @@
-"""Sums instead of a list of guests: taken again they replace what they gave, and are read back as they were said."""
+"""Totals instead of a guest list: new totals replace the previous ones and are read back as entered."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ ENGLISH, GERMAN = language("en"), language("de")
 TIB = 1024 * GIB
 
 
-def test_sums_that_are_taken_again_replace_those_before() -> None:
+def test_new_totals_replace_the_previous_ones() -> None:
     project = with_totals(new_project("en"), WorkloadTotals(guests=14, disk=2 * TIB), ENGLISH)
-    again = with_totals(project, WorkloadTotals(guests=10), GERMAN)
-    assert [group.count for group in again.workload.groups] == [10]
+    updated = with_totals(project, WorkloadTotals(guests=10), GERMAN)
+    assert [group.count for group in updated.workload.groups] == [10]
 
 
 @pytest.mark.parametrize(
@@ -31,7 +31,7 @@ def test_sums_that_are_taken_again_replace_those_before() -> None:
         WorkloadTotals(),
     ],
 )
-def test_sums_are_read_back_as_they_were_said(said: WorkloadTotals) -> None:
+def test_totals_are_read_back_as_entered(said: WorkloadTotals) -> None:
     project = new_project("en")
     if said.guests:
         project = with_totals(project, said, ENGLISH)

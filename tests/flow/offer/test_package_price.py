@@ -1,4 +1,4 @@
-"""At a package price no file of the customer holds the price of a line; the same offer without it is the check."""
+"""With a package price, no customer file contains a line price; an itemised offer is the control."""
 
 import re
 from dataclasses import replace
@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.documents.helpers import cells
-from tests.documents.office import recalculated
-from tests.flow.offer.test_leaks import DAY, numbers, opened
-from tests.purchases import bought
+from tests.documents.helpers import workbook_cells
+from tests.documents.office import recalculate_workbook
+from tests.flow.offer.test_leaks import DAY, amount_spellings, extract_all_texts
+from tests.purchases import with_purchase_prices
 from wizard.documents.package_price import apply_package_price
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
@@ -24,10 +24,10 @@ from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.projects import read_project
 from wizard.persistence.rulebook import bundled_rulebook
 
-SIZER = Sizer(bought(bundled_catalogue(), 7), bundled_rulebook())
+SIZER = Sizer(with_purchase_prices(bundled_catalogue(), 7), bundled_rulebook())
 
 
-def sent(name, *, package):
+def build_sent_offer(name, *, package):
     project = read_project(Path(f"templates/examples/{name}.json"))
     project = positions.add_position(project, "Work", unit_net=Decimal("1234.57"))
     project = positions.add_position(project, "Care", unit_net=Decimal("765.43"), per="year")
@@ -37,35 +37,40 @@ def sent(name, *, package):
     return with_sent_revision(offer, freeze_revision(project, offer, ENGLISH))
 
 
-def prices_in(offer, kind):
+def find_line_prices(offer, kind):
     lines = (*offer.lines, *(offer.expansion.parts if offer.expansion else ()))
-    # Small numbers are places on a page too, and the sum of the sized parts is no secret where it has one line.
-    amounts = {one for line in lines for one in (line.unit_net, line.net) if one > 900}
+    # Small numbers also occur as page coordinates, and the total of the sized parts is public even if it equals a
+    # single line.
+    amounts = {amount for line in lines for amount in (line.unit_net, line.net) if amount > 900}
     designs = (offer.sized, *(site.design for site in getattr(offer.sized, "per_site", ())))
-    amounts -= {one for design in designs for one in (design.price.once_net, design.price.per_year_net)}
+    amounts -= {amount for design in designs for amount in (design.price.once_net, design.price.per_year_net)}
     if offer.expansion:
         amounts -= {offer.expansion.sum("once"), offer.expansion.sum("year")}
-    text = " ".join(opened(kind, file_content(offer, kind, ENGLISH, paper=Paper("complete"))))
-    return {one for one in numbers(*amounts) if one in text and re.search(rf"(?<!\d){re.escape(one)}(?!\d)", text)}
+    text = " ".join(extract_all_texts(kind, file_content(offer, kind, ENGLISH, paper=Paper("complete"))))
+    return {
+        spelling
+        for spelling in amount_spellings(*amounts)
+        if spelling in text and re.search(rf"(?<!\d){re.escape(spelling)}(?!\d)", text)
+    }
 
 
 @pytest.mark.parametrize("name", ["small-company-ha", "server-check", "fleet"])
-def test_no_file_holds_the_price_of_a_line(name):
-    offer = sent(name, package=True)
+def test_no_file_contains_a_line_price(name):
+    offer = build_sent_offer(name, package=True)
     for kind in FILE_KINDS:
-        assert prices_in(offer, kind) == set(), kind
+        assert find_line_prices(offer, kind) == set(), kind
 
 
-def test_the_search_finds_them_otherwise():
-    offer = sent("server-check", package=False)
-    assert all(prices_in(offer, kind) for kind in ("xlsx", "json", "pdf"))
+def test_line_prices_are_detected_without_a_package_price():
+    offer = build_sent_offer("server-check", package=False)
+    assert all(find_line_prices(offer, kind) for kind in ("xlsx", "json", "pdf"))
 
 
 def test_the_vendor_keeps_the_prices_and_the_costs_stay_the_same(tmp_path):
-    offer = sent("small-company-ha", package=True)
+    offer = build_sent_offer("small-company-ha", package=True)
     assert not apply_package_price(replace(offer, view="internal")).packaged
-    assert all(one.unit_net for one in offer.project.revisions[-1].positions)
+    assert all(position.unit_net for position in offer.project.revisions[-1].positions)
     assert apply_package_price(offer).costs.total == offer.costs.total
     content, sheet = file_content(offer, "xlsx", ENGLISH), "Cost over the years"
-    stored, again = cells(content)[sheet], cells(recalculated(content, tmp_path))[sheet]
-    assert again == pytest.approx(stored)
+    stored, recomputed = workbook_cells(content)[sheet], workbook_cells(recalculate_workbook(content, tmp_path))[sheet]
+    assert recomputed == pytest.approx(stored)

@@ -1,4 +1,4 @@
-"""Positions of an offer: edits that survive a resizing, kinds that count or not, prices, discounts, margins."""
+"""Offer positions: edits that survive resizing, position kinds, prices, discounts and margins."""
 
 from datetime import date
 from decimal import Decimal
@@ -19,35 +19,35 @@ from wizard.persistence.projects import read_project, write_project
 DAY = date(2026, 11, 22)
 PROJECT = read_project(Path("templates/examples/small-company-ha.json"))
 SIZER = bundled_sizer()
-SIZED = SIZER.size(PROJECT, DAY)
+ASSESSMENT = SIZER.size(PROJECT, DAY)
 D = Decimal
 
 
-def offered(project, view="internal", assessment=SIZED):
+def build_offer_for(project, view="internal", assessment=ASSESSMENT):
     return make_offer(project, assessment, on=DAY, view=view)
 
 
-def line(offer, key):
-    return next(one for one in offer.lines if one.key == key)
+def line_by_key(offer, key):
+    return next(line for line in offer.lines if line.key == key)
 
 
-PLAIN = offered(PROJECT)
-MEMORY = next(one for one in PLAIN.lines if one.key.startswith("nodes/") and one.quantity > 1)
+PLAIN_OFFER = build_offer_for(PROJECT)
+MEMORY_LINE = next(line for line in PLAIN_OFFER.lines if line.key.startswith("nodes/") and line.quantity > 1)
 
 
 def test_without_edits_the_offer_is_the_sized_bill():
-    assert PLAIN.as_sized
-    assert [one.position for one in PLAIN.lines] == [one.position for one in PLAIN.design.bill]
-    assert [one.net for one in PLAIN.lines] == [one.net for one in PLAIN.design.bill]
-    assert (PLAIN.once_net, PLAIN.per_year_net, PLAIN.total_net) == (
-        PLAIN.design.price.once_net,
-        PLAIN.design.price.per_year_net,
-        PLAIN.design.price.total_net,
+    assert PLAIN_OFFER.as_sized
+    assert [line.position for line in PLAIN_OFFER.lines] == [line.position for line in PLAIN_OFFER.design.bill]
+    assert [line.net for line in PLAIN_OFFER.lines] == [line.net for line in PLAIN_OFFER.design.bill]
+    assert (PLAIN_OFFER.once_net, PLAIN_OFFER.per_year_net, PLAIN_OFFER.total_net) == (
+        PLAIN_OFFER.design.price.once_net,
+        PLAIN_OFFER.design.price.per_year_net,
+        PLAIN_OFFER.design.price.total_net,
     )
-    assert len({one.key for one in PLAIN.lines}) == len(PLAIN.lines)
+    assert len({line.key for line in PLAIN_OFFER.lines}) == len(PLAIN_OFFER.lines)
 
 
-def test_the_headings_begin_with_those_of_the_sizing():
+def test_offer_groups_begin_with_the_bill_groups():
     from wizard.engine.bill import BILL_GROUP_ORDER
 
     assert OFFER_GROUPS[: len(BILL_GROUP_ORDER)] == BILL_GROUP_ORDER
@@ -56,56 +56,62 @@ def test_the_headings_begin_with_those_of_the_sizing():
 def test_an_edit_changes_the_offer_and_is_undone_as_a_step():
     history = UndoHistory(PROJECT)
     changed = positions.change_position(
-        PROJECT, MEMORY, quantity=D(5), text="Vorgabe <des> Kunden & Co", discount_percent=D(10)
+        PROJECT, MEMORY_LINE, quantity=D(5), text="Vorgabe <des> Kunden & Co", discount_percent=D(10)
     )
     history.record_change(changed, Text("Position"))
-    after = line(offered(history.value), MEMORY.key)
+    after = line_by_key(build_offer_for(history.value), MEMORY_LINE.key)
     assert after.quantity == 5
     assert str(after.text) == "Vorgabe <des> Kunden & Co"
-    assert after.unit_net == (MEMORY.unit_net * D("0.9")).quantize(D("0.01"))
-    assert after.list_net == MEMORY.unit_net
+    assert after.unit_net == (MEMORY_LINE.unit_net * D("0.9")).quantize(D("0.01"))
+    assert after.list_net == MEMORY_LINE.unit_net
     assert after.net == 5 * after.unit_net
     history.undo()
-    assert offered(history.value) == PLAIN
+    assert build_offer_for(history.value) == PLAIN_OFFER
 
 
-def test_the_last_change_taken_back_leaves_no_edit():
-    changed = positions.change_position(PROJECT, MEMORY, quantity=D(5), kind="optional")
-    changed = positions.change_position(changed, line(offered(changed), MEMORY.key), quantity=None, kind=None)
+def test_clearing_all_changes_of_a_line_removes_its_edit():
+    changed = positions.change_position(PROJECT, MEMORY_LINE, quantity=D(5), kind="optional")
+    changed = positions.change_position(
+        changed, line_by_key(build_offer_for(changed), MEMORY_LINE.key), quantity=None, kind=None
+    )
     assert changed.offer.edits == ()
     assert changed.offer == PROJECT.offer
 
 
-def test_the_last_change_of_a_heading_taken_back_leaves_none():
+def test_clearing_all_changes_of_a_group_removes_its_edit():
     changed = positions.change_group(PROJECT, "nodes", discount_percent=D(5), title="Machines")
     changed = positions.change_group(changed, "nodes", discount_percent=None)
-    assert [(one.group, one.title, one.discount_percent) for one in changed.offer.groups] == [
+    assert [(group.group, group.title, group.discount_percent) for group in changed.offer.groups] == [
         ("nodes", "Machines", None)
     ]
     assert positions.change_group(changed, "nodes", title=None).offer == PROJECT.offer
 
 
-def test_a_resizing_keeps_the_edit_and_says_what_no_longer_fits(tmp_path):
-    changed = positions.change_position(PROJECT, MEMORY, quantity=D(99))
+def test_resizing_keeps_the_edit_and_reports_the_mismatch(tmp_path):
+    changed = positions.change_position(PROJECT, MEMORY_LINE, quantity=D(99))
     write_project(changed, tmp_path / "p.json")
     changed = read_project(tmp_path / "p.json")
     bigger = changed.model_copy(
         update={
             "workload": changed.workload.model_copy(
-                update={"groups": tuple(g.model_copy(update={"count": g.count * 6}) for g in changed.workload.groups)}
+                update={
+                    "groups": tuple(
+                        group.model_copy(update={"count": group.count * 6}) for group in changed.workload.groups
+                    )
+                }
             )
         }
     )
-    again = offered(bigger, assessment=SIZER.size(bigger, DAY))
-    texts = [str(remark.text) for remark in again.remarks]
-    if any(one.key == MEMORY.key for one in again.lines):
-        assert line(again, MEMORY.key).quantity == 99
-        assert any(f"The sizing required {MEMORY.quantity} at the time" in text for text in texts)
+    resized_offer = build_offer_for(bigger, assessment=SIZER.size(bigger, DAY))
+    texts = [str(remark.text) for remark in resized_offer.remarks]
+    if any(line.key == MEMORY_LINE.key for line in resized_offer.lines):
+        assert line_by_key(resized_offer, MEMORY_LINE.key).quantity == 99
+        assert any(f"The sizing required {MEMORY_LINE.quantity} at the time" in text for text in texts)
     else:
         assert any("no longer part of the sizing" in text for text in texts)
 
 
-def test_what_counts_and_what_does_not():
+def test_position_kind_determines_whether_it_counts_towards_the_total():
     project = positions.add_position(PROJECT, "Installation", unit="day", quantity=D("2.5"), unit_net=D("980.00"))
     project = positions.add_position(
         project, "Training", group="training", kind="optional", unit="day", quantity=D(1), unit_net=D("1200.00")
@@ -125,11 +131,11 @@ def test_what_counts_and_what_does_not():
     project = positions.add_position(project, "Please note", kind="text")
     project = positions.add_position(project, "Travel", kind="lump-sum", quantity=D(3), unit_net=D("100.00"))
     project = positions.add_position(project, "Sum of the services", kind="subtotal")
-    offer = offered(project)
-    assert offer.once_net == PLAIN.once_net + D("2450.00") + D("300.00")
+    offer = build_offer_for(project)
+    assert offer.once_net == PLAIN_OFFER.once_net + D("2450.00") + D("300.00")
     assert offer.optional_once_net == D("1200.00")
     assert offer.with_options_net == offer.total_net + D("1200.00")
-    assert [one.position for one in offer.lines if one.group == "services"] == [
+    assert [line.position for line in offer.lines if line.group == "services"] == [
         "06.0010",
         "06.0020",
         "06.0030",
@@ -137,36 +143,36 @@ def test_what_counts_and_what_does_not():
         "06.0050",
         "06.0060",
     ]
-    assert line(offer, "own-4").base == "06.0010"
-    assert line(offer, "own-4").difference_net == D("-490.00")
-    assert (line(offer, "own-6").quantity, line(offer, "own-6").unit) == (D(1), "lump")
-    assert line(offer, "own-7").net == D("2750.00")
+    assert line_by_key(offer, "own-4").base == "06.0010"
+    assert line_by_key(offer, "own-4").difference_net == D("-490.00")
+    assert (line_by_key(offer, "own-6").quantity, line_by_key(offer, "own-6").unit) == (D(1), "lump")
+    assert line_by_key(offer, "own-7").net == D("2750.00")
     assert not offer.as_sized
 
 
-def test_words_and_prices_of_the_offer_leave_the_sizing_as_it_is():
+def test_offer_terms_do_not_affect_the_sizing():
     changed = positions.change_terms(PROJECT, discount_percent=D(5), vendor="Other")
-    assert SIZER.size(changed, DAY).fingerprint == SIZED.fingerprint
+    assert SIZER.size(changed, DAY).fingerprint == ASSESSMENT.fingerprint
 
 
-def test_a_position_stands_behind_another():
+def test_position_is_inserted_after_the_given_line():
     project = positions.add_position(PROJECT, "Second", unit_net=D(1))
-    project = positions.add_position(project, "First", unit_net=D(1), group="nodes", after=MEMORY.key)
-    lines = [one.key for one in offered(project).lines]
-    assert lines.index("own-2") == lines.index(MEMORY.key) + 1
+    project = positions.add_position(project, "First", unit_net=D(1), group="nodes", after=MEMORY_LINE.key)
+    keys = [line.key for line in build_offer_for(project).lines]
+    assert keys.index("own-2") == keys.index(MEMORY_LINE.key) + 1
 
 
-def test_discounts_of_line_heading_and_offer_with_two_rates_of_vat():
+def test_line_group_and_overall_discounts_with_two_vat_rates():
     project = positions.add_position(
         PROJECT, "Book", group="other", unit_net=D("33.33"), quantity=D(3), vat_percent=D(10), discount_percent=D(5)
     )
     project = positions.change_group(project, "nodes", discount_percent=D("7.5"))
     project = positions.change_terms(project, discount_percent=D(3))
-    offer = offered(project)
+    offer = build_offer_for(project)
     nodes = next(group for group in offer.groups if group.key == "nodes")
-    before = sum(one.net for one in nodes.lines)
+    before = sum(line.net for line in nodes.lines)
     assert nodes.once_net == before - (before * D("0.075")).quantize(D("0.01"), rounding="ROUND_HALF_UP")
-    assert line(offer, "own-1").unit_net == D("31.66")
+    assert line_by_key(offer, "own-1").unit_net == D("31.66")
     assert [vat.percent for vat in offer.vat_lines] == [D(10), offer.vat_lines[1].percent]
     assert offer.vat_lines[0].net == D("94.98") - D("2.85")
     assert offer.total_net == sum(vat.net for vat in offer.vat_lines) == offer.vat.net
@@ -174,48 +180,52 @@ def test_discounts_of_line_heading_and_offer_with_two_rates_of_vat():
     assert offer.vat.percent is None
 
 
-def test_prices_from_cost_and_the_floor_of_the_margin():
+def test_cost_plus_pricing_and_minimum_margin():
     cost = D("1000.00")
-    project = positions.change_position(PROJECT, MEMORY, purchase_net=cost, markup_percent=D(25))
-    assert line(offered(project), MEMORY.key).unit_net == D("1250.00")
-    project = positions.change_position(project, MEMORY, markup_percent=None, margin_percent=D(20))
-    assert line(offered(project), MEMORY.key).unit_net == D("1250.00")
+    project = positions.change_position(PROJECT, MEMORY_LINE, purchase_net=cost, markup_percent=D(25))
+    assert line_by_key(build_offer_for(project), MEMORY_LINE.key).unit_net == D("1250.00")
+    project = positions.change_position(project, MEMORY_LINE, markup_percent=None, margin_percent=D(20))
+    assert line_by_key(build_offer_for(project), MEMORY_LINE.key).unit_net == D("1250.00")
     project = positions.change_terms(project, mode="binding", margin_floor_percent=D(30))
-    offer = offered(project)
+    offer = build_offer_for(project)
     assert offer.costing.margin_percent == D("20.00")
-    assert offer.costing.unknown == len(PLAIN.lines) - 1
-    assert any(r.level == "blocker" and "below the minimum" in str(r.text) for r in offer.remarks)
-    excused = positions.change_terms(project, margin_reason="Zielkunde, genehmigt von der Geschäftsführung")
-    assert all("below the minimum" not in str(r.text) for r in offered(excused).remarks if r.level == "blocker")
+    assert offer.costing.unknown == len(PLAIN_OFFER.lines) - 1
+    assert any(remark.level == "blocker" and "below the minimum" in str(remark.text) for remark in offer.remarks)
+    justified = positions.change_terms(project, margin_reason="Zielkunde, genehmigt von der Geschäftsführung")
+    assert all(
+        "below the minimum" not in str(remark.text)
+        for remark in build_offer_for(justified).remarks
+        if remark.level == "blocker"
+    )
 
 
-def test_the_customers_offer_holds_nothing_of_the_vendor():
+def test_customer_offer_contains_no_vendor_secrets():
     project = positions.change_position(
-        PROJECT, MEMORY, purchase_net=D("7351.19"), markup_percent=D("17.31"), price_source="SecretDistributor"
+        PROJECT, MEMORY_LINE, purchase_net=D("7351.19"), markup_percent=D("17.31"), price_source="SecretDistributor"
     )
     project = positions.change_terms(project, margin_floor_percent=D("13.37"), margin_reason="secret reason")
-    theirs, ours = offered(project, "customer"), offered(project, "internal")
-    assert theirs.total_net == ours.total_net
-    assert theirs.costing is None
-    everything = repr(theirs)
+    customer_offer, internal_offer = build_offer_for(project, "customer"), build_offer_for(project, "internal")
+    assert customer_offer.total_net == internal_offer.total_net
+    assert customer_offer.costing is None
+    customer_repr = repr(customer_offer)
     for secret in ("7351.19", "17.31", "SecretDistributor", "13.37", "secret reason"):
-        assert secret in repr(ours)
-        assert secret not in everything
-    assert all(not one.price_source for one in theirs.lines)
-    again = make_offer(theirs.project, SIZED, on=DAY, view="customer")
-    assert again.total_net == theirs.total_net
+        assert secret in repr(internal_offer)
+        assert secret not in customer_repr
+    assert all(not line.price_source for line in customer_offer.lines)
+    rebuilt = make_offer(customer_offer.project, ASSESSMENT, on=DAY, view="customer")
+    assert rebuilt.total_net == customer_offer.total_net
 
 
-def test_discounts_can_stay_out_of_sight():
-    project = positions.change_position(PROJECT, MEMORY, discount_percent=D("12.34"))
+def test_discounts_can_be_hidden_from_the_customer():
+    project = positions.change_position(PROJECT, MEMORY_LINE, discount_percent=D("12.34"))
     project = positions.change_terms(project, show_discounts=False)
-    theirs = offered(project, "customer")
-    assert line(theirs, MEMORY.key).discount_percent is None
-    assert "12.34" not in repr(theirs)
-    assert make_offer(theirs.project, SIZED, on=DAY).total_net == theirs.total_net
+    customer_offer = build_offer_for(project, "customer")
+    assert line_by_key(customer_offer, MEMORY_LINE.key).discount_percent is None
+    assert "12.34" not in repr(customer_offer)
+    assert make_offer(customer_offer.project, ASSESSMENT, on=DAY).total_net == customer_offer.total_net
 
 
-def test_a_self_assessment_is_an_indication():
+def test_a_self_assessment_cannot_be_binding():
     with pytest.raises(InputFault, match="only be a budgetary quote"):
         positions.change_terms(PROJECT, self_assessment=True, mode="binding")
 
@@ -230,78 +240,86 @@ def test_a_self_assessment_is_an_indication():
         ({"colour": "red"}, "colour"),
     ],
 )
-def test_bad_values_are_named_and_change_nothing(changes, words):
+def test_invalid_values_are_rejected_with_a_specific_message(changes, words):
     with pytest.raises(InputFault, match=words):
-        positions.change_position(PROJECT, MEMORY, **changes)
+        positions.change_position(PROJECT, MEMORY_LINE, **changes)
 
 
 @pytest.mark.parametrize("name", ["<b>&</b>", '=1+1"', "🚀" * 50, "x" * 10_000])
-def test_any_text(name, tmp_path):
+def test_arbitrary_position_text_survives_saving(name, tmp_path):
     project = positions.add_position(PROJECT, name, unit_net=D(5), note=name)
     write_project(project, tmp_path / "p.json")
     assert read_project(tmp_path / "p.json") == project
-    assert str(line(offered(project), "own-1").text) == name
+    assert str(line_by_key(build_offer_for(project), "own-1").text) == name
 
 
 def test_services_come_in_the_customers_language():
     project = positions.add_service(PROJECT, 1, language("de"), quantity=D(3), unit_net=D("1100.00"))
-    assert str(line(offered(project), "own-1").text) == "Migration der VMs"
+    assert str(line_by_key(build_offer_for(project), "own-1").text) == "Migration der VMs"
 
 
-def test_another_currency_at_a_rate_of_a_day():
+def test_offer_is_converted_at_the_given_exchange_rate():
     project = positions.change_terms(
         PROJECT, currency={"code": "CHF", "rate": "0.9312", "date": "2026-11-20"}, mode="indication"
     )
-    offer = offered(project)
+    offer = build_offer_for(project)
     assert offer.currency == offer.assessment.currency == offer.design.price.currency == "CHF"
-    sized = line(PLAIN, MEMORY.key)
-    assert line(offer, MEMORY.key).unit_net == (sized.unit_net * D("0.9312")).quantize(D("0.01"), "ROUND_HALF_UP")
+    original = line_by_key(PLAIN_OFFER, MEMORY_LINE.key)
+    assert line_by_key(offer, MEMORY_LINE.key).unit_net == (original.unit_net * D("0.9312")).quantize(
+        D("0.01"), "ROUND_HALF_UP"
+    )
     assert offer.total_net == offer.design.price.total_net
 
 
 def test_reverse_charge_has_no_vat():
-    offer = offered(positions.change_terms(PROJECT, reverse_charge=True))
+    offer = build_offer_for(positions.change_terms(PROJECT, reverse_charge=True))
     assert offer.vat.vat == 0
     assert offer.vat.gross == offer.total_net
 
 
 def test_a_binding_offer_with_stale_or_indicative_prices_is_not_sendable():
     project = positions.change_terms(PROJECT, vendor="Haus & Co")
-    assert not offered(positions.change_terms(project, mode="binding")).sendable
-    assert offered(project).sendable
+    assert not build_offer_for(positions.change_terms(project, mode="binding")).sendable
+    assert build_offer_for(project).sendable
     late = make_offer(project, SIZER.size(project, date(2030, 1, 1)), on=date(2030, 1, 1))
     assert late.stale
     assert late.sendable, "an indication may be sent, and marks them"
     assert any("has expired" in str(remark.text) for remark in late.remarks)
 
 
-def test_the_offer_promises_no_longer_than_its_shortest_price_but_for_a_reason():
-    project = positions.change_position(PROJECT, MEMORY, valid_until=date(2026, 11, 25))
-    assert offered(project).valid_until == date(2026, 11, 25)
+def test_validity_ends_with_the_earliest_price_unless_a_reason_is_given():
+    project = positions.change_position(PROJECT, MEMORY_LINE, valid_until=date(2026, 11, 25))
+    assert build_offer_for(project).valid_until == date(2026, 11, 25)
     project = positions.change_terms(project, validity_reason="Rahmenvertrag 4711", valid_days=60)
-    offer = offered(project)
+    offer = build_offer_for(project)
     assert offer.valid_until == date(2027, 1, 21)
     assert any("Rahmenvertrag 4711" in str(remark.text) for remark in offer.remarks)
-    assert "Rahmenvertrag" not in repr(offered(project, "customer"))
+    assert "Rahmenvertrag" not in repr(build_offer_for(project, "customer"))
 
 
-def test_a_thousand_own_positions_take_no_time():
-    own = [
+def test_a_thousand_custom_positions_are_summed_and_numbered():
+    custom = [
         {"id": f"own-{n}", "text": f"Position {n}", "unit_net": "1.11", "quantity": 3, "group": "services"}
         for n in range(1000)
     ]
-    offer = offered(positions.replace_offer_lists(PROJECT, positions=tuple(own)))
-    assert offer.once_net == PLAIN.once_net + D("3330.00")
+    offer = build_offer_for(positions.replace_offer_lists(PROJECT, positions=tuple(custom)))
+    assert offer.once_net == PLAIN_OFFER.once_net + D("3330.00")
     assert offer.lines[-1].position == "06.10000"
 
 
-def test_a_position_beside_another_takes_its_heading_and_its_time():
-    care = next(one for one in PLAIN.lines if one.per == "year")
-    for kind, base, quantity in (("optional", None, None), ("alternative", care.key, care.quantity)):
-        own = positions.add_position_after(PROJECT, care, kind, language("de")).offer.positions[0]
-        assert (own.group, own.per, own.after, own.base, own.quantity) == (care.group, "year", care.key, base, quantity)
-    alone = positions.add_position_after(PROJECT, None, "alternative", language("de")).offer.positions[0]
-    assert (alone.text, alone.group, alone.per, alone.after, alone.base) == (
+def test_inserted_position_inherits_group_and_billing_period():
+    yearly_line = next(line for line in PLAIN_OFFER.lines if line.per == "year")
+    for kind, base, quantity in (("optional", None, None), ("alternative", yearly_line.key, yearly_line.quantity)):
+        added = positions.add_position_after(PROJECT, yearly_line, kind, language("de")).offer.positions[0]
+        assert (added.group, added.per, added.after, added.base, added.quantity) == (
+            yearly_line.group,
+            "year",
+            yearly_line.key,
+            base,
+            quantity,
+        )
+    standalone = positions.add_position_after(PROJECT, None, "alternative", language("de")).offer.positions[0]
+    assert (standalone.text, standalone.group, standalone.per, standalone.after, standalone.base) == (
         "Neue Alternative",
         "services",
         "once",

@@ -1,7 +1,7 @@
-"""What a part costs the vendor changes nothing that a customer gets, as long as the offered prices are the same.
+"""Purchase prices do not affect the customer's documents as long as the selling prices are the same.
 
-Two lists with other purchase prices, and markups or margins that lead to the same prices: all that documents are made
-of is then the same to the last figure, the variants and the next expansion included.
+Two price lists have different purchase prices, with markups or margins that give the same selling prices. All document
+data must then be identical, including the variants and the next expansion.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from functools import cache
 import pytest
 
 from tests.engine.conftest import group, make_project
-from tests.purchases import bought
+from tests.purchases import with_purchase_prices
 from wizard.documents.offer.document import offer_document
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
@@ -34,7 +34,7 @@ from wizard.persistence.rulebook import bundled_rulebook
 
 DAY = date(2026, 11, 22)
 D = Decimal
-HEADINGS = ("nodes", "network", "quorum", "backup", "subscriptions")
+GROUPS = ("nodes", "network", "quorum", "backup", "subscriptions")
 PROJECT = make_project(
     workload={"groups": [group(count=12)], "years": 3, "growth_percent_per_year": 20},
     backup={"wanted": True},
@@ -45,164 +45,172 @@ PROJECT = make_project(
 
 
 @cache
-def sizer(tenths, sold):
-    return Sizer(bought(bundled_catalogue(), tenths, sold=sold), bundled_rulebook())
+def sizer_with_costs(tenths, sold):
+    return Sizer(with_purchase_prices(bundled_catalogue(), tenths, sold=sold), bundled_rulebook())
 
 
-def whole(project, tool, **pricing):
+def price_whole_offer(project, sizer, **pricing):
     return positions.change_terms(project, **pricing)
 
 
-def by_heading(project, tool, **pricing):
-    for name in HEADINGS:
+def price_each_group(project, sizer, **pricing):
+    for name in GROUPS:
         project = positions.change_group(project, name, **pricing)
     return project
 
 
-def nodes_alone(project, tool, **pricing):
+def price_nodes_group(project, sizer, **pricing):
     return positions.change_group(project, "nodes", **pricing)
 
 
-def by_position(project, tool, **pricing):
-    for line in make_offer(project, tool.size(project, DAY), on=DAY).lines:
+def price_each_position(project, sizer, **pricing):
+    for line in make_offer(project, sizer.size(project, DAY), on=DAY).lines:
         project = positions.change_position(project, line, **pricing)
     return project
 
 
-def one_position(project, tool, **pricing):
-    line = make_offer(project, tool.size(project, DAY), on=DAY).lines[1]
+def price_one_position(project, sizer, **pricing):
+    line = make_offer(project, sizer.size(project, DAY), on=DAY).lines[1]
     return positions.change_position(project, line, discount_percent=D(3), **pricing)
 
 
-def offer_of(way, tenths, sold, *, explore=False, mode="indication", **pricing):
-    tool = sizer(tenths, sold)
-    project = way(positions.change_terms(PROJECT, mode=mode), tool, **pricing)
-    assessment = tool.size(project, DAY)
+def build_priced_offer(apply_pricing, tenths, sold, *, explore=False, mode="indication", **pricing):
+    sizer = sizer_with_costs(tenths, sold)
+    project = apply_pricing(positions.change_terms(PROJECT, mode=mode), sizer, **pricing)
+    assessment = sizer.size(project, DAY)
     if explore:
-        assessment = tool.explore(project, assessment)
-    return build_full_offer(project, assessment, tool.size, on=DAY)
+        assessment = sizer.explore(project, assessment)
+    return build_full_offer(project, assessment, sizer.size, on=DAY)
 
 
-def without_print(offer):
+def without_fingerprint(offer):
     return replace(offer, assessment=replace(offer.assessment, fingerprint=""), number="")
 
 
-ALONE, SOLD = False, True
+COST_ONLY, WITH_SELLING_PRICE = False, True
 
 
 @pytest.mark.parametrize(
     ("way", "sold"),
     [
-        (whole, ALONE),
-        (whole, SOLD),
-        (by_heading, ALONE),
-        (nodes_alone, SOLD),
-        (by_position, ALONE),
-        (by_position, SOLD),
-        (one_position, SOLD),
+        (price_whole_offer, COST_ONLY),
+        (price_whole_offer, WITH_SELLING_PRICE),
+        (price_each_group, COST_ONLY),
+        (price_nodes_group, WITH_SELLING_PRICE),
+        (price_each_position, COST_ONLY),
+        (price_each_position, WITH_SELLING_PRICE),
+        (price_one_position, WITH_SELLING_PRICE),
     ],
 )
-def test_what_a_part_costs_changes_nothing_for_the_customer(way, sold):
-    dear = offer_of(way, 8, sold, markup_percent=D(25))
-    cheap = offer_of(way, 4, sold, margin_percent=D(60))
-    assert without_print(dear) == without_print(cheap)
-    assert dear.total_net > 0
+def test_purchase_prices_do_not_affect_the_customer_offer(way, sold):
+    high_cost = build_priced_offer(way, 8, sold, markup_percent=D(25))
+    low_cost = build_priced_offer(way, 4, sold, margin_percent=D(60))
+    assert without_fingerprint(high_cost) == without_fingerprint(low_cost)
+    assert high_cost.total_net > 0
 
 
 @cache
-def explored():
-    """The same offer from two lists, with variants and what moves the price."""
+def explored_offers():
+    """Return the same offer from two price lists, with variants and price sensitivities."""
     return (
-        offer_of(whole, 8, ALONE, explore=True, markup_percent=D(25)),
-        offer_of(whole, 4, ALONE, explore=True, margin_percent=D(60)),
+        build_priced_offer(price_whole_offer, 8, COST_ONLY, explore=True, markup_percent=D(25)),
+        build_priced_offer(price_whole_offer, 4, COST_ONLY, explore=True, margin_percent=D(60)),
     )
 
 
-def test_variants_and_what_moves_the_price_tell_nothing_either():
-    dear, cheap = explored()
-    assert dear.assessment.exploration.variants
-    assert without_print(dear) == without_print(cheap)
+def test_variants_and_sensitivities_do_not_reveal_purchase_prices():
+    high_cost, low_cost = explored_offers()
+    assert high_cost.assessment.exploration.variants
+    assert without_fingerprint(high_cost) == without_fingerprint(low_cost)
 
 
-def test_parts_of_other_designs_that_nobody_has_priced_are_left_out():
-    tool = sizer(8, ALONE)
-    project = by_position(PROJECT, tool, markup_percent=D(25))
-    assessment = replace(tool.size(project, DAY), exploration=explored()[0].assessment.exploration)
-    ours, theirs = (make_offer(project, assessment, on=DAY, view=view) for view in ("internal", "customer"))
-    assert ours.assessment.exploration is not None
-    assert theirs.assessment.exploration is None
-    assert [str(one.text) for one in ours.remarks if "omit comparisons" in str(one.text)]
-    assert sum(one.design is not None for one in ours.assessment.topologies) > 1
-    assert [one.id for one in theirs.assessment.topologies if one.design is not None] == [theirs.topology]
+def test_customer_view_omits_designs_without_selling_prices():
+    sizer = sizer_with_costs(8, COST_ONLY)
+    project = price_each_position(PROJECT, sizer, markup_percent=D(25))
+    assessment = replace(sizer.size(project, DAY), exploration=explored_offers()[0].assessment.exploration)
+    internal_offer, customer_offer = (
+        make_offer(project, assessment, on=DAY, view=view) for view in ("internal", "customer")
+    )
+    assert internal_offer.assessment.exploration is not None
+    assert customer_offer.assessment.exploration is None
+    assert [str(remark.text) for remark in internal_offer.remarks if "omit comparisons" in str(remark.text)]
+    assert sum(topology.design is not None for topology in internal_offer.assessment.topologies) > 1
+    assert [topology.id for topology in customer_offer.assessment.topologies if topology.design is not None] == [
+        customer_offer.topology
+    ]
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
-def test_every_file_says_the_same(code):
-    """A PDF is its document with the project in it; a workbook is compared part by part."""
-    speech = language(code)
-    dear, cheap = (replace(one, assessment=replace(one.assessment, fingerprint="0" * 64)) for one in explored())
-    dear, cheap = (replace(one, number="AN-1") for one in (dear, cheap))
+def test_every_file_is_identical_for_both_price_lists(code):
+    """A PDF is compared through its document and embedded project, a workbook part by part."""
+    locale = language(code)
+    high_cost, low_cost = (
+        replace(offer, assessment=replace(offer.assessment, fingerprint="0" * 64)) for offer in explored_offers()
+    )
+    high_cost, low_cost = (replace(offer, number="AN-1") for offer in (high_cost, low_cost))
     for edition in ("complete", "offer", "annex", "self-assessment"):
-        assert offer_document(dear, speech, edition=edition) == offer_document(cheap, speech, edition=edition)
-    assert project_text(dear.project) == project_text(cheap.project)
+        assert offer_document(high_cost, locale, edition=edition) == offer_document(low_cost, locale, edition=edition)
+    assert project_text(high_cost.project) == project_text(low_cost.project)
     for kind in ("csv", "json"):
-        assert file_content(dear, kind, speech) == file_content(cheap, kind, speech)
-    assert parts_of(file_content(dear, "xlsx", speech)) == parts_of(file_content(cheap, "xlsx", speech))
+        assert file_content(high_cost, kind, locale) == file_content(low_cost, kind, locale)
+    assert zip_members(file_content(high_cost, "xlsx", locale)) == zip_members(file_content(low_cost, "xlsx", locale))
 
 
-def parts_of(content):
+def zip_members(content):
     with zipfile.ZipFile(io.BytesIO(content)) as package:
         return {name: package.read(name) for name in package.namelist()}
 
 
-def test_a_bid_says_the_same_and_nothing_of_a_budget(tmp_path):
-    listed = tmp_path / "list.csv"
-    with listed.open("w", newline="") as file:
+def test_bid_is_identical_for_both_price_lists_and_omits_the_budget(tmp_path):
+    list_path = tmp_path / "list.csv"
+    with list_path.open("w", newline="") as file:
         csv.writer(file).writerows([("Nr.", "Anforderung", "Erfüllt"), ("1", "Mindestens 2 Server", "")])
-    seen = []
+    offers = []
 
-    def run(work, progress):
-        seen.append(work.args[0])
+    def capture_offer(work, progress):
+        offers.append(work.args[0])
         return
 
     for tenths, pricing in ((8, {"markup_percent": D(25)}), (4, {"margin_percent": D(60)})):
-        tool = sizer(tenths, ALONE)
-        build_bid_bundle(whole(PROJECT, tool, **pricing), listed, tool.size, DAY, language("de"), run=run)
-    dear, cheap = seen
-    assert without_print(dear) == without_print(cheap)
-    assert dear.mode == "tender"
-    texts = repr(offer_document(dear, language("de")).blocks).casefold()
+        sizer = sizer_with_costs(tenths, COST_ONLY)
+        build_bid_bundle(
+            price_whole_offer(PROJECT, sizer, **pricing), list_path, sizer.size, DAY, language("de"), run=capture_offer
+        )
+    high_cost, low_cost = offers
+    assert without_fingerprint(high_cost) == without_fingerprint(low_cost)
+    assert high_cost.mode == "tender"
+    texts = repr(offer_document(high_cost, language("de")).blocks).casefold()
     assert "budget" not in texts
     assert "20.000,00" not in texts
 
 
-def said(project, tool, **terms):
-    """Return the customer's document of an offer above his budget, with what other answers would change."""
+def over_budget_document(project, sizer, **terms):
+    """Return the customer document of an over-budget offer, including the exploration, as a string."""
     project = positions.change_terms(project, markup_percent=D(25), **terms)
-    assessment = replace(tool.size(project, DAY), exploration=explored()[0].assessment.exploration)
+    assessment = replace(sizer.size(project, DAY), exploration=explored_offers()[0].assessment.exploration)
     assert assessment.best.missing_net > 0
     offer = make_offer(project, assessment, on=DAY)
     return repr(offer_document(offer, language("de"), edition="offer").blocks)
 
 
-def test_an_offer_speaks_of_the_budget_only_where_the_vendor_wants_it():
-    tool = sizer(8, ALONE)
-    silent = said(PROJECT, tool)
-    assert "Budget" not in silent
-    assert "20.000,00" not in silent
-    told = said(PROJECT, tool, show_budget=True)
-    assert "Keine Lösung hält das Budget ein" in told
-    assert "20.000,00" in told
-    assert "Budget" not in said(PROJECT, tool, show_budget=True, mode="tender")
+def test_offer_mentions_the_budget_only_if_enabled():
+    sizer = sizer_with_costs(8, COST_ONLY)
+    without_budget = over_budget_document(PROJECT, sizer)
+    assert "Budget" not in without_budget
+    assert "20.000,00" not in without_budget
+    with_budget = over_budget_document(PROJECT, sizer, show_budget=True)
+    assert "Keine Lösung hält das Budget ein" in with_budget
+    assert "20.000,00" in with_budget
+    assert "Budget" not in over_budget_document(PROJECT, sizer, show_budget=True, mode="tender")
 
 
-def test_the_project_in_a_sent_pdf_says_the_same():
-    def embedded(tenths, **pricing):
-        tool = sizer(tenths, ALONE)
+def test_project_embedded_in_a_sent_pdf_is_identical():
+    def embedded_project(tenths, **pricing):
+        sizer = sizer_with_costs(tenths, COST_ONLY)
         project = positions.change_terms(PROJECT, number="AN-1", **pricing)
-        offer = make_offer(project, tool.size(project, DAY), on=DAY)
+        offer = make_offer(project, sizer.size(project, DAY), on=DAY)
         sent = with_sent_revision(offer, freeze_revision(project, offer, language("en"))).project
         (revision,) = sent.revisions
         return project_text(sent.model_copy(update={"revisions": (revision.model_copy(update={"fingerprint": ""}),)}))
 
-    assert embedded(8, markup_percent=D(25)) == embedded(4, margin_percent=D(60))
+    assert embedded_project(8, markup_percent=D(25)) == embedded_project(4, margin_percent=D(60))

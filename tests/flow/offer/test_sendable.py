@@ -1,4 +1,4 @@
-"""What stands against sending an offer, and what it says to do about it."""
+"""The blockers that prevent sending an offer, and the fixes that they suggest."""
 
 from dataclasses import replace
 from datetime import date
@@ -18,11 +18,11 @@ from wizard.model.project import Project
 from wizard.model.text import ENGLISH
 
 D = Decimal
-WARNING = "These terms are an example. Replace them by your own before you send anything."
+EXAMPLE_TERMS_WARNING = "These terms are an example. Replace them by your own before you send anything."
 
 
-def priced(**price: object) -> object:
-    """An assessment with one part, of which this is known."""
+def single_part_assessment(**price: object) -> object:
+    """Return an assessment with a single bill line that has the given price fields."""
     design = sample.design(2)
     line = replace(
         design.bill[0],
@@ -37,52 +37,61 @@ def priced(**price: object) -> object:
     return replace(sample.assessment(replace(design, bill=(line,))), catalogue_indicative=False)
 
 
-SOLD = priced(unit_net=D(120), net=D(1200), list_net=D(120), purchase_net=D(100))
-AT_COST = priced(unit_net=D(100), net=D(1000), purchase_net=D(100), at_cost=True)
+SELLING_PRICE_ASSESSMENT = single_part_assessment(unit_net=D(120), net=D(1200), list_net=D(120), purchase_net=D(100))
+AT_COST_ASSESSMENT = single_part_assessment(unit_net=D(100), net=D(1000), purchase_net=D(100), at_cost=True)
 
 
-def project(**terms: object) -> Project:
+def binding_project_with(**terms: object) -> Project:
     return positions.change_terms(sample.project(), **{"vendor": "Beispiel GmbH", "mode": "binding", **terms})
 
 
-def offered(made: Project, assessment: object = SOLD, view: OfferView = "internal", **more: object) -> Offer:
-    return make_offer(made, assessment, on=sample.DAY, view=view, **more)  # type: ignore[arg-type]
+def build_single_part_offer(
+    project: Project, assessment: object = SELLING_PRICE_ASSESSMENT, view: OfferView = "internal", **options: object
+) -> Offer:
+    return make_offer(project, assessment, on=sample.DAY, view=view, **options)  # type: ignore[arg-type]
 
 
-def against(offer: Offer) -> str:
-    assert offer.sendable is not any(one.level == "blocker" for one in offer.remarks)
-    return " ".join(str(one.text) for one in offer.remarks if one.level == "blocker")
+def blocker_text(offer: Offer) -> str:
+    assert offer.sendable is not any(remark.level == "blocker" for remark in offer.remarks)
+    return " ".join(str(remark.text) for remark in offer.remarks if remark.level == "blocker")
 
 
-def test_a_whole_offer_may_go_out() -> None:
-    assert against(offered(project())) == ""
+def test_a_complete_offer_is_sendable() -> None:
+    assert blocker_text(build_single_part_offer(binding_project_with())) == ""
 
 
 def test_a_missing_company_blocks() -> None:
-    assert "enter it in the offer terms" in against(offered(project(vendor=" ")))
-    assert against(offered(project(vendor=None), usual=Particulars(vendor="Haus & Co"))) == ""
-    own = {"vendor": None, "mode": "indication", "self_assessment": True}
-    assert against(offered(project(**own))) == "", "who sizes for himself sells nothing"
+    assert "enter it in the offer terms" in blocker_text(build_single_part_offer(binding_project_with(vendor=" ")))
+    assert (
+        blocker_text(build_single_part_offer(binding_project_with(vendor=None), usual=Particulars(vendor="Haus & Co")))
+        == ""
+    )
+    self_assessment_terms = {"vendor": None, "mode": "indication", "self_assessment": True}
+    assert blocker_text(build_single_part_offer(binding_project_with(**self_assessment_terms))) == "", (
+        "who sizes for himself sells nothing"
+    )
 
 
 @pytest.mark.parametrize(
     "kept",
     [
-        WARNING,
+        EXAMPLE_TERMS_WARNING,
         "## Unsere Bedingungen\n\nDiese Bedingungen sind ein\u00a0Beispiel.\n\nZahlbar sofort.",
         "  **ERSETZEN Sie sie durch Ihre eigenen,\nbevor Sie etwas versenden.**",
         "Terms\n> Replace them by your own before\n> you send anything",
     ],
 )
 def test_example_terms_block_however_they_were_copied(kept: str) -> None:
-    assert "replace them with your own" in against(offered(project(), words=("Guten Tag", kept)))
-    noted = positions.add_position(project(), "Terms", kind="text", note=kept)
-    assert "replace them with your own" in against(offered(noted))
+    assert "replace them with your own" in blocker_text(
+        build_single_part_offer(binding_project_with(), words=("Guten Tag", kept))
+    )
+    noted = positions.add_position(binding_project_with(), "Terms", kind="text", note=kept)
+    assert "replace them with your own" in blocker_text(build_single_part_offer(noted))
 
 
-def test_terms_of_ones_own_do_not() -> None:
-    own = "This offer contains an example layout. We replace broken drives within a day."
-    assert against(offered(project(), words=(own,))) == ""
+def test_custom_terms_do_not_block() -> None:
+    custom_terms = "This offer contains an example layout. We replace broken drives within a day."
+    assert blocker_text(build_single_part_offer(binding_project_with(), words=(custom_terms,))) == ""
 
 
 @pytest.mark.parametrize(
@@ -96,34 +105,34 @@ def test_terms_of_ones_own_do_not() -> None:
     ],
 )
 def test_a_part_at_or_below_its_purchase_price_needs_a_reason(terms: dict[str, object]) -> None:
-    low = project(**terms)
-    assert "sold at or below its purchase price" in against(offered(low))
-    assert "A reason is missing from the costing" in against(offered(low, view="customer")), (
-        "in words that a customer may see"
-    )
-    assert against(offered(positions.change_terms(low, margin_reason="Zielkunde"))) == ""
+    underpriced = binding_project_with(**terms)
+    assert "sold at or below its purchase price" in blocker_text(build_single_part_offer(underpriced))
+    assert "A reason is missing from the costing" in blocker_text(
+        build_single_part_offer(underpriced, view="customer")
+    ), "in words that a customer may see"
+    assert blocker_text(build_single_part_offer(positions.change_terms(underpriced, margin_reason="Zielkunde"))) == ""
 
 
-def test_a_discount_that_leaves_a_margin_needs_none() -> None:
-    assert against(offered(project(discount_percent=D("16.6")))) == ""
+def test_a_discount_that_leaves_a_margin_needs_no_reason() -> None:
+    assert blocker_text(build_single_part_offer(binding_project_with(discount_percent=D("16.6")))) == ""
 
 
 @pytest.mark.parametrize("mode", ["indication", "binding"])
-def test_no_customer_gets_a_paper_at_purchase_prices(mode: str, tmp_path) -> None:  # type: ignore[no-untyped-def]
-    at_cost = project(mode=mode, margin_reason="any")
-    assert "Enter a markup or a margin" in against(offered(at_cost, AT_COST))
-    offer = offered(at_cost, AT_COST, "customer")
-    assert "enter a markup or a margin" in against(offer)
+def test_no_customer_document_is_written_at_purchase_prices(mode: str, tmp_path) -> None:  # type: ignore[no-untyped-def]
+    at_cost = binding_project_with(mode=mode, margin_reason="any")
+    assert "Enter a markup or a margin" in blocker_text(build_single_part_offer(at_cost, AT_COST_ASSESSMENT))
+    offer = build_single_part_offer(at_cost, AT_COST_ASSESSMENT, "customer")
+    assert "enter a markup or a margin" in blocker_text(offer)
     with pytest.raises(InputFault, match="only the purchase price is known"):
         write_quote(offer, tmp_path, ENGLISH)
     assert not list(tmp_path.iterdir())
-    sold = offered(positions.change_terms(at_cost, margin_percent=D(20)), AT_COST)
-    assert (against(sold), sold.once_net) == ("", D("1250.00"))
+    with_margin = build_single_part_offer(positions.change_terms(at_cost, margin_percent=D(20)), AT_COST_ASSESSMENT)
+    assert (blocker_text(with_margin), with_margin.once_net) == ("", D("1250.00"))
 
 
-def test_a_discount_does_not_make_a_selling_price() -> None:
-    less = project(mode="indication", edits=({"key": "nodes/srv-2u", "discount_percent": "5"},))
-    assert "Enter a markup or a margin" in against(offered(less, AT_COST))
+def test_a_discount_does_not_count_as_a_selling_price() -> None:
+    discounted = binding_project_with(mode="indication", edits=({"key": "nodes/srv-2u", "discount_percent": "5"},))
+    assert "Enter a markup or a margin" in blocker_text(build_single_part_offer(discounted, AT_COST_ASSESSMENT))
 
 
 @pytest.mark.parametrize(
@@ -133,12 +142,12 @@ def test_a_discount_does_not_make_a_selling_price() -> None:
         ({"mode": "tender", "binding_until": date(2026, 1, 1)}, sample.DAY),
         ({"mode": "tender"}, date(2026, 12, 22)),  # 30 days after 22 November
         ({"binding_until": date(2027, 6, 30), "valid_days": 8}, date(2026, 11, 30)),
-        ({"mode": "tender", "binding_until": date(2028, 1, 31)}, date(2027, 12, 31)),  # as long as its price
+        ({"mode": "tender", "binding_until": date(2028, 1, 31)}, date(2027, 12, 31)),  # price expires
         ({"mode": "tender", "binding_until": date(2028, 1, 31), "validity_reason": "any"}, date(2028, 1, 31)),
     ],
 )
-def test_an_offer_holds_as_long_as_the_tender_or_the_vendor_wants_and_its_prices_allow(terms, until) -> None:  # type: ignore[no-untyped-def]
-    offer = offered(project(**terms))
+def test_validity_follows_the_terms_and_is_capped_by_price_expiry(terms, until) -> None:  # type: ignore[no-untyped-def]
+    offer = build_single_part_offer(binding_project_with(**terms))
     assert offer.valid_until == until
     assert offer.validity_limited_by == ("srv-2u" if until == date(2027, 12, 31) else None)
 
@@ -151,9 +160,11 @@ def test_an_offer_holds_as_long_as_the_tender_or_the_vendor_wants_and_its_prices
         ({"groups": ({"group": "services", "discount_percent": 50},), "discount_percent": 10}, D(1080)),
     ],
 )
-def test_a_discount_lessens_the_margin_of_what_it_is_on(discounts: dict[str, object], sold: Decimal) -> None:
-    """Nobody knows what a service for 1,800.00 costs; 10 servers for 1,200.00 cost 1,000.00."""
+def test_a_discount_reduces_only_the_margin_of_the_discounted_lines(
+    discounts: dict[str, object], sold: Decimal
+) -> None:
+    """The 1,800.00 service has no purchase price; 10 servers sell for 1,200.00 and cost 1,000.00."""
     work = {"id": "work", "text": "Work", "unit_net": "1800.00"}
-    costing = offered(project(positions=(work,), **discounts)).costing
+    costing = build_single_part_offer(binding_project_with(positions=(work,), **discounts)).costing
     assert costing is not None
     assert (costing.net, costing.cost_net, costing.margin_net) == (sold, D(1000), sold - 1000)

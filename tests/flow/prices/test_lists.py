@@ -1,4 +1,4 @@
-"""Suppliers' lists: any separator, sheet or heading; every row checked; the mapping remembered."""
+"""Supplier price lists: any separator, sheet or header, validation of every row, and saved mappings."""
 
 from datetime import date
 from decimal import Decimal
@@ -21,7 +21,7 @@ from wizard.persistence.settings import FOLDER_VARIABLE, Settings, read_settings
 DAY = date(2026, 11, 22)
 CATALOGUE = bundled_catalogue()
 D = Decimal
-GERMAN = """Musterdistribution GmbH;;;;;;
+GERMAN_LIST = """Musterdistribution GmbH;;;;;;
 Preisliste Herbst;;;;;;
 ;;;;;;
 Artikelnummer;Bezeichnung;Listenpreis;Rabatt %;EK netto;Währung;gültig bis
@@ -40,14 +40,14 @@ x710-da2;NIC;"310,00";;;EUR;wann auch immer
 @pytest.fixture
 def german(tmp_path):
     path = tmp_path / "liste.csv"
-    path.write_bytes(GERMAN.encode("cp1252"))
+    path.write_bytes(GERMAN_LIST.encode("cp1252"))
     return path
 
 
-def test_every_row_is_taken_or_named(german):
-    made, report, mapping = import_price_list(german, CATALOGUE, DAY)
-    found = {(problem.row, problem.kind) for problem in report.problems}
-    assert found >= {
+def test_every_row_is_imported_or_reported(german):
+    catalogue, report, mapping = import_price_list(german, CATALOGUE, DAY)
+    problems = {(problem.row, problem.kind) for problem in report.problems}
+    assert problems >= {
         (6, "contradiction"),
         (7, "unknown-part"),
         (8, "missing-price"),
@@ -57,7 +57,7 @@ def test_every_row_is_taken_or_named(german):
         (12, "date"),
         (13, "unreadable"),
     }
-    cpu = made.parts["epyc-4245p"].price
+    cpu = catalogue.parts["epyc-4245p"].price
     assert (cpu.list_net, cpu.discount_percent, cpu.purchase_net, cpu.net) == (
         D("1234.50"),
         D("20.00"),
@@ -65,18 +65,18 @@ def test_every_row_is_taken_or_named(german):
         D("1234.50"),
     )
     assert (cpu.valid_until, cpu.confidence, cpu.source) == (date(2026, 12, 31), "A", "liste.csv")
-    assert made.parts["ram-udimm-48"].price.purchase_net == D("850.00")
-    kept = CATALOGUE.parts["am5-1u"].price
-    assert made.parts["am5-1u"].price == kept.model_copy(update={"indicative": True})
+    assert catalogue.parts["ram-udimm-48"].price.purchase_net == D("850.00")
+    original_price = CATALOGUE.parts["am5-1u"].price
+    assert catalogue.parts["am5-1u"].price == original_price.model_copy(update={"indicative": True})
     assert not cpu.indicative
-    assert next((one.row, one.id, one.before, one.after) for one in report.prices) == (
+    assert next((change.row, change.id, change.before, change.after) for change in report.prices) == (
         5,
         "epyc-4245p",
         CATALOGUE.parts["epyc-4245p"].price.net,
         D("1234.50"),
     )
     assert (report.rows, report.taken) == (9, 3)
-    assert not made.indicative
+    assert not catalogue.indicative
     assert mapping.columns["list"] == "Listenpreis"
     lines = list(price_report_lines(report, ENGLISH))
     assert lines[0].startswith("liste.csv: 9 rows, prices of 3 parts taken")
@@ -93,14 +93,16 @@ def test_a_workbook_with_typed_cells_and_a_markup(tmp_path):
         sheet.write_row(1, 0, ["4711", "=SUM(A1)", 100.10])
         sheet.write_datetime(1, 3, __import__("datetime").datetime(2026, 12, 24), day)
         sheet.write_row(2, 0, ["am5-1u", "🚀" * 200, 2000])
-    given = PriceMapping(columns={"part": "Their number"}, markup_percent=D("12.5"), aliases={"4711": "epyc-4245p"})
-    made, report, mapping = import_price_list(path, CATALOGUE, DAY, (), given)
-    price = made.parts["epyc-4245p"].price
+    initial_mapping = PriceMapping(
+        columns={"part": "Their number"}, markup_percent=D("12.5"), aliases={"4711": "epyc-4245p"}
+    )
+    catalogue, report, mapping = import_price_list(path, CATALOGUE, DAY, (), initial_mapping)
+    price = catalogue.parts["epyc-4245p"].price
     assert (price.purchase_net, price.net, price.valid_until) == (D("100.10"), D("112.61"), date(2026, 12, 24))
-    assert made.parts["am5-1u"].price.valid_until == date(2026, 12, 22), "30 days if not in the list"
+    assert catalogue.parts["am5-1u"].price.valid_until == date(2026, 12, 22), "30 days if not in the list"
     assert report.taken == 2
-    again, _, _ = import_price_list(path, CATALOGUE, DAY, (mapping,))
-    assert again == made, "the second list of this supplier needs no words"
+    reimported, _, _ = import_price_list(path, CATALOGUE, DAY, (mapping,))
+    assert reimported == catalogue, "the second list of this supplier needs no words"
 
 
 def test_the_mapping_is_kept_in_the_settings(german, monkeypatch, tmp_path):
@@ -110,29 +112,29 @@ def test_the_mapping_is_kept_in_the_settings(german, monkeypatch, tmp_path):
     assert read_settings().price_lists == (mapping,)
 
 
-def test_a_list_of_ones_own_makes_the_offer_bindable(german, tmp_path):
-    made, _, _ = import_price_list(german, CATALOGUE, DAY)
-    write_catalogue(made, tmp_path / "own.json")
-    assert read_catalogue(tmp_path / "own.json") == made
+def test_imported_prices_do_not_block_a_binding_offer(german, tmp_path):
+    catalogue, _, _ = import_price_list(german, CATALOGUE, DAY)
+    write_catalogue(catalogue, tmp_path / "own.json")
+    assert read_catalogue(tmp_path / "own.json") == catalogue
     from tests.documents import sample
 
     project = change_terms(sample.project(), mode="binding")
-    offer = make_offer(project, Sizer(made, bundled_rulebook()).size(project, DAY), on=DAY)
+    offer = make_offer(project, Sizer(catalogue, bundled_rulebook()).size(project, DAY), on=DAY)
     blockers = [str(remark.text) for remark in offer.remarks if remark.level == "blocker"]
     assert not any("These prices are indicative" in text for text in blockers)
-    named = {line.position for line in offer.lines if line.part in ("epyc-4245p", "ram-udimm-48")}
-    assert not any(text.split(":")[0] in named for text in blockers)
+    imported_positions = {line.position for line in offer.lines if line.part in ("epyc-4245p", "ram-udimm-48")}
+    assert not any(text.split(":")[0] in imported_positions for text in blockers)
     assert any("the price is indicative" in text for text in blockers), "it is still said where it is so"
     assert any("not a quoted price" in text for text in blockers), "what the list does not name stays open"
 
 
-def test_the_window_sizes_with_the_catalogue_of_the_settings(german, monkeypatch, tmp_path):
+def test_sizer_uses_the_catalogue_from_the_settings(german, monkeypatch, tmp_path):
     monkeypatch.setenv(FOLDER_VARIABLE, str(tmp_path))
     assert own_sizer().catalogue == CATALOGUE
-    made, _, _ = import_price_list(german, CATALOGUE, DAY)
-    write_catalogue(made, tmp_path / "own.json")
+    catalogue, _, _ = import_price_list(german, CATALOGUE, DAY)
+    write_catalogue(catalogue, tmp_path / "own.json")
     write_settings(Settings(catalogue=str(tmp_path / "own.json")))
-    assert own_sizer().catalogue == made
+    assert own_sizer().catalogue == catalogue
     (tmp_path / "own.json").write_text("{")
     with pytest.raises(FileFault):
         own_sizer()
@@ -148,50 +150,50 @@ def test_the_window_sizes_with_the_catalogue_of_the_settings(german, monkeypatch
         ("", "contains no rows"),
     ],
 )
-def test_what_is_no_list_is_refused(tmp_path, content, words):
+def test_a_file_that_is_not_a_price_list_is_refused(tmp_path, content, words):
     path = tmp_path / "list.csv"
     path.write_text(content)
     with pytest.raises(FileFault, match=words):
         read_price_list(path)
 
 
-def test_no_row_leaves_the_catalogue_as_it_is(tmp_path):
+def test_list_without_matching_rows_leaves_the_catalogue_unchanged(tmp_path):
     path = tmp_path / "list.csv"
     path.write_text("part,price\nnothing,1\n")
-    made, report = apply_price_list(CATALOGUE, read_price_list(path), DAY)
-    assert made == CATALOGUE
+    catalogue, report = apply_price_list(CATALOGUE, read_price_list(path), DAY)
+    assert catalogue == CATALOGUE
     assert report.taken == 0
 
 
-def taken(tmp_path, content, **given):
+def import_csv(tmp_path, content, **mapping_fields):
     path = tmp_path / "liste.csv"
     path.write_text(content, encoding="utf-8")
-    made, report, _ = import_price_list(path, CATALOGUE, DAY, (), PriceMapping(**given))
-    return made.parts, report
+    catalogue, report, _ = import_price_list(path, CATALOGUE, DAY, (), PriceMapping(**mapping_fields))
+    return catalogue.parts, report
 
 
-def test_a_purchase_price_never_takes_the_place_of_a_missing_selling_price(tmp_path):
-    """Three ways of having no list price beside others that have one: an empty cell, a zero, and no number."""
+def test_purchase_price_never_replaces_a_missing_selling_price(tmp_path):
+    """Next to a row with a list price, three rows lack one: an empty cell, a zero and an error value."""
     content = """Teil;Listenpreis;EK netto
 epyc-4245p;337,50;225,55
 epyc-4345p;;310,55
 am5-1u;0,00;2.000,00
 ram-udimm-48;#DIV/0!;520,55
 """
-    parts, report = taken(tmp_path, content)
+    parts, report = import_csv(tmp_path, content)
     assert (parts["epyc-4245p"].price.net, parts["epyc-4245p"].price.purchase_net) == (D("337.50"), D("225.55"))
-    assert {(one.row, one.kind, one.taken) for one in report.problems} == {
+    assert {(problem.row, problem.kind, problem.taken) for problem in report.problems} == {
         (3, "missing-price", False),
         (4, "missing-price", False),
         (5, "unreadable", False),
     }
-    for id in ("epyc-4345p", "am5-1u", "ram-udimm-48"):
-        assert parts[id].price.net == CATALOGUE.parts[id].price.net, "what it was before stays"
-    parts, _ = taken(tmp_path, content, markup_percent=D(10))
+    for part_id in ("epyc-4345p", "am5-1u", "ram-udimm-48"):
+        assert parts[part_id].price.net == CATALOGUE.parts[part_id].price.net, "what it was before stays"
+    parts, _ = import_csv(tmp_path, content, markup_percent=D(10))
     assert parts["epyc-4345p"].price.net == D("341.61"), "310.55 and a tenth of it"
 
 
-def test_an_error_of_a_workbook_is_no_list_price(tmp_path):
+def test_workbook_error_cell_counts_as_a_missing_price(tmp_path):
     path = tmp_path / "list.xlsx"
     with xlsxwriter.Workbook(path) as book:
         sheet = book.add_worksheet()
@@ -200,29 +202,29 @@ def test_an_error_of_a_workbook_is_no_list_price(tmp_path):
         sheet.write_formula(1, 1, "=1/0", None, "#DIV/0!")
         sheet.write(1, 2, 1450.55)
         sheet.write_row(2, 0, ["epyc-4245p", 337.5, 225.55])
-    made, report, _ = import_price_list(path, CATALOGUE, DAY)
-    assert [(one.row, one.kind) for one in report.problems] == [(2, "missing-price")]
-    assert made.parts["am5-1u"].price.net == CATALOGUE.parts["am5-1u"].price.net
+    catalogue, report, _ = import_price_list(path, CATALOGUE, DAY)
+    assert [(problem.row, problem.kind) for problem in report.problems] == [(2, "missing-price")]
+    assert catalogue.parts["am5-1u"].price.net == CATALOGUE.parts["am5-1u"].price.net
 
 
-def test_a_list_of_purchase_prices_says_what_makes_selling_prices(tmp_path):
+def test_list_of_purchase_prices_suggests_a_markup(tmp_path):
     content = "Teil;HEK netto\nepyc-4245p;225,55\nam5-1u;2.000,00\n"
-    parts, report = taken(tmp_path, content)
+    parts, report = import_csv(tmp_path, content)
     assert parts["am5-1u"].price.at_cost
     assert any(
         "Prices without a selling price: 2." in line and "markup" in line
         for line in price_report_lines(report, ENGLISH)
     )
-    parts, report = taken(tmp_path, content, markup_percent=D(20))
+    parts, report = import_csv(tmp_path, content, markup_percent=D(20))
     assert parts["am5-1u"].price.net == D("2400.00")
     assert not parts["am5-1u"].price.at_cost
     assert not any("without a selling price" in line for line in price_report_lines(report, ENGLISH))
 
 
-def test_a_selling_price_that_earns_nothing_is_named(tmp_path):
-    """Columns that were taken for one another look like this."""
-    parts, report = taken(tmp_path, "Teil;Listenpreis;EK netto\nam5-1u;1.400,00;2.000,00\nepyc-4245p;300;300\n")
-    assert [(one.row, one.kind, one.taken) for one in report.problems] == [
+def test_selling_price_without_a_margin_is_reported(tmp_path):
+    """This is the symptom of swapped columns."""
+    parts, report = import_csv(tmp_path, "Teil;Listenpreis;EK netto\nam5-1u;1.400,00;2.000,00\nepyc-4245p;300;300\n")
+    assert [(problem.row, problem.kind, problem.taken) for problem in report.problems] == [
         (2, "contradiction", True),
         (3, "contradiction", True),
     ]
@@ -237,19 +239,19 @@ def test_a_selling_price_that_earns_nothing_is_named(tmp_path):
         ("Listenpreis in €", "Einkaufspreis netto"),
     ],
 )
-def test_headings_say_in_what_a_price_is_stated(tmp_path, listed, purchase):
-    parts, _ = taken(tmp_path, f"Teil;{listed};{purchase}\nam5-1u;1999,00;1499,00\n")
+def test_headers_with_a_currency_or_net_suffix_are_recognised(tmp_path, listed, purchase):
+    parts, _ = import_csv(tmp_path, f"Teil;{listed};{purchase}\nam5-1u;1999,00;1499,00\n")
     price = parts["am5-1u"].price
     assert (price.net, price.list_net, price.purchase_net) == (D("1999.00"), D("1999.00"), D("1499.00"))
 
 
-def test_a_heading_in_another_currency_is_one(tmp_path):
-    _, report = taken(tmp_path, "part,List price USD\nam5-1u,1999.00\n")
-    assert [one.kind for one in report.problems] == ["currency"]
+def test_foreign_currency_in_a_header_is_reported(tmp_path):
+    _, report = import_csv(tmp_path, "part,List price USD\nam5-1u,1999.00\n")
+    assert [problem.kind for problem in report.problems] == ["currency"]
 
 
-def test_prices_for_many_pieces_are_those_of_one(tmp_path):
-    parts, _ = taken(tmp_path, "Teil;Listenpreis;EK netto;Preiseinheit\nboot-m2-480gb;6.500,00;4.420,00;100\n")
+def test_bulk_prices_are_converted_to_unit_prices(tmp_path):
+    parts, _ = import_csv(tmp_path, "Teil;Listenpreis;EK netto;Preiseinheit\nboot-m2-480gb;6.500,00;4.420,00;100\n")
     assert (parts["boot-m2-480gb"].price.net, parts["boot-m2-480gb"].price.purchase_net) == (D("65.00"), D("44.20"))
 
 
@@ -267,10 +269,10 @@ def test_prices_for_many_pieces_are_those_of_one(tmp_path):
         ),
     ],
 )
-def test_a_price_that_does_not_hold_today_is_named(tmp_path, since, until, kept, words):
-    parts, report = taken(tmp_path, f"Teil;Listenpreis;gültig ab;gültig bis\nam5-1u;1999,00;{since};{until}\n")
+def test_price_that_is_not_valid_today_is_reported(tmp_path, since, until, kept, words):
+    parts, report = import_csv(tmp_path, f"Teil;Listenpreis;gültig ab;gültig bis\nam5-1u;1999,00;{since};{until}\n")
     assert (parts["am5-1u"].price.net == D("1999.00")) is kept
-    assert [(str(one.text), one.kind, one.taken) for one in report.problems] == (
+    assert [(str(problem.text), problem.kind, problem.taken) for problem in report.problems] == (
         [] if words is None else [(words, "date", kept)]
     )
 
@@ -278,19 +280,19 @@ def test_a_price_that_does_not_hold_today_is_named(tmp_path, since, until, kept,
 @pytest.mark.parametrize(
     ("written", "kept"), [("-0,01", False), ("0,01", True), ("1.000.000.000,00", True), ("1.000.000.000,01", False)]
 )
-def test_a_price_is_neither_negative_nor_beyond_all_limits(tmp_path, written, kept):
-    _, report = taken(tmp_path, f"Teil;Listenpreis\nam5-1u;{written}\nepyc-4245p;1,00\n")
-    assert [str(one.text) for one in report.problems] == ([] if kept else [f"“{written}” is not a valid price"])
+def test_negative_and_excessive_prices_are_rejected(tmp_path, written, kept):
+    _, report = import_csv(tmp_path, f"Teil;Listenpreis\nam5-1u;{written}\nepyc-4245p;1,00\n")
+    assert [str(problem.text) for problem in report.problems] == ([] if kept else [f"“{written}” is not a valid price"])
     assert report.taken == 1 + kept
 
 
-def test_a_list_price_of_zero_is_none(tmp_path):
-    parts, _ = taken(tmp_path, "part,list price,selling price\nam5-1u,0.00,5.00\nepyc-4245p,9.00,5.00\n")
+def test_a_list_price_of_zero_counts_as_missing(tmp_path):
+    parts, _ = import_csv(tmp_path, "part,list price,selling price\nam5-1u,0.00,5.00\nepyc-4245p,9.00,5.00\n")
     prices = [parts[id].price for id in ("am5-1u", "epyc-4245p")]
     assert [(price.list_net, price.net) for price in prices] == [(None, D("5.00")), (D("9.00"), D("5.00"))]
 
 
-def test_a_report_says_of_each_row_what_became_of_it(tmp_path):
+def test_report_states_the_outcome_of_each_row(tmp_path):
     before = {id: CATALOGUE.parts[id].price.net for id in ("am5-1u", "epyc-4245p", "epyc-4345p", "boot-m2-480gb")}
     rows = [
         ("am5-1u", before["am5-1u"]),
@@ -300,8 +302,8 @@ def test_a_report_says_of_each_row_what_became_of_it(tmp_path):
         ("am5-1u", before["am5-1u"]),
         ("am5-1u", D(5)),
     ]
-    _, report = taken(tmp_path, "part,selling price\n" + "".join(f"{id},{price}\n" for id, price in rows))
-    assert [(one.row, one.part, one.kind, str(one.text)) for one in price_report_rows(report)] == [
+    _, report = import_csv(tmp_path, "part,selling price\n" + "".join(f"{id},{price}\n" for id, price in rows))
+    assert [(row.row, row.part, row.kind, str(row.text)) for row in price_report_rows(report)] == [
         (2, "am5-1u", "taken", "imported, unchanged"),
         (3, "epyc-4245p", "taken", "imported, price up"),
         (4, "nobody", "unknown-part", "the catalogue has no part “nobody”"),
@@ -329,7 +331,7 @@ def test_prices_of_all_sheets_with_the_same_headings_are_read(tmp_path):
     assert any("different headings are skipped: Fees" in str(note) for note in prices.notes)
 
 
-def test_that_a_price_for_nobody_knows_how_many_is_none(tmp_path):
+def test_price_with_an_unreadable_price_unit_is_rejected(tmp_path):
     path = tmp_path / "list.csv"
     path.write_text("Artikelnummer;EK netto;Preiseinheit\na;442,00;100\nb;442,00;?\nc;4,42;\n")
     rows = read_price_list(path).rows
@@ -337,11 +339,11 @@ def test_that_a_price_for_nobody_knows_how_many_is_none(tmp_path):
     assert "“?” is not a valid amount" in str(rows[1].problem)
 
 
-def test_one_day_proves_that_all_begin_with_the_month(tmp_path):
+def test_one_unambiguous_date_sets_month_first_order_for_all(tmp_path):
     path = tmp_path / "list.csv"
     path.write_text("Part,Net price,Date,Valid until\na,1,12/01/2026,03/02/2027\nb,1,12/15/2026,\n")
-    found = [(row.date, row.valid_until) for row in read_price_list(path).rows]
-    assert found == [(date(2026, 12, 1), date(2027, 3, 2)), (date(2026, 12, 15), None)]
+    dates = [(row.date, row.valid_until) for row in read_price_list(path).rows]
+    assert dates == [(date(2026, 12, 1), date(2027, 3, 2)), (date(2026, 12, 15), None)]
 
 
 @pytest.mark.parametrize(
@@ -354,7 +356,7 @@ def test_one_day_proves_that_all_begin_with_the_month(tmp_path):
         ("Artikelnummer 2;Artikelnummer;Preis (exkl. MWSt);Lagerbestand", "b", 3, None),
     ],
 )
-def test_the_headings_of_distributors_are_known(tmp_path, headings, part, purchase, listed):
+def test_distributor_headers_are_recognised(tmp_path, headings, part, purchase, listed):
     path = tmp_path / "list.csv"
     path.write_text(f"{headings}\na;b;3;4\n")
     (row,) = read_price_list(path).rows

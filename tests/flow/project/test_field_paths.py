@@ -1,4 +1,4 @@
-"""A place in a project, as people say it."""
+"""Field paths of a project, converted to readable labels."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ from wizard.persistence.languages import language
             "Workload, VMs, row 1, “vcpu”: unknown",
             "Arbeitslast, VMs, Zeile 1, „vcpu“: unknown",
         ),
-        # Of another file only the rows are counted as people do.
+        # For other file types, only the row numbers are converted to count from one.
         ("cpus.0.cores: 0", "“cpus”, row 1, “cores”: 0", "„cpus“, Zeile 1, „cores“: 0"),
         ("line 3, column 4: is not valid JSON", *["line 3, column 4: is not valid JSON"] * 2),
         ("prices.csv: is empty", *["prices.csv: is empty"] * 2),
         ("nothing to offer", *["nothing to offer"] * 2),
     ],
 )
-def test_a_path_becomes_words_and_rows_count_from_one(line: str, english: str, german: str) -> None:
+def test_path_becomes_labels_and_rows_count_from_one(line: str, english: str, german: str) -> None:
     assert describe_field_error(line, ENGLISH) == english
     assert describe_field_error(line, language("de")) == german

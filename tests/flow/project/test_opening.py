@@ -1,4 +1,4 @@
-"""The PDF of an offer opens the project that it was made of."""
+"""Opening the project embedded in the PDF of an offer."""
 
 import zlib
 from datetime import date
@@ -33,22 +33,22 @@ def offered(offer, tmp_path):
     return write_quote(offer, tmp_path, ENGLISH)[0]
 
 
-def test_the_offer_opens_its_project(offer, offered):
+def test_offer_pdf_opens_as_its_project(offer, offered):
     assert open_project(offered) == offer.project == read_project(SHOP)
 
 
-def test_whatever_the_file_is_called(offer, offered):
+def test_pdf_is_recognised_regardless_of_its_extension(offer, offered):
     assert open_project(offered.rename(offered.with_suffix(".json"))) == offer.project
 
 
-def test_the_command_line_sizes_it_again(offered, tmp_path, capfdbinary):
+def test_quote_command_reproduces_the_pdf_from_itself(offered, tmp_path, capfdbinary):
     options = ["--out", str(tmp_path / "again"), "--on", "2026-11-22", "--language", "en", "--document", "complete"]
     assert cli.main(["quote", str(offered), *options]) == 0
-    again = next((tmp_path / "again").glob("*.pdf"))
-    assert again.read_bytes() == offered.read_bytes()
+    reproduced = next((tmp_path / "again").glob("*.pdf"))
+    assert reproduced.read_bytes() == offered.read_bytes()
 
 
-def test_a_tender_holds_no_project(offer, tmp_path):
+def test_a_tender_pdf_embeds_no_project(offer, tmp_path):
     path = write_quote(offer, tmp_path, ENGLISH, tender=True)[0]
     with pytest.raises(FileFault, match="is a PDF without a readable project"):
         open_project(path)
@@ -57,7 +57,7 @@ def test_a_tender_holds_no_project(offer, tmp_path):
         assert b"<pdfaid:part>2</pdfaid:part>" in file.Root.Metadata.read_bytes()
 
 
-def test_a_fault_of_the_project_inside_is_said(offered):
+def test_error_in_the_embedded_project_is_reported(offered):
     with pikepdf.open(offered, allow_overwriting_input=True) as file:
         file.Root.AF[0].EF.F.write(b'{"format": "rackwright-project/1", "workloads": {}}')
         file.save()
@@ -65,7 +65,7 @@ def test_a_fault_of_the_project_inside_is_said(offered):
         open_project(offered)
 
 
-def test_a_small_stream_that_pretends_to_be_huge_is_refused(offered):
+def test_a_decompression_bomb_is_refused(offered):
     with pikepdf.open(offered, allow_overwriting_input=True) as file:
         file.Root.AF[0].EF.F.write(zlib.compress(bytes(60_000_000), 9), filter=pikepdf.Name.FlateDecode)
         file.save()
@@ -81,7 +81,7 @@ def test_a_broken_pdf_is_refused(tmp_path, content):
         open_project(path)
 
 
-def test_only_a_file_of_our_name_counts(offered):
+def test_attachment_with_another_name_is_ignored(offered):
     with pikepdf.open(offered, allow_overwriting_input=True) as file:
         assert str(file.Root.AF[0].UF) == PROJECT_FILE_NAME
         file.Root.AF[0].UF = "other.json"

@@ -1,4 +1,4 @@
-"""What leaves the customer has no names in it, and is sized like the project that it was made of."""
+"""A pseudonymised project contains no names and is sized exactly like the original."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from wizard.persistence.projects import read_project
 DAY = date(2026, 11, 22)
 EXAMPLES = sorted(Path("templates/examples").glob("*.json"))
 SECRET = "Geheim"
-NAMED: dict[str, Any] = {
+PROJECT_WITH_NAMES: dict[str, Any] = {
     "format": "rackwright-project/1",
     "title": f"{SECRET} title",
     "customer": {"name": f"{SECRET} GmbH", "contact": f"{SECRET} Muster", "language": "de", "country": "AT"},
@@ -47,53 +47,64 @@ NAMED: dict[str, Any] = {
 }
 
 
-def test_roles_sizes_and_relations_stay() -> None:
-    project = Project.model_validate(NAMED)
-    made, key = pseudonymise_project(project)
-    assert SECRET not in made.model_dump_json()
-    groups = made.workload.groups
-    assert [one.name for one in groups] == ["db-1", "db-2", "dc-1", "vm-1"]
+def test_pseudonyms_preserve_roles_sizes_and_relations() -> None:
+    project = Project.model_validate(PROJECT_WITH_NAMES)
+    pseudonymised, key = pseudonymise_project(project)
+    assert SECRET not in pseudonymised.model_dump_json()
+    groups = pseudonymised.workload.groups
+    assert [group.name for group in groups] == ["db-1", "db-2", "dc-1", "vm-1"]
     assert groups[0].apart == groups[1].apart == "apart-1"
-    assert [site.name for site in made.sites] == list(made.site_links[0].between) == ["site-2", "site-1"]
+    assert (
+        [site.name for site in pseudonymised.sites] == list(pseudonymised.site_links[0].between) == ["site-2", "site-1"]
+    )
     assert groups[2].site == "site-1"
-    assert made.workload.obstacles[0].guests == ("db-1", "web-1")
-    assert (made.customer.country, made.customer.language) == ("AT", "de")
-    back = restore_names(made, key)
-    assert (back.workload, back.sites, back.site_links) == (project.workload, project.sites, project.site_links)
-    assert back.existing == project.existing
+    assert pseudonymised.workload.obstacles[0].guests == ("db-1", "web-1")
+    assert (pseudonymised.customer.country, pseudonymised.customer.language) == ("AT", "de")
+    restored = restore_names(pseudonymised, key)
+    assert (restored.workload, restored.sites, restored.site_links) == (
+        project.workload,
+        project.sites,
+        project.site_links,
+    )
+    assert restored.existing == project.existing
 
 
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
-def test_the_plan_comes_out_the_same(path: Path) -> None:
+def test_pseudonymised_project_gives_the_same_assessment(path: Path) -> None:
     project = read_project(path)
-    made, key = pseudonymise_project(project)
+    pseudonymised, key = pseudonymise_project(project)
     size = bundled_sizer().size
-    written = [json.dumps(ASSESSMENT_ADAPTER.dump_python(size(one, DAY), mode="json")) for one in (made, project)]
+    dumps = [
+        json.dumps(ASSESSMENT_ADAPTER.dump_python(size(version, DAY), mode="json"))
+        for version in (pseudonymised, project)
+    ]
     pattern = re.compile(rf"\b({'|'.join(map(re.escape, key.names))})\b")
-    named = json.loads(pattern.sub(lambda found: json.dumps(key.names[found[0]])[1:-1], written[0]))
-    assert list(different(named, json.loads(written[1]))) == ["fingerprint"]
+    restored = json.loads(pattern.sub(lambda match: json.dumps(key.names[match[0]])[1:-1], dumps[0]))
+    assert list(differing_paths(restored, json.loads(dumps[1]))) == ["fingerprint"]
 
 
-def different(one: Any, other: Any, place: str = "") -> Iterator[str]:
-    """Yield where two values differ."""
-    if isinstance(one, dict) and isinstance(other, dict) and one.keys() == other.keys():
-        for name in one:
-            yield from different(one[name], other[name], f"{place}.{name}".strip("."))
-    elif isinstance(one, list) and isinstance(other, list) and len(one) == len(other):
-        for number, (mine, theirs) in enumerate(zip(one, other, strict=True)):
-            yield from different(mine, theirs, f"{place}.{number}")
-    elif one != other:
-        yield place
+def differing_paths(left: Any, right: Any, path: str = "") -> Iterator[str]:
+    """Yield the paths at which two JSON values differ."""
+    if isinstance(left, dict) and isinstance(right, dict) and left.keys() == right.keys():
+        for name in left:
+            yield from differing_paths(left[name], right[name], f"{path}.{name}".strip("."))
+    elif isinstance(left, list) and isinstance(right, list) and len(left) == len(right):
+        for index, (left_item, right_item) in enumerate(zip(left, right, strict=True)):
+            yield from differing_paths(left_item, right_item, f"{path}.{index}")
+    elif left != right:
+        yield path
 
 
 @pytest.mark.posix
-def test_the_command_writes_a_key_and_puts_the_names_back(tmp_path: Path) -> None:
-    here, away, key, back = (tmp_path / name for name in ("here.json", "away.json", "key.json", "back.json"))
-    here.write_text(json.dumps(NAMED), encoding="utf-8")
-    assert main(["names", str(here), "--out", str(away), "--key", str(key)]) == 0
-    assert SECRET not in away.read_text(encoding="utf-8")
+def test_names_command_writes_a_key_and_restores_the_names(tmp_path: Path) -> None:
+    original, pseudonymised, key, restored = (
+        tmp_path / name for name in ("here.json", "away.json", "key.json", "back.json")
+    )
+    original.write_text(json.dumps(PROJECT_WITH_NAMES), encoding="utf-8")
+    assert main(["names", str(original), "--out", str(pseudonymised), "--key", str(key)]) == 0
+    assert SECRET not in pseudonymised.read_text(encoding="utf-8")
     assert key.stat().st_mode & 0o077 == 0, "the key is for its owner alone"
-    assert main(["names", str(away), "--out", str(back), "--key", str(key), "--back"]) == 0
-    assert read_project(back).workload == read_project(here).workload
-    assert main(["names", str(here), "--out", str(here), "--key", str(key)]) == 2
-    assert main(["names", str(away), "--out", str(back), "--key", str(here), "--back"]) == 2
+    assert main(["names", str(pseudonymised), "--out", str(restored), "--key", str(key), "--back"]) == 0
+    assert read_project(restored).workload == read_project(original).workload
+    assert main(["names", str(original), "--out", str(original), "--key", str(key)]) == 2
+    assert main(["names", str(pseudonymised), "--out", str(restored), "--key", str(original), "--back"]) == 2

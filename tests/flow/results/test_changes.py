@@ -1,33 +1,36 @@
-"""Differences of two recommended designs, with their signs."""
+"""Signed differences between two recommended designs."""
 
 from dataclasses import replace
 from decimal import Decimal
 
 from tests.documents import sample
-from tests.documents.test_examples import EXAMPLES, assessed
+from tests.documents.test_examples import EXAMPLES, assess_example
 from wizard.flow.results.changes import announce_result, figure_changes
 from wizard.flow.results.explaining import explain_figure
 from wizard.model.assessment import Assessment, Design
 from wizard.model.units import GIB
 
 
-def judged(design: Design) -> Assessment:
+def assessment_for(design: Design) -> Assessment:
     return sample.assessment(design)
 
 
-def words(before: Assessment, after: Assessment) -> dict[str, str]:
+def change_texts(before: Assessment, after: Assessment) -> dict[str, str]:
     return {key: str(text) for key, text in figure_changes(before, after).items()}
 
 
-def test_nothing_changed_is_nothing() -> None:
-    assert words(judged(sample.design()), judged(sample.design())) == {}
+def test_identical_designs_have_no_changes() -> None:
+    assert change_texts(assessment_for(sample.design()), assessment_for(sample.design())) == {}
 
 
 def test_every_figure_has_its_difference_and_sign() -> None:
     old = sample.design(4)
     new = replace(
         old,
-        nodes=tuple(replace(one, count=one.count + 1) if one.role == "compute" else one for one in old.nodes),
+        nodes=tuple(
+            replace(node_set, count=node_set.count + 1) if node_set.role == "compute" else node_set
+            for node_set in old.nodes
+        ),
         compute=replace(
             old.compute,
             cores_after_failure=old.compute.cores_after_failure + 32,
@@ -36,45 +39,45 @@ def test_every_figure_has_its_difference_and_sign() -> None:
         price=replace(old.price, total_net=old.price.total_net + Decimal("3410.40")),
         power=replace(old.power, typical_watts=old.power.typical_watts - 50),
     )
-    assert words(judged(old), judged(new)) == {
+    assert change_texts(assessment_for(old), assessment_for(new)) == {
         "nodes": "+1 node",
         "cores": "+32",
         "memory": "−8 GiB required",
         "price": "+3,410 EUR",
         "power": "−50 W",
     }
-    back = words(judged(new), judged(old))
-    assert (back["nodes"], back["price"]) == ("−1 node", "−3,410 EUR")
+    reverse = change_texts(assessment_for(new), assessment_for(old))
+    assert (reverse["nodes"], reverse["price"]) == ("−1 node", "−3,410 EUR")
 
 
-def test_a_result_is_said_in_one_sentence() -> None:
-    """Four nodes carry guests; 1,500.60 are rounded to 1,501, and a difference as the amounts that it is of."""
-    old = judged(sample.design(4))
+def test_result_is_announced_in_one_sentence() -> None:
+    """Four nodes host guests; 1,500.60 rounds to 1,501, and differences are rounded like the amounts."""
+    old = assessment_for(sample.design(4))
     assert str(announce_result(old, Decimal("1500.60"))) == "1,501 EUR; 4 nodes"
     assert str(announce_result(old, Decimal(1500), (old, Decimal(1200)))) == "1,500 EUR, 300 more; 4 nodes"
     assert str(announce_result(old, Decimal(1200), (old, Decimal(1500)))) == "1,200 EUR, 300 less; 4 nodes"
-    none = replace(old, recommended=None)
-    assert str(announce_result(none, Decimal(0))) == f"No topology fits. {old.recommendation}"
+    no_recommendation = replace(old, recommended=None)
+    assert str(announce_result(no_recommendation, Decimal(0))) == f"No topology fits. {old.recommendation}"
 
 
-def test_where_nothing_is_recommended_nothing_is_compared() -> None:
-    good = judged(sample.design())
-    assert figure_changes(replace(good, recommended=None), good) == {}
+def test_no_changes_are_listed_without_a_recommendation() -> None:
+    assessment = assessment_for(sample.design())
+    assert figure_changes(replace(assessment, recommended=None), assessment) == {}
 
 
 def test_an_explanation_has_the_source_of_every_rule() -> None:
-    assessment = judged(sample.design())
+    assessment = assessment_for(sample.design())
     assert assessment.best is not None
     for figure in ("nodes", "cores", "memory", "storage", "price"):
-        found = explain_figure(assessment, assessment.best, figure)
-        for one in found.steps:
-            assert [rule for rule, _ in one.rules] == list(dict.fromkeys(one.calculation.rules))
+        explanation = explain_figure(assessment, assessment.best, figure)
+        for step in explanation.steps:
+            assert [rule for rule, _ in step.rules] == list(dict.fromkeys(step.calculation.rules))
 
 
-def test_an_explanation_begins_with_the_figure_and_goes_on_with_what_it_is_made_of() -> None:
-    assessment = assessed(next(path for path in EXAMPLES if path.stem == "vmware-replacement"))[1]
+def test_explanation_lists_the_figure_first_and_then_its_inputs() -> None:
+    assessment = assess_example(next(path for path in EXAMPLES if path.stem == "vmware-replacement"))[1]
     assert assessment.best is not None
-    keys = [one.calculation.key for one in explain_figure(assessment, assessment.best, "memory").steps]
+    keys = [step.calculation.key for step in explain_figure(assessment, assessment.best, "memory").steps]
     assert keys == [
         "compute.memory_needed_after_failure_bytes",
         "compute.memory_after_failure_bytes",

@@ -1,4 +1,4 @@
-"""Pins as a what-if, without a window."""
+"""Pinned preferences for what-if analysis, without a GUI."""
 
 from dataclasses import replace
 
@@ -9,24 +9,28 @@ from wizard.model.project import Preferences, Topology
 from wizard.model.text import Text
 
 
-def project(**preferences: object):  # type: ignore[no-untyped-def]
+def project_with_preferences(**preferences: object):  # type: ignore[no-untyped-def]
     return sample.project().model_copy(update={"preferences": Preferences.model_validate(preferences)})
 
 
-def test_only_pins_are_let_go() -> None:
-    one = project(cpu_vendor="AMD", copies=2, nodes_per_site=4)
-    assert pinned_fields(one) == ("nodes_per_site", "copies")
-    assert clear_pins(one).preferences == Preferences(cpu_vendor="AMD")
+def test_clearing_pins_keeps_other_preferences() -> None:
+    project = project_with_preferences(cpu_vendor="AMD", copies=2, nodes_per_site=4)
+    assert pinned_fields(project) == ("nodes_per_site", "copies")
+    assert clear_pins(project).preferences == Preferences(cpu_vendor="AMD")
 
 
-def test_what_stands_against_pins() -> None:
-    made = sample.assessment(sample.design())
+def test_pin_conflicts_are_reported_only_if_the_pins_cannot_be_met() -> None:
+    assessment = sample.assessment(sample.design())
     reason = Reason("ceph.copies", Text("too few nodes"), "a source")
-    out = {"design": None, "verdict": Verdict.EXCLUDED, "reasons": (reason,)}
-    none = replace(made, recommended=None, topologies=tuple(replace(one, **out) for one in made.topologies))
-    assert pin_conflicts(project(), none) == ()
-    assert pin_conflicts(project(copies=9), none) == (reason,)
-    assert pin_conflicts(project(copies=9), made) == ()
-    assert made.recommended is not None
-    assert pin_conflicts(project(topology=made.recommended), made) == ()
-    assert pin_conflicts(project(topology=Topology.HCI_CEPH), none) == (reason,)
+    exclusion = {"design": None, "verdict": Verdict.EXCLUDED, "reasons": (reason,)}
+    all_excluded = replace(
+        assessment,
+        recommended=None,
+        topologies=tuple(replace(topology, **exclusion) for topology in assessment.topologies),
+    )
+    assert pin_conflicts(project_with_preferences(), all_excluded) == ()
+    assert pin_conflicts(project_with_preferences(copies=9), all_excluded) == (reason,)
+    assert pin_conflicts(project_with_preferences(copies=9), assessment) == ()
+    assert assessment.recommended is not None
+    assert pin_conflicts(project_with_preferences(topology=assessment.recommended), assessment) == ()
+    assert pin_conflicts(project_with_preferences(topology=Topology.HCI_CEPH), all_excluded) == (reason,)

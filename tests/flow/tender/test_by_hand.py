@@ -1,4 +1,4 @@
-"""What a bidder has written into the buyer's list by hand is his answer: it counts, and it stays as he wrote it."""
+"""Answers that the bidder entered manually in the buyer's list are used and left unchanged."""
 
 from __future__ import annotations
 
@@ -24,26 +24,26 @@ from wizard.model.tender import Answer
 from wizard.persistence.languages import language
 
 OFFER = sample.offer()
-CERTIFIED = "Der Bieter ist nach ISO 27001 zertifiziert"
-"""Nothing that a design proves."""
-PROVED = "Mindestens 3 Server"
-"""The sample has 4."""
+CERTIFICATION_REQUIREMENT = "Der Bieter ist nach ISO 27001 zertifiziert"
+"""A requirement that no design can prove."""
+SERVER_REQUIREMENT = "Mindestens 3 Server"
+"""A requirement that the sample design meets with its 4 servers."""
 
 
-def listed(folder: Path, headings: str, *rows: str) -> Path:
-    """Return a list of exclusion criteria with what stands in the bidder's columns."""
+def write_criteria_list(folder: Path, headings: str, *rows: str) -> Path:
+    """Write a list of exclusion criteria with the given bidder cells, and return its path."""
     path = folder / "list.csv"
     lines = [f"Nr;Art;Anforderung;{headings}", *(f"{number};A;{row}" for number, row in enumerate(rows, 1))]
     path.write_text("\n".join(lines) + "\n", encoding="utf-8")
     return path
 
 
-def answered(path: Path, project: Project | None = None) -> tuple[tuple[Answer, ...], list[list[str]]]:
-    """Return the answers, and the bidder's cells of the list that goes out."""
-    asked = read_requirements(path)
-    found = answer_requirements(asked, OFFER, project or OFFER.project)
-    content = fill_requirement_list(path, asked, found, language("de")).content
-    return found, [row[3:] for row in csv.reader(io.StringIO(content.decode()), delimiter=";")][1:]
+def answer_and_fill(path: Path, project: Project | None = None) -> tuple[tuple[Answer, ...], list[list[str]]]:
+    """Return the answers and the bidder's cells in the completed list."""
+    requirement_list = read_requirements(path)
+    answers = answer_requirements(requirement_list, OFFER, project or OFFER.project)
+    content = fill_requirement_list(path, requirement_list, answers, language("de")).content
+    return answers, [row[3:] for row in csv.reader(io.StringIO(content.decode()), delimiter=";")][1:]
 
 
 @pytest.mark.parametrize(
@@ -67,37 +67,50 @@ def answered(path: Path, project: Project | None = None) -> tuple[tuple[Answer, 
         ("Ja;Nein", "nein;", None),
     ],
 )
-@pytest.mark.parametrize("asked", [CERTIFIED, PROVED])
-def test_an_answer_by_hand_counts_and_stays(
+@pytest.mark.parametrize("asked", [CERTIFICATION_REQUIREMENT, SERVER_REQUIREMENT])
+def test_manual_answer_is_used_and_preserved(
     headings: str, cells: str, status: str | None, asked: str, tmp_path: Path
 ) -> None:
-    (one,), (row,) = answered(listed(tmp_path, headings, f"{asked};{cells}"))
-    assert (one.status, one.own, one.blocks) == (status, True, status != "fulfilled")
+    (answer,), (row,) = answer_and_fill(write_criteria_list(tmp_path, headings, f"{asked};{cells}"))
+    assert (answer.status, answer.own, answer.blocks) == (status, True, status != "fulfilled")
     assert row == cells.split(";")
 
 
-def test_an_answer_that_is_no_yes_or_no_is_said_as_it_was_written(tmp_path: Path) -> None:
-    found, _ = answered(listed(tmp_path, "Antwort;Bemerkung", f"{CERTIFIED};siehe Anlage 3;", f"{CERTIFIED};;Anlage 4"))
-    assert [str(describe_answer_status(one)) for one in found] == ["“siehe Anlage 3”", "neither yes nor no"]
+def test_answer_that_is_neither_yes_nor_no_is_quoted_verbatim(tmp_path: Path) -> None:
+    answers, _ = answer_and_fill(
+        write_criteria_list(
+            tmp_path,
+            "Antwort;Bemerkung",
+            f"{CERTIFICATION_REQUIREMENT};siehe Anlage 3;",
+            f"{CERTIFICATION_REQUIREMENT};;Anlage 4",
+        )
+    )
+    assert [str(describe_answer_status(answer)) for answer in answers] == ["“siehe Anlage 3”", "neither yes nor no"]
 
 
 @pytest.mark.parametrize("blank", ["", "-", "ja/nein", "☐ ja ☐ nein", "Bitte auswählen", "<please select>"])
-def test_what_the_buyer_left_to_be_filled_in_is_no_answer(blank: str, tmp_path: Path) -> None:
-    found, rows = answered(listed(tmp_path, "Erfüllt", f"{CERTIFIED};{blank}", f"{PROVED};{blank}"))
-    assert [(one.status, one.own) for one in found] == [(None, False), ("fulfilled", False)]
-    assert rows == [[blank], ["erfüllt"]]
-    assert [str(text) for text in check_exclusion_criteria(found)] == ["Exclusion criterion 1: not answered"]
-
-
-def test_a_comment_by_hand_stays_beside_the_answer(tmp_path: Path) -> None:
-    rows = (
-        f"{PROVED};;siehe Datenblatt",
-        f"{CERTIFIED};;Ja, liegt bei",
-        f"{PROVED};;nicht lieferbar",
-        f"{PROVED};nein;",
+def test_buyers_placeholder_does_not_count_as_an_answer(blank: str, tmp_path: Path) -> None:
+    answers, rows = answer_and_fill(
+        write_criteria_list(
+            tmp_path, "Erfüllt", f"{CERTIFICATION_REQUIREMENT};{blank}", f"{SERVER_REQUIREMENT};{blank}"
+        )
     )
-    found, filled = answered(listed(tmp_path, "Erfüllt;Bemerkung", *rows, f"{CERTIFIED};;liegt bei"))
-    assert [one.status for one in found] == ["fulfilled", "fulfilled", None, "not", None]
+    assert [(answer.status, answer.own) for answer in answers] == [(None, False), ("fulfilled", False)]
+    assert rows == [[blank], ["erfüllt"]]
+    assert [str(text) for text in check_exclusion_criteria(answers)] == ["Exclusion criterion 1: not answered"]
+
+
+def test_manual_comment_is_preserved_next_to_the_answer(tmp_path: Path) -> None:
+    rows = (
+        f"{SERVER_REQUIREMENT};;siehe Datenblatt",
+        f"{CERTIFICATION_REQUIREMENT};;Ja, liegt bei",
+        f"{SERVER_REQUIREMENT};;nicht lieferbar",
+        f"{SERVER_REQUIREMENT};nein;",
+    )
+    answers, filled = answer_and_fill(
+        write_criteria_list(tmp_path, "Erfüllt;Bemerkung", *rows, f"{CERTIFICATION_REQUIREMENT};;liegt bei")
+    )
+    assert [answer.status for answer in answers] == ["fulfilled", "fulfilled", None, "not", None]
     assert filled == [
         ["erfüllt", "siehe Datenblatt"],
         ["erfüllt", "Ja, liegt bei"],
@@ -106,7 +119,7 @@ def test_a_comment_by_hand_stays_beside_the_answer(tmp_path: Path) -> None:
         ["", "liegt bei"],
     ]
     unclear = "your answer does not say whether it is met. Start it with yes or no."
-    assert [str(text) for text in check_exclusion_criteria(found)] == [
+    assert [str(text) for text in check_exclusion_criteria(answers)] == [
         f"Exclusion criterion 3: {unclear}",
         "Exclusion criterion 4: not met",
         f"Exclusion criterion 5: {unclear}",
@@ -123,24 +136,26 @@ def test_a_comment_by_hand_stays_beside_the_answer(tmp_path: Path) -> None:
         ("Ja;Nein", "x;x", ["x", ""]),
     ],
 )
-def test_what_the_project_says_goes_before_it(headings: str, before: str, after: list[str], tmp_path: Path) -> None:
-    path = listed(tmp_path, headings, f"{CERTIFIED};{before}")
-    (asked,) = read_requirements(path).requirements
-    (one,), (row,) = answered(path, set_bidder_answer(OFFER.project, asked, status="fulfilled"))
-    assert (one.status, one.blocks, row) == ("fulfilled", False, after)
+def test_answer_in_the_project_overrides_the_one_in_the_list(
+    headings: str, before: str, after: list[str], tmp_path: Path
+) -> None:
+    path = write_criteria_list(tmp_path, headings, f"{CERTIFICATION_REQUIREMENT};{before}")
+    (requirement,) = read_requirements(path).requirements
+    (answer,), (row,) = answer_and_fill(path, set_bidder_answer(OFFER.project, requirement, status="fulfilled"))
+    assert (answer.status, answer.blocks, row) == ("fulfilled", False, after)
 
 
-def test_answers_by_hand_in_a_workbook_stay(tmp_path: Path) -> None:
+def test_manual_answers_in_a_workbook_are_preserved(tmp_path: Path) -> None:
     path = tmp_path / "list.xlsx"
     with xlsxwriter.Workbook(path) as book:
         sheet = book.add_worksheet("Kriterien")
         sheet.write_row(0, 0, ["Nr.", "Art", "Anforderung", "Erfüllt", "Bemerkung"])
-        sheet.write_row(1, 0, ["1", "A", PROVED, "nein", "nur 2"])
-        sheet.write_row(2, 0, ["2", "A", CERTIFIED, True])
-    asked = read_requirements(path)
-    found = answer_requirements(asked, OFFER, OFFER.project)
-    assert [one.status for one in found] == ["not", "fulfilled"]
-    sheet = openpyxl.load_workbook(io.BytesIO(fill_requirement_list(path, asked, found, language("de")).content))[
-        "Kriterien"
-    ]
+        sheet.write_row(1, 0, ["1", "A", SERVER_REQUIREMENT, "nein", "nur 2"])
+        sheet.write_row(2, 0, ["2", "A", CERTIFICATION_REQUIREMENT, True])
+    requirement_list = read_requirements(path)
+    answers = answer_requirements(requirement_list, OFFER, OFFER.project)
+    assert [answer.status for answer in answers] == ["not", "fulfilled"]
+    sheet = openpyxl.load_workbook(
+        io.BytesIO(fill_requirement_list(path, requirement_list, answers, language("de")).content)
+    )["Kriterien"]
     assert [[cell.value for cell in row[3:]] for row in sheet.iter_rows(min_row=2)] == [["nein", "nur 2"], [True, None]]

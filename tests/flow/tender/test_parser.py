@@ -1,9 +1,10 @@
-"""Requirements as authorities and IT departments write them, on a design whose figures are set by hand.
+"""Requirements as authorities and IT departments write them, checked against a design with fixed figures.
 
-It has 4 servers for guests with 32 cores and 512 GiB each (6 machines in all), 128 cores for guests and 96 after a
-failure, 1,984 GiB and 1,488 GiB; 32.7 TiB usable on NVMe; per server 4 × 25 and 3 × 1 Gbit/s Ethernet; 2,100 W, at most
-3,400 W, in 14 rack units. Guests restart after 3 minutes and lose nothing. Daily backups are kept for 14 days; the
-largest guest is back after 42 minutes, all of them after 48 hours. Subscriptions are for 3 years.
+The design has 4 compute servers with 32 cores and 512 GiB each (6 machines in total). Guests have 128 cores and 1,984
+GiB, or 96 cores and 1,488 GiB after a failure. It has 32.7 TiB usable on NVMe and 4 × 25 and 3 × 1 Gbit/s Ethernet per
+server, and draws 2,100 W (3,400 W at most) in 14 rack units. Guests restart after 3 minutes without data loss. Daily
+backups are kept for 14 days; restoring takes 42 minutes for the largest guest and 48 hours for all. Subscriptions run
+for 3 years.
 """
 
 from __future__ import annotations
@@ -22,9 +23,9 @@ from wizard.model.text import Text
 from wizard.model.units import GIB
 
 TRAFFIC = Traffic(400 * GIB, "guests", 25, 8, Text("its copies are made again"))
-PROVED = collect_proofs(sample.offer(chosen=replace(sample.design(), traffic=TRAFFIC)))
+PROOFS = collect_proofs(sample.offer(chosen=replace(sample.design(), traffic=TRAFFIC)))
 
-YES = (
+FULFILLED_REQUIREMENTS = (
     ("Es sind mindestens 3 baugleiche Server anzubieten.", "4"),
     ("At least three identical servers shall be offered.", "4"),
     ("Insgesamt höchstens 6 Server.", "6"),
@@ -70,8 +71,8 @@ YES = (
     ("Anzahl der Prozessorkerne insgesamt", "128"),
 )
 
-OPEN = (
-    # The figure does not meet it.
+OPEN_REQUIREMENTS = (
+    # The design does not meet the required value.
     "Nach dem Ausfall eines Servers stehen mindestens 100 Prozessorkerne zur Verfügung.",
     "Nach dem Ausfall von zwei Servern stehen mindestens 50 Prozessorkerne zur Verfügung.",
     "At most 4 servers",
@@ -92,7 +93,7 @@ OPEN = (
     "Wiederherstellung des Systems in 72 Stunden",
     "Die Sicherungen müssen unveränderbar sein.",
     "Proxmox-Subskriptionen für mindestens 5 Jahre",
-    # It is about something else, or about more than the design knows.
+    # The requirement has another subject, or asks for more than the design specifies.
     "Techniker vor Ort innerhalb von 4 Stunden",
     "Backup server with at least 32 cores",
     "Zusätzlich mindestens 4 Server",
@@ -132,22 +133,22 @@ OPEN = (
 )
 
 
-def answer(text: str, *beside: str) -> Answer:
-    """Return what is proposed to a requirement."""
-    return propose_answer(Requirement(1, "1", text, "exclusion", beside=beside), PROVED)
+def propose_for_text(text: str, *beside: str) -> Answer:
+    """Return the proposed answer to a requirement."""
+    return propose_answer(Requirement(1, "1", text, "exclusion", beside=beside), PROOFS)
 
 
-@pytest.mark.parametrize(("text", "value"), YES)
-def test_what_the_design_proves_is_answered(text: str, value: str | None) -> None:
-    found = answer(text)
-    assert found.status == "fulfilled", found.hint
-    assert value is None or str(found.value) == value
+@pytest.mark.parametrize(("text", "value"), FULFILLED_REQUIREMENTS)
+def test_requirement_proved_by_the_design_is_fulfilled(text: str, value: str | None) -> None:
+    answer = propose_for_text(text)
+    assert answer.status == "fulfilled", answer.hint
+    assert value is None or str(answer.value) == value
 
 
 @pytest.mark.parametrize("area", ["Backup-Server", "Switches", "Firewall", "Arbeitsplätze"])
-def test_below_the_heading_of_other_machines_no_server_for_guests_is_meant(area: str) -> None:
-    assert answer("Mindestens 32 Kerne", "Server").status == "fulfilled"
-    assert answer("Mindestens 32 Kerne", area).status is None
+def test_requirement_under_a_heading_for_other_equipment_stays_open(area: str) -> None:
+    assert propose_for_text("Mindestens 32 Kerne", "Server").status == "fulfilled"
+    assert propose_for_text("Mindestens 32 Kerne", area).status is None
 
 
 @pytest.mark.parametrize(
@@ -158,31 +159,33 @@ def test_below_the_heading_of_other_machines_no_server_for_guests_is_meant(area:
         ("Jeder Server hat mindestens 2 Netzwerkanschlüsse mit je 32 Gbit/s.", None),
     ],
 )
-def test_ports_to_the_storage_are_none_to_the_network(text: str, status: str | None) -> None:
+def test_storage_ports_do_not_count_as_network_ports(text: str, status: str | None) -> None:
     design = sample.design()
-    nodes = tuple(replace(one, ports=(*one.ports, PortSet("san", 2, 32, "FC"))) for one in design.nodes)
-    found = collect_proofs(sample.offer(chosen=replace(design, nodes=nodes)))
-    assert propose_answer(Requirement(1, "1", text, "exclusion"), found).status == status
+    nodes = tuple(replace(node_set, ports=(*node_set.ports, PortSet("san", 2, 32, "FC"))) for node_set in design.nodes)
+    proofs = collect_proofs(sample.offer(chosen=replace(design, nodes=nodes)))
+    assert propose_answer(Requirement(1, "1", text, "exclusion"), proofs).status == status
 
 
 def test_an_open_answer_names_the_nearest_figure() -> None:
-    found = answer("Nach dem Ausfall eines Servers stehen mindestens 100 Prozessorkerne zur Verfügung.")
-    assert str(found.hint) == "Cores for VMs after a server failure: 96"
-    assert str(answer("Wiederherstellung des Systems in 72 Stunden").hint) == "Restore of all VMs: 48 h"
-    assert str(answer("Server mit 32 Kernen und goldenen Griffen").hint).startswith("Physical cores per server: 32")
+    answer = propose_for_text("Nach dem Ausfall eines Servers stehen mindestens 100 Prozessorkerne zur Verfügung.")
+    assert str(answer.hint) == "Cores for VMs after a server failure: 96"
+    assert str(propose_for_text("Wiederherstellung des Systems in 72 Stunden").hint) == "Restore of all VMs: 48 h"
+    assert str(propose_for_text("Server mit 32 Kernen und goldenen Griffen").hint).startswith(
+        "Physical cores per server: 32"
+    )
 
 
-def test_letters_may_be_made_of_two_signs() -> None:
-    assert answer(normalize("NFD", "Leistungsaufnahme höchstens 99 kW")).status == "fulfilled"
+def test_decomposed_unicode_is_recognised() -> None:
+    assert propose_for_text(normalize("NFD", "Leistungsaufnahme höchstens 99 kW")).status == "fulfilled"
 
 
-@pytest.mark.parametrize("text", OPEN)
-def test_what_it_does_not_prove_stays_open(text: str) -> None:
-    found = answer(text)
-    assert (found.status, found.value, found.comment) == (None, None, None)
+@pytest.mark.parametrize("text", OPEN_REQUIREMENTS)
+def test_unproved_requirement_stays_open(text: str) -> None:
+    answer = propose_for_text(text)
+    assert (answer.status, answer.value, answer.comment) == (None, None, None)
 
 
-@pytest.mark.parametrize("design", [sample.stretch(), sample.fleet(), replace(sample.design(), nodes=())])
-def test_every_arrangement_has_its_technical_data(design: Design) -> None:
-    found = collect_proofs(sample.offer(chosen=design))
-    assert len({(one.label, one.value) for one in found}) == len(found)
+@pytest.mark.parametrize("design", [sample.stretch_design(), sample.fleet(), replace(sample.design(), nodes=())])
+def test_proofs_are_unique_for_every_kind_of_design(design: Design) -> None:
+    proofs = collect_proofs(sample.offer(chosen=design))
+    assert len({(proof.label, proof.value) for proof in proofs}) == len(proofs)

@@ -1,4 +1,4 @@
-"""A requirement is its whole row. The design has 4 servers with 1 processor, 32 cores and 512 GiB each."""
+"""A requirement spans its whole row. The design has 4 servers, each with 1 CPU, 32 cores and 512 GiB."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from wizard.importers.tender.read import read_requirements
 OFFER = sample.offer()
 
 
-def answered(tmp_path, *rows, project=OFFER.project):
+def answer_rows(tmp_path, *rows, project=OFFER.project):
     path = tmp_path / "list.csv"
     path.write_text("\n".join(rows), encoding="utf-8")
     return answer_requirements(read_requirements(path), OFFER, project)
@@ -37,15 +37,15 @@ def answered(tmp_path, *rows, project=OFFER.project):
         ("Type;Requirement", "Mandatory;It must have 32 cores", "GPU host;It must have 32 cores"),
     ],
 )
-def test_every_cell_counts(tmp_path, headings, met, left_open):
-    found = answered(tmp_path, f"Nr;{headings};Answer", f"1;{met};", f"2;{left_open};")
-    assert [answer.status for answer in found] == ["fulfilled", None]
+def test_every_cell_of_a_row_is_part_of_the_requirement(tmp_path, headings, met, left_open):
+    answers = answer_rows(tmp_path, f"Nr;{headings};Answer", f"1;{met};", f"2;{left_open};")
+    assert [answer.status for answer in answers] == ["fulfilled", None]
 
 
 def test_a_merged_label_applies_to_the_rows_below(tmp_path):
     rows = ("1;Jump host;At least 8 cores;", "2;;At least 64 GB RAM;", "3;Nodes;At least 8 cores;")
-    found = answered(tmp_path, "S.No.;Component;Specification;Answer", *rows)
-    assert [(answer.requirement.id, answer.status) for answer in found] == [
+    answers = answer_rows(tmp_path, "S.No.;Component;Specification;Answer", *rows)
+    assert [(answer.requirement.id, answer.status) for answer in answers] == [
         ("1", None),
         ("2", None),
         ("3", "fulfilled"),
@@ -53,19 +53,21 @@ def test_a_merged_label_applies_to_the_rows_below(tmp_path):
 
 
 def test_a_value_below_a_merged_feature_is_a_requirement(tmp_path):
-    found = answered(tmp_path, "Nr;Merkmal;Vorgabe;Art;Antwort", "1;RAM;mind. 256 GB;A;", "2;;mind. 4 TB insgesamt;A;")
-    assert [answer.blocks for answer in found] == [False, True]
+    answers = answer_rows(
+        tmp_path, "Nr;Merkmal;Vorgabe;Art;Antwort", "1;RAM;mind. 256 GB;A;", "2;;mind. 4 TB insgesamt;A;"
+    )
+    assert [answer.blocks for answer in answers] == [False, True]
 
 
 @pytest.mark.parametrize("columns", ["Compliant;Comment", "Yes;No"])
 def test_a_column_headed_no_holds_row_numbers(tmp_path, columns):
-    found = answered(tmp_path, f"No;Requirement;{columns}", "1;At least 3 servers;;", "2;At least 9 servers;;")
-    assert [(answer.requirement.id, answer.status) for answer in found] == [("1", "fulfilled"), ("2", None)]
+    answers = answer_rows(tmp_path, f"No;Requirement;{columns}", "1;At least 3 servers;;", "2;At least 9 servers;;")
+    assert [(answer.requirement.id, answer.status) for answer in answers] == [("1", "fulfilled"), ("2", None)]
 
 
-def test_an_own_answer_lapses_when_the_value_changes(tmp_path):
-    head = "Nr;Merkmal;Vorgabe;Antwort"
-    (first,) = answered(tmp_path, head, "1;Garantie;3 Jahre;")
+def test_bidder_answer_is_ignored_when_the_required_value_changes(tmp_path):
+    header = "Nr;Merkmal;Vorgabe;Antwort"
+    (first,) = answer_rows(tmp_path, header, "1;Garantie;3 Jahre;")
     project = set_bidder_answer(OFFER.project, first.requirement, status="fulfilled")
-    assert answered(tmp_path, head, "1;Garantie;3 Jahre;", project=project)[0].status == "fulfilled"
-    assert answered(tmp_path, head, "1;Garantie;7 Jahre;", project=project)[0].status is None
+    assert answer_rows(tmp_path, header, "1;Garantie;3 Jahre;", project=project)[0].status == "fulfilled"
+    assert answer_rows(tmp_path, header, "1;Garantie;7 Jahre;", project=project)[0].status is None

@@ -1,4 +1,4 @@
-"""Answers in the buyer's own words: yes and no, words of a list, crosses; comments as a person writes them."""
+"""Answers in the buyer's format (yes or no, drop-down choices, crosses), with readable comments."""
 
 from __future__ import annotations
 
@@ -19,15 +19,15 @@ from wizard.importers.tender.read import read_requirements
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 
-PROVED = collect_proofs(sample.offer())
-ASKED = "Mindestens 3 Server"
+PROOFS = collect_proofs(sample.offer())
+REQUIREMENT = "Mindestens 3 Server"
 
 
-def filled(path: Path, code: str = "de") -> bytes:
-    """Return the list with the answers that the design proves."""
-    listed = read_requirements(path)
-    found = tuple(propose_answer(one, PROVED) for one in listed.requirements)
-    return fill_requirement_list(path, listed, found, language(code) if code != "en" else ENGLISH).content
+def fill_with_proposals(path: Path, code: str = "de") -> bytes:
+    """Return the content of the list, filled with the answers that the design proves."""
+    requirement_list = read_requirements(path)
+    answers = tuple(propose_answer(requirement, PROOFS) for requirement in requirement_list.requirements)
+    return fill_requirement_list(path, requirement_list, answers, language(code) if code != "en" else ENGLISH).content
 
 
 @pytest.mark.parametrize(
@@ -43,56 +43,64 @@ def filled(path: Path, code: str = "de") -> bytes:
 )
 def test_each_column_gets_what_its_heading_asks_for(headings: str, cells: list[str], tmp_path: Path) -> None:
     path = tmp_path / "list.csv"
-    path.write_text(f"Nr;Art;Anforderung;{headings}\n1;A;{ASKED}{';' * len(cells)}\n", encoding="utf-8")
-    rows = list(csv.reader(io.StringIO(filled(path).decode()), delimiter=";"))
+    path.write_text(f"Nr;Art;Anforderung;{headings}\n1;A;{REQUIREMENT}{';' * len(cells)}\n", encoding="utf-8")
+    rows = list(csv.reader(io.StringIO(fill_with_proposals(path).decode()), delimiter=";"))
     assert rows[1][3:] == cells
 
 
-def test_an_explanation_says_each_figure_once(tmp_path: Path) -> None:
+def test_comment_states_each_figure_once(tmp_path: Path) -> None:
     path = tmp_path / "list.csv"
-    asked = "Jeder Server hat mindestens 32 Kerne und 512 GB Arbeitsspeicher."
-    path.write_text(f"Nr;Art;Anforderung;Antwort;Bemerkung\n1;A;{asked};;\n", encoding="utf-8")
-    words = "Physische Prozessorkerne je Server: 32; Arbeitsspeicher je Server: 512 GiB"
-    (row,) = list(csv.reader(io.StringIO(filled(path).decode()), delimiter=";"))[1:]
-    assert row[3:] == ["erfüllt", words]
+    requirement = "Jeder Server hat mindestens 32 Kerne und 512 GB Arbeitsspeicher."
+    path.write_text(f"Nr;Art;Anforderung;Antwort;Bemerkung\n1;A;{requirement};;\n", encoding="utf-8")
+    comment = "Physische Prozessorkerne je Server: 32; Arbeitsspeicher je Server: 512 GiB"
+    (row,) = list(csv.reader(io.StringIO(fill_with_proposals(path).decode()), delimiter=";"))[1:]
+    assert row[3:] == ["erfüllt", comment]
 
 
-def test_a_title_above_the_table_moves_no_answer(tmp_path: Path) -> None:
+def test_title_rows_do_not_shift_the_answers(tmp_path: Path) -> None:
     path = tmp_path / "list.csv"
-    path.write_text(f"Stadtwerke Nirgendwo, Kriterien\n\nNr;Art;Anforderung;Antwort\n1;A;{ASKED};\n", encoding="utf-8")
-    assert filled(path).decode().splitlines()[3] == f"1;A;{ASKED};erfüllt"
+    path.write_text(
+        f"Stadtwerke Nirgendwo, Kriterien\n\nNr;Art;Anforderung;Antwort\n1;A;{REQUIREMENT};\n", encoding="utf-8"
+    )
+    assert fill_with_proposals(path).decode().splitlines()[3] == f"1;A;{REQUIREMENT};erfüllt"
 
 
-def test_a_figure_that_is_asked_for_stands_in_a_free_answer(tmp_path: Path) -> None:
+def test_requested_figure_is_written_into_a_free_text_answer(tmp_path: Path) -> None:
     path = tmp_path / "list.csv"
     path.write_text("Nr;Art;Anforderung;Antwort\n1;B;Anzahl der Prozessorkerne insgesamt;\n", encoding="utf-8")
-    assert filled(path).decode().splitlines()[1].endswith(";128")
+    assert fill_with_proposals(path).decode().splitlines()[1].endswith(";128")
 
 
-def test_a_list_beside_an_empty_column_is_answered_in_its_own_cells(tmp_path: Path) -> None:
+def test_empty_leading_columns_do_not_shift_the_answers(tmp_path: Path) -> None:
     path = tmp_path / "list.xlsx"
     with xlsxwriter.Workbook(path) as book:
         sheet = book.add_worksheet("Kriterien")
         sheet.write_row(2, 2, ["Nr.", "Art", "Anforderung", "Erfüllt", "Bemerkung"])
-        sheet.write_row(3, 2, ["1", "A", ASKED])
-    sheet = openpyxl.load_workbook(io.BytesIO(filled(path)))["Kriterien"]
-    assert [cell.value for cell in sheet[4][2:]] == ["1", "A", ASKED, "erfüllt", "Server für virtuelle Maschinen: 4"]
+        sheet.write_row(3, 2, ["1", "A", REQUIREMENT])
+    sheet = openpyxl.load_workbook(io.BytesIO(fill_with_proposals(path)))["Kriterien"]
+    assert [cell.value for cell in sheet[4][2:]] == [
+        "1",
+        "A",
+        REQUIREMENT,
+        "erfüllt",
+        "Server für virtuelle Maschinen: 4",
+    ]
 
 
 @pytest.mark.parametrize("source", [["Voll erfüllt", "Nicht erfüllt"], "=Listen!$B$2:$B$3", "=Antworten"])
-def test_a_list_of_choices_gets_its_own_words_wherever_they_stand(source: object, tmp_path: Path) -> None:
+def test_drop_down_choices_are_used_from_any_source(source: object, tmp_path: Path) -> None:
     path = tmp_path / "list.xlsx"
     with xlsxwriter.Workbook(path) as book:
         sheet = book.add_worksheet("Kriterien")
         sheet.write_row(0, 0, ["Nr.", "Art", "Anforderung", "Erfüllt"])
-        sheet.write_row(1, 0, ["1", "A", ASKED])
+        sheet.write_row(1, 0, ["1", "A", REQUIREMENT])
         sheet.data_validation(1, 3, 9, 3, {"validate": "list", "source": source})
         book.add_worksheet("Listen").write_column(1, 1, ["Voll erfüllt", "Nicht erfüllt"])
         book.define_name("Antworten", "=Listen!$B$2:$B$3")
-    assert openpyxl.load_workbook(io.BytesIO(filled(path)))["Kriterien"]["D2"].value == "Voll erfüllt"
+    assert openpyxl.load_workbook(io.BytesIO(fill_with_proposals(path)))["Kriterien"]["D2"].value == "Voll erfüllt"
 
 
-def test_requirements_on_another_sheet_stand_against_the_bid(tmp_path: Path) -> None:
+def test_exclusion_criteria_on_another_sheet_block_the_bid(tmp_path: Path) -> None:
     path = tmp_path / "list.xlsx"
     with xlsxwriter.Workbook(path) as book:
         for name, rows in (("Server", ["Drei A", "Vier B"]), ("Netz", ["Zwei A"]), ("Farbe", ["Rot B"])):
@@ -100,5 +108,5 @@ def test_requirements_on_another_sheet_stand_against_the_bid(tmp_path: Path) -> 
             sheet.write_row(0, 0, ["Anforderung", "Art", "Antwort"])
             for number, row in enumerate(rows, 1):
                 sheet.write_row(number, 0, row.split())
-    said = [str(text) for text in check_other_sheets(read_requirements(path))]
-    assert said == ["Not answered with this list: 1 requirement on sheet Netz"]
+    blockers = [str(text) for text in check_other_sheets(read_requirements(path))]
+    assert blockers == ["Not answered with this list: 1 requirement on sheet Netz"]

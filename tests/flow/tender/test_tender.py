@@ -1,4 +1,4 @@
-"""A buyer's list: read to the letter, answered from the design, written back into the buyer's own file alone."""
+"""A buyer's requirement list is read verbatim, answered from the design and filled in its original format."""
 
 import csv
 import io
@@ -11,7 +11,7 @@ import openpyxl
 import pytest
 import xlsxwriter
 
-from tests.purchases import real
+from tests.purchases import with_orderable_parts
 from wizard.documents.buyers.csv_file import fill_csv
 from wizard.documents.buyers.file import fill_workbook
 from wizard.documents.tender_proofs import collect_proofs
@@ -42,25 +42,25 @@ ROWS = (
 )
 
 
-def buyers_workbook(path):
-    """A list as buyers make it: title rows, protected, yellow answer cells, choices, a formula, a name, a chart."""
+def write_buyer_workbook(path):
+    """Write a typical buyer's list: title rows, protection, yellow cells, drop-downs, formula, name and chart."""
     with xlsxwriter.Workbook(path) as book:
         book.add_worksheet("Deckblatt").write(0, 0, "Vergabe 4711")
         sheet = book.add_worksheet("Anforderungen & mehr")
-        open_ = book.add_format({"locked": False, "bg_color": "#FFFF99", "border": 1})
+        unlocked = book.add_format({"locked": False, "bg_color": "#FFFF99", "border": 1})
         wrap = book.add_format({"text_wrap": True})
         sheet.write(0, 0, "Leistungsverzeichnis, nicht verändern!")
-        heads = ["Nr.", "A/B", "Anforderung", "Gewicht", "Erfüllt?", "Erläuterung", "Nachweis", "Zähler"]
-        sheet.write_row(3, 0, heads)
-        for row, (number, klass, text) in enumerate(ROWS, start=4):
-            sheet.write_row(row, 0, [number, klass, text], wrap)
+        headers = ["Nr.", "A/B", "Anforderung", "Gewicht", "Erfüllt?", "Erläuterung", "Nachweis", "Zähler"]
+        sheet.write_row(3, 0, headers)
+        for row, (number, category, text) in enumerate(ROWS, start=4):
+            sheet.write_row(row, 0, [number, category, text], wrap)
             sheet.write(row, 3, 5)
             for column in (4, 5, 6):
-                sheet.write_blank(row, column, None, open_)
+                sheet.write_blank(row, column, None, unlocked)
             sheet.write_formula(row, 7, f'=IF(E{row + 1}="ja",D{row + 1},0)', None, 0)
-        sheet.write_blank(8, 5, None, book.add_format({"locked": True}))  # the one for 1.5 is locked by mistake
+        sheet.write_blank(8, 5, None, book.add_format({"locked": True}))  # the cell for 1.5 is locked by mistake
         sheet.data_validation(4, 4, 10, 4, {"validate": "list", "source": ["ja", "nein", "teilweise"]})
-        sheet.conditional_format(4, 4, 10, 4, {"type": "cell", "criteria": "==", "value": '"nein"', "format": open_})
+        sheet.conditional_format(4, 4, 10, 4, {"type": "cell", "criteria": "==", "value": '"nein"', "format": unlocked})
         sheet.protect("secret")
         book.define_name("Punkte", "='Anforderungen & mehr'!$H$5:$H$11")
         chart = book.add_chart({"type": "column"})
@@ -71,17 +71,27 @@ def buyers_workbook(path):
 
 @pytest.fixture
 def buyers(tmp_path):
-    return buyers_workbook(tmp_path / "Anlage 3 – Kriterien für Ü.xlsx")
+    return write_buyer_workbook(tmp_path / "Anlage 3 – Kriterien für Ü.xlsx")
 
 
-def test_the_list_is_read_to_the_letter(buyers):
-    listed = read_requirements(buyers)
-    assert listed.sheet == "Anforderungen & mehr"
-    assert [(one.id, one.text) for one in listed.requirements] == [(number, text) for number, _, text in ROWS]
-    assert [one.row for one in listed.requirements] == list(range(5, 12))
-    assert [one.klass[0] for one in listed.requirements] == ["e", "e", "e", "e", "e", "e", "i"]
-    assert [one.klass for one in listed.requirements].count("exclusion") == 3
-    assert listed.columns["answer"] == 4
+def test_requirements_are_read_verbatim(buyers):
+    requirement_list = read_requirements(buyers)
+    assert requirement_list.sheet == "Anforderungen & mehr"
+    assert [(requirement.id, requirement.text) for requirement in requirement_list.requirements] == [
+        (number, text) for number, _, text in ROWS
+    ]
+    assert [requirement.row for requirement in requirement_list.requirements] == list(range(5, 12))
+    assert [requirement.klass[0] for requirement in requirement_list.requirements] == [
+        "e",
+        "e",
+        "e",
+        "e",
+        "e",
+        "e",
+        "i",
+    ]
+    assert [requirement.klass for requirement in requirement_list.requirements].count("exclusion") == 3
+    assert requirement_list.columns["answer"] == 4
 
 
 @pytest.mark.parametrize(
@@ -94,7 +104,7 @@ def test_the_list_is_read_to_the_letter(buyers):
         "The failure of one server (N+1) has to be survived without any data loss",
     ],
 )
-def test_replicas_that_are_older_than_the_data_are_no_failure_without_loss(example, status, text):
+def test_asynchronous_replication_does_not_prove_lossless_failover(example, status, text):
     project = read_project(Path(f"templates/examples/{example}.json"))
     offer = build_full_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
     assert propose_answer(Requirement(1, "1", text, "exclusion"), collect_proofs(offer)).status == status
@@ -109,8 +119,8 @@ def test_only_answer_cells_are_touched(buyers, tmp_path):
         assert old.namelist() == new.namelist()
         changed = [name for name in old.namelist() if old.read(name) != new.read(name)]
     assert changed == ["xl/worksheets/sheet2.xml"]
-    theirs, ours = openpyxl.load_workbook(io.BytesIO(before)), openpyxl.load_workbook(io.BytesIO(after))
-    sheet, filled = theirs["Anforderungen & mehr"], ours["Anforderungen & mehr"]
+    original_book, filled_book = openpyxl.load_workbook(io.BytesIO(before)), openpyxl.load_workbook(io.BytesIO(after))
+    sheet, filled = original_book["Anforderungen & mehr"], filled_book["Anforderungen & mehr"]
     touched = {
         cell.coordinate for row in filled.iter_rows() for cell in row if cell.value != sheet[cell.coordinate].value
     }
@@ -123,13 +133,13 @@ def test_only_answer_cells_are_touched(buyers, tmp_path):
     assert filled["E9"].value is None, "nobody has answered for the certificate"
     assert filled["E5"].fill.bgColor == sheet["E5"].fill.bgColor
     assert filled.protection.sheet
-    assert ours.defined_names["Punkte"].attr_text == theirs.defined_names["Punkte"].attr_text
+    assert filled_book.defined_names["Punkte"].attr_text == original_book.defined_names["Punkte"].attr_text
     evidence = str(filled["G5"].value)
     assert "S. " in evidence
     assert bundle.files[0].name in evidence
 
 
-ASKED = (
+PROVABLE_REQUIREMENTS = (
     "Mindestens 3 Server",
     "Anzahl der Prozessorkerne insgesamt",
     "Jeder Server hat mindestens 64 GB Arbeitsspeicher.",
@@ -146,21 +156,21 @@ ASKED = (
 )
 
 
-def test_the_page_that_is_named_prints_the_figure(tmp_path):
+def test_page_cited_as_evidence_contains_the_figure(tmp_path):
     import pypdfium2
 
     path = tmp_path / "list.csv"
-    rows = "".join(f"{number};A;{text};;\n" for number, text in enumerate(ASKED, start=1))
+    rows = "".join(f"{number};A;{text};;\n" for number, text in enumerate(PROVABLE_REQUIREMENTS, start=1))
     path.write_text("Nr;Art;Anforderung;Antwort;Nachweis\n" + rows, encoding="utf-8")
     bundle = build_bid_bundle(PROJECT, path, SIZER.size, DAY, GERMAN)
     document = pypdfium2.PdfDocument(bundle.files[0].content)
-    assert [one.requirement.text for one in bundle.answers if one.status != "fulfilled"] == []
-    for one in bundle.answers:
-        pages = [int(number) - 1 for number in re.findall(r"S\. (\d+):", one.evidence)]
+    assert [answer.requirement.text for answer in bundle.answers if answer.status != "fulfilled"] == []
+    for answer in bundle.answers:
+        pages = [int(number) - 1 for number in re.findall(r"S\. (\d+):", answer.evidence)]
         text = " ".join(" ".join(document[page].get_textpage().get_text_range() for page in pages).split())
-        for proof in one.proofs:
+        for proof in answer.proofs:
             row = f"{proof.label.render(GERMAN)} {proof.value.render(GERMAN)}"
-            assert row in text, one.evidence
+            assert row in text, answer.evidence
     document.close()
 
 
@@ -177,26 +187,28 @@ def test_an_open_exclusion_criterion_blocks_the_release(buyers, tmp_path):
     assert {path.parent.name for path in drafted} == {"draft", "bid"}
 
 
-def test_own_answers_go_before_proposals_and_are_saved(buyers, tmp_path):
-    listed = read_requirements(buyers)
-    open_one = listed.requirements[4]
+def test_bidder_answers_override_proposals_and_are_saved(buyers, tmp_path):
+    requirement_list = read_requirements(buyers)
+    open_requirement = requirement_list.requirements[4]
     project = set_bidder_answer(
-        PROJECT, open_one, status="fulfilled", comment="Zertifikat <liegt> bei", evidence="Anlage 7"
+        PROJECT, open_requirement, status="fulfilled", comment="Zertifikat <liegt> bei", evidence="Anlage 7"
     )
     write_project(project, tmp_path / "p.json")
     project = read_project(tmp_path / "p.json")
-    found = answer_requirements(listed, OFFER, project)[4]
-    assert (found.status, str(found.comment), found.evidence) == ("fulfilled", "Zertifikat <liegt> bei", "Anlage 7")
+    answer = answer_requirements(requirement_list, OFFER, project)[4]
+    assert (answer.status, str(answer.comment), answer.evidence) == ("fulfilled", "Zertifikat <liegt> bei", "Anlage 7")
     bundle = build_bid_bundle(project, buyers, SIZER.size, DAY, GERMAN)
     assert not any("1.5" in str(text) for text in bundle.blockers)
     assert any("F9" in str(text) and "gesperrt" in text.render(GERMAN) for text in bundle.missing), "it is locked"
     sheet = openpyxl.load_workbook(io.BytesIO(bundle.files[2].content))["Anforderungen & mehr"]
     assert (sheet["E9"].value, sheet["F9"].value, sheet["G9"].value) == ("ja", None, "Anlage 7")
     other = set_bidder_answer(
-        project, Requirement(open_one.row, "1.5", "another text", "exclusion"), status="fulfilled"
+        project, Requirement(open_requirement.row, "1.5", "another text", "exclusion"), status="fulfilled"
     )
-    assert answer_requirements(listed, OFFER, other)[4].status is None, "an answer to another text does not count"
-    assert set_bidder_answer(project, open_one) == PROJECT
+    assert answer_requirements(requirement_list, OFFER, other)[4].status is None, (
+        "an answer to another text does not count"
+    )
+    assert set_bidder_answer(project, open_requirement) == PROJECT
 
 
 def test_a_releasable_bid_is_written_for_upload(tmp_path):
@@ -208,9 +220,9 @@ def test_a_releasable_bid_is_written_for_upload(tmp_path):
         + b"2;B;Etwas Seltsames;;\r\n3;B;Noch etwas;;\r\n4;I;Ein Hinweis;;\r\n5;B;Mindestens 3 Server;;\r\n"
     )
     partly = TenderAnswer(row=4, requirement="Noch etwas", status="partly")
-    own = bundle_of_ones_own(path, tender=(partly,))
-    assert own.releasable, [str(text) for text in own.blockers]
-    paths = write_bid_bundle(own, tmp_path / "bid", GERMAN)
+    bundle = build_firm_price_bid(path, tender=(partly,))
+    assert bundle.releasable, [str(text) for text in bundle.blockers]
+    paths = write_bid_bundle(bundle, tmp_path / "bid", GERMAN)
     names = [path.name for path in paths[:-1]]
     assert all(path.parent.name == "upload" for path in paths[:-1])
     assert all(name.isascii() and len(name) <= 100 for name in names)
@@ -231,17 +243,19 @@ def test_a_releasable_bid_is_written_for_upload(tmp_path):
     assert all(line.startswith("Beizulegen: ") for line in to_do[4:])
 
 
-def test_a_list_that_does_not_say_what_excludes_stays_shut(tmp_path):
+def test_list_without_a_criterion_class_blocks_the_release(tmp_path):
     path = tmp_path / "Kriterien.csv"
     path.write_text("Nr;Anforderung;Antwort\n1;Mindestens 3 Server;\n", encoding="utf-8")
-    shut = bundle_of_ones_own(path)
-    assert [text.render(GERMAN)[:47] for text in shut.blockers] == ["Ob dies Ausschlusskriterien sind, ist nicht bek"]
-    assert [one.name for one in write_bid_bundle(shut, tmp_path / "bid", GERMAN)] == ["Pruefliste.txt"]
-    assert bundle_of_ones_own(path, {"class": ""}).releasable, "each one counts as excluding, and is met"
+    blocked = build_firm_price_bid(path)
+    assert [text.render(GERMAN)[:47] for text in blocked.blockers] == [
+        "Ob dies Ausschlusskriterien sind, ist nicht bek"
+    ]
+    assert [file.name for file in write_bid_bundle(blocked, tmp_path / "bid", GERMAN)] == ["Pruefliste.txt"]
+    assert build_firm_price_bid(path, {"class": ""}).releasable, "each one counts as excluding, and is met"
 
 
-def firm_sizer():
-    """A catalogue with prices of one's own: the bundled ones are indicative and bind nobody."""
+def sizer_with_firm_prices():
+    """Return a sizer with firm prices; the bundled prices are indicative and cannot be binding."""
     from wizard.flow.prices.lists import with_prices
     from wizard.flow.sizing import Sizer
     from wizard.persistence.catalogues import bundled_catalogue
@@ -252,20 +266,20 @@ def firm_sizer():
         id: part.price.model_copy(update={"confidence": "A", "valid_until": date(2027, 12, 31)})
         for id, part in catalogue.parts.items()
     }
-    return Sizer(with_prices(real(catalogue), firm, "Preisliste"), bundled_rulebook())
+    return Sizer(with_prices(with_orderable_parts(catalogue), firm, "Preisliste"), bundled_rulebook())
 
 
-def bundle_of_ones_own(path, columns=None, tender=()):
-    """A bid with prices of one's own."""
+def build_firm_price_bid(path, columns=None, tender=()):
+    """Return a bid bundle based on firm prices."""
     from wizard.flow.offer.positions import change_terms
 
     project = change_terms(PROJECT, vendor="Bieter GmbH", binding_until=date(2027, 2, 28))
     project = project.model_copy(update={"tender": tender})
-    return build_bid_bundle(project, path, firm_sizer().size, DAY, GERMAN, columns)
+    return build_bid_bundle(project, path, sizer_with_firm_prices().size, DAY, GERMAN, columns)
 
 
 @pytest.mark.parametrize("text", ["<b>&amp;</b>", "=cmd|x", "🚀" * 20, "]]>", "a\x00b", "x" * 10_000, "Zeile\nzwei"])
-def test_any_text_goes_into_a_cell(buyers, text):
+def test_arbitrary_text_can_be_written_to_a_cell(buyers, text):
     filled = fill_workbook(buyers.read_bytes(), "Anforderungen & mehr", {(5, 5): text, (40, 1): "locked row"})
     book = openpyxl.load_workbook(io.BytesIO(filled.content))
     assert book["Anforderungen & mehr"]["F5"].value == text.replace("\x00", "")
@@ -273,7 +287,7 @@ def test_any_text_goes_into_a_cell(buyers, text):
     assert [str(reason) for reason in filled.refused] == ["B40: is locked"]
 
 
-def test_cells_that_do_not_exist_yet_are_made(tmp_path):
+def test_missing_cells_are_created(tmp_path):
     path = tmp_path / "plain.xlsx"
     with xlsxwriter.Workbook(path) as book:
         sheet = book.add_worksheet("L")
@@ -296,7 +310,7 @@ def test_csv_keeps_every_other_byte(end):
     assert len(filled.refused) == 1
 
 
-def test_what_is_no_requirement_list_is_refused(tmp_path):
+def test_a_file_that_is_not_a_requirement_list_is_refused(tmp_path):
     path = tmp_path / "no.csv"
     path.write_text("a;b\n1;2\n")
     with pytest.raises(FileFault, match="no sheet has both a requirements column and an answer column"):

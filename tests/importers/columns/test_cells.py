@@ -1,4 +1,4 @@
-"""Headings, numbers and truths in the spellings of many countries and versions."""
+"""Parsing of headings, numbers and booleans in the formats of different locales and versions."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from wizard.importers.files.csvtext import decode_text, detect_delimiter, parse_
 from wizard.importers.files.tables import Cell, build_table
 
 
-def numbers(*cells: Cell) -> list[object]:
+def parse_number_column(*cells: Cell) -> list[object]:
     sheet = FieldSheet(
         build_table("t", enumerate([["Memory"], *([cell] for cell in cells)], 1)), {"memory": ("memory",)}, "t"
     )
@@ -42,9 +42,9 @@ def numbers(*cells: Cell) -> list[object]:
         ([float("inf"), float("nan")], [None, None]),
     ],
 )
-def test_that_numbers_as_text_are_read_by_the_column(cells: list[Cell], wanted: list[object]) -> None:
-    found = numbers(*cells)
-    assert found == wanted[: len(found)]
+def test_number_format_is_detected_per_column(cells: list[Cell], wanted: list[object]) -> None:
+    parsed = parse_number_column(*cells)
+    assert parsed == wanted[: len(parsed)]
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,7 @@ def test_that_numbers_as_text_are_read_by_the_column(cells: list[Cell], wanted: 
         (["1.200", "8500"], [1200, 8500]),
     ],
 )
-def test_that_thousands_of_money_are_thousands_in_every_column(cells: list[Cell], wanted: list[object]) -> None:
+def test_thousands_separators_in_prices_are_recognised(cells: list[Cell], wanted: list[object]) -> None:
     sheet = FieldSheet(
         build_table("t", enumerate([["Price"], *([cell] for cell in cells)], 1)), {"price": ("price",)}, "t"
     )
@@ -64,7 +64,7 @@ def test_that_thousands_of_money_are_thousands_in_every_column(cells: list[Cell]
     assert len(sheet.notes) >= 1
 
 
-def test_that_a_lone_number_that_can_be_both_is_said_to_be_uncertain() -> None:
+def test_ambiguous_decimal_mark_is_flagged_as_uncertain() -> None:
     assert detect_decimal_mark(["1.234"]) == (",", False)
     assert detect_decimal_mark(["1.234", "2.048"]) == (",", True)
     assert detect_decimal_mark(["1.234", "2.048", "8192"]) == (",", False)
@@ -89,42 +89,42 @@ def test_that_a_lone_number_that_can_be_both_is_said_to_be_uncertain() -> None:
         ("maybe", None),
     ],
 )
-def test_that_truths_are_read_in_several_languages(cell: Cell, wanted: bool | None) -> None:
+def test_booleans_are_parsed_in_several_languages(cell: Cell, wanted: bool | None) -> None:
     assert parse_bool(cell) is wanted
 
 
-def test_that_headings_meet_across_blanks_case_and_marks() -> None:
+def test_heading_normalisation_ignores_whitespace_case_and_bom() -> None:
     assert normalise_heading(" \ufeffIn  use\u00a0MB ") == normalise_heading("In Use MB") == "inusemb"
     assert normalise_heading("# Cores") != normalise_heading("Cores")
     assert normalise_heading("Free % ") == "free%"
 
 
-def test_that_the_first_of_two_equal_headings_is_read_and_that_it_is_said() -> None:
+def test_duplicate_heading_uses_first_column_and_is_reported() -> None:
     rows = [["VM", "Memory", "Memory"], ["a", 1.0, 2.0]]
     sheet = FieldSheet(build_table("vInfo", enumerate(rows, 1)), {"memory": ("memory",)}, "vinfo")
     assert [sheet.number(row, "memory") for row in sheet] == [1]
     assert "appears twice" in str(sheet.notes[0])
 
 
-def test_that_a_row_may_end_before_a_column() -> None:
+def test_missing_cells_of_short_rows_are_none() -> None:
     rows = [["VM", "Memory"], ["a"], ["b", "1.234,5"], ["c"]]
     sheet = FieldSheet(build_table("t", enumerate(rows, 1)), {"memory": ("memory",)}, "t")
     assert [sheet.number(row, "memory") for row in sheet] == [None, Fraction("1234.5"), None]
 
 
-def test_that_only_rows_with_values_are_kept_under_their_numbers() -> None:
-    found = build_table("t", enumerate([["", ""], ["VM", ""], ["", ""], ["a", ""], ["", ""]], 1))
-    assert found.header == ("VM", "")
-    assert found.rows == ((4, ["a", ""]),)
+def test_empty_rows_are_dropped_and_row_numbers_kept() -> None:
+    table = build_table("t", enumerate([["", ""], ["VM", ""], ["", ""], ["a", ""], ["", ""]], 1))
+    assert table.header == ("VM", "")
+    assert table.rows == ((4, ["a", ""]),)
 
 
-def test_that_long_lists_of_rows_are_cut() -> None:
+def test_long_lists_of_row_numbers_are_truncated() -> None:
     assert format_row_numbers(range(2, 5)) == "2, 3, 4"
     assert format_row_numbers(range(20)).endswith("11 … (+8)")
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
-def test_that_the_encoding_of_a_csv_file_is_found(encoding: str) -> None:
+def test_csv_encoding_is_detected(encoding: str) -> None:
     assert decode_text("VM,Größe\r\nä,1\r\n".encode(encoding)).lstrip("\ufeff") == "VM,Größe\r\nä,1\r\n"
 
 
@@ -138,7 +138,7 @@ def test_that_the_encoding_of_a_csv_file_is_found(encoding: str) -> None:
         ("sep=;\nVM;CPUs", ";"),
     ],
 )
-def test_that_the_delimiter_is_found_outside_quotes(text: str, wanted: str) -> None:
+def test_delimiter_detection_ignores_quoted_text(text: str, wanted: str) -> None:
     assert detect_delimiter(text)[0] == wanted
     assert ["VM"] not in [record for _, record in parse_csv(text.encode())[0]]
 
@@ -149,6 +149,6 @@ def test_that_quoted_line_breaks_stay_in_their_cell() -> None:
     assert note is None
 
 
-def test_that_an_unclosed_quote_is_said() -> None:
+def test_unclosed_quote_is_reported() -> None:
     _, note = parse_csv(b'VM,CPUs\na,1\n"b,2\nc,3\n')
     assert "unmatched quotation marks" in str(note)

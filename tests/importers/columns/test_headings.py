@@ -1,4 +1,4 @@
-"""Headings of lists of machines, as people and programs write them."""
+"""Recognition of column headings in VM lists, whether typed by hand or exported."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ from wizard.importers.files.tables import build_table
         ("Servername|Kerne|Arbeitsspeicher in GB|Speicherplatz [TB]", "name|vcpus|memory GB|disk TB"),
         ("Name|NumCpu|MemoryMB|ProvisionedSpaceGB", "name|vcpus|memory MB|disk GB"),
         ("VM|vCPU pro VM|RAM/VM (GiB)|Festplatte je Gast", "name|vcpus|memory GiB|disk"),
-        # One column has one meaning, and “Speicher” is what the others leave over.
+        # Each column maps to one field; the ambiguous “Speicher” gets the field that no other column has.
         ("Name|RAM|Speicher", "name|memory|disk"),
         ("Name|Speicher|Festplatte", "name|memory|disk"),
         ("VM|CPU-Auslastung|Owner|vCPU", "name|cpu_use||vcpus"),
     ],
 )
-def test_headings_are_understood_with_their_units(line: str, found: str) -> None:
-    said = match_headings(line.split("|"), GUEST_HEADINGS)
-    assert [f"{one.field} {one.unit}".strip() if one else "" for one in said] == found.split("|")
+def test_headings_are_matched_to_fields_and_units(line: str, found: str) -> None:
+    matches = match_headings(line.split("|"), GUEST_HEADINGS)
+    assert [f"{match.field} {match.unit}".strip() if match else "" for match in matches] == found.split("|")
 
 
 @pytest.mark.parametrize(
@@ -36,7 +36,7 @@ def test_headings_are_understood_with_their_units(line: str, found: str) -> None
         (["VM|Owner", "a|Anna"], "VM|Owner"),
     ],
 )
-def test_the_headings_are_found_or_named_as_a_spreadsheet_does(lines: list[str], headings: str) -> None:
-    found = locate_header(build_table("", enumerate((list(line.split("|")) for line in lines), 1)))
-    assert found.header == tuple(headings.split("|"))
-    assert found.rows[-1][1] == lines[-1].split("|")
+def test_header_row_is_located_or_defaults_to_column_letters(lines: list[str], headings: str) -> None:
+    table = locate_header(build_table("", enumerate((list(line.split("|")) for line in lines), 1)))
+    assert table.header == tuple(headings.split("|"))
+    assert table.rows[-1][1] == lines[-1].split("|")

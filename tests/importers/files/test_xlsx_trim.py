@@ -1,4 +1,4 @@
-"""Columns that nobody reads are left out before a workbook is opened, and nothing else changes."""
+"""Unused columns are removed before a workbook is opened; all other cells are unchanged."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from python_calamine import CalamineWorkbook
 
-from tests.examples import ASKED, examples
+from tests.examples import EXAMPLES_OVERRIDE, example_count
 from tests.importers import books
 from wizard.checkpoint import checkpoint_callback
 from wizard.importers.files import tables
@@ -20,7 +20,7 @@ from wizard.importers.files.xlsx_fast import FALLBACK_ERRORS, FastXlsxReader
 from wizard.importers.files.xlsx_trim import trim_workbook
 from wizard.importers.inventory.read import import_files
 
-CELLS = (
+CELL_TEMPLATES = (
     '<c r="{place}"><v>7</v></c>',
     '<c r="{place}" s="0" t="b"><v>1</v></c>',
     '<c r="{place}" t="str"><v>a &lt;c r=&quot;A1&quot;&gt;</v></c>',
@@ -34,9 +34,9 @@ CELLS = (
     "",
 )
 
-PLAIN = (
-    *CELLS[:4],
-    *CELLS[6:8],
+PLAIN_CELL_TEMPLATES = (
+    *CELL_TEMPLATES[:4],
+    *CELL_TEMPLATES[6:8],
     '<c r="{place}" t="s"><v>0</v></c>',
     '<c r="{place}" s="0" t="s"><v>1</v></c>',
     '<c r="{place}" t="s"><v>2</v></c>',
@@ -45,12 +45,12 @@ PLAIN = (
 )
 
 
-def letters(column: int) -> str:
+def column_letters(column: int) -> str:
     return chr(65 + column) if column < 26 else chr(64 + column // 26) + chr(65 + column % 26)
 
 
-def cells(book: io.BytesIO | Path) -> list[list[object]]:
-    """Return the cells of vInfo, as wide as they are written."""
+def read_vinfo_cells(book: io.BytesIO | Path) -> list[list[object]]:
+    """Return the rows of vInfo, padded to 40 columns."""
     file = book if isinstance(book, io.BytesIO) else io.BytesIO(book.read_bytes())
     sheet = CalamineWorkbook.from_filelike(file).get_sheet_by_name("vInfo")
     start = sheet.start or (0, 0)
@@ -59,63 +59,63 @@ def cells(book: io.BytesIO | Path) -> list[list[object]]:
 
 
 @settings(
-    max_examples=examples(60),
-    derandomize=ASKED is None,
+    max_examples=example_count(60),
+    derandomize=EXAMPLES_OVERRIDE is None,
     deadline=None,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(
-    rows=st.lists(st.lists(st.sampled_from(CELLS), min_size=30, max_size=30), min_size=1, max_size=4),
+    rows=st.lists(st.lists(st.sampled_from(CELL_TEMPLATES), min_size=30, max_size=30), min_size=1, max_size=4),
     left_out=st.sets(st.integers(0, 29)),
 )
 def test_that_every_other_cell_stays_as_it_was(tmp_path: Path, rows: list[list[str]], left_out: set[int]) -> None:
-    written = "".join(
+    rows_xml = "".join(
         f'<row r="{number}">'
-        + "".join(cell.format(place=f"{letters(at)}{number}") for at, cell in enumerate(row))
+        + "".join(cell.format(place=f"{column_letters(column)}{number}") for column, cell in enumerate(row))
         + "</row>"
         for number, row in enumerate([['<c r="{place}"><v>1</v></c>'] * 30, *rows], 1)
     )
-    path = books.raw_workbook(tmp_path / "book.xlsx", books.sheet_xml(written.encode()))
+    path = books.write_raw_workbook(tmp_path / "book.xlsx", books.sheet_xml(rows_xml.encode()))
     with path.open("rb") as file:
-        small = io.BytesIO(trim_workbook(file, {"vinfo": left_out}).read())
-    for before, after in zip(cells(path), cells(small), strict=False):
-        assert [cell for at, cell in enumerate(before) if at not in left_out] == [
-            cell for at, cell in enumerate(after) if at not in left_out
+        trimmed = io.BytesIO(trim_workbook(file, {"vinfo": left_out}).read())
+    for before, after in zip(read_vinfo_cells(path), read_vinfo_cells(trimmed), strict=False):
+        assert [cell for column, cell in enumerate(before) if column not in left_out] == [
+            cell for column, cell in enumerate(after) if column not in left_out
         ]
 
 
 @settings(
-    max_examples=examples(60),
-    derandomize=ASKED is None,
+    max_examples=example_count(60),
+    derandomize=EXAMPLES_OVERRIDE is None,
     deadline=None,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(
-    rows=st.lists(st.lists(st.sampled_from(PLAIN), min_size=30, max_size=30), min_size=1, max_size=4),
+    rows=st.lists(st.lists(st.sampled_from(PLAIN_CELL_TEMPLATES), min_size=30, max_size=30), min_size=1, max_size=4),
     left_out=st.sets(st.integers(0, 29), max_size=29),
     gap=st.integers(1, 3),
 )
 def test_that_plain_rows_are_what_the_reader_of_workbooks_finds(
     tmp_path: Path, rows: list[list[str]], left_out: set[int], gap: int
 ) -> None:
-    written = "".join(
+    rows_xml = "".join(
         f'<row r="{number}" spans="1:30">'
-        + "".join(cell.format(place=f"{letters(at)}{number}") for at, cell in enumerate(row))
+        + "".join(cell.format(place=f"{column_letters(column)}{number}") for column, cell in enumerate(row))
         + "</row>"
         for number, row in enumerate([['<c r="{place}"><v>1</v></c>'] * 30, *rows], gap)
     )
     strings = (
         b'<sst><si><t>eins</t></si><si><t xml:space="preserve"> zw\xc3\xb6lf &amp; mehr</t></si><si><t/></si></sst>'
     )
-    path = books.raw_workbook(
-        tmp_path / "book.xlsx", books.sheet_xml(written.encode()), {"xl/sharedStrings.xml": strings}
+    path = books.write_raw_workbook(
+        tmp_path / "book.xlsx", books.sheet_xml(rows_xml.encode()), {"xl/sharedStrings.xml": strings}
     )
     with zipfile.ZipFile(path) as archive:
-        ((read, hidden, _),) = FastXlsxReader(archive).iter_batches("xl/worksheets/sheet1.xml", left_out)
+        ((batch_rows, hidden, _),) = FastXlsxReader(archive).iter_batches("xl/worksheets/sheet1.xml", left_out)
     assert hidden == []
-    found = [list(row) for row in read]
-    wanted = [[cell for at, cell in enumerate(row) if at not in left_out] for row in cells(path)]
-    assert [row or [""] * (30 - len(left_out)) for row in found] == [row[: 30 - len(left_out)] for row in wanted]
+    actual = [list(row) for row in batch_rows]
+    expected = [[cell for column, cell in enumerate(row) if column not in left_out] for row in read_vinfo_cells(path)]
+    assert [row or [""] * (30 - len(left_out)) for row in actual] == [row[: 30 - len(left_out)] for row in expected]
 
 
 @pytest.mark.parametrize(
@@ -132,63 +132,64 @@ def test_that_plain_rows_are_what_the_reader_of_workbooks_finds(
         '<c r="A2"><v>many</v></c>',
     ],
 )
-def test_that_what_is_not_plain_is_left_to_the_reader_of_workbooks(tmp_path: Path, cell: str) -> None:
+def test_fast_reader_falls_back_on_unsupported_cells(tmp_path: Path, cell: str) -> None:
     rows = f'<row r="1"><c r="A1"><v>1</v></c><c r="B1"><v>1</v></c></row><row r="2">{cell}</row>'
     styles = b'<styleSheet><cellXfs count="2"><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>'
-    path = books.raw_workbook(tmp_path / "b.xlsx", books.sheet_xml(rows.encode()), {"xl/styles.xml": styles})
+    path = books.write_raw_workbook(tmp_path / "b.xlsx", books.sheet_xml(rows.encode()), {"xl/styles.xml": styles})
     with zipfile.ZipFile(path) as archive, pytest.raises(FALLBACK_ERRORS):
         list(FastXlsxReader(archive).iter_batches("xl/worksheets/sheet1.xml", [1]))
 
 
-def test_that_an_export_reads_alike_whatever_stands_between_its_columns(tmp_path: Path) -> None:
-    guests = [books.guest(f"vm{n}", 1 + n % 4, 2048 * (1 + n % 3), 10_000 + n, 5_000) for n in range(50)]
-    plain = [books.HEAD, *guests]
-    wide = [[cell for at, one in enumerate(row) for cell in (one, *([f"x{at}"] * 9))] for row in plain]
-    found = [
-        import_files([books.workbook(tmp_path / f"{len(rows[0])}.xlsx", {"vInfo": rows})]) for rows in (plain, wide)
+def test_extra_columns_do_not_change_the_import(tmp_path: Path) -> None:
+    guests = [books.guest_row(f"vm{n}", 1 + n % 4, 2048 * (1 + n % 3), 10_000 + n, 5_000) for n in range(50)]
+    plain = [books.VINFO_HEADER, *guests]
+    wide = [[cell for column, value in enumerate(row) for cell in (value, *([f"x{column}"] * 9))] for row in plain]
+    inventories = [
+        import_files([books.write_workbook(tmp_path / f"{len(rows[0])}.xlsx", {"vInfo": rows})])
+        for rows in (plain, wide)
     ]
-    assert found[0].totals == found[1].totals
-    assert [(guest.name, guest.vcpus, guest.memory_bytes) for guest in found[1].guests[:2]] == [
+    assert inventories[0].totals == inventories[1].totals
+    assert [(guest.name, guest.vcpus, guest.memory_bytes) for guest in inventories[1].guests[:2]] == [
         ("vm0", 1, 2 * 2**30),
         ("vm1", 2, 4 * 2**30),
     ]
 
 
-def test_that_the_columns_nobody_reads_are_not_even_loaded(tmp_path: Path) -> None:
-    path = books.workbook(tmp_path / "a.xlsx", {"vInfo": [["VM", "Custom", "CPUs"], ["web", "secret", 2]]})
-    found = tables.read_workbook(path, frozenset({"vinfo"}), {"vinfo": [1]}).tables["vinfo"]
-    assert (found.header, found.rows) == (("VM", "CPUs"), ((2, ["web", 2.0]),))
+def test_unused_columns_are_not_loaded(tmp_path: Path) -> None:
+    path = books.write_workbook(tmp_path / "a.xlsx", {"vInfo": [["VM", "Custom", "CPUs"], ["web", "secret", 2]]})
+    table = tables.read_workbook(path, frozenset({"vinfo"}), {"vinfo": [1]}).tables["vinfo"]
+    assert (table.header, table.rows) == (("VM", "CPUs"), ((2, ["web", 2.0]),))
 
 
-def test_that_a_reader_whose_answer_nobody_wants_ends(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_cancellation_stops_the_workbook_reader(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     class Stopped(BaseException):
         pass
 
     def stop() -> None:
         raise Stopped
 
-    path = books.workbook(tmp_path / "a.xlsx", {"vInfo": [books.HEAD, books.guest("web")]})
+    path = books.write_workbook(tmp_path / "a.xlsx", {"vInfo": [books.VINFO_HEADER, books.guest_row("web")]})
     slow = tmp_path / "slow.py"
     slow.write_text("import time\ntime.sleep(60)\n")
     command = tables.child_command()
     monkeypatch.setattr(tables, "child_command", lambda: [command[0], str(slow)])
-    began = monotonic()
+    start = monotonic()
     with checkpoint_callback(stop), pytest.raises(Stopped):
         tables.read_workbook(path, frozenset({"vinfo"}))
-    assert monotonic() - began < 30
+    assert monotonic() - start < 30
 
 
-def test_that_a_sheet_that_stops_being_plain_has_each_row_once(tmp_path: Path) -> None:
+def test_fallback_in_mid_sheet_does_not_duplicate_rows(tmp_path: Path) -> None:
     rows = "".join(f'<row r="{n}"><c r="A{n}"><v>{n}</v></c><c r="B{n}"><v>0</v></c></row>' for n in range(1, 20_000))
     rows += '<row r="20000"><c r="A20000"><f>A19999+1</f><v>20000</v></c></row>'
-    path = books.raw_workbook(tmp_path / "b.xlsx", books.sheet_xml(rows.encode()))
-    found = tables.read_workbook(path, frozenset({"vinfo"}), {"vinfo": [1]}).tables["vinfo"]
-    assert found.rows == tuple((n, [n]) for n in range(2, 20_001))
+    path = books.write_raw_workbook(tmp_path / "b.xlsx", books.sheet_xml(rows.encode()))
+    table = tables.read_workbook(path, frozenset({"vinfo"}), {"vinfo": [1]}).tables["vinfo"]
+    assert table.rows == tuple((n, [n]) for n in range(2, 20_001))
 
 
-def test_that_a_line_break_in_a_note_that_nobody_reads_leaves_a_sheet_plain(tmp_path: Path) -> None:
+def test_line_break_in_unused_column_does_not_trigger_fallback(tmp_path: Path) -> None:
     row = b'<row r="1"><c r="A1" t="s"><v>0</v></c><c r="B1" t="s"><v>1</v></c></row>'
     strings = b"<sst><si><t>win_x64</t></si><si><t>one_x000D_two</t></si></sst>"
-    path = books.raw_workbook(tmp_path / "b.xlsx", books.sheet_xml(row), {"xl/sharedStrings.xml": strings})
+    path = books.write_raw_workbook(tmp_path / "b.xlsx", books.sheet_xml(row), {"xl/sharedStrings.xml": strings})
     with zipfile.ZipFile(path) as archive:
         assert next(FastXlsxReader(archive).iter_batches("xl/worksheets/sheet1.xml", [1])).rows == [("win_x64",)]

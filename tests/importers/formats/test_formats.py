@@ -1,4 +1,4 @@
-"""A format is found by its module alone: its files are read, dropped, offered and named like those of all others."""
+"""Adding a module is enough to register a format for import, drag and drop, file dialogs and messages."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from wizard.importers import formats
 from wizard.importers.inventory import preview
 from wizard.model.faults import FileFault
 
-MODULE = """
+FORMAT_MODULE_SOURCE = """
 from wizard.importers.formats import FormatMatch, InventoryFormat
 from wizard.importers.inventory.merging import ImportedGuest, InventoryPart
 from wizard.model.inventory import Guest, SourceFile
@@ -49,17 +49,17 @@ FORMAT = InventoryFormat(Text("Barn"), ("barn", "xlsx"), match, read, missing_da
 
 @pytest.fixture
 def barn(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """Add the module of a format, as somebody would who writes one; return a folder for its files."""
+    """Install a new format module and yield a folder for its files."""
     (tmp_path / "code").mkdir()
-    (tmp_path / "code" / "barn.py").write_text(MODULE, encoding="utf-8")
+    (tmp_path / "code" / "barn.py").write_text(FORMAT_MODULE_SOURCE, encoding="utf-8")
     monkeypatch.setattr(formats, "__path__", [*formats.__path__, str(tmp_path / "code")])
     yield tmp_path
     sys.modules.pop("wizard.importers.formats.barn", None)
     vars(formats).pop("barn", None)
 
 
-def files(folder: Path) -> dict[str, Path]:
-    """The same two guests in a text, a table of text, and two workbooks."""
+def write_sample_files(folder: Path) -> dict[str, Path]:
+    """Write the same two guests to a text file, a CSV file and two workbooks."""
     rows = [["Animal", "Legs"], ["cow", 4], ["hen", 2]]
     text, table = folder / "a.barn", folder / "b.csv"
     text.write_text("<barn/1>\ncow\nhen\n", encoding="utf-8")
@@ -67,25 +67,25 @@ def files(folder: Path) -> dict[str, Path]:
     return {
         "text": text,
         "csv": table,
-        "workbook": books.workbook(folder / "c.xlsx", {"Stable": rows}),
-        "second sheet": books.workbook(folder / "d.xlsx", {"Cover": [["Farm"]], "Stable": rows}),
+        "workbook": books.write_workbook(folder / "c.xlsx", {"Stable": rows}),
+        "second sheet": books.write_workbook(folder / "d.xlsx", {"Cover": [["Farm"]], "Stable": rows}),
     }
 
 
 @pytest.mark.parametrize("kind", ["text", "csv", "workbook", "second sheet"])
-def test_its_files_are_read_by_the_command_line_and_announced_over_the_window(
+def test_new_format_is_imported_by_cli_and_previewed_on_drop(
     barn: Path, kind: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    path = files(barn)[kind]
+    path = write_sample_files(barn)[kind]
     assert preview_drop([path], at_start=True).title.template == "Import this inventory"
     assert cli.main(["import", str(path), "--json"]) == 0
-    said = json.loads(capsys.readouterr().out)
-    assert said["files"][0]["format"] == "Barn"
-    assert (said["totals"]["guests"], said["totals"]["vcpus"]) == (2, 4)
-    assert "Barn weighs nobody" in [entry["text"] for entry in said["audit"]]
+    output = json.loads(capsys.readouterr().out)
+    assert output["files"][0]["format"] == "Barn"
+    assert (output["totals"]["guests"], output["totals"]["vcpus"]) == (2, 4)
+    assert "Barn weighs nobody" in [entry["text"] for entry in output["audit"]]
 
 
-def test_it_is_named_where_files_are_chosen_and_refused(barn: Path) -> None:
+def test_new_format_is_listed_in_file_filters_and_errors(barn: Path) -> None:
     assert {"barn", "xlsx"} < set(inventory_file_extensions())
     letter = barn / "letter.txt"
     letter.write_text("Dear customer,\nthank you\n", encoding="utf-8")
@@ -94,24 +94,24 @@ def test_it_is_named_where_files_are_chosen_and_refused(barn: Path) -> None:
         read_inventory([letter])
 
 
-def test_the_surest_format_has_the_file(barn: Path) -> None:
-    head = [*books.HEAD, "Animal"]
-    both = books.workbook(barn / "both.xlsx", {"vInfo": [head, [*books.guest("web"), "cow"]]})
+def test_most_confident_format_match_wins(barn: Path) -> None:
+    header = [*books.VINFO_HEADER, "Animal"]
+    both = books.write_workbook(barn / "both.xlsx", {"vInfo": [header, [*books.guest_row("web"), "cow"]]})
     assert [file.format for file in read_inventory([both]).files] == ["RVTools"]
 
 
-def test_a_dragged_workbook_is_looked_at_no_further_than_needed(tmp_path: Path) -> None:
-    rows = [books.HEAD, *(books.guest(f"vm {n}") for n in range(2000))]
-    path = books.workbook(tmp_path / "long.xlsx", {"vInfo": rows, "vDisk": rows})
+def test_workbook_preview_reads_only_the_first_rows(tmp_path: Path) -> None:
+    rows = [books.VINFO_HEADER, *(books.guest_row(f"vm {n}") for n in range(2000))]
+    path = books.write_workbook(tmp_path / "long.xlsx", {"vInfo": rows, "vDisk": rows})
     with zipfile.ZipFile(path) as book:
         tables = preview.preview_workbook(path.name, book).tables
-    assert [table.header for table in tables.values()] == [tuple(books.HEAD)] * 2
+    assert [table.header for table in tables.values()] == [tuple(books.VINFO_HEADER)] * 2
     assert [len(table.rows) for table in tables.values()] == [39, 3]
     assert tables["vinfo"].rows[0][1][:2] == ["vm 0", "poweredOn"]
 
 
-def test_nothing_of_it_is_known_without_its_module(tmp_path: Path) -> None:
-    for path in files(tmp_path).values():
+def test_format_is_unknown_without_its_module(tmp_path: Path) -> None:
+    for path in write_sample_files(tmp_path).values():
         assert not preview_drop([path], at_start=True).acceptable
         with pytest.raises(FileFault, match="has an unknown format"):
             read_inventory([path])

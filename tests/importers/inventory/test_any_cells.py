@@ -1,4 +1,4 @@
-"""Exports of every known tool with anything in their cells: each is read, asked about or refused."""
+"""Exports of every known tool with arbitrary cell values are imported, queried or rejected without a crash."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import replace
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tests.examples import ASKED, examples
+from tests.examples import EXAMPLES_OVERRIDE, example_count
 from wizard.importers.columns.headings import GUEST_HEADINGS
 from wizard.importers.files.tables import Cell, ImportSource, RawTable, build_table
 from wizard.importers.formats import all_formats, detect_format, identify_sheets
@@ -31,50 +31,50 @@ CELLS: st.SearchStrategy[Cell] = st.one_of(
 )
 
 
-def tools() -> list[ToolProfile]:
-    """Return what is known of the tools whose format is described by their headings."""
-    found = []
-    for one in all_formats():
-        closed = [cell.cell_contents for cell in getattr(one.match, "__closure__", None) or ()]
-        found += [value for value in closed if isinstance(value, ToolProfile)]
-    return found
+def tool_profiles() -> list[ToolProfile]:
+    """Return the profiles of all formats that are defined by their column headings."""
+    profiles = []
+    for inventory_format in all_formats():
+        closure_values = [cell.cell_contents for cell in getattr(inventory_format.match, "__closure__", None) or ()]
+        profiles += [value for value in closure_values if isinstance(value, ToolProfile)]
+    return profiles
 
 
 HEADINGS = [
-    *([*tool.signature, *(words[0] for words in tool.columns.values())] for tool in tools()),
-    [words[0] for words in GUEST_HEADINGS.values()],
+    *([*tool.signature, *(aliases[0] for aliases in tool.columns.values())] for tool in tool_profiles()),
+    [aliases[0] for aliases in GUEST_HEADINGS.values()],
     *([names[0] for names in fields.values()] for fields in SHEETS.values()),
 ]
 
 
 @st.composite
-def sheets(draw: st.DrawFn) -> dict[str, RawTable]:
-    found = {}
+def arbitrary_sheets(draw: st.DrawFn) -> dict[str, RawTable]:
+    tables = {}
     for name in draw(st.lists(st.sampled_from([*SHEETS, "Sheet1"]), min_size=1, max_size=3, unique=True)):
-        known = SHEETS.get(name)
-        headings = [names[0] for names in known.values()] if known else draw(st.sampled_from(HEADINGS))
+        fields = SHEETS.get(name)
+        headings = [names[0] for names in fields.values()] if fields else draw(st.sampled_from(HEADINGS))
         row = st.lists(CELLS, max_size=len(headings) + 1)
         rows = [list[Cell](headings), *draw(st.lists(row, max_size=5))]
-        found[name] = build_table(name, enumerate(rows, 1))
-    return found
+        tables[name] = build_table(name, enumerate(rows, 1))
+    return tables
 
 
-def test_that_all_tools_are_tried() -> None:
-    assert len(tools()) > 5
+def test_tool_profiles_are_discovered() -> None:
+    assert len(tool_profiles()) > 5
 
 
-@settings(max_examples=examples(150), derandomize=ASKED is None, deadline=None)
-@given(found=sheets())
+@settings(max_examples=example_count(150), derandomize=EXAMPLES_OVERRIDE is None, deadline=None)
+@given(found=arbitrary_sheets())
 def test_that_an_export_with_any_cells_is_read_or_refused(found: dict[str, RawTable]) -> None:
     source = ImportSource("any.xlsx", found, tuple(found), "")
-    for each in (source, replace(source, tables=identify_sheets(found))):
-        known, _ = detect_format(each)
-        if known is not None:
+    for variant in (source, replace(source, tables=identify_sheets(found))):
+        detected, _ = detect_format(variant)
+        if detected is not None:
             with suppress(FileFault):
-                merging.merge_parts([known.read(each)])
+                merging.merge_parts([detected.read(variant)])
 
 
-def test_that_what_is_no_number_is_no_count() -> None:
+def test_parse_count_rejects_non_finite_and_fractional_values() -> None:
     assert [parse_count(cell) for cell in (float("inf"), float("-inf"), float("nan"), 4.0, 4.5)] == [None] * 3 + [
         4,
         None,

@@ -1,4 +1,4 @@
-"""The same machines and prices, written as different people and programs are used to."""
+"""The same VMs and prices in the layouts that different users and programs produce."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from tests.importers.books import workbook
+from tests.importers.books import write_workbook
 from wizard.importers.inventory.read import import_files
 from wizard.importers.price_list import read_price_list
 from wizard.model.faults import FileFault
 from wizard.model.text import ENGLISH
 from wizard.model.units import GIB
 
-HABITS = {
+LIST_VARIANTS = {
     "subtotals of a spreadsheet": (
         "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\nBerlin Ergebnis;6;24;300\nGesamtergebnis;6;24;300\n"
     ),
@@ -56,7 +56,7 @@ HABITS = {
     "from a chat": "```csv\nName;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\n```\n",
 }
 """Each has 6 vCPUs, 24 GiB of memory and 300 GiB of disks."""
-DOUBTS = {
+AMBIGUOUS_LISTS = {
     "as large as all the others": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\nAlle Server;6;24;300\n",
     "not a number": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;150/50\n",
     "whether GB is meant": "Name;CPU;RAM;Disk\na1;2;8;100\nb1;4;16384;200\n",
@@ -72,7 +72,7 @@ OSD = {
     "kb_avail": 3 << 20,
     "var": "NAN",
 }
-CEPH = {
+CEPH_OUTPUTS = {
     "2 OSDs of class ssd: raw capacity 8 GiB, of which 2 GiB": {
         "nodes": [{**OSD, "id": -1, "type": "host"}, OSD, OSD, {**OSD, "id": 1}]
     },
@@ -85,52 +85,58 @@ CEPH = {
 }
 
 
-def saved(folder: Path, text: str) -> Path:
+def write_list(folder: Path, text: str) -> Path:
     path = folder / "list.txt"
     path.write_text(text, encoding="utf-8")
     return path
 
 
-@pytest.mark.parametrize("habit", HABITS)
-def test_the_same_machines(tmp_path: Path, habit: str) -> None:
-    totals = import_files([saved(tmp_path, HABITS[habit])]).totals
+@pytest.mark.parametrize("habit", LIST_VARIANTS)
+def test_all_list_variants_give_the_same_totals(tmp_path: Path, habit: str) -> None:
+    totals = import_files([write_list(tmp_path, LIST_VARIANTS[habit])]).totals
     assert (totals.vcpus, totals.memory_bytes, totals.provisioned_bytes) == (6, 24 * GIB, 300 * GIB)
 
 
-@pytest.mark.parametrize("words", DOUBTS)
-def test_what_may_be_meant_otherwise_is_said(tmp_path: Path, words: str) -> None:
-    audit = import_files([saved(tmp_path, DOUBTS[words])]).audit
-    assert any(words in one.text for one in audit if one.level == "warning")
+@pytest.mark.parametrize("words", AMBIGUOUS_LISTS)
+def test_ambiguous_list_produces_a_warning(tmp_path: Path, words: str) -> None:
+    audit = import_files([write_list(tmp_path, AMBIGUOUS_LISTS[words])]).audit
+    assert any(words in entry.text for entry in audit if entry.level == "warning")
 
 
 @pytest.mark.parametrize("parts", ["SSD;HDD", "Disk 1;Disk 2"])
 @pytest.mark.parametrize("whole", ["Disk", "Kapazität"])
-def test_disks_beside_their_sum_count_once(tmp_path: Path, parts: str, whole: str) -> None:
-    path = saved(tmp_path, f"Name;CPU;{parts};{whole}\nweb;2;100;200;300\n")
+def test_disk_columns_are_not_added_to_their_total_column(tmp_path: Path, parts: str, whole: str) -> None:
+    path = write_list(tmp_path, f"Name;CPU;{parts};{whole}\nweb;2;100;200;300\n")
     assert import_files([path]).totals.provisioned_bytes == 300 * GIB
 
 
-def test_what_powershell_prints(tmp_path: Path) -> None:
-    path = saved(tmp_path, "\nName NumCpu MemoryGB\n---- ------ --------\na1        2        8\n\n")
-    assert [(one.name, one.vcpus, one.memory_bytes) for one in import_files([path]).guests] == [("a1", 2, 8 * GIB)]
+def test_powershell_table_output_is_imported(tmp_path: Path) -> None:
+    path = write_list(tmp_path, "\nName NumCpu MemoryGB\n---- ------ --------\na1        2        8\n\n")
+    assert [(guest.name, guest.vcpus, guest.memory_bytes) for guest in import_files([path]).guests] == [
+        ("a1", 2, 8 * GIB)
+    ]
 
 
-@pytest.mark.parametrize("words", CEPH)
-def test_what_ceph_holds_is_said(tmp_path: Path, words: str) -> None:
-    text = json.dumps(CEPH[words]).replace('"NAN"', "-nan")
-    assert any(words in one.text for one in import_files([saved(tmp_path, text)]).audit)
+@pytest.mark.parametrize("words", CEPH_OUTPUTS)
+def test_ceph_capacity_and_pools_are_reported(tmp_path: Path, words: str) -> None:
+    text = json.dumps(CEPH_OUTPUTS[words]).replace('"NAN"', "-nan")
+    assert any(words in entry.text for entry in import_files([write_list(tmp_path, text)]).audit)
     with pytest.raises(FileFault, match="damaged"):
-        import_files([saved(tmp_path, text[:-1])])
+        import_files([write_list(tmp_path, text[:-1])])
 
 
 def test_a_discount_formatted_as_percent_keeps_its_decimals(tmp_path: Path) -> None:
-    path = workbook(tmp_path / "a.xlsx", {"P": [["SKU", "Listenpreis", "Rabatt"], ["a", 1000, 0.125], ["b", 9, 120]]})
+    path = write_workbook(
+        tmp_path / "a.xlsx", {"P": [["SKU", "Listenpreis", "Rabatt"], ["a", 1000, 0.125], ["b", 9, 120]]}
+    )
     assert [row.discount_percent for row in read_price_list(path).rows] == [Decimal("12.5"), None]
 
 
-def test_days_and_discounts_with_two_readings_are_said(tmp_path: Path) -> None:
-    found = read_price_list(saved(tmp_path, "SKU;Listenpreis;Rabatt;Gültig bis\na;100 Euro;0,15;3/4/2027 00:00\n"))
-    said = " ".join(note.render(ENGLISH) for note in found.notes)
-    assert "read as day-first" in said
-    assert "below 1 %" in said
-    assert (found.rows[0].list_net, found.rows[0].currency, found.rows[0].problem) == (100, "EUR", None)
+def test_ambiguous_dates_and_discounts_are_reported(tmp_path: Path) -> None:
+    price_list = read_price_list(
+        write_list(tmp_path, "SKU;Listenpreis;Rabatt;Gültig bis\na;100 Euro;0,15;3/4/2027 00:00\n")
+    )
+    notes = " ".join(note.render(ENGLISH) for note in price_list.notes)
+    assert "read as day-first" in notes
+    assert "below 1 %" in notes
+    assert (price_list.rows[0].list_net, price_list.rows[0].currency, price_list.rows[0].problem) == (100, "EUR", None)

@@ -1,4 +1,4 @@
-"""Exports of known tools, each with what only it does; the right figures are worked out by hand."""
+"""Tool-specific features of known export formats; the expected values are calculated independently."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from wizard.model.inventory import Inventory
 from wizard.model.units import GIB, MIB
 
 
-def table(folder: Path, rows: list[list[Any]], above: str = "", name: str = "export.csv") -> Inventory:
+def import_csv(folder: Path, rows: list[list[Any]], preamble: str = "", name: str = "export.csv") -> Inventory:
     path = folder / name
-    path.write_text(above + books.csv_text(rows), encoding="utf-8")
+    path.write_text(preamble + books.csv_text(rows), encoding="utf-8")
     return import_files([path])
 
 
-def told(inventory: Inventory) -> tuple[Any, ...]:
-    """Return the tool, guests that are on and off, vCPUs, and GiB of memory, provisioned and used."""
+def summarise_inventory(inventory: Inventory) -> tuple[Any, ...]:
+    """Return the format, powered-on and -off counts, vCPUs, and memory, provisioned and used space in GiB."""
     totals = inventory.totals
     sizes = (totals.memory_bytes, totals.provisioned_bytes, totals.used_bytes)
     return (
@@ -33,8 +33,8 @@ def told(inventory: Inventory) -> tuple[Any, ...]:
     )
 
 
-def test_hyperv_counts_in_bytes_and_memory_may_grow(tmp_path: Path) -> None:
-    head = [
+def test_hyperv_uses_bytes_and_dynamic_memory(tmp_path: Path) -> None:
+    header = [
         "Name",
         "State",
         "ProcessorCount",
@@ -44,36 +44,36 @@ def test_hyperv_counts_in_bytes_and_memory_may_grow(tmp_path: Path) -> None:
         "DynamicMemoryEnabled",
     ]
     rows: Any = [
-        head,
+        header,
         ["grows", "Running", 2, 3 * GIB, 4 * GIB, 8 * GIB, "True"],
         ["fixed", "Off", 4, 0, 16 * GIB, 1024 * GIB, "False"],
         ["unset", "Wird ausgeführt", 1, 1, 2 * GIB, 1024 * GIB, "True"],
     ]
-    inventory = table(tmp_path, rows, "#TYPE Microsoft.HyperV.PowerShell.VirtualMachine\r\n")
-    assert told(inventory) == ("Hyper-V", 2, 1, 7, 8 + 16 + 2, None, None)
+    inventory = import_csv(tmp_path, rows, "#TYPE Microsoft.HyperV.PowerShell.VirtualMachine\r\n")
+    assert summarise_inventory(inventory) == ("Hyper-V", 2, 1, 7, 8 + 16 + 2, None, None)
     assert any("no limit: 1" in entry.text for entry in inventory.audit)
 
 
-def test_powercli_and_scvmm_have_units_of_their_own(tmp_path: Path) -> None:
+def test_powercli_and_scvmm_units_are_converted(tmp_path: Path) -> None:
     rows: Any = [
         ["Name", "PowerState", "NumCpu", "MemoryGB", "ProvisionedSpaceGB", "UsedSpaceGB"],
         ["a", "PoweredOn", 2, "8", "100,5", "20,25"],
     ]
-    assert told(table(tmp_path, rows)) == ("PowerCLI", 1, 0, 2, 8, 100.5, 20.25)
+    assert summarise_inventory(import_csv(tmp_path, rows)) == ("PowerCLI", 1, 0, 2, 8, 100.5, 20.25)
     rows = [["Name", "VirtualMachineState", "CPUCount", "Memory", "VMHost"], ["a", "PowerOff", 2, 512, "h1"]]
-    assert told(table(tmp_path, rows))[:5] == ("SCVMM", 0, 1, 2, 0.5)
+    assert summarise_inventory(import_csv(tmp_path, rows))[:5] == ("SCVMM", 0, 1, 2, 0.5)
 
 
-def test_the_vsphere_client_says_what_is_used_and_not_what_a_vm_has(tmp_path: Path) -> None:
+def test_vsphere_client_usage_is_not_read_as_vcpus_or_memory(tmp_path: Path) -> None:
     rows: Any = [
         ["Name", "State", "Status", "Provisioned Space", "Used Space", "Host CPU", "Host Mem"],
         ["a", "Powered On", "Normal", "1.5 TB", "512 GB", "120 MHz", "7.9 GB"],
     ]
-    assert told(table(tmp_path, rows)) == ("vSphere Client", 1, 0, None, None, 1536, 512)
+    assert summarise_inventory(import_csv(tmp_path, rows)) == ("vSphere Client", 1, 0, None, None, 1536, 512)
 
 
-def test_a_view_of_aria_may_repeat_a_vm_for_each_day(tmp_path: Path) -> None:
-    head = [
+def test_aria_vm_repeated_per_day_counts_once(tmp_path: Path) -> None:
+    header = [
         "Name",
         "Interval Breakdown",
         "VM|CPU|Number of vCPUs|Last",
@@ -82,14 +82,14 @@ def test_a_view_of_aria_may_repeat_a_vm_for_each_day(tmp_path: Path) -> None:
         "Summary|Power State",
     ]
     rows: Any = [
-        head,
+        header,
         *(["a", f"day {day}", 2, 8 * day, 100, "Powered On"] for day in (1, 2)),
         ["b", "day 1", 1, 4, 50, "Off"],
     ]
-    assert told(table(tmp_path, rows))[:6] == ("Aria Operations", 1, 1, 3, 16 + 4, 150)
+    assert summarise_inventory(import_csv(tmp_path, rows))[:6] == ("Aria Operations", 1, 1, 3, 16 + 4, 150)
 
 
-def test_azure_migrate_adds_disks_and_repeats_machines_in_its_sheets(tmp_path: Path) -> None:
+def test_azure_migrate_disks_are_summed_and_machines_deduplicated(tmp_path: Path) -> None:
     rows: Any = [
         [
             "*Server name",
@@ -103,17 +103,17 @@ def test_azure_migrate_adds_disks_and_repeats_machines_in_its_sheets(tmp_path: P
         ],
         ["a", 4, 8192, "Linux", 2, 100, 7, 50],
     ]
-    assert told(table(tmp_path, rows)) == ("Azure Migrate", 1, 0, 4, 8, 150, None)
-    plain = ["Machine Name", "Cores", "Memory (in MB)"]
+    assert summarise_inventory(import_csv(tmp_path, rows)) == ("Azure Migrate", 1, 0, 4, 8, 150, None)
+    header = ["Machine Name", "Cores", "Memory (in MB)"]
     sheets: Any = {
         "Properties": [["Tool", "x"]],
-        "Discovery_Report": [plain, ["a", 4, 8192], ["b", 2, 4096]],
-        "Rehost": [[*plain, "Storage (in GB)"], ["a", 4, 8192, 100], ["b", 2, 4096, 50]],
+        "Discovery_Report": [header, ["a", 4, 8192], ["b", 2, 4096]],
+        "Rehost": [[*header, "Storage (in GB)"], ["a", 4, 8192, 100], ["b", 2, 4096, 50]],
     }
-    assert told(import_files([books.workbook(tmp_path / "a.xlsx", sheets)]))[3:6] == (6, 12, 150)
+    assert summarise_inventory(import_files([books.write_workbook(tmp_path / "a.xlsx", sheets)]))[3:6] == (6, 12, 150)
 
 
-def test_live_optics_lists_disks_and_hosts_on_sheets_of_their_own(tmp_path: Path) -> None:
+def test_live_optics_disks_and_hosts_are_read_from_separate_sheets(tmp_path: Path) -> None:
     guests = [
         [
             "VM Name",
@@ -134,23 +134,28 @@ def test_live_optics_lists_disks_and_hosts_on_sheets_of_their_own(tmp_path: Path
     ]
     hosts = [["Host Name", "CPU Sockets", "CPU Cores", "Memory (KiB)"], ["esx1", 2, 32, 256 * 1024 * 1024]]
     sheets: Any = {"Details": [["Project", "x"]], "ESX Hosts": hosts, "VMs": guests, "VM Disks": disks}
-    inventory = import_files([books.workbook(tmp_path / "a.xlsx", sheets)])
-    assert told(inventory) == ("Live Optics", 1, 0, 2, 4, 30, 2)
+    inventory = import_files([books.write_workbook(tmp_path / "a.xlsx", sheets)])
+    assert summarise_inventory(inventory) == ("Live Optics", 1, 0, 2, 4, 30, 2)
     assert inventory.excluded.template == 1
-    found = inventory.hosts
-    assert (found.count, found.sockets, found.cores, found.memory_bytes) == (1, 2, 32, 256 * GIB)
+    host_totals = inventory.hosts
+    assert (host_totals.count, host_totals.sockets, host_totals.cores, host_totals.memory_bytes) == (
+        1,
+        2,
+        32,
+        256 * GIB,
+    )
 
 
 def test_nutanix_collector_joins_its_sheets_by_identifier(tmp_path: Path) -> None:
-    place = ["VM Name", "MOID"]
+    key_columns = ["VM Name", "MOID"]
     sheets: Any = {
-        "vInfo": [[*place, "Power State"], ["a", "1", "On"], ["a", "2", "Off"]],
-        "vCPU": [[*place, "vCPUs"], ["a", "2", 4], ["a", "1", 2]],
-        "vMemory": [[*place, "Size (MiB)"], ["a", "2", 2048], ["a", "1", 1024]],
+        "vInfo": [[*key_columns, "Power State"], ["a", "1", "On"], ["a", "2", "Off"]],
+        "vCPU": [[*key_columns, "vCPUs"], ["a", "2", 4], ["a", "1", 2]],
+        "vMemory": [[*key_columns, "Size (MiB)"], ["a", "2", 2048], ["a", "1", 1024]],
     }
-    inventory = import_files([books.workbook(tmp_path / "a.xlsx", sheets)])
-    assert told(inventory) == ("Nutanix Collector", 1, 1, 6, 3, None, None)
-    assert [(one.vcpus, one.memory_bytes) for one in inventory.guests] == [(2, GIB), (4, 2 * GIB)]
+    inventory = import_files([books.write_workbook(tmp_path / "a.xlsx", sheets)])
+    assert summarise_inventory(inventory) == ("Nutanix Collector", 1, 1, 6, 3, None, None)
+    assert [(guest.vcpus, guest.memory_bytes) for guest in inventory.guests] == [(2, GIB), (4, 2 * GIB)]
 
 
 @pytest.mark.parametrize("wrapped", [False, True])
@@ -166,12 +171,12 @@ def test_proxmox_lists_resources_as_json(tmp_path: Path, wrapped: bool) -> None:
     path = tmp_path / "resources.json"
     path.write_text(json.dumps({"data": rows} if wrapped else rows), encoding="utf-8")
     inventory = import_files([path])
-    assert told(inventory) == ("Proxmox VE", 2, 0, 4, 8, 20, None)
-    assert [one.kind for one in inventory.guests] == ["vm", "container"]
+    assert summarise_inventory(inventory) == ("Proxmox VE", 2, 0, 4, 8, 20, None)
+    assert [guest.kind for guest in inventory.guests] == ["vm", "container"]
     assert (inventory.hosts.count, inventory.hosts.cores, inventory.hosts.memory_bytes) == (1, None, 256 * GIB)
 
 
-def test_lists_that_a_shell_printed_are_split_where_all_lines_are_blank(tmp_path: Path) -> None:
+def test_fixed_width_shell_output_is_split_into_columns(tmp_path: Path) -> None:
     path = tmp_path / "list.txt"
     lines = [
         "root@n1:~# qm list",
@@ -180,7 +185,7 @@ def test_lists_that_a_shell_printed_are_split_where_all_lines_are_blank(tmp_path
         "      1010 a-name-that-is-longer-than-it running    65536            500.50 2250      ",
     ]
     path.write_text("\n".join(lines), encoding="utf-8")
-    assert told(import_files([path])) == ("Proxmox VE", 2, 0, None, 72, 600.5, None)
+    assert summarise_inventory(import_files([path])) == ("Proxmox VE", 2, 0, None, 72, 600.5, None)
     lines = [
         "VMID       Status     Lock         Name                ",
         "100        running                 ct1                 ",
@@ -188,14 +193,14 @@ def test_lists_that_a_shell_printed_are_split_where_all_lines_are_blank(tmp_path
     ]
     path.write_text("\n".join(lines), encoding="utf-8")
     inventory = import_files([path])
-    assert [(one.name, one.power) for one in inventory.guests] == [("ct1", "on"), ("ct2", "off")]
+    assert [(guest.name, guest.power) for guest in inventory.guests] == [("ct1", "on"), ("ct2", "off")]
 
 
-def test_a_table_in_an_email_stands_between_sentences(tmp_path: Path) -> None:
+def test_table_is_extracted_from_surrounding_email_text(tmp_path: Path) -> None:
     path = tmp_path / "mail.txt"
     path.write_text(
         "Hello,\n\nour servers:\n\nName  CPU  RAM  Disk\nsql 1  8  64 GB  1,5 TB\nweb  2  512 MB  40 GB\n\nBye, all\n"
     )
     inventory = import_files([path])
-    assert [(one.name, one.vcpus) for one in inventory.guests] == [("sql 1", 8), ("web", 2)]
+    assert [(guest.name, guest.vcpus) for guest in inventory.guests] == [("sql 1", 8), ("web", 2)]
     assert inventory.totals.memory_bytes == 64 * GIB + 512 * MIB

@@ -1,4 +1,4 @@
-"""What stands against moving guests, and which of them are licensed by core, as an RVTools export says it."""
+"""Detection of migration obstacles and of guests licensed per core in an RVTools export."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from wizard.importers.inventory.read import import_files
 from wizard.model.project import Obstacle
 
 
-def test_each_obstacle_names_its_guests(tmp_path: Path) -> None:
+def test_each_obstacle_lists_the_affected_guests(tmp_path: Path) -> None:
     systems = {
         "plain": "Microsoft Windows Server 2022 (64-bit)",
         "raw": "Debian GNU/Linux 12 (64-bit)",
@@ -27,8 +27,8 @@ def test_each_obstacle_names_its_guests(tmp_path: Path) -> None:
         "asleep": "Ubuntu Linux (64-bit)",
         "template": "Microsoft Windows Server 2003 (32-bit)",
     }
-    info: Any = [[*books.HEAD, "OS according to the configuration file"]]
-    info += [[*books.guest(name), system] for name, system in systems.items()]
+    info: Any = [[*books.VINFO_HEADER, "OS according to the configuration file"]]
+    info += [[*books.guest_row(name), system] for name, system in systems.items()]
     info[8][1], info[9][2] = "suspended", True
     disks: Any = [
         ["VM", "Capacity MiB", "Raw", "Raw Comp. Mode", "Sharing mode", "Path"],
@@ -44,8 +44,8 @@ def test_each_obstacle_names_its_guests(tmp_path: Path) -> None:
         "vSnapshot": [["VM", "Size MiB (total)"], ["plain", 100], ["template", 100]],
         "vUSB": [["VM", "Device Node", "Connected"], ["dongle", "USB 1", True], ["plain", "USB 1", False]],
     }
-    workload = draft_project(import_files([books.workbook(tmp_path / "export.xlsx", sheets)])).project.workload
-    assert {one.kind: one.guests for one in workload.obstacles} == {
+    workload = draft_project(import_files([books.write_workbook(tmp_path / "export.xlsx", sheets)])).project.workload
+    assert {obstacle.kind: obstacle.guests for obstacle in workload.obstacles} == {
         "raw-mapping": ("raw",),
         "shared-disk": ("one", "two"),
         "snapshot": ("plain",),
@@ -59,10 +59,10 @@ def test_each_obstacle_names_its_guests(tmp_path: Path) -> None:
     assert any(name.endswith("Windows Server") for name in names), names
 
 
-def test_two_inventories_name_each_guest_once() -> None:
+def test_merged_obstacles_list_each_guest_once() -> None:
     first = [Obstacle(kind="snapshot", guests=("a", "b"))]
     second = [Obstacle(kind="raw-mapping", guests=("c",)), Obstacle(kind="snapshot", guests=("b", "d"))]
-    assert [(one.kind, one.guests) for one in merge_obstacles(first, second)] == [
+    assert [(obstacle.kind, obstacle.guests) for obstacle in merge_obstacles(first, second)] == [
         ("raw-mapping", ("c",)),
         ("snapshot", ("a", "b", "d")),
     ]
@@ -89,5 +89,5 @@ def test_two_inventories_name_each_guest_once() -> None:
         ("Other 2.4.x Linux (64-bit)", False, True),
     ],
 )
-def test_the_name_of_a_system_says_what_it_is(system: str, licensed: bool, old: bool) -> None:
+def test_os_name_identifies_windows_server_and_legacy_systems(system: str, licensed: bool, old: bool) -> None:
     assert (is_windows_server(system), is_legacy_os(system)) == (licensed, old)

@@ -1,4 +1,4 @@
-"""Nothing secret of an inventory is kept: neither in what an import returns, nor in the project made of it."""
+"""Sensitive inventory data appears neither in the import result nor in the project created from it."""
 
 from __future__ import annotations
 
@@ -16,9 +16,21 @@ KEY, SERIAL, PASSWORD, NOTE = "AAAAA-BBBBB-CCCCC-DDDDD-EEEEE", "CZJ1234567", "Pa
 ADDRESS, NAME, MAC = "192.0.2.17", "sql01.muster.example", "00:50:56:aa:bb:cc"
 SECRETS = (KEY, SERIAL, PASSWORD, NOTE, ADDRESS, "muster.example", MAC)
 
-VINFO = [*books.HEAD, "Annotation", "DNS Name", "Primary IP Address", "VI SDK Server", "VI SDK UUID", "VM UUID", "Host"]
+VINFO = [
+    *books.VINFO_HEADER,
+    "Annotation",
+    "DNS Name",
+    "Primary IP Address",
+    "VI SDK Server",
+    "VI SDK UUID",
+    "VM UUID",
+    "Host",
+]
 RVTOOLS: dict[str, Any] = {
-    "vInfo": [VINFO, [*books.guest("sql01"), f"root / {PASSWORD}", NAME, ADDRESS, ADDRESS, SERIAL, SERIAL, ADDRESS]],
+    "vInfo": [
+        VINFO,
+        [*books.guest_row("sql01"), f"root / {PASSWORD}", NAME, ADDRESS, ADDRESS, SERIAL, SERIAL, ADDRESS],
+    ],
     "vHost": [
         ["Host", "# CPU", "# Cores", "# Memory", "Assigned License(s)", "Serial number", "DNS Servers", "Domain"],
         [ADDRESS, 2, 32, 262144, KEY, SERIAL, ADDRESS, "muster.example"],
@@ -29,7 +41,7 @@ RVTOOLS: dict[str, Any] = {
     "vLicense": [["Name", "Key", "Total"], ["vSphere 8", KEY, 64]],
     "vNetwork": [["VM", "Mac Address", "IP Address"], ["sql01", MAC, ADDRESS]],
 }
-OPTICS: dict[str, Any] = {
+LIVE_OPTICS: dict[str, Any] = {
     "Details": [["Project", NOTE], ["Duration", "7 days"]],
     "ESX Hosts": [["Host Name", "CPU Sockets", "CPU Cores", "Memory (KiB)"], [ADDRESS, 2, 32, 268435456]],
     "ESX Licenses": [["Host", "License Key"], [ADDRESS, KEY]],
@@ -46,7 +58,7 @@ OPTICS: dict[str, Any] = {
         ["sql01", "vm-1", 4, 8192, 102400, ADDRESS, ADDRESS],
     ],
 }
-LIST: dict[str, Any] = {
+VM_LIST: dict[str, Any] = {
     "Server": [
         ["Name", "vCPU", "RAM (GB)", "Disk (GB)", "IP", "Notiz", "Host"],
         ["sql01", 4, 8, 100, ADDRESS, f"{NOTE} {PASSWORD}", ADDRESS],
@@ -54,18 +66,20 @@ LIST: dict[str, Any] = {
 }
 
 
-@pytest.mark.parametrize("sheets", [RVTOOLS, OPTICS, LIST], ids=["rvtools", "live-optics", "list"])
+@pytest.mark.parametrize("sheets", [RVTOOLS, LIVE_OPTICS, VM_LIST], ids=["rvtools", "live-optics", "list"])
 def test_nothing_secret_is_kept(tmp_path: Path, capsys: pytest.CaptureFixture[str], sheets: dict[str, Any]) -> None:
-    path = books.workbook(tmp_path / "export.xlsx", sheets)
+    path = books.write_workbook(tmp_path / "export.xlsx", sheets)
     inventory = read_inventory([path])
     (guest,) = inventory.guests
     assert guest.name == "sql01"
     write_project(draft_project(inventory).project, tmp_path / "project.json")
     assert main(["import", str(path), "--json"]) == 0
-    kept = {
-        "guests": "".join(one.model_dump_json() for one in inventory.guests),
+    outputs = {
+        "guests": "".join(guest.model_dump_json() for guest in inventory.guests),
         "inventory": inventory.model_dump_json(),
         "project": (tmp_path / "project.json").read_text(encoding="utf-8"),
         "printed": capsys.readouterr().out,
     }
-    assert [(where, secret) for where, text in kept.items() for secret in SECRETS if secret in text] == []
+    assert [
+        (output_name, secret) for output_name, text in outputs.items() for secret in SECRETS if secret in text
+    ] == []

@@ -1,4 +1,4 @@
-"""The hosts of an inventory are the servers of today: equal ones together, without their names and addresses."""
+"""Inventory hosts become existing servers, grouped when identical and without names or addresses."""
 
 from __future__ import annotations
 
@@ -11,43 +11,52 @@ from wizard.importers.inventory.read import import_files
 from wizard.model.units import GIB
 
 
-def test_equal_hosts_are_counted_together(tmp_path: Path) -> None:
+def test_identical_hosts_are_grouped(tmp_path: Path) -> None:
     hosts: Any = [
         ["Host", "# CPU", "# Cores", "# Memory", "CPU Model", "HT Active", "Model", "Serial number"],
-        # A host keeps some of its memory from the list: 256 GiB are 262,144 MiB.
+        # A host reports slightly less than its installed memory: 256 GiB is 262,144 MiB.
         ["esx1", 2, 32, 262109, "Xeon Gold 6226R", True, "PowerEdge R640", "A1"],
         ["esx2", 2, 32, 262108, "Xeon Gold 6226R", True, "PowerEdge R640", "A2"],
         ["esx3", 1, 16, 131072, "EPYC 7302P", False, "PowerEdge R6515", "A3"],
         ["gone", 0, 0, 0, "", "", "", ""],
     ]
-    path = books.workbook(tmp_path / "export.xlsx", {"vInfo": [books.HEAD, books.guest("a")], "vHost": hosts})
+    path = books.write_workbook(
+        tmp_path / "export.xlsx", {"vInfo": [books.VINFO_HEADER, books.guest_row("a")], "vHost": hosts}
+    )
     inventory = import_files([path])
     servers = draft_project(inventory).project.existing.servers
-    assert [(one.name, one.count, one.cpu, one.sockets, one.cores, one.threads, one.memory) for one in servers] == [
+    assert [
+        (server.name, server.count, server.cpu, server.sockets, server.cores, server.threads, server.memory)
+        for server in servers
+    ] == [
         ("PowerEdge R640", 2, "Xeon Gold 6226R", 2, 32, 64, 256 * GIB),
         ("PowerEdge R6515", 1, "EPYC 7302P", 1, 16, 16, 128 * GIB),
     ]
     assert inventory.hosts.count == 4
 
 
-def test_a_host_without_its_cores_is_no_server_yet(tmp_path: Path) -> None:
+def test_host_without_core_count_is_not_imported_as_a_server(tmp_path: Path) -> None:
     hosts: Any = [["Host", "CPU Model"], ["esx1", "Xeon Gold 6226R"]]
-    path = books.workbook(tmp_path / "export.xlsx", {"vInfo": [books.HEAD, books.guest("a")], "vHost": hosts})
+    path = books.write_workbook(
+        tmp_path / "export.xlsx", {"vInfo": [books.VINFO_HEADER, books.guest_row("a")], "vHost": hosts}
+    )
     assert draft_project(import_files([path])).project.existing.servers == ()
 
 
-def test_ports_with_a_link_belong_to_their_host(tmp_path: Path) -> None:
+def test_connected_ports_are_assigned_to_their_host(tmp_path: Path) -> None:
     hosts: Any = [["Host", "# CPU", "# Cores", "# Memory"], ["esx1", 2, 32, 262109], ["esx2", 99, 32, 262109]]
     ports: Any = [["Host", "Network Device", "Speed"]]
-    ports += [["ESX1", f"vmnic{at}", speed] for at, speed in enumerate((1000, 25000, 0, 25000))]
-    path = books.workbook(tmp_path / "a.xlsx", {"vInfo": [books.HEAD, books.guest("a")], "vHost": hosts, "vNIC": ports})
-    assert [[(one.count, one.gbps) for one in server.ports] for server in import_files([path]).servers] == [
+    ports += [["ESX1", f"vmnic{index}", speed] for index, speed in enumerate((1000, 25000, 0, 25000))]
+    path = books.write_workbook(
+        tmp_path / "a.xlsx", {"vInfo": [books.VINFO_HEADER, books.guest_row("a")], "vHost": hosts, "vNIC": ports}
+    )
+    assert [[(port.count, port.gbps) for port in server.ports] for server in import_files([path]).servers] == [
         [(2, 25), (1, 1)],
         [],
     ]
 
 
-def test_live_optics_gives_threads_ports_and_only_drives_that_are_in_the_host(tmp_path: Path) -> None:
+def test_live_optics_provides_threads_ports_and_only_local_drives(tmp_path: Path) -> None:
     disks = [("t10.NVMe_1", "PM1733"), ("t10.NVMe_2", "PM1733"), ("naa.6006", "LUN"), ("Local DELL Disk", "PERC H730")]
     sheets: Any = {
         "VMs": [["VM Name", "Virtual CPU"], ["a", 2]],
@@ -58,9 +67,9 @@ def test_live_optics_gives_threads_ports_and_only_drives_that_are_in_the_host(tm
         "Host Network Adapters": [["Host", "PNIC Name", "PNIC Speed (Mb/sec)"], ["e", "vmnic0", 10000]],
         "Host Disks": [
             ["Host", "Disk Name", "Disk Model", "Disk Capacity (MiB)", "SSD"],
-            *(["e", *one, 1024000, True] for one in disks),
+            *(["e", *disk, 1024000, True] for disk in disks),
         ],
     }
-    (server,) = import_files([books.workbook(tmp_path / "a.xlsx", sheets)]).servers
+    (server,) = import_files([books.write_workbook(tmp_path / "a.xlsx", sheets)]).servers
     assert (server.threads, server.ports[0].gbps) == (64, 10)
-    assert [(one.count, one.size, one.kind) for one in server.drives] == [(2, 1000 * GIB, "flash")]
+    assert [(drive.count, drive.size, drive.kind) for drive in server.drives] == [(2, 1000 * GIB, "flash")]

@@ -1,4 +1,4 @@
-"""One list of machines in every spelling that people and programs have for it: read alike, or asked about."""
+"""A VM list in any CSV dialect and layout either gives the same guests or produces a question."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from tests.examples import ASKED, examples
+from tests.examples import EXAMPLES_OVERRIDE, example_count
 from wizard.importers.inventory.read import import_files
 from wizard.importers.price_list import read_price_list
 from wizard.importers.tender.read import read_requirements
@@ -19,9 +19,9 @@ from wizard.model.inventory import Inventory
 from wizard.model.understood import OpenQuestions
 
 GIB = 2**30
-quickly = settings(
-    max_examples=examples(100),
-    derandomize=ASKED is None,
+property_settings = settings(
+    max_examples=example_count(100),
+    derandomize=EXAMPLES_OVERRIDE is None,
     deadline=None,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
@@ -32,7 +32,7 @@ class Machine:
     name: str
     vcpus: int
     memory: int
-    """In GiB, as the disk."""
+    """In GiB, like ``disk``."""
     disk: int
 
 
@@ -46,7 +46,12 @@ MACHINES = st.lists(
     ),
     min_size=2,
     max_size=6,
-).map(lambda found: [Machine(f"{one.name} {at}", one.vcpus, one.memory, one.disk) for at, one in enumerate(found, 1)])
+).map(
+    lambda machines: [
+        Machine(f"{machine.name} {number}", machine.vcpus, machine.memory, machine.disk)
+        for number, machine in enumerate(machines, 1)
+    ]
+)
 HEADINGS = (
     ("Name", "vCPU", "RAM (GB)", "Disk (GB)"),
     ("Server", "CPUs", "Arbeitsspeicher in GB", "Festplatte in GB"),
@@ -56,8 +61,8 @@ HEADINGS = (
 
 
 @dataclass(frozen=True)
-class Spelling:
-    """How somebody writes and saves a list."""
+class ListStyle:
+    """Layout, number format and CSV dialect of a list."""
 
     headings: tuple[str, str, str, str]
     order: tuple[int, ...]
@@ -70,13 +75,13 @@ class Spelling:
     blank: bool
     trailing: bool
     units: str
-    """In the cells of memory and disk, or none."""
+    """Unit suffix in the memory and disk cells; empty for none."""
     mark: str
-    """Before one decimal, or none."""
+    """Decimal mark, followed by one digit; empty for integers."""
 
 
-SPELLINGS = st.builds(
-    Spelling,
+LIST_STYLES = st.builds(
+    ListStyle,
     st.sampled_from(HEADINGS),
     st.permutations(range(4)).map(tuple),
     st.sampled_from(",;\t"),
@@ -92,44 +97,51 @@ SPELLINGS = st.builds(
 )
 
 
-def written(machines: list[Machine], how: Spelling) -> bytes:
-    def size(amount: int) -> str:
-        return f"{amount}{how.mark and how.mark + '0'}{how.units}"
+def encode_list(machines: list[Machine], style: ListStyle) -> bytes:
+    def format_size(amount: int) -> str:
+        return f"{amount}{style.mark and style.mark + '0'}{style.units}"
 
-    def line(cells: list[str]) -> str:
-        ordered = [cells[at] for at in how.order]
+    def format_line(cells: list[str]) -> str:
+        ordered = [cells[column] for column in style.order]
         fields = [
-            '"' + cell.replace('"', '""') + '"' if how.quoted or any(one in cell for one in ',;\t"') else cell
+            '"' + cell.replace('"', '""') + '"' if style.quoted or any(char in cell for char in ',;\t"') else cell
             for cell in ordered
         ]
-        return how.sign.join(fields) + how.sign * how.trailing
+        return style.sign.join(fields) + style.sign * style.trailing
 
-    lines = [f"Serverliste 2026{how.sign * 3}", how.sign * 3] if how.title else []
-    lines.append(line(list(how.headings)))
-    lines += [line([one.name, str(one.vcpus), size(one.memory), size(one.disk)]) for one in machines]
-    if how.blank:
-        lines.insert(-1, how.sign * 3)
-    if how.sums:
-        vcpus, memory, disk = (sum(getattr(one, name) for one in machines) for name in ("vcpus", "memory", "disk"))
-        lines.append(line([how.sums, str(vcpus), size(memory), size(disk)]))
-    return how.end.join([*lines, ""]).encode(how.encoding)
+    lines = [f"Serverliste 2026{style.sign * 3}", style.sign * 3] if style.title else []
+    lines.append(format_line(list(style.headings)))
+    lines += [
+        format_line([machine.name, str(machine.vcpus), format_size(machine.memory), format_size(machine.disk)])
+        for machine in machines
+    ]
+    if style.blank:
+        lines.insert(-1, style.sign * 3)
+    if style.sums:
+        vcpus, memory, disk = (
+            sum(getattr(machine, name) for machine in machines) for name in ("vcpus", "memory", "disk")
+        )
+        lines.append(format_line([style.sums, str(vcpus), format_size(memory), format_size(disk)]))
+    return style.end.join([*lines, ""]).encode(style.encoding)
 
 
-def guests(inventory: Inventory) -> list[tuple[Any, ...]]:
+def guest_sizes(inventory: Inventory) -> list[tuple[Any, ...]]:
     return [(guest.name, guest.vcpus, guest.memory_bytes, guest.disk_bytes) for guest in inventory.guests]
 
 
-@quickly
-@given(machines=MACHINES, how=SPELLINGS)
-def test_that_a_list_is_read_alike_or_asked_about(tmp_path: Path, machines: list[Machine], how: Spelling) -> None:
+@property_settings
+@given(machines=MACHINES, how=LIST_STYLES)
+def test_any_list_style_gives_the_same_guests_or_a_question(
+    tmp_path: Path, machines: list[Machine], how: ListStyle
+) -> None:
     path = tmp_path / "list.csv"
-    path.write_bytes(written(machines, how))
+    path.write_bytes(encode_list(machines, how))
     try:
-        found = import_files([path])
+        inventory = import_files([path])
     except OpenQuestions:
         return
-    wanted = [(one.name, one.vcpus, one.memory * GIB, one.disk * GIB) for one in machines]
-    assert guests(found) == wanted
+    expected = [(machine.name, machine.vcpus, machine.memory * GIB, machine.disk * GIB) for machine in machines]
+    assert guest_sizes(inventory) == expected
 
 
 CELL = st.one_of(
@@ -156,9 +168,9 @@ CELL = st.one_of(
 TABLE = st.lists(st.lists(CELL, min_size=1, max_size=7), min_size=1, max_size=9)
 
 
-@quickly
+@property_settings
 @given(table=TABLE, sign=st.sampled_from(",;\t"))
-def test_that_any_table_is_read_or_refused_by_everyone(tmp_path: Path, table: list[list[str]], sign: str) -> None:
+def test_every_importer_reads_or_rejects_an_arbitrary_table(tmp_path: Path, table: list[list[str]], sign: str) -> None:
     path = tmp_path / "any.csv"
     text = "\n".join(sign.join(row) for row in table)
     path.write_bytes(b" " + text.encode(errors="replace"))

@@ -1,4 +1,4 @@
-"""Tables in which a quick reader takes one thing for another, as accountants, schools and distributors write them."""
+"""Tables with easily confused columns, as written by accountants, schools and distributors."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from tests.importers.books import Rows, workbook
+from tests.importers.books import Rows, write_workbook
 from wizard.importers.inventory.read import import_files
 from wizard.importers.price_list import read_price_list
 from wizard.importers.tender.read import read_requirements
 from wizard.model.units import GIB
 
 
-def written(folder: Path, text: str, encoding: str = "utf-8") -> Path:
+def write_list(folder: Path, text: str, encoding: str = "utf-8") -> Path:
     path = folder / "list.txt"
     path.write_bytes(text.encode(encoding))
     return path
@@ -23,13 +23,13 @@ def written(folder: Path, text: str, encoding: str = "utf-8") -> Path:
 @pytest.mark.parametrize(
     ("text", "guests", "vcpus", "memory", "disk"),
     [
-        # “Nombre” is a number in French, and a name in Spanish.
+        # “Nombre” means “count” in French and “name” in Spanish.
         ("Nom;Nombre;Processeurs;Mémoire vive (Go);Disque (Go)\nweb;2;2;4;40\nbase;1;4;16;200\n", 3, 8, 24, 280),
         ("Nombre,CPU,Memoria RAM,Disco aprovisionado\nDC01,2,8 GB,100 GB\nSQL01,8,64 GB,1.5 TB\n", 2, 10, 72, 1636),
-        # “Speicher” is what its neighbour leaves over.
+        # “Speicher” means memory or disk, whichever the other column does not cover.
         ("Rechner;Kerne;Speicher (GB);Festplatte (GB)\na;2;8;1.200\nb;4;32;2.400\n", 2, 6, 40, 3600),
         ("VM-Name;vCPU;RAM;Speicher\na;2;8 GB;100 GB\nb;4;16 GB;500 GB\n", 2, 6, 24, 600),
-        # What is used or free, a number of disks, a model of processor, and whether it is a VM stand beside the sizes.
+        # Distracting columns: used or free space, disk count, CPU model and an is-a-VM flag.
         ("Name;CPU %;Kerne;RAM belegt (GB);RAM (GB);Platte frei (GB);Platte (GB)\na;12;2;3;8;20;80\n", 1, 2, 8, 80),
         ("Name;CPU;RAM GB;Disk;Disk GB\na;2;8;1;100\nb;4;16;3;900\n", 2, 6, 24, 1000),
         ("Hostname;CPU;Kerne;RAM;HDD\na;Xeon Gold;2;8 GB;100 GB\nb;EPYC;4;16 GB;200 GB\n", 2, 6, 24, 300),
@@ -39,13 +39,15 @@ def written(folder: Path, text: str, encoding: str = "utf-8") -> Path:
         ("Server;Kerne;RAM (GB);Laufwerke\na;2;8;C: 60 GB, D: 500 GB\nb;4;16;C: 100 GB\n", 2, 6, 24, 660),
         ("VM;Sockets;Cores per Socket;Memory (MB);Provisioned (MB)\na;2;4;8192;102400\n", 1, 8, 8, 100),
         ("name,cpus,memory_bytes,disk_bytes\na,2,8589934592,107374182400\n", 1, 2, 8, 100),
-        # Sums of departments, and an e-mail from a wiki.
+        # Department subtotals, and a Markdown table in an e-mail.
         ("Server;CPU;RAM GB;Disk GB\na;2;8;100\nb;2;8;900\nSumme IT;4;16;1000\nSumme;4;16;1000\n", 2, 4, 16, 1000),
         ("Hallo,\n\n| Name | vCPU | RAM |Disk|\n|---|---|---|---|\n| a | 2 | 4 GB | 40 GB |\n", 1, 2, 4, 40),
     ],
 )
-def test_machines(tmp_path: Path, text: str, guests: int, vcpus: int, memory: int, disk: int) -> None:
-    totals = import_files([written(tmp_path, text)]).totals
+def test_vm_list_columns_are_disambiguated(
+    tmp_path: Path, text: str, guests: int, vcpus: int, memory: int, disk: int
+) -> None:
+    totals = import_files([write_list(tmp_path, text)]).totals
     assert (totals.guests, totals.vcpus) == (guests, vcpus)
     assert (totals.memory_bytes, totals.provisioned_bytes) == (memory * GIB, disk * GIB)
 
@@ -69,16 +71,18 @@ def test_machines(tmp_path: Path, text: str, guests: int, vcpus: int, memory: in
             None,
             "198.00",
         ),
-        # 19 % more in every row is a tax; 25 % more is a discount of 20 %.
+        # A difference of 19 % in every row is VAT; one of 25 % is a discount of 20 %.
         ("Artikelnr.;UVP;HEK\ncpu;235,62;198,00\nb;119,00;100,00\nc;11,90;10,00\n", "cpu", None, "198.00"),
         ("Artikelnr.;UVP;HEK\ncpu;247,50;198,00\nb;125,00;100,00\nc;12,50;10,00\n", "cpu", "247.50", "198.00"),
     ],
 )
-def test_prices(tmp_path: Path, text: str, part: str, listed: str | None, purchase: str) -> None:
-    found = read_price_list(written(tmp_path, text)).rows
-    assert (found[0].part, found[0].purchase_net) == (part, Decimal(purchase))
-    assert found[0].list_net == (None if listed is None else Decimal(listed))
-    assert all(row.part for row in found)
+def test_price_list_columns_are_disambiguated(
+    tmp_path: Path, text: str, part: str, listed: str | None, purchase: str
+) -> None:
+    rows = read_price_list(write_list(tmp_path, text)).rows
+    assert (rows[0].part, rows[0].purchase_net) == (part, Decimal(purchase))
+    assert rows[0].list_net == (None if listed is None else Decimal(listed))
+    assert all(row.part for row in rows)
 
 
 @pytest.mark.parametrize(
@@ -94,7 +98,7 @@ def test_prices(tmp_path: Path, text: str, part: str, listed: str | None, purcha
         ),
         ("Nr.;Exigence;Obligatoire;Conformité\n1;Trois;oui;\n2;Deux;non;\n", "exclusion evaluated"),
         ("Ref;Criterion;Mandatory;Supplier response\n1;Three;Yes;\n2;Two;No;\n", "exclusion evaluated"),
-        # Nobody says what a priority means.
+        # A priority does not determine the class.
         ("Nr.;Beschreibung;Priorität;Erfüllungsgrad\n1;Drei;hoch;\n2;Zwei;niedrig;\n", "unknown unknown"),
         (
             "Anforderungen;;;Bieter;\nNr.;Text;Art;Erfüllt;Nicht erfüllt\n1;Drei;A;;\n2;Zwei;B;;\n",
@@ -102,17 +106,19 @@ def test_prices(tmp_path: Path, text: str, part: str, listed: str | None, purcha
         ),
     ],
 )
-def test_requirements(tmp_path: Path, text: str, classes: str) -> None:
-    assert [one.klass for one in read_requirements(written(tmp_path, text)).requirements] == classes.split()
+def test_requirement_class_column_is_recognised(tmp_path: Path, text: str, classes: str) -> None:
+    assert [
+        requirement.klass for requirement in read_requirements(write_list(tmp_path, text)).requirements
+    ] == classes.split()
 
 
-def test_requirements_on_other_sheets_are_known(tmp_path: Path) -> None:
-    head = ["Nr", "Anforderung", "Art", "Antwort"]
+def test_other_sheets_with_requirements_are_listed(tmp_path: Path) -> None:
+    header = ["Nr", "Anforderung", "Art", "Antwort"]
     sheets: dict[str, Rows] = {
         "Deckblatt": [["Vergabe 4711"]],
-        "Server": [head, [1, "Drei Server", "A", ""], [2, "Zwei Netzteile", "B", ""]],
-        "Netz": [head, [1, "Zwei Switches", "A", ""]],
-        "Server (Kopie)": [head, [1, "Drei Server", "A", ""]],
+        "Server": [header, [1, "Drei Server", "A", ""], [2, "Zwei Netzteile", "B", ""]],
+        "Netz": [header, [1, "Zwei Switches", "A", ""]],
+        "Server (Kopie)": [header, [1, "Drei Server", "A", ""]],
     }
-    listed = read_requirements(workbook(tmp_path / "list.xlsx", sheets))
-    assert (listed.sheet, [other.sheet for other in listed.others]) == ("Server", ["Netz"])
+    requirement_list = read_requirements(write_workbook(tmp_path / "list.xlsx", sheets))
+    assert (requirement_list.sheet, [other.sheet for other in requirement_list.others]) == ("Server", ["Netz"])

@@ -1,4 +1,4 @@
-"""What guests use, where an export has it; every figure is worked out by hand."""
+"""Import of guest utilisation from exports that include it; expected values are calculated independently."""
 
 from __future__ import annotations
 
@@ -13,21 +13,21 @@ from wizard.model.inventory import Guest, Inventory
 from wizard.model.units import GIB, MIB
 
 
-def use(inventory: Inventory) -> dict[str, tuple[Any, Any, Any]]:
-    """Return for each guest how busy it is, its memory in use in MiB, and the days."""
+def utilisation_by_guest(inventory: Inventory) -> dict[str, tuple[Any, Any, Any]]:
+    """Map each guest name to its CPU percentage, used memory in MiB and measurement days."""
 
-    def of(guest: Guest) -> tuple[Any, Any, Any]:
-        memory, busy = guest.memory_used_bytes, guest.cpu_percent
-        return None if busy is None else float(busy), memory and memory / MIB, guest.measured_days
+    def guest_utilisation(guest: Guest) -> tuple[Any, Any, Any]:
+        memory, cpu_percent = guest.memory_used_bytes, guest.cpu_percent
+        return None if cpu_percent is None else float(cpu_percent), memory and memory / MIB, guest.measured_days
 
-    return {guest.name: of(guest) for guest in inventory.guests}
+    return {guest.name: guest_utilisation(guest) for guest in inventory.guests}
 
 
-def test_rvtools_has_the_load_of_one_moment(tmp_path: Path) -> None:
-    off = books.guest("off")
+def test_rvtools_utilisation_is_a_point_in_time_sample(tmp_path: Path) -> None:
+    off = books.guest_row("off")
     off[1] = "poweredOff"
     sheets: Any = {
-        "vInfo": [books.HEAD, books.guest("busy"), books.guest("idle"), off, books.guest("unseen")],
+        "vInfo": [books.VINFO_HEADER, books.guest_row("busy"), books.guest_row("idle"), off, books.guest_row("unseen")],
         "vCPU": [
             ["VM", "CPUs", "Max", "Overall"],
             ["busy", 2, 5000, 1250],
@@ -43,12 +43,17 @@ def test_rvtools_has_the_load_of_one_moment(tmp_path: Path) -> None:
             ["unseen", 4096, 0, 0, 0],
         ],
     }
-    inventory = import_files([books.workbook(tmp_path / "export.xlsx", sheets)])
-    nothing = (None, None, None)
-    assert use(inventory) == {"busy": (25, 1024, 0), "idle": (None, 4096, 0), "off": nothing, "unseen": nothing}
+    inventory = import_files([books.write_workbook(tmp_path / "export.xlsx", sheets)])
+    unmeasured = (None, None, None)
+    assert utilisation_by_guest(inventory) == {
+        "busy": (25, 1024, 0),
+        "idle": (None, 4096, 0),
+        "off": unmeasured,
+        "unseen": unmeasured,
+    }
     total = inventory.totals.measured
     assert total is not None
-    # A quarter of two vCPUs; only what was measured counts beside it.
+    # A quarter of two vCPUs; the totals include only measured guests.
     assert (total.vcpus_busy, total.vcpus, total.memory_used_bytes, total.memory_bytes) == (
         0.5,
         2,
@@ -65,20 +70,20 @@ def test_rvtools_has_the_load_of_one_moment(tmp_path: Path) -> None:
     )
 
 
-def test_azure_states_percentages_and_the_time_it_measured(tmp_path: Path) -> None:
+def test_azure_provides_percentages_and_the_measurement_period(tmp_path: Path) -> None:
     machines: Any = [
         ["Machine", "Cores", "Memory(MB)", "Storage(GB)", "CPU usage(%)", "Memory usage(%)"],
         ["web", 4, 8192, 100, 12.5, 50],
         ["db", 8, 65536, 500, "30,25", 75],
     ]
     settings: Any = [["Property", "Value"], ["Performance history", "1 week"], ["Percentile utilization", "95th"]]
-    path = books.workbook(
+    path = books.write_workbook(
         tmp_path / "azure.xlsx", {"Assessment_Properties": settings, "All_Assessed_Machines": machines}
     )
-    assert use(import_files([path])) == {"web": (12.5, 4096, 7), "db": (30.25, 49152, 7)}
+    assert utilisation_by_guest(import_files([path])) == {"web": (12.5, 4096, 7), "db": (30.25, 49152, 7)}
 
 
-def test_live_optics_has_its_load_on_another_sheet(tmp_path: Path) -> None:
+def test_live_optics_utilisation_is_read_from_the_performance_sheet(tmp_path: Path) -> None:
     sheets: Any = {
         "Details": [["Project", "Sample"], ["Duration", "5 days"]],
         "VMs": [
@@ -92,12 +97,12 @@ def test_live_optics_has_its_load_on_another_sheet(tmp_path: Path) -> None:
             ["web", "vm-2", 0, 0],
         ],
     }
-    inventory = import_files([books.workbook(tmp_path / "optics.xlsx", sheets)])
-    found = [(guest.cpu_percent, guest.memory_used_bytes, guest.measured_days) for guest in inventory.guests]
-    assert found == [(7.5, 3000 * MIB, 5), (None, None, None)]
+    inventory = import_files([books.write_workbook(tmp_path / "optics.xlsx", sheets)])
+    utilisation = [(guest.cpu_percent, guest.memory_used_bytes, guest.measured_days) for guest in inventory.guests]
+    assert utilisation == [(7.5, 3000 * MIB, 5), (None, None, None)]
 
 
-def test_other_tools_state_percentages_too(tmp_path: Path) -> None:
+def test_azure_csv_and_nutanix_percentages_are_imported(tmp_path: Path) -> None:
     azure: Any = [
         ["*Server name", "*Cores", "*Memory (In MB)", "CPU utilization percentage", "Memory utilization percentage"],
         ["web", 4, 8192, 25, 50],
@@ -105,22 +110,22 @@ def test_other_tools_state_percentages_too(tmp_path: Path) -> None:
     ]
     path = tmp_path / "azure.csv"
     path.write_text(books.csv_text(azure), encoding="utf-8")
-    assert use(import_files([path])) == {"web": (25, 4096, None), "new": (None, None, None)}
-    busiest = "95th Percentile % (recommended)"
+    assert utilisation_by_guest(import_files([path])) == {"web": (25, 4096, None), "new": (None, None, None)}
+    percentile_heading = "95th Percentile % (recommended)"
     sheets: Any = {
         "vInfo": [["VM Name", "Power State", "MOID"], ["web", "poweredOn", "vm-1"]],
-        "vCPU": [["VM Name", "vCPUs", busiest, "MOID"], ["web", 4, 12.5, "vm-1"]],
-        "vMemory": [["VM Name", "Size (MiB)", busiest, "MOID"], ["web", 8192, 75, "vm-1"]],
+        "vCPU": [["VM Name", "vCPUs", percentile_heading, "MOID"], ["web", 4, 12.5, "vm-1"]],
+        "vMemory": [["VM Name", "Size (MiB)", percentile_heading, "MOID"], ["web", 8192, 75, "vm-1"]],
     }
-    nutanix = import_files([books.workbook(tmp_path / "collector.xlsx", sheets)])
-    assert use(nutanix) == {"web": (12.5, 6144, None)}
+    nutanix = import_files([books.write_workbook(tmp_path / "collector.xlsx", sheets)])
+    assert utilisation_by_guest(nutanix) == {"web": (12.5, 6144, None)}
 
 
-def test_a_cluster_states_what_runs_now(tmp_path: Path) -> None:
+def test_proxmox_provides_current_utilisation_of_running_guests(tmp_path: Path) -> None:
     guests = [
         {"id": "qemu/1", "type": "qemu", "vmid": 1, "name": "on", "status": "running", "cpu": 0.125, "maxcpu": 4},
         {"id": "qemu/2", "type": "qemu", "vmid": 2, "name": "off", "status": "stopped", "cpu": 0, "maxcpu": 4},
     ]
     path = tmp_path / "resources.json"
-    path.write_text(json.dumps([{**one, "maxmem": 8 * GIB, "mem": 2 * GIB} for one in guests]), encoding="utf-8")
-    assert use(import_files([path])) == {"on": (12.5, 2048, 0), "off": (None, None, None)}
+    path.write_text(json.dumps([{**guest, "maxmem": 8 * GIB, "mem": 2 * GIB} for guest in guests]), encoding="utf-8")
+    assert utilisation_by_guest(import_files([path])) == {"on": (12.5, 2048, 0), "off": (None, None, None)}

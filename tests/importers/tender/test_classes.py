@@ -1,4 +1,4 @@
-"""The class of a requirement in all the ways in which buyers say it; one that nothing says is not known."""
+"""Detection of a requirement's class in the notations that buyers use; an unmarked class is unknown."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from wizard.importers.tender.read import read_requirements
 from wizard.model.faults import FileFault
 
 E, B, I, U = "exclusion", "evaluated", "information", "unknown"  # noqa: E741
-LISTS = (
+CASES = (
     (
         "letters under any heading",
         "Nr;Einstufung lt. Anlage 2;Anforderung;Antwort\n1;[A];a;\n2;[B-J/N];b;\n3;[I];c;\n",
@@ -58,41 +58,43 @@ LISTS = (
 )
 
 
-@pytest.mark.parametrize(("rows", "classes"), [one[1:] for one in LISTS], ids=[one[0] for one in LISTS])
-def test_classes(rows: str, classes: tuple[str, ...], tmp_path: Path) -> None:
+@pytest.mark.parametrize(("rows", "classes"), [case[1:] for case in CASES], ids=[case[0] for case in CASES])
+def test_requirement_classes_are_detected(rows: str, classes: tuple[str, ...], tmp_path: Path) -> None:
     path = tmp_path / "list.csv"
     path.write_text(rows, encoding="utf-8")
-    assert tuple(one.klass for one in read_requirements(path).requirements) == classes
+    assert tuple(requirement.klass for requirement in read_requirements(path).requirements) == classes
 
 
-def test_a_list_without_classes_has_exclusion_criteria_only_where_the_bidder_says_so(tmp_path: Path) -> None:
+def test_list_without_classes_is_all_exclusion_only_by_override(tmp_path: Path) -> None:
     path = tmp_path / "list.csv"
     path.write_text("Nr;Anforderung;Antwort\n1;a;\n2;b;\n", encoding="utf-8")
-    assert {one.klass for one in read_requirements(path).requirements} == {U}
-    assert {one.klass for one in read_requirements(path, {"class": ""}).requirements} == {E}
+    assert {requirement.klass for requirement in read_requirements(path).requirements} == {U}
+    assert {requirement.klass for requirement in read_requirements(path, {"class": ""}).requirements} == {E}
 
 
-def test_a_workbook_of_the_old_kind_is_named(tmp_path: Path) -> None:
+def test_legacy_xls_workbook_is_identified_in_the_error(tmp_path: Path) -> None:
     path = tmp_path / "list.xls"
     path.write_bytes(bytes.fromhex("d0cf11e0a1b11ae1") + bytes(600))
     with pytest.raises(FileFault, match=r"legacy \.xls format"):
         read_requirements(path)
 
 
-def test_a_requirement_knows_the_chapters_above_it(tmp_path: Path) -> None:
+def test_requirement_records_its_parent_chapters(tmp_path: Path) -> None:
     path = tmp_path / "list.csv"
     rows = "1;Server;;\n1.1;a;A;\n2;Backup-Server;;\n2.1;Hardware;;\n2.1.1;b;A;\n3;c;A;\n"
     path.write_text("Nr;Anforderung;Art;Antwort\n" + rows, encoding="utf-8")
-    assert [(one.text, one.beside) for one in read_requirements(path).requirements] == [
+    assert [(requirement.text, requirement.beside) for requirement in read_requirements(path).requirements] == [
         ("a", ("Server",)),
         ("b", ("Backup-Server", "Hardware")),
         ("c", ()),
     ]
 
 
-def test_answers_are_columns_and_their_heading_may_have_two_rows(tmp_path: Path) -> None:
+def test_answer_columns_are_detected_in_a_two_row_header(tmp_path: Path) -> None:
     path = tmp_path / "list.csv"
     path.write_text("Nr;Anforderung;Art;Vom Bieter auszufüllen;;\n;;;Ja;Nein;Teilweise\n1;a;A;;;\n", encoding="utf-8")
-    listed = read_requirements(path)
-    assert listed.marks == {"fulfilled": 3, "not": 4, "partly": 5}
-    assert [(one.id, one.text, one.klass) for one in listed.requirements] == [("1", "a", E)]
+    requirement_list = read_requirements(path)
+    assert requirement_list.marks == {"fulfilled": 3, "not": 4, "partly": 5}
+    assert [(requirement.id, requirement.text, requirement.klass) for requirement in requirement_list.requirements] == [
+        ("1", "a", E)
+    ]

@@ -1,4 +1,4 @@
-"""Files and faults at the window: nothing that was entered is lost."""
+"""Opening, saving and error handling in the window: user input is never lost."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from wizard.ui.help.bug_report import BugReportDialog
 OpenWindow = Callable[..., Person]
 
 
-def test_a_corrupt_file_shows_its_lines_and_keeps_the_project(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_corrupt_file_shows_errors_and_keeps_the_project(open_window: OpenWindow, tmp_path: Path) -> None:
     broken = tmp_path / "broken.json"
     broken.write_text('{"format": "rackwright-project/1", "workload": {"groups": [{"vcpu": 2}]}}', encoding="utf-8")
     person = open_window(answers=fakes.Answers(opening=broken, leaving=UnsavedChoice.DISCARD))
@@ -39,7 +39,7 @@ def test_a_corrupt_file_shows_its_lines_and_keeps_the_project(open_window: OpenW
     ((title, lines),) = person.answers.shown_faults
     assert "broken.json" in title
     assert any("vcpus" in line for line in lines)
-    # A file counts from 0, the person before it does not.
+    # Rows are 0-based in the file but 1-based for the user.
     assert all("row 1" in line and "groups.0" not in line for line in lines)
     assert person.session.project.customer.name == "Kept"
     assert person.line("customer.name").text() == "Kept"
@@ -81,23 +81,23 @@ def test_closing_asks_about_changes(
     person.answers.leaving = UnsavedChoice.DISCARD
 
 
-def test_the_question_about_changes_is_answered_by_keyboard(open_window: OpenWindow) -> None:
+def test_escape_cancels_the_unsaved_changes_prompt(open_window: OpenWindow) -> None:
     person = open_window()
 
-    def escape() -> None:
+    def press_escape() -> None:
         box = QApplication.activeModalWidget()
         assert isinstance(box, QMessageBox)
         QTest.keyClick(box, Qt.Key.Key_Escape)
 
-    QTimer.singleShot(50, escape)
+    QTimer.singleShot(50, press_escape)
     assert Dialogs().ask_unsaved_changes(person.window) is UnsavedChoice.CANCEL
 
 
-def test_a_bug_of_the_sizing_becomes_a_report(open_window: OpenWindow) -> None:
-    def broken(project: Project, on: date) -> Assessment:
+def test_sizing_exception_shows_one_bug_report(open_window: OpenWindow) -> None:
+    def failing_sizer(project: Project, on: date) -> Assessment:
         raise ZeroDivisionError("a bug")
 
-    person = open_window(fakes.services(broken))
+    person = open_window(fakes.services(failing_sizer))
     person.fill("title", "x")
     person.qtbot.waitUntil(lambda: bool(person.answers.reports))
     assert "ZeroDivisionError: a bug" in person.answers.reports[0]
@@ -111,11 +111,11 @@ def test_a_bug_of_the_sizing_becomes_a_report(open_window: OpenWindow) -> None:
     dialog.deleteLater()
 
 
-def test_faults_of_the_sizing_stand_at_their_step(open_window: OpenWindow) -> None:
-    def refuse(project: Project, on: date) -> Assessment:
+def test_sizing_errors_are_shown_at_their_step(open_window: OpenWindow) -> None:
+    def rejecting_sizer(project: Project, on: date) -> Assessment:
         raise InputFault(Text("sites.1.name: this place cannot be used"), Text("workload.years: too many"))
 
-    person = open_window(fakes.services(refuse))
+    person = open_window(fakes.services(rejecting_sizer))
     person.session.open(sample.project(), None)
     person.wait()
     assert person.step(StepId.SITES).state == "wrong"
@@ -129,9 +129,9 @@ def test_faults_of_the_sizing_stand_at_their_step(open_window: OpenWindow) -> No
 def test_a_recent_project_opens_from_the_menu(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "earlier.json"
     write_project(sample.project(), path)
-    behind = fakes.services()
-    behind.recent.remember(path)
-    person = open_window(behind)
+    services = fakes.services()
+    services.recent.remember(path)
+    person = open_window(services)
     person.window.top_bar.fill_recent_menu()
     (action,) = person.window.top_bar._recent_menu.actions()
     action.trigger()
@@ -140,12 +140,14 @@ def test_a_recent_project_opens_from_the_menu(open_window: OpenWindow, tmp_path:
     assert "earlier.json" in person.window.top_bar.title.text()
 
 
-def test_a_folder_that_cannot_be_written_is_a_fault_not_a_bug(open_window: OpenWindow, tmp_path: Path) -> None:
-    def full(offer: object, directory: Path, words: object, order: object, progress: object) -> tuple[Path, ...]:
+def test_unwritable_export_folder_shows_an_error_not_a_bug_report(open_window: OpenWindow, tmp_path: Path) -> None:
+    def write_to_full_disk(
+        offer: object, directory: Path, language: object, order: object, progress: object
+    ) -> tuple[Path, ...]:
         raise OSError(28, "No space left on device", str(directory))
 
-    behind = replace(fakes.services(), write_order=full, faults=(InputFault, OSError))
-    person = open_window(behind, fakes.Answers(directory=tmp_path))
+    services = replace(fakes.services(), write_order=write_to_full_disk, faults=(InputFault, OSError))
+    person = open_window(services, fakes.Answers(directory=tmp_path))
     person.session.open(sample.project(), None)
     person.wait()
     person.press("Ctrl+E")
@@ -155,7 +157,7 @@ def test_a_folder_that_cannot_be_written_is_a_fault_not_a_bug(open_window: OpenW
     assert person.window.actions_["export"].isEnabled()
 
 
-def test_what_is_typed_in_a_cell_is_saved_without_return(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_save_commits_the_open_cell_editor(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(saving=tmp_path / "one.json"))
     person.go(StepId.WORKLOAD)
     person.click(person.table("workload.groups").add_button)
@@ -165,12 +167,12 @@ def test_what_is_typed_in_a_cell_is_saved_without_return(open_window: OpenWindow
     assert not person.session.dirty
 
 
-def test_answers_get_a_file_of_their_own_beside_an_offer(open_window: OpenWindow, tmp_path: Path) -> None:
-    """The partner gets what was asked, and nothing of the prices that somebody made of it."""
-    offered = change_terms(sample.project(), discount_percent=3)
-    own, path = tmp_path / "offer.json", tmp_path / "answers.rackwright"
-    person = open_window(answers=fakes.Answers(saving=own))
-    person.session.open(offered, own)
+def test_answers_are_saved_separately_from_the_offer(open_window: OpenWindow, tmp_path: Path) -> None:
+    """The partner receives the requirements without the offer's pricing."""
+    discounted = change_terms(sample.project(), discount_percent=3)
+    offer_path, path = tmp_path / "offer.json", tmp_path / "answers.rackwright"
+    person = open_window(answers=fakes.Answers(saving=offer_path))
+    person.session.open(discounted, offer_path)
     saved: list[object] = []
     person.window.exports.answers_saved.connect(saved.append)
     person.window.exports.save_answers()
@@ -185,25 +187,27 @@ def test_answers_get_a_file_of_their_own_beside_an_offer(open_window: OpenWindow
     assert path.read_text() == "other", "who is asked and says no keeps it"
 
 
-def test_a_bug_while_answers_are_saved_becomes_a_report(open_window: OpenWindow, tmp_path: Path) -> None:
-    def broken(*asked: object) -> None:
+def test_exception_while_saving_answers_shows_a_bug_report(open_window: OpenWindow, tmp_path: Path) -> None:
+    def failing_write(*args: object) -> None:
         raise ZeroDivisionError("a bug")
 
     person = open_window(
-        replace(fakes.services(), write_project=broken), answers=fakes.Answers(saving=tmp_path / "a.json")
+        replace(fakes.services(), write_project=failing_write), answers=fakes.Answers(saving=tmp_path / "a.json")
     )
     person.session.open(change_terms(sample.project(), discount_percent=3), None)
     person.window.exports.save_answers()
     assert "ZeroDivisionError: a bug" in person.answers.reports[0]
 
 
-def test_a_copy_without_names_leaves_its_key_here(person: Person, tmp_path: Path) -> None:
+def test_pseudonymised_copy_writes_a_separate_key_file(person: Person, tmp_path: Path) -> None:
     person.answers.saving = tmp_path / "copy.rackwright"
     project = person.session.project
     person.window.actions_["nameless"].trigger()
     copy, key = read_project(tmp_path / "copy.rackwright"), read_pseudonym_key(tmp_path / "copy-names.json")
-    assert [one.name for one in copy.workload.groups] == list(key.names)[: len(copy.workload.groups)]
-    assert [key.names[one.name] for one in copy.workload.groups] == [one.name for one in project.workload.groups]
+    assert [group.name for group in copy.workload.groups] == list(key.names)[: len(copy.workload.groups)]
+    assert [key.names[group.name] for group in copy.workload.groups] == [
+        group.name for group in project.workload.groups
+    ]
     assert copy.customer.name == ""
     assert "keep copy-names.json" in person.window.view.status.text()
     assert person.session.project is project, "what is open stays as it is"

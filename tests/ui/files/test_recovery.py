@@ -1,4 +1,4 @@
-"""Nothing is lost: a killed program, a full disk, texts that are no answers yet, undo that says what it did."""
+"""Autosave and recovery: a killed process, a full disk, invalid input, and undo messages."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from wizard.ui.files import autosave
 from wizard.ui.files.dialogs import UnsavedChoice
 
 OpenWindow = Callable[..., Person]
-_TYPES = """
+_TYPING_SCRIPT = """
 import sys
 from PySide6.QtCore import QTimer
 from PySide6.QtTest import QTest
@@ -56,14 +56,14 @@ main()
 """
 
 
-def copies() -> list[Path]:
+def recovery_files() -> list[Path]:
     return sorted(recovery_folder().glob("*.json"))
 
 
-def wait_for_copy(holds: str) -> None:
+def wait_for_recovery_file(text: str) -> None:
     deadline = time.monotonic() + 180
     while time.monotonic() < deadline:
-        if any(holds in path.read_text(encoding="utf-8") for path in copies()):
+        if any(text in path.read_text(encoding="utf-8") for path in recovery_files()):
             return
         time.sleep(0.1)
     raise AssertionError("no copy was written")
@@ -72,10 +72,12 @@ def wait_for_copy(holds: str) -> None:
 @pytest.mark.posix
 def test_a_killed_program_loses_nothing(open_window: OpenWindow) -> None:
     title = "Typed before the crash"
-    process = subprocess.Popen([sys.executable, "-c", _TYPES, title], env={**os.environ, "PYTHONPATH": str(Path.cwd())})
+    process = subprocess.Popen(
+        [sys.executable, "-c", _TYPING_SCRIPT, title], env={**os.environ, "PYTHONPATH": str(Path.cwd())}
+    )
     try:
-        wait_for_copy("about a lot")
-        # Another window of the program is alive: its copy is nobody's loss.
+        wait_for_recovery_file("about a lot")
+        # The other instance is still running, so its recovery file is not an orphan.
         assert open_window().window.autosave.find_orphans() == []
     finally:
         process.send_signal(signal.SIGKILL)
@@ -89,52 +91,50 @@ def test_a_killed_program_loses_nothing(open_window: OpenWindow) -> None:
     assert person.session.dirty
     person.go(StepId.BUDGET)
     assert person.line("budget.net").text() == "about a lot"
-    # The old copy is gone, the own one has taken its place.
-    assert [read_recovery(path).project.title for path in copies()] == [title]
+    # This window's recovery file has replaced the old one.
+    assert [read_recovery(path).project.title for path in recovery_files()] == [title]
     person.answers.leaving = UnsavedChoice.DISCARD
     assert person.window.close()
-    assert copies() == []
+    assert recovery_files() == []
 
 
-def test_a_copy_is_written_while_there_is_something_to_lose(
+def test_recovery_file_exists_only_while_changes_are_unsaved(
     open_window: OpenWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(autosave, "AUTOSAVE_SECONDS", 0)
     person = open_window(answers=fakes.Answers(saving=tmp_path / "kept.json"))
     person.fill("title", "Work")
-    person.qtbot.waitUntil(lambda: bool(copies()))
+    person.qtbot.waitUntil(lambda: bool(recovery_files()))
     person.qtbot.waitUntil(lambda: "Autosaved at" in person.window.view.rail.autosave_label.text())
-    assert read_recovery(copies()[0]).project.title == "Work"
+    assert read_recovery(recovery_files()[0]).project.title == "Work"
     person.press("Ctrl+S")
-    person.qtbot.waitUntil(lambda: not copies())
+    person.qtbot.waitUntil(lambda: not recovery_files())
     assert person.window.view.rail.autosave_label.text() == ""
 
 
-def test_the_copy_waits_for_the_sizing_of_what_is_typed(
-    open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_autosave_waits_for_sizing_to_finish(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(autosave, "AUTOSAVE_SECONDS", 1)
-    go_on = threading.Event()
+    resume = threading.Event()
 
-    def slow(project: Project, on: date) -> Assessment:
-        go_on.wait(30)
+    def slow_sizer(project: Project, on: date) -> Assessment:
+        resume.wait(30)
         return fakes.size(project, on)
 
-    person = open_window(fakes.services(slow))
+    person = open_window(fakes.services(slow_sizer))
     try:
         person.fill("title", "Work")
         assert person.session.busy
         person.qtbot.wait(1_300)
-        assert copies() == [], "one second is over, and the sizing still runs"
-        # From now on it would come much later by itself.
+        assert recovery_files() == [], "one second is over, and the sizing still runs"
+        # Delay the timer, so that only the end of sizing can trigger the autosave.
         person.window.autosave._timer.setInterval(600_000)
-        go_on.set()
-        person.qtbot.waitUntil(lambda: bool(copies()), timeout=30_000)
+        resume.set()
+        person.qtbot.waitUntil(lambda: bool(recovery_files()), timeout=30_000)
     finally:
-        go_on.set()
+        resume.set()
 
 
-def test_a_copy_of_the_named_file_is_offered_first(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_opening_a_file_offers_its_recovery_copy_first(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "one.json"
     write_project(sample.project(), path)
     first = open_window()
@@ -142,8 +142,8 @@ def test_a_copy_of_the_named_file_is_offered_first(open_window: OpenWindow, tmp_
     first.wait()
     first.fill("title", "Changed since")
     first.window.autosave.save()
-    first.qtbot.waitUntil(lambda: bool(copies()))
-    # What a crash does to the lock: its process is gone.
+    first.qtbot.waitUntil(lambda: bool(recovery_files()))
+    # Simulate a crash by releasing the lock.
     first.window.autosave._lock.unlock()
     second = open_window()
     second.window.open_path(path)
@@ -156,24 +156,26 @@ def test_a_copy_of_the_named_file_is_offered_first(open_window: OpenWindow, tmp_
     assert read_project(path).title == "Changed since"
 
 
-def test_a_discarded_copy_is_gone(open_window: OpenWindow) -> None:
+def test_discarding_deletes_the_recovery_file(open_window: OpenWindow) -> None:
     first = open_window()
     first.fill("title", "Not wanted")
     first.window.autosave.save()
-    first.qtbot.waitUntil(lambda: bool(copies()))
+    first.qtbot.waitUntil(lambda: bool(recovery_files()))
     first.window.autosave._lock.unlock()
     second = open_window()
     second.window.show_start()
     second.click(second.found(QPushButton, "discard"))
-    second.qtbot.waitUntil(lambda: not copies())
+    second.qtbot.waitUntil(lambda: not recovery_files())
     assert "Not wanted" not in second.words(second.window.start_page)
 
 
-def test_a_full_disk_is_said_and_stops_nothing(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
-    def full(recovery: RecoveryCopy, path: Path) -> None:
+def test_autosave_reports_a_full_disk_and_editing_continues(
+    open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def write_to_full_disk(recovery: RecoveryCopy, path: Path) -> None:
         raise SaveFault(path, "No space left on device")
 
-    monkeypatch.setattr(autosave, "write_recovery", full)
+    monkeypatch.setattr(autosave, "write_recovery", write_to_full_disk)
     person = open_window()
     person.fill("title", "Work")
     person.window.autosave.save()
@@ -182,7 +184,7 @@ def test_a_full_disk_is_said_and_stops_nothing(open_window: OpenWindow, monkeypa
     assert person.session.project.title == "More work"
 
 
-def test_closing_names_the_texts_that_no_file_can_hold(open_window: OpenWindow) -> None:
+def test_close_prompt_lists_invalid_input(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.CANCEL))
     person.go(StepId.BUDGET)
     person.fill("budget.net", "about a lot")
@@ -190,7 +192,7 @@ def test_closing_names_the_texts_that_no_file_can_hold(open_window: OpenWindow) 
     assert person.answers.unreadable == ("Budget, net: about a lot",)
 
 
-def test_undo_says_what_it_took_back(open_window: OpenWindow) -> None:
+def test_undo_and_redo_name_the_changed_field(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.WORKLOAD)
     person.fill("workload.growth_percent_per_year", "12")

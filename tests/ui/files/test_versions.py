@@ -1,4 +1,4 @@
-"""Two windows on one file: the second one sees what the first has saved, and nobody's version is lost."""
+"""Two windows on one file: the second detects the first one's save, and neither version is lost."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def path(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def both(open_window: OpenWindow, path: Path) -> tuple[Person, Person]:
-    """Two people with the same project; the first has saved another title."""
+    """Return two users with the same project open; the first has saved a new title."""
     first, second = open_window(), open_window()
     for person in (first, second):
         person.window.files.load_project(path)
@@ -42,8 +42,8 @@ def both(open_window: OpenWindow, path: Path) -> tuple[Person, Person]:
     return first, second
 
 
-def titles(path: Path) -> dict[str, str]:
-    """Return the titles of all projects in the folder, with whether each is the file itself."""
+def titles_in_folder(path: Path) -> dict[str, str]:
+    """Map each project title in the folder to "file" for ``path`` itself, or "beside" for a copy."""
     return {read_project(file).title: "file" if file == path else "beside" for file in path.parent.glob("*.rackwright")}
 
 
@@ -56,43 +56,43 @@ def titles(path: Path) -> dict[str, str]:
         (ConflictChoice.NEITHER, {"Hers": "file"}, "Mine"),
     ],
 )
-def test_the_second_one_chooses(
+def test_save_conflict_is_resolved_as_chosen(
     both: tuple[Person, Person], path: Path, choice: ConflictChoice, expected: dict[str, str], shown: str
 ) -> None:
     _, second = both
     second.answers.counting = choice
     assert second.window.files.save() is (choice is not ConflictChoice.NEITHER)
     second.wait()
-    (other,) = second.answers.others
-    facts = "\n".join(fact.render(ENGLISH) for fact in other.details)
+    (conflict,) = second.answers.others
+    facts = "\n".join(fact.render(ENGLISH) for fact in conflict.details)
     assert "Title of the other version: Hers" in facts
     assert "VMs" in facts
-    assert titles(path) == expected
+    assert titles_in_folder(path) == expected
     assert second.session.project.title == shown
     assert second.session.dirty is (choice is ConflictChoice.NEITHER)
 
 
-def test_saving_again_asks_no_more(both: tuple[Person, Person], path: Path) -> None:
+def test_resolved_conflict_does_not_prompt_again(both: tuple[Person, Person], path: Path) -> None:
     first, second = both
     second.answers.counting = ConflictChoice.MINE
     for title in ("Mine", "Mine too", "Mine as well"):
         second.session.apply_change(second.session.project.model_copy(update={"title": title}), fakes.Text("t"))
         assert second.window.files.save()
     assert len(second.answers.others) == 1
-    assert titles(path) == {"Mine as well": "file", "Hers": "beside"}
+    assert titles_in_folder(path) == {"Mine as well": "file", "Hers": "beside"}
     assert first.window.files.save() is False, "now she is asked"
 
 
-def test_save_as_never_takes_the_place_of_another_project(open_window: OpenWindow, path: Path) -> None:
-    # The name without its ending: the platform's own question would not have seen the file.
+def test_save_as_preserves_an_existing_project(open_window: OpenWindow, path: Path) -> None:
+    # The name has no extension, so the native overwrite prompt would miss the existing file.
     person = open_window(answers=fakes.Answers(saving=path.with_name("mill"), counting=ConflictChoice.MINE))
     person.fill("title", "New")
     assert person.window.files.save()
     assert len(person.answers.others) == 1
-    assert titles(path) == {"New": "file", sample.project().title: "beside"}
+    assert titles_in_folder(path) == {"New": "file", sample.project().title: "beside"}
 
 
-def test_a_file_that_is_gone_counts_as_unsaved(open_window: OpenWindow, path: Path) -> None:
+def test_deleted_file_marks_the_project_as_unsaved(open_window: OpenWindow, path: Path) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.CANCEL))
     person.window.files.load_project(path)
     person.wait()
@@ -105,7 +105,7 @@ def test_a_file_that_is_gone_counts_as_unsaved(open_window: OpenWindow, path: Pa
     assert read_project(path) == sample.project()
 
 
-def test_a_folder_that_is_gone_asks_for_another(open_window: OpenWindow, path: Path, tmp_path: Path) -> None:
+def test_saving_to_a_deleted_folder_prompts_for_a_new_path(open_window: OpenWindow, path: Path, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(saving=tmp_path / "rescued.json"))
     person.window.files.load_project(path)
     person.wait()
@@ -116,19 +116,19 @@ def test_a_folder_that_is_gone_asks_for_another(open_window: OpenWindow, path: P
     assert read_project(tmp_path / "rescued.json") == sample.project()
 
 
-def test_a_copy_of_another_version_is_named(open_window: OpenWindow) -> None:
+def test_recovery_file_from_a_newer_version_is_reported(open_window: OpenWindow) -> None:
     recovery_folder().mkdir(parents=True)
     copy = recovery_folder() / "later.json"
     copy.write_text(json.dumps({"format": "rackwright-recovery/2"}), encoding="utf-8")
     person = open_window()
     person.window.show_start()
-    words = person.words(person.window.start_page)
-    assert "later.json" in words
-    assert "written by a newer version" in words
+    text = person.words(person.window.start_page)
+    assert "later.json" in text
+    assert "written by a newer version" in text
     assert copy.exists()
 
 
-def test_a_lost_catalogue_is_named(open_window: OpenWindow) -> None:
+def test_missing_catalogue_is_reported(open_window: OpenWindow) -> None:
     write_settings(Settings(catalogue="/gone/own.json"))
     person = open_window()
     assert "own.json" in person.words(person.window.content)

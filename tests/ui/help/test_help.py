@@ -1,4 +1,4 @@
-"""Help: the guide at F1, the glossary on every term, the keys, and what is said on first use."""
+"""Help: the F1 guide, the glossary, keyboard shortcuts and first-use hints."""
 
 from __future__ import annotations
 
@@ -18,9 +18,15 @@ from pytestqt.qtbot import QtBot
 
 from tests.documents import sample
 from tests.ui import fakes
-from tests.ui.guide_pictures import GUIDE, README, guide_pictures, readme_page, words_of
+from tests.ui.guide_pictures import (
+    GUIDE_PICTURES_FOLDER,
+    README_PICTURE,
+    guide_pictures,
+    open_readme_page,
+    visible_text_of,
+)
 from tests.ui.person import Person
-from tests.ui.screenshots import end
+from tests.ui.screenshots import dispose_window
 from wizard import __version__, app
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.glossary import load_glossary, terms_in_templates
@@ -34,26 +40,26 @@ from wizard.ui.widgets.glossary import GlossaryButton, GlossaryPopup
 from wizard.ui.widgets.results.explanation import ExplanationPopup
 
 OpenWindow = Callable[..., Person]
-_WRITTEN = [name for name in GUIDE_PAGES if name not in ("keys", "glossary")]
+_MARKDOWN_PAGES = [name for name in GUIDE_PAGES if name not in ("keys", "glossary")]
 
 
-def written(page: str, code: str) -> str:
+def read_guide_page(page: str, code: str) -> str:
     return (asset_folder(AssetKind.RESOURCES) / "guide" / code / f"{page}.md").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
-@pytest.mark.parametrize("page", _WRITTEN)
-def test_each_page_of_the_guide_is_written_and_its_pictures_and_links_exist(theme: Theme, page: str, code: str) -> None:
-    text = written(page, code)
+@pytest.mark.parametrize("page", _MARKDOWN_PAGES)
+def test_guide_page_exists_with_valid_pictures_and_links(theme: Theme, page: str, code: str) -> None:
+    text = read_guide_page(page, code)
     assert text.startswith("# ")
     for picture in re.findall(r"!\[.+?\]\((.+?)\)", text):
-        assert (GUIDE / picture).is_file()
+        assert (GUIDE_PICTURES_FOLDER / picture).is_file()
         assert picture.endswith(f"-{code}.png")
     for link in re.findall(r"(?<!!)\[.+?\]\((.+?)\)", text):
-        to, _, heading = link.partition("#")
-        assert to.removesuffix(".md") in GUIDE_PAGES
+        target, _, heading = link.partition("#")
+        assert target.removesuffix(".md") in GUIDE_PAGES
         assert not heading or heading in {
-            place.anchor for place in split_sections("", written(to.removesuffix(".md"), code))
+            section.anchor for section in split_sections("", read_guide_page(target.removesuffix(".md"), code))
         }
     document = QTextDocument()
     document.setDefaultFont(font(BASE_PIXELS))
@@ -62,41 +68,44 @@ def test_each_page_of_the_guide_is_written_and_its_pictures_and_links_exist(them
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
-def test_what_the_guide_prints_bold_is_said_by_the_window(code: str) -> None:
-    """Who reads word by word finds each button, field and page that the guide names."""
-    known = {_open(words if code == "en" else language("de").messages[words]) for words in language("de").messages}
-    for page in _WRITTEN:
-        for path in re.findall(r"\*\*(.+?)\*\*", written(page, code)):
+def test_bold_text_in_the_guide_matches_ui_labels(code: str) -> None:
+    """Every button, field and page named in the guide has exactly that label in the UI."""
+    labels = {
+        _mask_values(message if code == "en" else language("de").messages[message])
+        for message in language("de").messages
+    }
+    for page in _MARKDOWN_PAGES:
+        for path in re.findall(r"\*\*(.+?)\*\*", read_guide_page(page, code)):
             for name in path.split(" \N{SINGLE RIGHT-POINTING ANGLE QUOTATION MARK} "):
-                assert _open(name) in known, f"{page}: the window has no “{name}”"
+                assert _mask_values(name) in labels, f"{page}: the window has no “{name}”"
 
 
-def _open(words: str) -> str:
-    """Return words without the values in them, such as the letter of a revision."""
-    return re.sub(r"\{[^}]+\}|\b[AB]\b|\b\d\d\.\d{4}\b", "…", words.replace("'", "’"))
+def _mask_values(text: str) -> str:
+    """Replace variable values, such as a revision letter, with an ellipsis."""
+    return re.sub(r"\{[^}]+\}|\b[AB]\b|\b\d\d\.\d{4}\b", "…", text.replace("'", "’"))
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
-def test_the_pictures_show_the_program_as_it_is(qapp: QApplication, theme: Theme, code: str) -> None:
-    """After a change of what is pictured: ``python -m tests.ui.screenshots OUT --guide``."""
-    shown = set()
-    for one in guide_pictures(qapp, theme, code):
-        shown.add(f"{one.name}-{code}.png")
-        with Image.open(GUIDE / f"{one.name}-{code}.png") as picture:
-            # In whatever order its parts were made.
-            drawn, now = (sorted(words.split("\n")) for words in (picture.text["words"], one.words))
-            assert drawn == now, f"{one.name}-{code}.png is older than what it shows"
-    assert {path.name for path in GUIDE.glob(f"*-{code}.png")} == shown
+def test_guide_pictures_are_up_to_date(qapp: QApplication, theme: Theme, code: str) -> None:
+    """Regenerate outdated pictures with ``python -m tests.ui.screenshots OUT --guide``."""
+    file_names = set()
+    for shot in guide_pictures(qapp, theme, code):
+        file_names.add(f"{shot.name}-{code}.png")
+        with Image.open(GUIDE_PICTURES_FOLDER / f"{shot.name}-{code}.png") as picture:
+            # Ignore the order in which the widgets were created.
+            stored, current = (sorted(text.split("\n")) for text in (picture.text["words"], shot.words))
+            assert stored == current, f"{shot.name}-{code}.png is older than what it shows"
+    assert {path.name for path in GUIDE_PICTURES_FOLDER.glob(f"*-{code}.png")} == file_names
 
 
-def test_the_picture_of_the_readme_shows_the_page_as_it_is(qapp: QApplication, theme: Theme) -> None:
-    window, page = readme_page(qapp, theme)
-    with Image.open(README) as picture:
-        assert picture.text["words"] == words_of(page), "the README's picture is older than its page"
-    end(window)
+def test_readme_picture_is_up_to_date(qapp: QApplication, theme: Theme) -> None:
+    window, page = open_readme_page(qapp, theme)
+    with Image.open(README_PICTURE) as picture:
+        assert picture.text["words"] == visible_text_of(page), "the README's picture is older than its page"
+    dispose_window(window)
 
 
-def test_f1_leads_to_the_page_that_is_shown(open_window: OpenWindow) -> None:
+def test_f1_opens_the_guide_for_the_current_page(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     for step in WIZARD_STEPS:
@@ -121,9 +130,9 @@ def test_f1_leads_to_the_page_that_is_shown(open_window: OpenWindow) -> None:
     person.session.set_language("de")
     person.rest()
     person.window.actions_["help"].trigger()
-    german = person.window.guide
-    assert "Weiß ich nicht" in german.browser.toPlainText()
-    german.close()
+    german_guide = person.window.guide
+    assert "Weiß ich nicht" in german_guide.browser.toPlainText()
+    german_guide.close()
 
 
 def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
@@ -142,8 +151,8 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     assert guide.browser.verticalScrollBar().value() > 0
     person.press("Ctrl+F")
     person.write("quorum")
-    found = [guide.page_list.item(row).text() for row in range(guide.page_list.count())]
-    assert found == ["Existing hardware", "Glossary"]
+    results = [guide.page_list.item(row).text() for row in range(guide.page_list.count())]
+    assert results == ["Existing hardware", "Glossary"]
     person.press("Down")
     person.press("Down")
     assert guide.browser.textCursor().selectedText().casefold() == "quorum"
@@ -161,7 +170,7 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     guide.close()
 
 
-def test_the_guide_is_searched_in_the_readers_language(open_window: OpenWindow) -> None:
+def test_guide_search_uses_the_ui_language(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.set_language("de")
     person.rest()
@@ -173,19 +182,19 @@ def test_the_guide_is_searched_in_the_readers_language(open_window: OpenWindow) 
     guide.close()
 
 
-def test_all_keys_are_listed(open_window: OpenWindow) -> None:
+def test_guide_lists_all_shortcuts(open_window: OpenWindow) -> None:
     person = open_window()
     person.press("Ctrl+F1")
     text = person.window.guide.browser.toPlainText()
-    for words, keys in person.window.actions_.shortcuts():
-        assert words in text
+    for label, keys in person.window.actions_.shortcuts():
+        assert label in text
         assert keys
         assert keys in text
     assert "fill down" in text
     person.window.guide.close()
 
 
-def test_keys_have_the_names_of_the_readers_keyboard(open_window: OpenWindow) -> None:
+def test_shortcut_key_names_are_localised(open_window: OpenWindow) -> None:
     person = open_window()
     assert person.window.actions_["save_as"].toolTip() == "Save as … (Ctrl+Shift+S)"
     person.session.set_language("de")
@@ -202,12 +211,12 @@ def test_keys_have_the_names_of_the_readers_keyboard(open_window: OpenWindow) ->
     assert person.step(StepId.SITES).toolTip() == "Sites (Ctrl+3)\n1 site"
 
 
-def test_qt_speaks_the_language_of_the_window(open_window: OpenWindow) -> None:
+def test_qt_standard_buttons_use_the_ui_language(open_window: OpenWindow) -> None:
     person = open_window()
-    for code, words in (("de", "Abbrechen"), ("en", "Cancel")):
+    for code, label in (("de", "Abbrechen"), ("en", "Cancel")):
         person.session.set_language(code)
         box = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
-        assert box.buttons()[0].text().replace("&", "") == words
+        assert box.buttons()[0].text().replace("&", "") == label
 
 
 def test_a_term_is_explained_beside_its_field(open_window: OpenWindow) -> None:
@@ -220,18 +229,18 @@ def test_a_term_is_explained_beside_its_field(open_window: OpenWindow) -> None:
     card = QApplication.activePopupWidget()
     assert isinstance(card, GlossaryPopup)
     assert "how much recent work may be lost" in card.accessibleName()
-    for words in card.findChildren(QLabel):  # no line is cut
-        assert words.height() >= words.heightForWidth(words.width())
+    for content in card.findChildren(QLabel):  # no line is clipped
+        assert content.height() >= content.heightForWidth(content.width())
     person.qtbot.keyClick(card, Qt.Key.Key_Escape)
     assert QApplication.activePopupWidget() is None
     person.go(StepId.WORKLOAD)
     model = person.table("workload.groups").model
-    column = [one.key for one in model.columns].index("apart")
-    words = model.headerData(column, Qt.Orientation.Horizontal, Qt.ItemDataRole.ToolTipRole)
-    assert "never share a node" in words
+    column = [spec.key for spec in model.columns].index("apart")
+    content = model.headerData(column, Qt.Orientation.Horizontal, Qt.ItemDataRole.ToolTipRole)
+    assert "never share a node" in content
 
 
-def test_texts_of_panel_and_recommendation_explain_their_terms(open_window: OpenWindow) -> None:
+def test_panel_and_recommendation_have_glossary_buttons(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.wait()
@@ -247,20 +256,20 @@ def test_texts_of_panel_and_recommendation_explain_their_terms(open_window: Open
         person.press("Space")
         card = panel.terms_button.findChild(GlossaryPopup)
         assert card is not None
-        term = next(one for one in load_glossary() if one.id == "ceph")
+        term = next(entry for entry in load_glossary() if entry.id == "ceph")
         assert term.definitions[code] in card.accessibleName()
         card.close()
         page = person.window.view.stack.currentWidget()
         blocks: set[str] = set()
-        for one in page.findChildren(GlossaryButton):
-            owner = one.parentWidget()
-            if one.isVisible():
-                assert one.terms
+        for button in page.findChildren(GlossaryButton):
+            owner = button.parentWidget()
+            if button.isVisible():
+                assert button.terms
                 blocks.add(type(owner).__name__)
         assert {"TopologyComparison", "Notice", "VariantCard"} <= blocks
 
 
-def test_why_explains_the_terms_of_its_calculations(open_window: OpenWindow) -> None:
+def test_explanation_popup_shows_glossary_button_if_it_has_terms(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.wait()
@@ -289,34 +298,34 @@ def test_the_glossary_lists_every_term_in_both_languages(open_window: OpenWindow
     ]
 
 
-def test_an_abbreviation_is_no_part_of_another_word() -> None:
+def test_abbreviations_do_not_match_inside_other_words() -> None:
     assert [term.id for term in terms_in_templates("It has a share, and a san.")] == []
     assert [term.id for term in terms_in_templates("VMs with HA")] == ["guest", "ha"]
 
 
-def test_what_a_step_is_for_is_said_once(open_window: OpenWindow, qtbot: QtBot) -> None:
-    behind = fakes.services()
-    behind.preferences.set("seen", "")
-    person = open_window(behind)
+def test_first_use_hint_stays_dismissed(open_window: OpenWindow, qtbot: QtBot) -> None:
+    services = fakes.services()
+    services.preferences.set("seen", "")
+    person = open_window(services)
     person.go(StepId.SITES)
     hint = person.found(QFrame, "first-use")
     assert "No row is needed for a single site" in hint.accessibleName()
     person.click(person.found(QPushButton, "understood"))
     assert not hint.isVisible()
-    assert behind.preferences.get("seen") == "sites"
-    again = open_window(behind)
-    again.go(StepId.SITES)
-    assert again.window.view.stack.currentWidget().findChildren(QFrame, "first-use") == []
-    again.go(StepId.BACKUP)
-    assert again.found(QFrame, "first-use").isVisible()
+    assert services.preferences.get("seen") == "sites"
+    second = open_window(services)
+    second.go(StepId.SITES)
+    assert second.window.view.stack.currentWidget().findChildren(QFrame, "first-use") == []
+    second.go(StepId.BACKUP)
+    assert second.found(QFrame, "first-use").isVisible()
 
 
-def test_about_says_what_runs_and_how_old_the_prices_are(open_window: OpenWindow) -> None:
+def test_about_dialog_shows_versions_and_price_age(open_window: OpenWindow) -> None:
     newest = max(part.price.date for part in bundled_catalogue().parts.values())
     answers = fakes.Answers()
     person = open_window(replace(app.build_services(), today=lambda: newest + timedelta(days=31)), answers)
     person.window.actions_["about"].trigger()
-    said = "\n".join(answers.told)
-    assert f"Version {__version__}\nPython {sys.version.split()[0]} · Qt {version('PySide6-Essentials')}" in said
-    assert "Indicative" in said
-    assert "31 days old" in said
+    text = "\n".join(answers.told)
+    assert f"Version {__version__}\nPython {sys.version.split()[0]} · Qt {version('PySide6-Essentials')}" in text
+    assert "Indicative" in text
+    assert "31 days old" in text

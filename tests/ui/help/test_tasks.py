@@ -1,4 +1,4 @@
-"""The guide, followed word by word by somebody who has never seen the program."""
+"""The guide's tasks, followed step by step as a first-time user would."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QComboBox, QPushButton
 
 from tests.ui import fakes
-from tests.ui.at_offer import DAY, tab
+from tests.ui.at_offer import DAY, click_tab
 from tests.ui.person import Person
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
@@ -19,12 +19,12 @@ from wizard.model.project import Topology
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.tools.prices import PricesTool
 
-LIST = "Name\tvCPU\tRAM GB\tDisk GB\nfiles\t4\t16\t500\nmail\t8\t32\t1000\n"
+VM_LIST = "Name\tvCPU\tRAM GB\tDisk GB\nfiles\t4\t16\t500\nmail\t8\t32\t1000\n"
 
 
 @pytest.fixture
 def newcomer(open_window: Callable[..., Person], tmp_path: Path) -> Person:
-    """Start the program as it is installed, and choose an empty project."""
+    """Start the application with the real services and choose an empty project."""
     answers = fakes.Answers(leaving=UnsavedChoice.DISCARD, directory=tmp_path)
     person = open_window(replace(build_services(), today=lambda: DAY), answers)
     person.window.show_start()
@@ -35,7 +35,7 @@ def newcomer(open_window: Callable[..., Person], tmp_path: Path) -> Person:
 def test_your_first_offer(newcomer: Person, tmp_path: Path) -> None:
     newcomer.fill("title", "New servers")
     newcomer.fill("customer.name", "Musterwerk GmbH")
-    QApplication.clipboard().setText(LIST)
+    QApplication.clipboard().setText(VM_LIST)
     newcomer.go(StepId.WORKLOAD)
     newcomer.press("Ctrl+V")
     newcomer.wait()
@@ -44,7 +44,7 @@ def test_your_first_offer(newcomer: Person, tmp_path: Path) -> None:
     newcomer.wait()
     assert "Cheapest design" in newcomer.words() or "cheapest topology" in newcomer.words()
     newcomer.go(StepId.OFFER)
-    tab(newcomer, "terms")
+    click_tab(newcomer, "terms")
     newcomer.fill("offer.vendor", "Example Systems")
     newcomer.press("Ctrl+E")
     newcomer.wait()
@@ -52,7 +52,7 @@ def test_your_first_offer(newcomer: Person, tmp_path: Path) -> None:
 
 
 def test_plan_two_sites(newcomer: Person) -> None:
-    QApplication.clipboard().setText(LIST)
+    QApplication.clipboard().setText(VM_LIST)
     newcomer.go(StepId.WORKLOAD)
     newcomer.press("Ctrl+V")
     newcomer.go(StepId.SITES)
@@ -80,24 +80,24 @@ def test_plan_two_sites(newcomer: Person) -> None:
 
 
 def test_offer_a_server_that_is_not_in_the_list(newcomer: Person) -> None:
-    QApplication.clipboard().setText(LIST)
+    QApplication.clipboard().setText(VM_LIST)
     newcomer.go(StepId.WORKLOAD)
     newcomer.press("Ctrl+V")
     newcomer.wait()
-    made = newcomer.open_tool(PricesTool, "Ctrl+Shift+P")
-    kinds = made.parts.kinds
+    tool = newcomer.open_tool(PricesTool, "Ctrl+Shift+P")
+    kinds = tool.parts.kinds
     (servers,) = kinds.findItems("Servers", Qt.MatchFlag.MatchStartsWith)
     kinds.setCurrentItem(servers)
-    view = made.parts.view
+    view = tool.parts.view
     view.setFocus()
     view.setCurrentIndex(view.model().index(0, 1))
-    newcomer.click(made.parts.copy_button)
+    newcomer.click(tool.parts.copy_button)
     newcomer.press("F2")
     newcomer.press("Ctrl+A")
     newcomer.write("Our own server")
     newcomer.press("Return")
     newcomer.click(newcomer.found(QPushButton, "save-catalogue"))
-    newcomer.settle(made)
+    newcomer.settle(tool)
     newcomer.press("Esc")
     newcomer.wait()
     servers_to_choose = newcomer.session.services.offered_parts(newcomer.session.project, "platform")
@@ -105,27 +105,27 @@ def test_offer_a_server_that_is_not_in_the_list(newcomer: Person) -> None:
 
 
 def test_keep_a_backup_at_another_place(newcomer: Person) -> None:
-    QApplication.clipboard().setText(LIST)
+    QApplication.clipboard().setText(VM_LIST)
     newcomer.go(StepId.WORKLOAD)
     newcomer.press("Ctrl+V")
     newcomer.wait()
-    assert _backup_servers(newcomer) == 1
+    assert _count_backup_servers(newcomer) == 1
     newcomer.go(StepId.BACKUP)
     newcomer.choose("backup.offsite", "one-way to a second server")
     newcomer.fill("backup.offsite_mbps", "1")
     newcomer.wait()
-    assert _backup_servers(newcomer) == 2
+    assert _count_backup_servers(newcomer) == 2
     newcomer.go(StepId.RECOMMENDATION)
     newcomer.wait()
     assert "Warnings and advice" in newcomer.words()
     assert "The daily copy needs" in newcomer.words()
 
 
-def _backup_servers(person: Person) -> int:
-    """Count the backup servers of the design that is recommended."""
-    found = person.session.assessment
-    assert found is not None
-    assert found.recommended is not None
-    design = found.judged(found.recommended).design
+def _count_backup_servers(person: Person) -> int:
+    """Count the backup servers in the recommended design."""
+    assessment = person.session.assessment
+    assert assessment is not None
+    assert assessment.recommended is not None
+    design = assessment.judged(assessment.recommended).design
     assert design is not None
-    return sum(one.count for one in design.nodes if one.role == "backup")
+    return sum(node.count for node in design.nodes if node.role == "backup")

@@ -1,8 +1,8 @@
-"""A person decides on warnings, enters addresses, records the customer's answer and copies an offer."""
+"""Handling warnings, entering addresses, recording the customer's decision and copying an offer."""
 
 from PySide6.QtWidgets import QPushButton
 
-from tests.ui.at_offer import tab
+from tests.ui.at_offer import click_tab
 from tests.ui.person import Person
 from tests.ui.waiting import wait_while
 from wizard.flow.export.revisions import freeze_revision
@@ -11,84 +11,86 @@ from wizard.model.text import ENGLISH
 from wizard.ui.tools.branding import BrandingTool
 
 
-def priced(person: Person) -> None:
+def wait_for_remedies(person: Person) -> None:
     person.wait()
     assert wait_while(lambda: person.session.remedies_worker.busy)
     person.rest()
 
 
-def click(person: Person, name: str) -> None:
+def click_button(person: Person, name: str) -> None:
     person.click(person.found(QPushButton, name))
-    priced(person)
+    wait_for_remedies(person)
 
 
-def test_one_click_offers_a_remedy_and_one_takes_it(person: Person) -> None:
+def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person) -> None:
     session = person.session
-    click(person, "tab-warnings")
+    click_button(person, "tab-warnings")
     total = session.offer_total()
-    click(person, "option-offsite")
+    click_button(person, "option-offsite")
     offer = session.make_offer()
     assert offer.total_net == total < offer.with_options_net
     assert "The customer can select it: item 09.0010." in person.words()
-    click(person, "option-offline")
-    click(person, "take-offsite")
+    click_button(person, "option-offline")
+    click_button(person, "take-offsite")
     assert session.offer_total() == offer.with_options_net
     assert "A fire" not in person.words()
     assert not session.make_offer().sendable
-    click(person, "renew-offline")
+    click_button(person, "renew-offline")
     assert session.make_offer().sendable
 
 
-def test_a_reason_sets_a_warning_aside_until_it_is_undone(person: Person) -> None:
-    click(person, "tab-warnings")
-    click(person, "aside-default.node_failures")
-    path = next(one for one in person.paths() if one.startswith("offer.set_aside.default.node_failures"))
+def test_a_reason_dismisses_a_warning_until_it_is_undone(person: Person) -> None:
+    click_button(person, "tab-warnings")
+    click_button(person, "aside-default.node_failures")
+    path = next(
+        field_path for field_path in person.paths() if field_path.startswith("offer.set_aside.default.node_failures")
+    )
     person.fill(path, "Tills ")
-    priced(person)
+    wait_for_remedies(person)
     person.write("work alone")
-    priced(person)
-    assert [one.reason for one in person.session.make_offer().accepted] == ["Tills work alone"]
+    wait_for_remedies(person)
+    assert [accepted.reason for accepted in person.session.make_offer().accepted] == ["Tills work alone"]
     assert "Failover cluster" not in person.words()
     warning = str(person.session.make_offer().accepted[0].finding.text)
     person.go(StepId.RECOMMENDATION)
     assert warning not in person.words()
     person.go(StepId.OFFER)
     person.press("Ctrl+Z")
-    priced(person)
+    wait_for_remedies(person)
     assert "Failover cluster" in person.words()
 
 
-def test_the_partner_is_asked_once_and_one_offer_may_differ(person: Person) -> None:
-    made = person.open_tool(BrandingTool, "Ctrl+Shift+B")
-    made.texts.slot_combo.setCurrentIndex(made.texts.slot_combo.findData("software"))
-    assert "Proxmox" in made.texts.editor.toPlainText()
-    assert not made.editor.dirty
-    card = made.vendor_details
+def test_vendor_details_are_defaults_that_an_offer_can_override(person: Person) -> None:
+    tool = person.open_tool(BrandingTool, "Ctrl+Shift+B")
+    tool.texts.slot_combo.setCurrentIndex(tool.texts.slot_combo.findData("software"))
+    assert "Proxmox" in tool.texts.editor.toPlainText()
+    assert not tool.editor.dirty
+    card = tool.vendor_details
     for control, text in ((card.address, "Way 1"), (card.lines["payment"], "14 days"), (card.lines["delivery"], "May")):
         control.setFocus()
         person.write(text)
-    person.settle(made)
-    person.click(made.use_button)
-    person.settle(made)
-    made.close()
+    person.settle(tool)
+    person.click(tool.use_button)
+    person.settle(tool)
+    tool.close()
     person.window.activateWindow()
     person.wait()
-    tab(person, "terms")
+    click_tab(person, "terms")
     assert person.line("offer.payment").placeholderText() == "14 days"
     person.fill("offer.delivery", "June")
     person.go(StepId.CUSTOMER)
     person.field("customer.address").edit.insertPlainText("Lane 2\nNowhere")
     person.wait()
     offer = person.session.make_offer()
-    said = offer.particulars
-    assert (said.address, said.payment, said.delivery) == ("Way 1", "14 days", "June")
+    particulars = offer.particulars
+    assert (particulars.address, particulars.payment, particulars.delivery) == ("Way 1", "14 days", "June")
     assert offer.project.customer.address == "Lane 2\nNowhere"
 
 
 def test_a_declined_offer_is_copied_as_a_variant(person: Person) -> None:
     session = person.session
     session.freeze_revision(freeze_revision(session.project, session.make_offer(), ENGLISH))
-    tab(person, "files")
+    click_tab(person, "files")
     assert "revision A (sent)" in person.words()
     person.choose("revisions.outcome", "declined")
     person.wait()

@@ -4,7 +4,7 @@ from wizard.flow.guided.steps import StepId
 from wizard.ui.files.dialogs import UnsavedChoice
 
 
-def export(person):
+def export_and_read_number(person):
     person.press("Ctrl+E")
     person.wait()
     return person.window.exports.written_files[0].name.partition("_")[0]
@@ -14,11 +14,11 @@ def test_the_number_survives_undo_and_later_edits(person):
     person.go(StepId.BUDGET)
     person.fill("budget.net", "90000")
     person.wait()
-    number = export(person)
+    number = export_and_read_number(person)
     person.press("Ctrl+Z")
     person.wait()
     assert person.session.project.budget.net != 90000
-    assert export(person) == number == person.session.project.offer.number
+    assert export_and_read_number(person) == number == person.session.project.offer.number
 
 
 def test_two_copies_of_one_offer_get_two_numbers(person):

@@ -1,8 +1,8 @@
-"""A person chooses the reader of an offer and the chapters for that reader."""
+"""Choosing the edition of an offer and the chapters of that edition."""
 
 from PySide6.QtWidgets import QPushButton
 
-from tests.ui.at_offer import tab
+from tests.ui.at_offer import click_tab
 from tests.ui.person import Person
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
@@ -10,8 +10,8 @@ from wizard.flow.ordering import DEFAULT_ORDER
 from wizard.ui.offering.files import FilesTab
 
 
-def test_the_choice_is_remembered_for_each_reader_and_a_bid_stays_complete(person: Person) -> None:
-    tab(person, "files")
+def test_chapters_are_saved_per_edition_and_a_bid_stays_complete(person: Person) -> None:
+    click_tab(person, "files")
     files = person.window.findChild(FilesTab)
     assert files is not None
     person.click(person.found(QPushButton, "files-chapters"))

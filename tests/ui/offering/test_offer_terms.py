@@ -1,4 +1,4 @@
-"""What an offer promises, earns and costs, driven like a person: the sums on the page are those of the JSON."""
+"""Offer terms, margins and costs, driven through the UI: the totals on the page match the JSON export."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QCheckBox, QComboBox, QLabel, QLineEdit, QPushButton, QTableView, QWidget
 
-from tests.documents.pdf.test_signing import PHRASE, certificate  # noqa: F401 - a fixture
-from tests.ui.at_offer import DAY, page, tab
+from tests.documents.pdf.test_signing import PASSPHRASE, certificate  # noqa: F401 - a fixture
+from tests.ui.at_offer import DAY, click_tab, current_offer_page
 from tests.ui.person import Person, wait_while
 from wizard.app import build_services
 from wizard.documents.signing import SigningCertificate
@@ -35,30 +35,30 @@ from wizard.ui.widgets.tables.sums import TotalsList
 OpenWindow = Callable[..., Person]
 
 
-def internal(person: Person) -> None:
-    combo = page(person).view_selector
+def switch_to_internal_view(person: Person) -> None:
+    combo = current_offer_page(person).view_selector
     combo.setFocus()
     QTest.keyClick(combo, Qt.Key.Key_Down)
     person.wait()
 
 
-def read(person: Person, name: str) -> str:
+def label_text(person: Person, name: str) -> str:
     return person.found(QLabel, name).text()
 
 
-def amount(text: str) -> Decimal:
+def parse_amount(text: str) -> Decimal:
     return Decimal(text.replace(",", "").replace("−", "-").split("\xa0")[0])
 
 
-def truth(project: Project, view: OfferView = "customer", words: str = "en") -> dict[str, Any]:
-    """What the JSON of the same project says."""
+def offer_json(project: Project, view: OfferView = "customer", language_code: str = "en") -> dict[str, Any]:
+    """Return the parsed JSON export of the project's offer."""
     sizer = bundled_sizer()
     offer = build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY, view=view)
-    found: dict[str, Any] = json.loads(file_content(offer, "json", language(words)))
-    return found
+    document: dict[str, Any] = json.loads(file_content(offer, "json", language(language_code)))
+    return document
 
 
-def edit(person: Person, view: QTableView, row: int, column: int, text: str) -> None:
+def edit_cell(person: Person, view: QTableView, row: int, column: int, text: str) -> None:
     view.setFocus()
     view.setCurrentIndex(view.model().index(row, column))
     QTest.keyClick(view, Qt.Key.Key_F2)
@@ -69,28 +69,28 @@ def edit(person: Person, view: QTableView, row: int, column: int, text: str) -> 
     person.wait()
 
 
-def sums_agree(person: Person) -> dict[str, Any]:
-    """Compare the sums below the bill with the JSON of the project, to the cent."""
-    tab(person, "bill")
-    said = truth(person.session.project)
+def assert_totals_match_json(person: Person) -> dict[str, Any]:
+    """Assert that the totals below the bill match the JSON export to the cent, and return the JSON."""
+    click_tab(person, "bill")
+    document = offer_json(person.session.project)
     for key, name in (("0", "once_net"), ("1", "per_year_net"), ("2", "total_net"), ("4", "total_gross")):
-        assert amount(read(person, f"offer-total-{key}")) == Decimal(said[name]), name
-    return said
+        assert parse_amount(label_text(person, f"offer-total-{key}")) == Decimal(document[name]), name
+    return document
 
 
-def test_terms_change_the_sums_as_they_change_the_json(person: Person) -> None:
-    before = sums_agree(person)
-    tab(person, "terms")
+def test_terms_change_the_page_totals_and_the_json_alike(person: Person) -> None:
+    before = assert_totals_match_json(person)
+    click_tab(person, "terms")
     person.fill("offer.discount_percent", "7.5")
     person.choose("offer.mode", "Binding offer")
     person.fill("customer.country", "GB")
     person.click(person.found(QPushButton, "headings"))
-    view = next(one for one in page(person).findChildren(QTableView) if one.isVisible())
-    edit(person, view, 0, 4, "3")
-    edit(person, view, 0, 1, "Server <b>& =cmd</b>")
-    edit(person, view, 0, 4, "lots")
+    view = next(table for table in current_offer_page(person).findChildren(QTableView) if table.isVisible())
+    edit_cell(person, view, 0, 4, "3")
+    edit_cell(person, view, 0, 1, "Server <b>& =cmd</b>")
+    edit_cell(person, view, 0, 4, "lots")
     assert "“lots” is not a number" in person.found(QWidget, "refused").accessibleName()
-    after = sums_agree(person)
+    after = assert_totals_match_json(person)
     assert after["mode"] == "binding"
     assert Decimal(after["total_net"]) < Decimal(before["total_net"])
     assert person.session.project.offer.groups[0].title == "Server <b>& =cmd</b>"
@@ -99,26 +99,26 @@ def test_terms_change_the_sums_as_they_change_the_json(person: Person) -> None:
     for _ in range(5):
         person.press("Ctrl+Z")
     person.wait()
-    assert sums_agree(person) == before
+    assert assert_totals_match_json(person) == before
 
 
-def test_whom_the_customer_asks_is_kept_and_taken_back(person: Person) -> None:
-    tab(person, "terms")
-    known = {"name": "Erika <b>& Beispiel", "phone": "+43 1 234 56", "email": "erika@example.org"}
-    for field, text in known.items():
+def test_the_offer_contact_is_stored_and_undone(person: Person) -> None:
+    click_tab(person, "terms")
+    contact = {"name": "Erika <b>& Beispiel", "phone": "+43 1 234 56", "email": "erika@example.org"}
+    for field, text in contact.items():
         person.fill(f"offer.contact.{field}", text)
-    assert person.session.project.offer.contact.model_dump() == known
-    for _ in known:
+    assert person.session.project.offer.contact.model_dump() == contact
+    for _ in contact:
         person.press("Ctrl+Z")
     assert person.session.project.offer.contact.said == ()
 
 
-def test_another_currency_needs_its_three_answers(person: Person) -> None:
-    tab(person, "terms")
+def test_a_foreign_currency_needs_code_rate_and_date(person: Person) -> None:
+    click_tab(person, "terms")
     lines = {name: person.found(QLineEdit, f"currency-{name}") for name in ("code", "rate", "date")}
-    places = [line.mapTo(person.window, line.rect().center()) for line in lines.values()]
-    assert places == sorted(places, key=lambda place: place.x())
-    assert max(place.y() for place in places) - min(place.y() for place in places) < 4, "they stand in one row"
+    centres = [line.mapTo(person.window, line.rect().center()) for line in lines.values()]
+    assert centres == sorted(centres, key=lambda centre: centre.x())
+    assert max(centre.y() for centre in centres) - min(centre.y() for centre in centres) < 4, "they stand in one row"
     for name, text in (("code", "chf"), ("rate", "0.9345")):
         lines[name].setFocus()
         person.write(text)
@@ -129,83 +129,85 @@ def test_another_currency_needs_its_three_answers(person: Person) -> None:
     person.wait()
     assert person.session.project.offer.currency is not None
     assert not person.session.drafts
-    said = sums_agree(person)
-    assert "CHF" in json.dumps(said)
-    assert read(person, "offer-total-2").endswith("CHF")
+    document = assert_totals_match_json(person)
+    assert "CHF" in json.dumps(document)
+    assert label_text(person, "offer-total-2").endswith("CHF")
 
 
 @pytest.mark.parametrize("width", [1024, 1366])
-def test_names_of_sums_are_whole(person: Person, width: int) -> None:
+def test_labels_of_totals_are_not_clipped(person: Person, width: int) -> None:
     person.window.resize(width, 768)
     person.session.set_language("de")
     person.rest()
-    internal(person)
+    switch_to_internal_view(person)
     for key in ("bill", "calculation"):
-        tab(person, key)
+        click_tab(person, key)
         person.rest()
-        for sums in page(person).findChildren(TotalsList):
-            for label in sums.findChildren(QLabel):
-                cut = label.isVisible() and label.heightForWidth(label.width()) > label.height()
-                assert not cut, label.text()
+        for totals in current_offer_page(person).findChildren(TotalsList):
+            for label in totals.findChildren(QLabel):
+                clipped = label.isVisible() and label.heightForWidth(label.width()) > label.height()
+                assert not clipped, label.text()
 
 
-def test_the_calculation_is_seen_in_the_internal_view_alone(person: Person) -> None:
-    assert page(person).tab_buttons["calculation"].isHidden()
-    internal(person)
-    tab(person, "bill")
+def test_the_calculation_tab_is_shown_only_in_the_internal_view(person: Person) -> None:
+    assert current_offer_page(person).tab_buttons["calculation"].isHidden()
+    switch_to_internal_view(person)
+    click_tab(person, "bill")
     person.click(person.found(QPushButton, "position-details"))
-    bill = page(person).tabs["bill"]
+    bill = current_offer_page(person).tabs["bill"]
     assert isinstance(bill, BillTab)
     key = bill.bill.view.current_record().key
     person.fill(f"offer.position.{key}.purchase_net", "100")
     person.wait()
-    tab(person, "calculation")
+    click_tab(person, "calculation")
     person.fill("offer.markup_percent", "25")
     person.wait()
     quantity = bill.bill.view.current_record().quantity
-    assert amount(read(person, "costing-cost")) == 100 * quantity
-    assert amount(read(person, "costing-margin")) == 25 * quantity
-    assert read(person, "costing-share") == "20 %"
+    assert parse_amount(label_text(person, "costing-cost")) == 100 * quantity
+    assert parse_amount(label_text(person, "costing-margin")) == 25 * quantity
+    assert label_text(person, "costing-share") == "20 %"
     person.fill("offer.margin_percent", "50")
     person.wait()
-    # One way to make prices takes the place of the other.
+    # Setting a margin clears the markup.
     assert person.session.project.offer.markup_percent is None
-    assert read(person, "costing-share") == "50 %"
+    assert label_text(person, "costing-share") == "50 %"
     person.fill("offer.margin_floor_percent", "60")
     person.wait()
     assert bill.bill.view.current_record().position in person.found(QWidget, "below-floor").accessibleName()
     person.fill("offer.margin_floor_percent", "100")
     assert "less than 100" in person.words()
-    page(person).view_selector.setFocus()
-    QTest.keyClick(page(person).view_selector, Qt.Key.Key_Up)
+    current_offer_page(person).view_selector.setFocus()
+    QTest.keyClick(current_offer_page(person).view_selector, Qt.Key.Key_Up)
     person.wait()
-    assert page(person).current_tab_key == "bill"
+    assert current_offer_page(person).current_tab_key == "bill"
     assert "Purchase" not in person.words()
     assert "Cost, net" not in person.words()
 
 
-def test_positions_of_every_kind_are_added_behind_the_selected_one(person: Person) -> None:
-    bill = page(person).tabs["bill"]
+def test_items_of_every_kind_are_added_after_the_selected_one(person: Person) -> None:
+    bill = current_offer_page(person).tabs["bill"]
     assert isinstance(bill, BillTab)
-    before = truth(person.session.project)
+    before = offer_json(person.session.project)
     kinds = {"optional", "alternative", "on-demand", "lump-sum", "text", "subtotal", "normal"}
     for kind in sorted(kinds):
         bill.bill.view.setCurrentIndex(bill.bill.model.index(0, 1))
-        action = next(one for one in bill.bill.add_button.menu().actions() if one.data() == kind)
+        action = next(
+            menu_action for menu_action in bill.bill.add_button.menu().actions() if menu_action.data() == kind
+        )
         action.trigger()
         person.wait()
         line = bill.bill.view.current_record()
         assert (line.kind, line.own) == (kind, True)
         if kind in ("lump-sum", "normal", "optional"):
-            edit(person, bill.bill.view, bill.bill.view.currentIndex().row(), 3, "500.00")
-    own = {one.kind: one for one in person.session.project.offer.positions}
-    assert own.keys() == kinds
-    assert own["alternative"].base == own["text"].after
-    after = sums_agree(person)
+            edit_cell(person, bill.bill.view, bill.bill.view.currentIndex().row(), 3, "500.00")
+    added = {position.kind: position for position in person.session.project.offer.positions}
+    assert added.keys() == kinds
+    assert added["alternative"].base == added["text"].after
+    after = assert_totals_match_json(person)
     assert Decimal(after["total_net"]) - Decimal(before["total_net"]) == 1000
-    assert amount(read(person, "offer-total-options")) == Decimal(after["total_net"]) + 500
-    # Everything about one of them stands below its row, and is a step of undo each.
-    service = next(one for one in bill.bill.model._records if one.kind == "normal" and one.own)
+    assert parse_amount(label_text(person, "offer-total-options")) == Decimal(after["total_net"]) + 500
+    # An item's details are shown below its row; each edit is one undo step.
+    service = next(record for record in bill.bill.model._records if record.kind == "normal" and record.own)
     bill.bill.view.setCurrentIndex(bill.bill.model.index(bill.bill.model._records.index(service), 1))
     person.click(person.found(QPushButton, "position-details"))
     person.choose(f"offer.position.{service.key}.unit", "day")
@@ -213,26 +215,26 @@ def test_positions_of_every_kind_are_added_behind_the_selected_one(person: Perso
     person.fill(f"offer.position.{service.key}.vat_percent", "10")
     person.fill(f"offer.position.{service.key}.valid_until", "31.12.2026")
     person.wait()
-    (said,) = [one for one in person.session.project.offer.positions if one.id == service.key]
-    assert (said.unit, said.support, said.vat_percent) == ("day", "5 × 9, next business day", Decimal(10))
-    assert said.valid_until == date(2026, 12, 31)
-    sums_agree(person)
+    (stored,) = [position for position in person.session.project.offer.positions if position.id == service.key]
+    assert (stored.unit, stored.support, stored.vat_percent) == ("day", "5 × 9, next business day", Decimal(10))
+    assert stored.valid_until == date(2026, 12, 31)
+    assert_totals_match_json(person)
 
 
 def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person) -> None:
-    tab(person, "files")
-    assert read(person, "revision-state") == "Revision A is in progress."
+    click_tab(person, "files")
+    assert label_text(person, "revision-state") == "Revision A is in progress."
     person.click(person.found(QPushButton, "send"))
     person.wait()
     assert not person.answers.shown_faults
     ((title, lines),) = person.answers.confirmed
     assert "revision A" in title
     assert any("net over" in line for line in lines)
-    out = person.answers.directory or Path()
-    sent_files = {path.name: path.read_bytes() for path in out.glob("*_RevA_*")}
+    directory = person.answers.directory or Path()
+    sent_files = {path.name: path.read_bytes() for path in directory.glob("*_RevA_*")}
     assert {name.partition(".")[2] for name in sent_files} == {"pdf", "xlsx"}
-    assert any(str(out) in line for line in lines), "where the files go is said before"
-    # A project that had no file is saved beside them, as was said.
+    assert any(str(directory) in line for line in lines), "where the files go is said before"
+    # A project without a file is saved next to the exported files, as the confirmation stated.
     assert person.session.path is not None
     assert any(str(person.session.path) in line for line in lines)
     saved = read_project(person.session.path)
@@ -241,69 +243,73 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     assert not person.session.dirty
     assert person.session.undo_name is None, "no undo takes back what went out"
     assert not person.found(QPushButton, "send").isEnabled()
-    assert read(person, "revision-state").startswith("Revision A has been sent")
+    assert label_text(person, "revision-state").startswith("Revision A has been sent")
     assert person.focus().objectName() == "export", "the next key stays on the page"
     assert "The files have been created." in person.words()
-    # What was sent is read, and cannot be edited.
+    # The sent revision is read-only.
     person.click(person.found(QPushButton, "sent-figures"))
     table = person.found(QTableView, "sent-positions")
     assert table.editTriggers() == QTableView.EditTrigger.NoEditTriggers
-    nets = [amount(str(table.model().index(row, 4).data())) for row in range(table.model().rowCount())]
-    assert sum(nets) == sum(one.net for one in sent.positions)
-    assert str(sent.total_net) in read(person, "sent-sums").replace(",", "")
-    # Another answer makes the next revision, with its changes by cause.
-    more = validated_copy(person.session.project.workload, growth_percent_per_year=60)
-    person.session.apply_change(validated_copy(person.session.project, workload=more), Text("Growth"))
-    tab(person, "terms")
+    nets = [parse_amount(str(table.model().index(row, 4).data())) for row in range(table.model().rowCount())]
+    assert sum(nets) == sum(position.net for position in sent.positions)
+    assert str(sent.total_net) in label_text(person, "sent-sums").replace(",", "")
+    # Changing an input starts the next revision, which lists its changes by cause.
+    workload = validated_copy(person.session.project.workload, growth_percent_per_year=60)
+    person.session.apply_change(validated_copy(person.session.project, workload=workload), Text("Growth"))
+    click_tab(person, "terms")
     person.fill("offer.discount_percent", "5")
     person.wait()
-    tab(person, "files")
+    click_tab(person, "files")
     person.qtbot.waitUntil(lambda: not person.session.changes_worker.busy, timeout=60_000)
     person.wait()
-    assert read(person, "revision-state") == "Revision B is in progress."
+    assert label_text(person, "revision-state") == "Revision B is in progress."
     assert "The files have been created." not in person.words(), "they are those of revision A"
     expected = build_services().changes_since_revision(person.session.project, DAY)
     for row, change in enumerate(expected):
-        shown = read(person, f"change-{row}")
-        sign = 1 if shown.startswith("+") else -1
-        assert sign * amount(shown.lstrip("+−")) == change.net
+        text = label_text(person, f"change-{row}")
+        sign = 1 if text.startswith("+") else -1
+        assert sign * parse_amount(text.lstrip("+−")) == change.net
     assert "overall discount" in person.words()
-    total = Decimal(truth(person.session.project)["total_net"])
-    assert total - sent.total_net == sum(one.net for one in expected)
+    total = Decimal(offer_json(person.session.project)["total_net"])
+    assert total - sent.total_net == sum(change.net for change in expected)
     assert person.session.project.revisions == saved.revisions
-    # The first revision is had again, as it went out.
-    person.answers.directory = out / "again"
+    # The first revision can be exported again exactly as it was sent.
+    person.answers.directory = directory / "again"
     person.click(person.found(QPushButton, "files-again"))
     person.wait()
     assert not person.answers.shown_faults
-    assert {path.name: path.read_bytes() for path in (out / "again").iterdir()} == sent_files
+    assert {path.name: path.read_bytes() for path in (directory / "again").iterdir()} == sent_files
 
 
-def test_what_stands_against_sending_is_listed_and_blocks_it(person: Person) -> None:
-    tab(person, "terms")
+def test_blockers_are_listed_and_disable_sending(person: Person) -> None:
+    click_tab(person, "terms")
     person.choose("offer.mode", "Binding offer")
     person.wait()
-    tab(person, "files")
-    words = person.words()
-    assert "Blocks sending:" in words
-    assert "✕ These prices are indicative" in words
+    click_tab(person, "files")
+    text = person.words()
+    assert "Blocks sending:" in text
+    assert "✕ These prices are indicative" in text
     assert not person.found(QPushButton, "send").isEnabled()
 
 
-def test_whatever_quote_writes_the_window_writes(
+def test_the_window_exports_the_same_formats_as_the_quote_command(
     person: Person,
     certificate: SigningCertificate,  # noqa: F811
     tmp_path: Path,
 ) -> None:
-    own = tmp_path / "own.p12"
-    own.write_bytes(certificate.content)
-    person.answers.picking, person.answers.phrase = own, PHRASE
-    tab(person, "files")
+    certificate_path = tmp_path / "own.p12"
+    certificate_path.write_bytes(certificate.content)
+    person.answers.picking, person.answers.phrase = certificate_path, PASSPHRASE
+    click_tab(person, "files")
     for kind in ("csv", "json"):
         person.click(person.found(QCheckBox, f"kind-{kind}"))
     person.click(person.found(QPushButton, "files-more"))
     person.click(person.found(QPushButton, "pick-certificate"))
-    combos = {one.accessibleName(): one for one in page(person).findChildren(QComboBox) if one.isVisible()}
+    combos = {
+        combo.accessibleName(): combo
+        for combo in current_offer_page(person).findChildren(QComboBox)
+        if combo.isVisible()
+    }
     combos["Document"].setFocus()
     QTest.keyClick(combos["Document"], Qt.Key.Key_Down)
     combos["PDF"].setFocus()
@@ -316,9 +322,9 @@ def test_whatever_quote_writes_the_window_writes(
     content = written[".pdf"].read_bytes()
     assert b"ETSI.CAdES.detached" in content
     assert b"rackwright.json" not in content
-    assert json.loads(written[".json"].read_bytes()) == truth(person.session.project, words="de")
+    assert json.loads(written[".json"].read_bytes()) == offer_json(person.session.project, language_code="de")
     assert person.session.order.passphrase == ""
-    # A wrong passphrase writes nothing new; no passphrase at all begins nothing.
+    # A wrong passphrase writes no new files; without a passphrase the export does not start.
     before = {path: path.stat().st_mtime_ns for path in written.values()}
     person.answers.phrase = "wrong"
     person.click(person.found(QPushButton, "export"))
@@ -330,20 +336,20 @@ def test_whatever_quote_writes_the_window_writes(
     assert {path: path.stat().st_mtime_ns for path in written.values()} == before
 
 
-def compared(person: Person) -> YearlyCosts:
-    """Wait for the comparison, which takes further sizings; return that of the documents."""
+def wait_for_costs(person: Person) -> YearlyCosts:
+    """Wait for the cost comparison, which needs further sizings; return the costs used in the documents."""
     person.wait()
     assert wait_while(lambda: person.session.costs_worker.busy)
     person.rest()
-    offer = page(person)._displayed.offer  # type: ignore[union-attr]
+    offer = current_offer_page(person)._displayed.offer  # type: ignore[union-attr]
     costs = person.session.services.complete_offer(offer, person.session.project).costs
     assert costs is not None
     return costs
 
 
-def test_costs_over_the_years_are_those_of_the_documents(person: Person) -> None:
-    tab(person, "running")
-    assert "assumed: 0.28" in [line.placeholderText() for line in page(person).findChildren(QLineEdit)]
+def test_yearly_costs_match_the_documents(person: Person) -> None:
+    click_tab(person, "running")
+    assert "assumed: 0.28" in [line.placeholderText() for line in current_offer_page(person).findChildren(QLineEdit)]
     person.fill("offer.costs.kwh_price", "0.41")
     person.fill("offer.costs.pue", "0.5")
     assert "at least 1" in person.words()
@@ -353,18 +359,18 @@ def test_costs_over_the_years_are_those_of_the_documents(person: Person) -> None
     person.write("VMware, support & hosting")
     person.press("Return")
     person.cell("offer.costs.today", 0, 1, "48,000.00")
-    costs = compared(person)
+    costs = wait_for_costs(person)
     table = person.found(QTableView, "running-costs")
     rows = {str(table.model().index(row, 0).data()): row for row in range(table.model().rowCount())}
 
-    def cell(name: str, column: int) -> Decimal:
-        return amount(str(table.model().index(rows[name], column).data()))
+    def cell_amount(name: str, column: int) -> Decimal:
+        return parse_amount(str(table.model().index(rows[name], column).data()))
 
-    last = table.model().columnCount() - 1
-    assert cell("Offer total", last) == costs.total
-    assert cell("VMware, support & hosting", last) == 5 * 48_000 == costs.today_total
-    assert cell("Savings", last) == 240_000 - costs.total
+    last_column = table.model().columnCount() - 1
+    assert cell_amount("Offer total", last_column) == costs.total
+    assert cell_amount("VMware, support & hosting", last_column) == 5 * 48_000 == costs.today_total
+    assert cell_amount("Savings", last_column) == 240_000 - costs.total
     assert costs.kwh_price == Decimal("0.41")
     person.fill("offer.costs.years", "3")
-    compared(person)
+    wait_for_costs(person)
     assert person.found(QTableView, "running-costs").model().columnCount() == 5

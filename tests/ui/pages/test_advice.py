@@ -1,4 +1,4 @@
-"""The recommendation page with the real engine: variants, pictures that zoom, pins as a what-if."""
+"""The recommendation page with the real engine: variants, zoomable diagrams and what-if pins."""
 
 from __future__ import annotations
 
@@ -29,15 +29,15 @@ EXAMPLES = asset_folder(AssetKind.TEMPLATES) / "examples"
 DAY = date(2026, 11, 22)
 
 
-def at_recommendation(open_window: OpenWindow, name: str = "branch-shop", **changed: object) -> Person:
-    person = open_window(replace(build_services(), today=lambda: DAY, **changed))  # type: ignore[arg-type]
+def open_recommendation(open_window: OpenWindow, name: str = "branch-shop", **overrides: object) -> Person:
+    person = open_window(replace(build_services(), today=lambda: DAY, **overrides))  # type: ignore[arg-type]
     person.session.open(read_project(EXAMPLES / f"{name}.json"), None)
     person.go(StepId.RECOMMENDATION)
     person.wait()
     return person
 
 
-def explored(person: Person) -> None:
+def wait_for_exploration(person: Person) -> None:
     person.qtbot.waitUntil(
         lambda: person.session.assessment is not None and person.session.assessment.exploration is not None,
         timeout=60_000,
@@ -45,63 +45,65 @@ def explored(person: Person) -> None:
     QApplication.processEvents()
 
 
-def page(person: Person) -> RecommendationPage:
-    shown = person.window.view.stack.currentWidget()
-    assert isinstance(shown, RecommendationPage)
-    return shown
+def recommendation_page(person: Person) -> RecommendationPage:
+    page = person.window.view.stack.currentWidget()
+    assert isinstance(page, RecommendationPage)
+    return page
 
 
-def looks(person: Person, view: QWidget) -> QImage:
-    """Return what a drawing shows once it is drawn."""
+def grab_image(person: Person, view: QWidget) -> QImage:
+    """Return an image of the view once it has finished rendering."""
     view.grab()
     person.rest()
     return view.grab().toImage()
 
 
-def test_variants_are_found_in_the_background_and_stand_side_by_side(open_window: OpenWindow) -> None:
-    person = at_recommendation(open_window)
+def test_variants_are_found_in_the_background_and_shown_side_by_side(open_window: OpenWindow) -> None:
+    person = open_recommendation(open_window)
     assert person.found(QPushButton, "explore-stop").isVisible()
-    explored(person)
+    wait_for_exploration(person)
     assessment = person.session.assessment
     assert assessment is not None
     assert assessment.exploration is not None
-    own = person.found(VariantCard, "variant-recommended")
-    assert own.price.text() == person.window.view.panel.price.text()
+    recommended = person.found(VariantCard, "variant-recommended")
+    assert recommended.price.text() == person.window.view.panel.price.text()
     for variant in assessment.exploration.variants:
         card = person.found(VariantCard, f"variant-{variant.kind}")
         assert variant.difference is not None
-        away = variant.difference.total_net
+        difference = variant.difference.total_net
         assert card.price.text() == f"{variant.figures.total_net:,.2f}\xa0EUR"
-        assert card.change.text() == ("unchanged" if not away else f"{'+' if away > 0 else '−'}{abs(away):,.2f}\xa0EUR")
+        assert card.change.text() == (
+            "unchanged" if not difference else f"{'+' if difference > 0 else '−'}{abs(difference):,.2f}\xa0EUR"
+        )
         assert all(str(text) in card.notes_label.text() for text in (*variant.given_up, *variant.gained))
-    words = person.words()
-    for one in assessment.exploration.relaxations:
-        assert str(one.text) in words
-    assert page(person).sensitivity_card.chart.isVisible()
-    # What is alike stands on one line, and as far from the edge: the thicker frame of one moves nothing.
-    cards = [card for card in page(person).findChildren(VariantCard) if card.isVisible()]
+    page_text = person.words()
+    for relaxation in assessment.exploration.relaxations:
+        assert str(relaxation.text) in page_text
+    assert recommendation_page(person).sensitivity_card.chart.isVisible()
+    # Titles share one line and one inset: the thicker frame of one card does not shift its content.
+    cards = [card for card in recommendation_page(person).findChildren(VariantCard) if card.isVisible()]
     assert len(cards) > 1
-    places = [(card.title.x(), card.mapTo(person.window, card.title.pos()).y()) for card in cards]
-    assert len(set(places)) == 1
+    positions = [(card.title.x(), card.mapTo(person.window, card.title.pos()).y()) for card in cards]
+    assert len(set(positions)) == 1
 
 
 @pytest.mark.parametrize("kind", ["economy", "growth"])
-def test_a_variant_is_taken_at_its_price_and_given_up_again(open_window: OpenWindow, kind: str) -> None:
-    person = at_recommendation(open_window, "small-company-ha")
-    explored(person)
+def test_a_variant_is_applied_at_its_stated_price_and_undone(open_window: OpenWindow, kind: str) -> None:
+    person = open_recommendation(open_window, "small-company-ha")
+    wait_for_exploration(person)
     before, card = person.window.view.panel.price.text(), person.found(VariantCard, f"variant-{kind}")
-    promised = card.price.text()
-    assert promised != before
+    variant_price = card.price.text()
+    assert variant_price != before
     person.click(card.select_button)
     person.wait()
-    assert person.window.view.panel.price.text() == promised
+    assert person.window.view.panel.price.text() == variant_price
     person.press("Ctrl+Z")
     person.wait()
     assert person.window.view.panel.price.text() == before
 
 
 def test_a_budget_too_small_gets_the_smallest_relaxation(open_window: OpenWindow) -> None:
-    person = at_recommendation(open_window)
+    person = open_recommendation(open_window)
     assert person.session.assessment is not None
     assert person.session.assessment.best is not None
     assert person.session.assessment.best.design is not None
@@ -110,50 +112,50 @@ def test_a_budget_too_small_gets_the_smallest_relaxation(open_window: OpenWindow
     person.fill("budget.net", str(int(price * 9 / 10)))
     person.wait()
     person.go(StepId.RECOMMENDATION)
-    explored(person)
+    wait_for_exploration(person)
     exploration = person.session.assessment.exploration
     assert exploration is not None
-    relaxed = exploration.relaxation
-    assert relaxed is not None
-    assert f"{relaxed.text}: this makes a design possible, at " in person.words()
+    relaxation = exploration.relaxation
+    assert relaxation is not None
+    assert f"{relaxation.text}: this makes a design possible, at " in person.words()
 
 
-def test_the_exploration_is_cancelled_and_begun_again(open_window: OpenWindow) -> None:
-    hold, tried = Event(), []
+def test_the_exploration_is_cancelled_and_restarted(open_window: OpenWindow) -> None:
+    hold, trials = Event(), []
 
-    def explore(project: Project, assessment: Assessment, tell: Callable[[], None] = lambda: None) -> Assessment:
+    def explore(project: Project, assessment: Assessment, on_progress: Callable[[], None] = lambda: None) -> Assessment:
         for number in range(500):
             checkpoint()
-            tell()
-            tried.append(number)
+            on_progress()
+            trials.append(number)
             hold.wait(0.01)
         return assessment
 
-    person = at_recommendation(open_window, explore=explore)
-    person.qtbot.waitUntil(lambda: len(tried) > 3, timeout=10_000)
+    person = open_recommendation(open_window, explore=explore)
+    person.qtbot.waitUntil(lambda: len(trials) > 3, timeout=10_000)
     assert "Evaluating alternatives" in person.words()
     stop = person.found(QPushButton, "explore-stop")
     stop.setFocus()
     QTest.keyClick(stop, Qt.Key.Key_Space)
     QApplication.processEvents()
     person.qtbot.wait(60)
-    count = len(tried)
+    count = len(trials)
     person.qtbot.wait(100)
-    assert len(tried) == count, "it goes on although it was cancelled"
+    assert len(trials) == count, "it goes on although it was cancelled"
     assert "Alternatives were not evaluated." in person.words()
     person.click(person.found(QPushButton, "explore-again"))
-    person.qtbot.waitUntil(lambda: len(tried) > count, timeout=10_000)
+    person.qtbot.waitUntil(lambda: len(trials) > count, timeout=10_000)
     person.go(StepId.BUDGET)
     person.qtbot.wait(60)
-    count = len(tried)
+    count = len(trials)
     person.qtbot.wait(100)
-    assert len(tried) == count, "it goes on although nobody looks"
+    assert len(trials) == count, "it goes on although nobody looks"
     assert not person.answers.reports
 
 
-def test_pictures_zoom_by_keys_wheel_and_buttons(open_window: OpenWindow) -> None:
-    person = at_recommendation(open_window)
-    view = page(person).diagrams.view
+def test_diagrams_zoom_by_keys_wheel_and_buttons(open_window: OpenWindow) -> None:
+    person = open_recommendation(open_window)
+    view = recommendation_page(person).diagrams.view
     view.setFocus()
     person.write("++")
     assert view.zoom == pytest.approx(1.5625)
@@ -164,7 +166,7 @@ def test_pictures_zoom_by_keys_wheel_and_buttons(open_window: OpenWindow) -> Non
     person.write("0")
     assert view.zoom == 1
     middle = QPointF(view.rect().center())
-    turn = QWheelEvent(
+    wheel_event = QWheelEvent(
         middle,
         view.mapToGlobal(middle),
         QPoint(0, 0),
@@ -174,66 +176,66 @@ def test_pictures_zoom_by_keys_wheel_and_buttons(open_window: OpenWindow) -> Non
         Qt.ScrollPhase.NoScrollPhase,
         False,
     )
-    QApplication.sendEvent(view, turn)
+    QApplication.sendEvent(view, wheel_event)
     assert view.zoom == pytest.approx(1.25)
     person.click(person.found(QPushButton, "zoom-fit"))
     assert view.zoom == 1
     QTest.mouseDClick(view, Qt.MouseButton.LeftButton)
     assert view.zoom > 2
-    before = looks(person, view)
+    before = grab_image(person, view)
     QTest.mousePress(view, Qt.MouseButton.LeftButton, pos=view.rect().center())
     QTest.mouseMove(view, view.rect().center() + QPoint(40, 20))
     QTest.mouseRelease(view, Qt.MouseButton.LeftButton)
-    assert looks(person, view) != before
+    assert grab_image(person, view) != before
 
 
-def test_what_is_pointed_at_in_a_picture_is_said(open_window: OpenWindow) -> None:
-    person = at_recommendation(open_window, "vmware-replacement")
-    pictures = page(person).diagrams
-    view = pictures.view
+def test_the_focused_or_hovered_diagram_area_is_described(open_window: OpenWindow) -> None:
+    person = open_recommendation(open_window, "vmware-replacement")
+    diagrams = recommendation_page(person).diagrams
+    view = diagrams.view
     view.setFocus()
     assert view.scene is not None
     assert "Node 1 to Node" in view.accessibleName()
     person.press("Right")
-    first = pictures.caption.text()
+    first = diagrams.caption.text()
     assert first in [area.description for area in view.scene.areas]
     assert first in view.accessibleDescription()
     person.press("Down")
-    assert "Gbit/s" in pictures.caption.text() != first
+    assert "Gbit/s" in diagrams.caption.text() != first
     node = next(area for area in view.scene.areas if area.description.startswith("Node 1,"))
-    found = [
+    points = [
         QPoint(x, y)
         for x in range(0, view.width(), 6)
         for y in range(0, view.height(), 6)
         if view.area_at(QPointF(x, y)) is node
     ]
-    QTest.mouseClick(view, Qt.MouseButton.LeftButton, pos=found[0])
-    assert pictures.caption.text() == node.description
+    QTest.mouseClick(view, Qt.MouseButton.LeftButton, pos=points[0])
+    assert diagrams.caption.text() == node.description
     assert "rack unit" in node.description
-    help_there = QHelpEvent(QHelpEvent.Type.ToolTip, found[0], view.mapToGlobal(found[0]))
-    QApplication.sendEvent(view, help_there)
+    tooltip_event = QHelpEvent(QHelpEvent.Type.ToolTip, points[0], view.mapToGlobal(points[0]))
+    QApplication.sendEvent(view, tooltip_event)
     assert QToolTip.text().startswith("Node 1,")
     QToolTip.hideText()
     person.write("++++")
-    before = looks(person, view)
+    before = grab_image(person, view)
     person.press("Shift+Right")
-    assert looks(person, view) != before
+    assert grab_image(person, view) != before
 
 
-def test_the_rack_shows_every_height_unit(open_window: OpenWindow) -> None:
-    person = at_recommendation(open_window, "vmware-replacement")
+def test_the_rack_diagram_states_its_rack_units(open_window: OpenWindow) -> None:
+    person = open_recommendation(open_window, "vmware-replacement")
     person.click(person.found(QPushButton, "picture-rack"))
     assessment = person.session.assessment
     assert assessment is not None
     assert assessment.best is not None
     assert assessment.best.design is not None
     units = assessment.best.design.power.rack_units
-    said = page(person).diagrams.view.accessibleName()
-    assert f"{units} rack units" in said.replace("\xa0", " ")
+    description = recommendation_page(person).diagrams.view.accessibleName()
+    assert f"{units} rack units" in description.replace("\xa0", " ")
 
 
-def test_a_pin_changes_the_design_and_undo_takes_it_back(open_window: OpenWindow) -> None:
-    person = at_recommendation(open_window, "vmware-replacement")
+def test_a_pin_changes_the_design_and_undo_reverts_it(open_window: OpenWindow) -> None:
+    person = open_recommendation(open_window, "vmware-replacement")
     before = person.window.view.panel.price.text()
     person.fill("preferences.nodes_per_site", "5")
     person.wait()
@@ -251,15 +253,15 @@ def test_a_pin_changes_the_design_and_undo_takes_it_back(open_window: OpenWindow
     assert person.window.view.panel.price.text() == before
 
 
-def test_an_impossible_pin_says_why(open_window: OpenWindow) -> None:
-    person = at_recommendation(open_window, "vmware-replacement")
+def test_an_infeasible_pin_shows_the_reason(open_window: OpenWindow) -> None:
+    person = open_recommendation(open_window, "vmware-replacement")
     person.choose("preferences.topology", "Hyper-converged Ceph, full mesh")
     person.fill("preferences.nodes_per_site", "40")
     person.wait()
-    words = page(person).whatif.findChildren(QLabel)
-    shown = "\n".join(label.text() for label in words if label.isVisible())
-    assert "This cannot be built" in shown
-    assert "40 nodes per site are specified" in shown
+    labels = recommendation_page(person).whatif.findChildren(QLabel)
+    text = "\n".join(label.text() for label in labels if label.isVisible())
+    assert "This cannot be built" in text
+    assert "40 nodes per site are specified" in text
     person.click(person.found(QPushButton, "whatif-undo"))
     person.wait()
     assert person.window.view.panel.topology.text() == "Hyper-converged Ceph, full mesh"

@@ -1,4 +1,4 @@
-"""Plain and expert: two ways to the same project."""
+"""Plain mode and expert mode edit the same project."""
 
 from __future__ import annotations
 
@@ -27,30 +27,30 @@ from wizard.ui.widgets.survey.question import QuestionCard
 OpenWindow = Callable[..., Person]
 
 
-def answer(person: Person, question: str, words: str) -> None:
-    """Click an answer."""
+def choose_answer(person: Person, question: str, prefix: str) -> None:
+    """Select the answer whose label starts with ``prefix``."""
     card = person.found(QuestionCard, f"question-{question}")
-    radio = next(one for one in card.buttons if one.text().startswith(words))
+    radio = next(button for button in card.buttons if button.text().startswith(prefix))
     person.window.view.stack.currentWidget().ensureWidgetVisible(radio)
     radio.setFocus()
     person.press("Space")
 
 
-def pick(person: Person, program: str, size: str) -> None:
+def choose_application_size(person: Person, program: str, size: str) -> None:
     combo = person.found(ComboBox, f"program-{program}")
     combo.setFocus()
-    rows = [combo.itemText(row) for row in range(combo.count())]
-    for _ in range(rows.index(size) - combo.currentIndex()):
+    labels = [combo.itemText(row) for row in range(combo.count())]
+    for _ in range(labels.index(size) - combo.currentIndex()):
         person.press("Down")
 
 
-def plain(person: Person) -> None:
+def switch_to_plain_mode(person: Person) -> None:
     person.press("Ctrl+M")
     person.qtbot.waitUntil(lambda: person.session.plain)
     person.wait()
 
 
-def test_switching_keeps_every_answer(open_window: OpenWindow) -> None:
+def test_switching_modes_keeps_every_answer(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.go(StepId.BUDGET)
@@ -67,16 +67,16 @@ def test_switching_keeps_every_answer(open_window: OpenWindow) -> None:
     assert person.line("budget.net").text() == "about a lot"
 
 
-def test_an_answer_in_plain_words_stands_in_the_expert_field(open_window: OpenWindow) -> None:
+def test_a_plain_answer_appears_in_the_expert_field(open_window: OpenWindow) -> None:
     person = open_window()
-    plain(person)
+    switch_to_plain_mode(person)
     assert person.step(StepId.AVAILABILITY).title == "Outages"
     person.go(StepId.AVAILABILITY)
-    answer(person, "downtime", "an hour")
+    choose_answer(person, "downtime", "an hour")
     person.go(StepId.WORKLOAD)
-    answer(person, "growth", "I don’t know")
+    choose_answer(person, "growth", "I don’t know")
     assert person.step(StepId.WORKLOAD).note == "Applications: none yet"
-    pick(person, "files", "about 2 TB")
+    choose_application_size(person, "files", "about 2 TB")
     assert person.window.actions_["undo"].toolTip() == "Undo: Shared files (Ctrl+Z)"
     person.press("Ctrl+M")
     person.qtbot.waitUntil(lambda: not person.session.plain)
@@ -89,38 +89,38 @@ def test_an_answer_in_plain_words_stands_in_the_expert_field(open_window: OpenWi
     assert person.step(StepId.WORKLOAD).state == "question"
     person.fill("workload.growth_percent_per_year", "15")
     assert person.step(StepId.WORKLOAD).state == "done"
-    plain(person)
+    switch_to_plain_mode(person)
     person.go(StepId.WORKLOAD)
     assert "A different answer is set in expert mode" in person.words()
-    answer(person, "growth", "quickly")
+    choose_answer(person, "growth", "quickly")
     assert person.session.project.workload.growth_percent_per_year == 40
     person.press("Ctrl+Z")
     assert person.session.project.workload.growth_percent_per_year == 15
 
 
-def test_the_lay_customer_hands_over_what_the_partner_opens(open_window: OpenWindow, tmp_path: Path) -> None:
-    lay = open_window(answers=fakes.Answers(saving=tmp_path / "self.json"))
-    lay.window.show_start()
-    lay.click(lay.found(QPushButton, "self-assessment"))
-    assert lay.session.plain
-    lay.fill("customer.name", "Musterladen e.U.")
-    answer(lay, "people", "about 25")
-    lay.click(lay.window.view.next_button)
-    lay.click(lay.found(QPushButton, "usual-programs"))
+def test_the_partner_opens_the_customers_self_assessment(open_window: OpenWindow, tmp_path: Path) -> None:
+    customer = open_window(answers=fakes.Answers(saving=tmp_path / "self.json"))
+    customer.window.show_start()
+    customer.click(customer.found(QPushButton, "self-assessment"))
+    assert customer.session.plain
+    customer.fill("customer.name", "Musterladen e.U.")
+    choose_answer(customer, "people", "about 25")
+    customer.click(customer.window.view.next_button)
+    customer.click(customer.found(QPushButton, "usual-programs"))
     for step in WIZARD_STEPS[1:7]:
-        lay.go(step.id)
-        for card in lay.window.view.stack.currentWidget().findChildren(QuestionCard):
+        customer.go(step.id)
+        for card in customer.window.view.stack.currentWidget().findChildren(QuestionCard):
             if card.isVisible():
-                answer(lay, card.question.id, "I don’t know")
-    lay.wait()
-    lay.go(StepId.RECOMMENDATION)
-    words = lay.words()
-    assert "not an offer" in words
-    assert " to " in lay.found(QLabel, "price-band").text()
-    assert not {"Ceph", "quorum", "RTO"} & set(words.split())
-    lay.go(StepId.OFFER)
-    assert "assumed: half a day" in lay.words()
-    lay.click(lay.found(QPushButton, "hand-over"))
+                choose_answer(customer, card.question.id, "I don’t know")
+    customer.wait()
+    customer.go(StepId.RECOMMENDATION)
+    text = customer.words()
+    assert "not an offer" in text
+    assert " to " in customer.found(QLabel, "price-band").text()
+    assert not {"Ceph", "quorum", "RTO"} & set(text.split())
+    customer.go(StepId.OFFER)
+    assert "assumed: half a day" in customer.words()
+    customer.click(customer.found(QPushButton, "hand-over"))
     saved = read_project(tmp_path / "self.json")
     assert saved.customer.name == "Musterladen e.U."
 
@@ -129,12 +129,12 @@ def test_the_lay_customer_hands_over_what_the_partner_opens(open_window: OpenWin
     partner.wait()
     assert partner.session.project == saved
     assert not partner.session.plain
-    words = partner.words()
-    assert "Open questions" in words
-    assert "How many people in your organisation use computers?" in words
-    assert "about 25" in words
-    links = partner.window.findChildren(QPushButton)
-    link = next(one for one in links if one.accessibleName().startswith("Answer: If a server"))
+    text = partner.words()
+    assert "Open questions" in text
+    assert "How many people in your organisation use computers?" in text
+    assert "about 25" in text
+    buttons = partner.window.findChildren(QPushButton)
+    link = next(button for button in buttons if button.accessibleName().startswith("Answer: If a server"))
     partner.window.view.stack.currentWidget().ensureWidgetVisible(link)
     partner.click(link)
     partner.qtbot.waitUntil(lambda: partner.window.view.step is StepId.AVAILABILITY)
@@ -144,7 +144,7 @@ def test_the_lay_customer_hands_over_what_the_partner_opens(open_window: OpenWin
 
 
 def tab_to(person: Person, name: str) -> QWidget:
-    """Press Tab until what has a name has the focus."""
+    """Press Tab until a widget whose accessible name starts with ``name`` has the focus."""
     for _ in range(120):
         if person.focus().accessibleName().startswith(name):
             return person.focus()
@@ -180,8 +180,8 @@ def test_a_lay_customer_answers_everything_by_keyboard(open_window: OpenWindow, 
                 person.press("Space")
                 assert len(selected_options(question, person.session.project)) == 2, question.id
             else:
-                beside = card.buttons[1].y() == card.buttons[0].y()
-                person.press("Right" if beside else "Down")
+                horizontal = card.buttons[1].y() == card.buttons[0].y()
+                person.press("Right" if horizontal else "Down")
                 person.press("Space")
                 assert selected_option(question, person.session.project) is question.visible_options[1], question.id
             assert not is_marked_unknown(question, person.session.project)
@@ -195,14 +195,14 @@ def test_a_lay_customer_answers_everything_by_keyboard(open_window: OpenWindow, 
     tab_to(person, "Save answers")
     person.press("Space")
     saved = read_project(tmp_path / "keys.json")
-    words = {str(question): str(answers) for question, answers in survey_answers(saved)}
-    needed = "USB keys that an application needs to run (dongles)"
-    assert words["Do you have any special requirements?"] == f"graphics cards, CAD or AI, {needed}"
+    summary = {str(question): str(answers) for question, answers in survey_answers(saved)}
+    dongle_label = "USB keys that an application needs to run (dongles)"
+    assert summary["Do you have any special requirements?"] == f"graphics cards, CAD or AI, {dongle_label}"
 
 
-def test_an_empty_suggestion_leads_to_the_question_that_is_missing(open_window: OpenWindow) -> None:
+def test_an_empty_plain_result_links_to_the_missing_question(open_window: OpenWindow) -> None:
     person = open_window()
-    plain(person)
+    switch_to_plain_mode(person)
     person.go(StepId.RECOMMENDATION)
     page = person.window.view.stack.currentWidget()
     assert isinstance(page, PlainResultPage)
@@ -210,7 +210,7 @@ def test_an_empty_suggestion_leads_to_the_question_that_is_missing(open_window: 
     assert page.placeholder.button.text() == "Go to “Current systems”"
     person.click(page.placeholder.button)
     assert person.window.view.step is StepId.WORKLOAD
-    answer(person, "growth", "I don’t know")
+    choose_answer(person, "growth", "I don’t know")
     person.click(person.found(QPushButton, "usual-programs"))
     person.wait()
     person.go(StepId.RECOMMENDATION)
@@ -219,27 +219,27 @@ def test_an_empty_suggestion_leads_to_the_question_that_is_missing(open_window: 
     assert not page.placeholder.isVisible()
 
 
-def test_not_known_of_several_answers_takes_the_others_back(open_window: OpenWindow) -> None:
+def test_unknown_clears_the_other_answers_of_a_multiple_choice(open_window: OpenWindow) -> None:
     person = open_window()
-    plain(person)
+    switch_to_plain_mode(person)
     person.go(StepId.STORAGE)
     card = person.found(QuestionCard, "question-keep")
-    answer(person, "keep", "servers")
-    answer(person, "keep", "a tape drive for backups")
-    assert [one.isChecked() for one in card.buttons] == [False, True, False, True, False, False]
-    answer(person, "keep", "I don’t know")
-    assert [one.isChecked() for one in card.buttons] == [False] * 5 + [True]
-    answer(person, "keep", "none")
-    answer(person, "keep", "servers")
-    assert [one.isChecked() for one in card.buttons] == [False, True, False, False, False, False]
+    choose_answer(person, "keep", "servers")
+    choose_answer(person, "keep", "a tape drive for backups")
+    assert [button.isChecked() for button in card.buttons] == [False, True, False, True, False, False]
+    choose_answer(person, "keep", "I don’t know")
+    assert [button.isChecked() for button in card.buttons] == [False] * 5 + [True]
+    choose_answer(person, "keep", "none")
+    choose_answer(person, "keep", "servers")
+    assert [button.isChecked() for button in card.buttons] == [False, True, False, False, False, False]
     person.press("Ctrl+Z")
-    assert [one.isChecked() for one in card.buttons] == [True, False, False, False, False, False]
+    assert [button.isChecked() for button in card.buttons] == [True, False, False, False, False, False]
 
 
-def test_only_the_sums_are_known(open_window: OpenWindow) -> None:
+def test_a_workload_is_created_from_totals_alone(open_window: OpenWindow) -> None:
     person = open_window()
-    plain(person)
-    answer(person, "people", "about 50")
+    switch_to_plain_mode(person)
+    choose_answer(person, "people", "about 50")
     person.go(StepId.WORKLOAD)
     guests, disk = (person.found(QLineEdit, f"sum-{key}") for key in ("guests", "disk"))
     assert guests.placeholderText() == "assumed: 10"
@@ -256,35 +256,36 @@ def test_only_the_sums_are_known(open_window: OpenWindow) -> None:
     assert "workload.groups" in person.session.project.unknown
 
 
-def _leaves(model: Any, path: str = "") -> list[str]:
-    found = []
+def _leaf_field_paths(model: Any, path: str = "") -> list[str]:
+    paths = []
     for name, field in model.model_fields.items():
-        inner = next(
+        nested_model = next(
             (
-                one
-                for one in [field.annotation, *getattr(field.annotation, "__args__", ())]
-                if isinstance(one, type) and hasattr(one, "model_fields")
+                annotation
+                for annotation in [field.annotation, *getattr(field.annotation, "__args__", ())]
+                if isinstance(annotation, type) and hasattr(annotation, "model_fields")
             ),
             None,
         )
-        # The offer, what was sent and the answers to a tender are no parameters of the sizing.
+        # The offer, sent revisions and tender answers are not sizing parameters.
         if name not in ("offer", "revisions", "tender", "handover"):
-            found += _leaves(inner, f"{path}{name}.") if inner else [f"{path}{name}"]
-    return found
+            paths += _leaf_field_paths(nested_model, f"{path}{name}.") if nested_model else [f"{path}{name}"]
+    return paths
 
 
 def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) -> None:
-    """``survey`` and ``unknown`` are written by the plain questions; what an inventory knows comes with it.
+    """Every project field has an expert-mode control, with these exceptions.
 
-    Drives and ports of a server are typed in one line each, and a way to extend it is taken by its card.
-    A server's ``core_share`` is looked up from its processor; only a project file overrides it.
+    ``survey`` and ``unknown`` are written by the plain questions, and inventory data comes from the import. A server's
+    drives and ports are each entered in one line, and an extension option is chosen on its card. A server's
+    ``core_share`` is looked up from its processor; only a project file overrides it.
     """
     person = open_window()
     person.session.open(sample.project(), None)
-    names: set[str] = set()
+    reachable: set[str] = set()
     for step in WIZARD_STEPS:
         person.go(step.id)
-        names |= person.paths()
+        reachable |= person.paths()
     imported = (
         "workload.groups.measured.",
         "workload.groups.software",
@@ -297,11 +298,11 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
         "existing.storage_used",
         "existing.storage_fill_percent",
     )
-    found = {path for path in _leaves(Project) if not path.startswith(imported)}
-    assert sorted(found - {"format", "survey", "unknown", "existing.way"} - names) == []
+    expected = {path for path in _leaf_field_paths(Project) if not path.startswith(imported)}
+    assert sorted(expected - {"format", "survey", "unknown", "existing.way"} - reachable) == []
 
 
-def test_a_rule_of_practice_is_changed_and_given_back(open_window: OpenWindow) -> None:
+def test_a_rule_is_overridden_and_reset_to_its_default(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.go(StepId.BUDGET)
@@ -319,43 +320,45 @@ def test_a_rule_of_practice_is_changed_and_given_back(open_window: OpenWindow) -
     assert person.session.project.rules == {"default.years": 4.5}
     person.press("Ctrl+Z")
     assert card.edits["default.years"].text() == "3"
-    (back,) = [one for one in card.findChildren(QPushButton) if one.text() == "Use default" and one.isVisible()]
-    person.click(back)
+    (reset_button,) = [
+        button for button in card.findChildren(QPushButton) if button.text() == "Use default" and button.isVisible()
+    ]
+    person.click(reset_button)
     assert person.session.project.rules == {}
 
 
-def test_a_click_while_another_language_is_prepared_is_heard(open_window: OpenWindow) -> None:
+def test_a_click_during_a_language_switch_is_handled(open_window: OpenWindow) -> None:
     person = open_window()
-    old = person.window.content
+    old_content = person.window.content
     person.session.set_language("de")
-    assert person.window.content is old
+    assert person.window.content is old_content
     QApplication.processEvents()
     QTest.mouseClick(person.step(StepId.BUDGET), Qt.MouseButton.LeftButton)
     QApplication.processEvents()
-    assert person.window.content is old
+    assert person.window.content is old_content
     person.rest()
-    assert person.window.content is not old
+    assert person.window.content is not old_content
     assert person.window.view.step is StepId.BUDGET
     assert "Was darf es kosten?" in person.words()
     assert person.focus() is person.line("budget.net")
 
 
-def test_a_button_that_is_held_down_is_let_go_where_it_was_pressed(open_window: OpenWindow) -> None:
+def test_a_mode_switch_waits_until_a_pressed_button_is_released(open_window: OpenWindow) -> None:
     person = open_window()
-    old = person.window.content
+    old_content = person.window.content
     person.session.set_plain(plain=True)
     QTest.mousePress(person.step(StepId.SITES), Qt.MouseButton.LeftButton)
     for _ in range(100):
         QApplication.processEvents()
-    assert person.window.content is old
+    assert person.window.content is old_content
     QTest.mouseRelease(person.step(StepId.SITES), Qt.MouseButton.LeftButton)
     person.rest()
-    assert person.window.content is not old
+    assert person.window.content is not old_content
     assert person.window.view.step is StepId.SITES
     assert "Where are the servers?" in person.words()
 
 
-def test_what_is_typed_while_another_language_is_prepared_is_kept(open_window: OpenWindow) -> None:
+def test_text_typed_during_a_language_switch_is_kept(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.go(StepId.WORKLOAD)
@@ -365,12 +368,12 @@ def test_what_is_typed_while_another_language_is_prepared_is_kept(open_window: O
     table.setFocus()
     for letter in "Mail and files":
         QTest.keyClick(person.focus(), letter)
-    # And once more into a third language before the second is there.
+    # Switch the language again before the first switch has finished.
     person.session.set_language("en")
     person.rest()
     assert person.session.project.workload.groups[0].name == "Mail and files"
     assert "What needs to run?" in person.words()
-    # A page is on its way when the words change, and somebody types into it already.
+    # The language changes while a page is still being built and the user is already typing into it.
     QTest.keyClick(person.focus(), Qt.Key.Key_7, Qt.KeyboardModifier.ControlModifier)
     person.session.set_language("de")
     QTest.keyClicks(person.focus(), "4200")

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QApplication, QPushButton
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
-from tests.ui.tool_scenes import rest
+from tests.ui.tool_scenes import wait_for_tool
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.examples import PROJECT_TEMPLATES, ProjectTemplate, project_from_template
 from wizard.flow.quoting import write_quote
@@ -26,24 +26,24 @@ from wizard.ui.tools.prices import PricesTool
 from wizard.ui.tools.tender import TenderTool
 
 OpenWindow = Callable[..., Person]
-Place = QPoint if qVersion().startswith("6.8.") else QPointF
-"""What a drag is given; Qt 6.8 knows no fractions there."""
+DragPoint = QPoint if qVersion().startswith("6.8.") else QPointF
+"""The position type of a drag event; Qt 6.8 accepts only integer coordinates."""
 
 
-def drop(person: Person, *paths: Path) -> None:
+def drop_files(person: Person, *paths: Path) -> None:
     data = QMimeData()
     data.setUrls([QUrl.fromLocalFile(str(path)) for path in paths])
-    actions, buttons, keys = Qt.DropAction.CopyAction, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
-    enter = QDragEnterEvent(Place(200, 200), actions, data, buttons, keys)
-    QApplication.sendEvent(person.window, enter)
-    assert enter.isAccepted()
+    actions, buttons, modifiers = Qt.DropAction.CopyAction, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
+    enter_event = QDragEnterEvent(DragPoint(200, 200), actions, data, buttons, modifiers)
+    QApplication.sendEvent(person.window, enter_event)
+    assert enter_event.isAccepted()
     overlay = person.window.drop_overlay
     assert overlay.isVisible()
     assert overlay.size() == person.window.size()
-    # What covers the window takes the rest of the drag.
+    # The overlay receives the remaining drag events.
     QApplication.sendEvent(person.window, QDragLeaveEvent())
-    QApplication.sendEvent(overlay, QDragEnterEvent(Place(200, 200), actions, data, buttons, keys))
-    QApplication.sendEvent(overlay, QDropEvent(QPointF(200, 200), actions, data, buttons, keys))
+    QApplication.sendEvent(overlay, QDragEnterEvent(DragPoint(200, 200), actions, data, buttons, modifiers))
+    QApplication.sendEvent(overlay, QDropEvent(QPointF(200, 200), actions, data, buttons, modifiers))
     assert not overlay.isVisible()
     person.wait()
 
@@ -64,17 +64,17 @@ def test_each_template_opens_without_its_customer(open_window: OpenWindow, templ
 
 
 @pytest.mark.parametrize("template", PROJECT_TEMPLATES, ids=lambda template: template.id)
-def test_a_template_speaks_german(template: ProjectTemplate) -> None:
+def test_each_template_is_translated_into_german(template: ProjectTemplate) -> None:
     english, german = project_from_template(template, ENGLISH), project_from_template(template, language("de"))
     assert german.customer.language == "de"
-    known = set(language("de").messages)
+    translated = set(language("de").messages)
     names = [group.name for group in english.workload.groups] + [english.title]
-    assert [name for name in names if name not in known] == []
+    assert [name for name in names if name not in translated] == []
     assert english.workload.groups[0].name != german.workload.groups[0].name
     assert len(english.site_links) == len(german.site_links)
 
 
-def test_nothing_of_an_open_project_is_lost_on_the_way(open_window: OpenWindow) -> None:
+def test_visiting_the_start_page_keeps_unsaved_changes(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.CANCEL))
     person.fill("title", "Mine")
     person.press("Ctrl+N")
@@ -91,22 +91,22 @@ def test_nothing_of_an_open_project_is_lost_on_the_way(open_window: OpenWindow) 
     assert person.session.project.title == ""
 
 
-def test_a_recent_project_is_shown_before_it_is_opened(open_window: OpenWindow, tmp_path: Path) -> None:
-    path, gone = tmp_path / "one.rackwright.json", tmp_path / "gone.json"
+def test_a_recent_project_is_previewed_before_it_is_opened(open_window: OpenWindow, tmp_path: Path) -> None:
+    path, missing = tmp_path / "one.rackwright.json", tmp_path / "gone.json"
     write_project(sample.project(), path)
-    behind = fakes.services()
-    behind.recent.remember(path)
-    behind.recent.remember(gone)
-    person = open_window(behind)
+    services = fakes.services()
+    services.recent.remember(path)
+    services.recent.remember(missing)
+    person = open_window(services)
     person.window.show_start()
     start = person.window.start_page
     person.qtbot.waitUntil(lambda: "cannot be opened" in person.words(start))
     person.click(person.found(QPushButton, "forget"))
     person.qtbot.waitUntil(lambda: "255 VMs" in person.words(start))
-    assert behind.recent.paths() == [path]
-    words = person.words(start)
-    assert "Musterwerk GmbH" in words
-    assert "Sites: 3 sites" in words
+    assert services.recent.paths() == [path]
+    text = person.words(start)
+    assert "Musterwerk GmbH" in text
+    assert "Sites: 3 sites" in text
     assert person.session.project.title == ""
     person.click(person.found(QPushButton, "open-recent"))
     person.wait()
@@ -114,23 +114,23 @@ def test_a_recent_project_is_shown_before_it_is_opened(open_window: OpenWindow, 
     assert not person.window.at_start
 
 
-def said(person: Person, *paths: Path) -> str:
-    """What stands over the window while files are dragged over it."""
+def drop_hint_text(person: Person, *paths: Path) -> str:
+    """Return the overlay text shown while the files are dragged over the window."""
     data = QMimeData()
     data.setUrls([QUrl.fromLocalFile(str(path)) for path in paths])
-    actions, buttons, keys = Qt.DropAction.CopyAction, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
-    QApplication.sendEvent(person.window, QDragEnterEvent(Place(9, 9), actions, data, buttons, keys))
+    actions, buttons, modifiers = Qt.DropAction.CopyAction, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
+    QApplication.sendEvent(person.window, QDragEnterEvent(DragPoint(9, 9), actions, data, buttons, modifiers))
     overlay = person.window.drop_overlay
-    words = f"{overlay.title.text()} {overlay.text.text()}"
+    text = f"{overlay.title.text()} {overlay.text.text()}"
     assert overlay.title.text() in overlay.accessibleName()
     assert not person.window.grab().isNull()
     QApplication.sendEvent(person.window, QDragLeaveEvent())
     person.qtbot.waitUntil(lambda: not overlay.isVisible())
-    return words
+    return text
 
 
 @pytest.mark.parametrize("at_start", [True, False])
-def test_over_the_window_stands_what_will_happen_by_kind_of_file(
+def test_the_drop_overlay_describes_the_action_for_each_file_type(
     open_window: OpenWindow, tmp_path: Path, at_start: bool
 ) -> None:
     person = open_window()
@@ -142,32 +142,32 @@ def test_over_the_window_stands_what_will_happen_by_kind_of_file(
     inventory.write_text("VM,Powerstate,CPUs\nweb,poweredOn,2\n", encoding="utf-8")
     book, listing, photo = tmp_path / "rv.xlsx", tmp_path / "list.xlsx", tmp_path / "<b>photo & co.png"
     for path, sheet, cells in ((book, "vInfo", ("VM", "CPUs")), (listing, "Tabelle1", ("MPN", "List price"))):
-        made = Workbook()
-        made.active.title = sheet
-        made.active.append(cells)
-        made.save(path)
+        workbook = Workbook()
+        workbook.active.title = sheet
+        workbook.active.append(cells)
+        workbook.save(path)
     photo.write_bytes(b"\x89PNG\r\n\x1a\n\0\0")
     offer, _ = write_quote(sample.offer(), tmp_path, ENGLISH)
-    assert said(person, project).startswith("Open this project one.json")
-    assert said(person, offer).startswith("Open the project in this PDF")
-    assert said(person, prices).startswith("Import this price list prices.csv")
-    assert said(person, listing).startswith("Import this price list list.xlsx")
-    inventories = said(person, book), said(person, inventory)
+    assert drop_hint_text(person, project).startswith("Open this project one.json")
+    assert drop_hint_text(person, offer).startswith("Open the project in this PDF")
+    assert drop_hint_text(person, prices).startswith("Import this price list prices.csv")
+    assert drop_hint_text(person, listing).startswith("Import this price list list.xlsx")
+    inventories = drop_hint_text(person, book), drop_hint_text(person, inventory)
     assert inventories[0].startswith("Import this inventory")
     assert ("Starts a new project" in inventories[0]) == at_start
     assert inventories[1].startswith("Import this inventory")
-    assert said(person, book, inventory).startswith("Import 2 files as one inventory")
+    assert drop_hint_text(person, book, inventory).startswith("Import 2 files as one inventory")
     for unreadable in (photo, tmp_path / "missing.xlsx"):
-        assert said(person, unreadable).startswith("This cannot be imported You can drop")
-    assert said(person, project, prices).startswith("This cannot be imported")
+        assert drop_hint_text(person, unreadable).startswith("This cannot be imported You can drop")
+    assert drop_hint_text(person, project, prices).startswith("This cannot be imported")
 
 
-def test_a_dropped_price_list_opens_the_prices(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_a_dropped_price_list_opens_the_prices_tool(open_window: OpenWindow, tmp_path: Path) -> None:
     prices = tmp_path / "prices.csv"
     prices.write_text("Artikelnummer;Bezeichnung;EK netto\nA-1;Server;100,00\n", encoding="utf-8")
     person = open_window()
     person.window.show_start()
-    drop(person, prices)
+    drop_files(person, prices)
     tool = person.window.tools.current
     assert isinstance(tool, PricesTool)
     person.qtbot.waitUntil(lambda: not tool.busy)
@@ -175,35 +175,37 @@ def test_a_dropped_price_list_opens_the_prices(open_window: OpenWindow, tmp_path
     assert person.window.at_start
 
 
-def test_a_dropped_requirement_list_is_answered_from_a_project(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_a_dropped_requirement_list_needs_an_open_project(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "criteria.csv"
     path.write_text("Nr;Anforderung;Art;Antwort\n1;Mindestens drei Server;A;\n", encoding="utf-8")
     person = open_window()
     person.window.show_start()
-    drop(person, path)
+    drop_files(person, path)
     assert person.answers.shown_faults[0][0] == "Open the project first"
     assert person.window.at_start
     person.session.open(sample.project(), None)
     person.window.show_project()
-    drop(person, path)
+    drop_files(person, path)
     tool = person.window.tools.current
     assert isinstance(tool, TenderTool)
     person.qtbot.waitUntil(lambda: tool.opened_list is not None)
-    assert [one.text for one in tool.opened_list.requirement_list.requirements] == ["Mindestens drei Server"]
-    rest(tool)
+    assert [requirement.text for requirement in tool.opened_list.requirement_list.requirements] == [
+        "Mindestens drei Server"
+    ]
+    wait_for_tool(tool)
     tool.reject()
 
 
 def test_a_dropped_inventory_becomes_a_project(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window()
     person.window.show_start()
-    drop(person, tmp_path / "rv.xlsx")
+    drop_files(person, tmp_path / "rv.xlsx")
     assert not person.window.at_start
     assert person.window.view.step is StepId.WORKLOAD
     assert person.session.project.workload.groups[0].name == "imported"
     person.fill("workload.years", "5")
-    drop(person, tmp_path / "rv.xlsx")
-    # Dropped onto an open project, only its guests change.
+    drop_files(person, tmp_path / "rv.xlsx")
+    # Dropping an inventory onto an open project changes only its guests.
     assert person.session.project.workload.years == 5
 
 
@@ -213,22 +215,20 @@ def test_a_dropped_project_opens_and_a_broken_one_changes_nothing(open_window: O
     broken.write_text("{", encoding="utf-8")
     person = open_window()
     person.window.show_start()
-    drop(person, path)
+    drop_files(person, path)
     assert person.session.project == sample.project()
-    drop(person, broken)
+    drop_files(person, broken)
     assert person.session.project == sample.project()
     assert "broken.json" in person.answers.shown_faults[0][0]
 
 
-def test_the_dropped_pdf_of_an_offer_opens_its_project_and_is_never_replaced(
-    open_window: OpenWindow, tmp_path: Path
-) -> None:
+def test_a_dropped_offer_pdf_opens_its_project_and_is_not_overwritten(open_window: OpenWindow, tmp_path: Path) -> None:
     offer = sample.offer()
     path, _ = write_quote(offer, tmp_path, ENGLISH)
     before = path.read_bytes()
     person = open_window()
     person.window.show_start()
-    drop(person, path)
+    drop_files(person, path)
     assert person.session.project == offer.project
     assert person.session.path is None
     person.answers.saving = tmp_path / "saved.json"

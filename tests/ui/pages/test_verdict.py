@@ -1,4 +1,4 @@
-"""“Are my servers sufficient?”, at the window and in the terminal, with the real engine."""
+"""The “Are my servers sufficient?” verdict in the window and on the command line, with the real engine."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from tests.importers.inventory.test_cluster import whole
+from tests.importers.inventory.test_cluster import write_cluster_files
 from tests.ui.at_offer import DAY
-from tests.ui.pages.test_start import drop
+from tests.ui.pages.test_start import drop_files
 from tests.ui.person import Person
 from wizard.app import build_services
 from wizard.cli import main
@@ -23,7 +23,7 @@ from wizard.model.text import ENGLISH, Text
 from wizard.persistence.projects import read_project
 from wizard.ui.widgets.results.explanation import CalculationView, ExplanationPopup
 
-EXAMPLE = next(one.path for one in PROJECT_TEMPLATES if one.id == "server-check")
+EXAMPLE = next(template.path for template in PROJECT_TEMPLATES if template.id == "server-check")
 
 
 @pytest.fixture
@@ -35,14 +35,16 @@ def owner(open_window: Callable[..., Person]) -> Person:
     return person
 
 
-def say(owner: Person, path: str, value: object) -> None:
+def set_answer(owner: Person, path: str, value: object) -> None:
     owner.session.apply_change(with_answer(owner.session.project, path, value), Text("Existing servers"))
     owner.wait()
 
 
 def test_the_earliest_date_is_marked_and_opens_its_calculation(owner: Person) -> None:
     assert "Are your 3 servers sufficient?" in owner.words()
-    (marked,) = [one for one in owner.window.findChildren(QPushButton) if one.isVisible() and one.property("level")]
+    (marked,) = [
+        button for button in owner.window.findChildren(QPushButton) if button.isVisible() and button.property("level")
+    ]
     assert marked.objectName() == "until-memory-1"
     assert marked.text() in str(owner.session.assessment.existing.answer)
     owner.click(marked)
@@ -51,50 +53,50 @@ def test_the_earliest_date_is_marked_and_opens_its_calculation(owner: Person) ->
     assert owner.focus() is marked
 
 
-def test_what_is_taken_stands_in_steps_and_panel(owner: Person) -> None:
-    panel, ways = owner.window.view.panel, owner.session.assessment.existing.ways
-    assert len(ways) > 1
+def test_the_selected_extension_is_shown_in_the_steps_and_panel(owner: Person) -> None:
+    panel, options = owner.window.view.panel, owner.session.assessment.existing.ways
+    assert len(options) > 1
     owner.click(owner.found(QPushButton, "take-new"))
     owner.wait()
     assert "All topologies" in owner.words()
     assert panel.figures["ports"].isVisible()
-    for way in ways:
-        owner.click(owner.found(QPushButton, f"take-{way.way}"))
+    for option in options:
+        owner.click(owner.found(QPushButton, f"take-{option.way}"))
         owner.wait()
-        assert owner.focus().accessibleName().startswith(f"Selected: {way.title}")
-        assert panel.topology.text() == str(way.title)
-        assert ENGLISH.money(way.price.total_net) in panel.price.text()
-        assert str(way.title) in owner.step(StepId.RECOMMENDATION).accessibleName()
+        assert owner.focus().accessibleName().startswith(f"Selected: {option.title}")
+        assert panel.topology.text() == str(option.title)
+        assert ENGLISH.money(option.price.total_net) in panel.price.text()
+        assert str(option.title) in owner.step(StepId.RECOMMENDATION).accessibleName()
         assert "All topologies" not in owner.words()
 
 
 def test_a_backup_server_alone_is_no_failure(owner: Person) -> None:
-    say(owner, "existing", Existing(keep_nodes=True))
+    set_answer(owner, "existing", Existing(keep_nodes=True))
     assert "No topology" not in owner.words(owner.window)
     assert owner.step(StepId.RECOMMENDATION).state == "done"
     assert owner.session.offer_total() == owner.session.assessment.extension.price.total_net > 0
-    say(owner, "existing", None)
+    set_answer(owner, "existing", None)
     assert "Your servers are retained" not in owner.words()
 
 
-def test_a_self_assessment_names_ranges(owner: Person) -> None:
-    way = owner.session.assessment.extension
+def test_a_self_assessment_shows_no_exact_price(owner: Person) -> None:
+    extension = owner.session.assessment.extension
     owner.session.set_plain(plain=True)
     owner.wait()
-    assert str(way.title) in owner.words()
-    assert str(way.title) in owner.window.view.estimate_label.text()
-    assert ENGLISH.money(way.price.total_net) not in owner.words()
+    assert str(extension.title) in owner.words()
+    assert str(extension.title) in owner.window.view.estimate_label.text()
+    assert ENGLISH.money(extension.price.total_net) not in owner.words()
 
 
 @pytest.mark.parametrize("together", [4, 1])
 def test_the_files_of_a_cluster_lead_to_a_verdict(
     open_window: Callable[..., Person], tmp_path: Path, together: int
 ) -> None:
-    person, paths = open_window(replace(build_services(), today=lambda: DAY)), whole(tmp_path)
+    person, paths = open_window(replace(build_services(), today=lambda: DAY)), write_cluster_files(tmp_path)
     person.window.show_start()
-    drop(person, *paths[:together])
+    drop_files(person, *paths[:together])
     for path in paths[together:]:
-        drop(person, path)
+        drop_files(person, path)
     assert person.session.project.existing.version == "8.4.1"
     assert person.session.assessment.demand.guests == 16
     assert "sufficient as they are? Yes" in person.words(person.window.view.panel)
@@ -102,8 +104,12 @@ def test_the_files_of_a_cluster_lead_to_a_verdict(
     assert "Are your 3 servers sufficient?\nYes" in person.words()
 
 
-def test_the_terminal_answers_the_question(capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_cli_prints_the_verdict_first(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["size", str(EXAMPLE), "--language", "en"]) == 0
-    said = capsys.readouterr().out
-    assert said.index("Are your 3 servers sufficient? ") < said.index("Selected: ") < said.index("Buy all new hardware")
-    assert "Recommended:" not in said
+    output = capsys.readouterr().out
+    assert (
+        output.index("Are your 3 servers sufficient? ")
+        < output.index("Selected: ")
+        < output.index("Buy all new hardware")
+    )
+    assert "Recommended:" not in output

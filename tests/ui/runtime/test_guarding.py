@@ -1,4 +1,4 @@
-"""What Qt calls while it paints and lays out never ends the program, whatever is raised in it."""
+"""Exceptions in Qt's paint and layout handlers never terminate the application."""
 
 from __future__ import annotations
 
@@ -21,25 +21,25 @@ from wizard.ui.pages.budget import BudgetPage
 from wizard.ui.runtime.exception_guard import guard_exceptions
 
 OpenWindow = Callable[..., Person]
-_CALLED_BY_QT = ("showEvent", "hideEvent", "paintEvent", "resizeEvent")
+_QT_HANDLERS = ("showEvent", "hideEvent", "paintEvent", "resizeEvent")
 
 
-def test_each_handler_that_qt_calls_while_it_paints_or_lays_out_is_guarded() -> None:
+def test_every_paint_and_layout_handler_is_guarded() -> None:
     folder = Path(wizard.ui.__file__).parent
-    bare, found = [], 0
+    unguarded, handler_count = [], 0
     for path in folder.rglob("*.py"):
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
-            if isinstance(node, ast.FunctionDef) and node.name in _CALLED_BY_QT:
-                found += 1
-                names = [each.id for each in node.decorator_list if isinstance(each, ast.Name)]
+            if isinstance(node, ast.FunctionDef) and node.name in _QT_HANDLERS:
+                handler_count += 1
+                names = [decorator.id for decorator in node.decorator_list if isinstance(decorator, ast.Name)]
                 if "guard_exceptions" not in names:
-                    bare.append(f"{path.name}: {node.name}")
-    assert found > 10
-    assert bare == []
+                    unguarded.append(f"{path.name}: {node.name}")
+    assert handler_count > 10
+    assert unguarded == []
 
 
-class Broken(QWidget):
-    """Raises where Qt does not expect it."""
+class RaisingWidget(QWidget):
+    """A widget whose event handlers raise exceptions."""
 
     @guard_exceptions
     def showEvent(self, event: QShowEvent) -> None:
@@ -56,10 +56,10 @@ class Broken(QWidget):
         raise ValueError("while it is painted")
 
 
-def test_a_fault_is_reported_once_and_the_widget_lives_on(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_exception_is_reported_once_and_the_widget_survives(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
     reported: list[str] = []
     monkeypatch.setattr(sys, "excepthook", lambda kind, error, trace: reported.append(str(error)))
-    widget = Broken()
+    widget = RaisingWidget()
     qtbot.addWidget(widget)
     widget.show()
     for width in (200, 300, 400):
@@ -71,7 +71,7 @@ def test_a_fault_is_reported_once_and_the_widget_lives_on(qtbot: QtBot, monkeypa
     assert not widget.grab().isNull()
 
 
-def test_a_page_that_cannot_be_shown_is_reported_and_the_window_stays(
+def test_page_refresh_error_is_reported_and_the_window_survives(
     open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     reported: list[str] = []
@@ -79,13 +79,13 @@ def test_a_page_that_cannot_be_shown_is_reported_and_the_window_stays(
     person.session.open(sample.project(), None)
     person.wait()
 
-    def refuses(self: Any) -> None:
+    def failing_refresh(self: Any) -> None:
         raise RuntimeError("no figures")
 
     with monkeypatch.context() as patch:
         patch.setattr(sys, "excepthook", lambda kind, error, trace: reported.append(str(error)))
         person.fill("customer.name", "Other Ltd")
-        patch.setattr(BudgetPage, "refresh_in_steps", refuses)
+        patch.setattr(BudgetPage, "refresh_in_steps", failing_refresh)
         person.window.view.go_to(list(StepId).index(StepId.BUDGET))
         QApplication.processEvents()
         person.qtbot.waitUntil(lambda: "no figures" in reported)

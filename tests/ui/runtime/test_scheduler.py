@@ -1,4 +1,4 @@
-"""Work in turns: between two steps the event loop runs."""
+"""The step scheduler: the event loop runs between steps."""
 
 from __future__ import annotations
 
@@ -11,57 +11,57 @@ from pytestqt.qtbot import QtBot
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 
 
-def counted(done: list[str], name: str, number: int) -> WorkSteps:
+def recording_steps(done: list[str], name: str, count: int) -> WorkSteps:
     try:
-        for step in range(number):
+        for step in range(count):
             done.append(f"{name}{step}")
             yield
     finally:
         done.append(f"{name} left")
 
 
-def test_the_first_step_is_done_at_once_and_each_other_in_a_turn_of_its_own(qtbot: QtBot) -> None:
-    turns, done = StepScheduler(), []
-    turns.run(counted(done, "a", 3))
+def test_first_step_runs_immediately_then_one_per_loop_iteration(qtbot: QtBot) -> None:
+    scheduler, done = StepScheduler(), []
+    scheduler.run(recording_steps(done, "a", 3))
     assert done == ["a0"]
     QApplication.processEvents()
     assert done == ["a0", "a1"]
-    qtbot.waitUntil(lambda: not turns.busy)
+    qtbot.waitUntil(lambda: not scheduler.busy)
     assert done == ["a0", "a1", "a2", "a left"]
 
 
-def test_something_else_takes_the_place_of_what_is_not_done(qtbot: QtBot) -> None:
-    turns, done = StepScheduler(), []
-    turns.run(counted(done, "a", 3))
-    turns.run(counted(done, "b", 2))
-    turns.run_remaining()
+def test_new_work_replaces_unfinished_work(qtbot: QtBot) -> None:
+    scheduler, done = StepScheduler(), []
+    scheduler.run(recording_steps(done, "a", 3))
+    scheduler.run(recording_steps(done, "b", 2))
+    scheduler.run_remaining()
     assert done == ["a0", "a left", "b0", "b1", "b left"]
-    assert not turns.busy
+    assert not scheduler.busy
 
 
-def test_a_step_may_begin_something_else(qtbot: QtBot) -> None:
-    turns, done = StepScheduler(), []
+def test_a_step_can_start_new_work(qtbot: QtBot) -> None:
+    scheduler, done = StepScheduler(), []
 
-    def first() -> WorkSteps:
+    def outer_steps() -> WorkSteps:
         yield
-        turns.run(counted(done, "b", 2))
+        scheduler.run(recording_steps(done, "b", 2))
         yield
         done.append("never")
 
-    turns.run(first())
-    qtbot.waitUntil(lambda: not turns.busy)
+    scheduler.run(outer_steps())
+    qtbot.waitUntil(lambda: not scheduler.busy)
     assert done == ["b0", "b1", "b left"]
 
 
-def test_a_fault_ends_the_steps_and_is_reported(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
-    turns, reported = StepScheduler(), []
+def test_exception_ends_the_steps_and_is_reported(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
+    scheduler, reported = StepScheduler(), []
 
-    def wrong() -> WorkSteps:
+    def failing_steps() -> WorkSteps:
         yield
         raise RuntimeError("no page")
 
-    turns.run(wrong())
+    scheduler.run(failing_steps())
     with monkeypatch.context() as patch:
         patch.setattr(sys, "excepthook", lambda kind, error, trace: reported.append(str(error)))
         qtbot.waitUntil(lambda: reported == ["no page"])
-    assert not turns.busy
+    assert not scheduler.busy

@@ -1,4 +1,4 @@
-"""Work beside the window: it waits while the window is at something, and ends once nobody awaits its answer."""
+"""Background work pauses while the GUI is busy and stops once its result is no longer needed."""
 
 from __future__ import annotations
 
@@ -17,108 +17,108 @@ from wizard.ui.runtime.worker import Worker, WorkResult
 
 @pytest.fixture
 def worker(qtbot: QtBot) -> Iterator[Worker]:
-    made = Worker((ValueError,))
-    yield made
-    made.shut_down()
+    instance = Worker((ValueError,))
+    yield instance
+    instance.shut_down()
 
 
 @pytest.fixture
 def pace(qtbot: QtBot) -> Iterator[None]:
-    back = prioritise_gui()
+    restore = prioritise_gui()
     yield
-    back()
+    restore()
 
 
-def answers_of(worker: Worker) -> list[WorkResult]:
-    answers: list[WorkResult] = []
-    worker.result_ready.connect(answers.append)
-    return answers
+def collect_results(worker: Worker) -> list[WorkResult]:
+    results: list[WorkResult] = []
+    worker.result_ready.connect(results.append)
+    return results
 
 
-def endless(begun: Event) -> int:
+def loop_forever(started: Event) -> int:
     while True:
-        begun.set()
+        started.set()
         checkpoint()
 
 
-def test_a_checkpoint_is_heard_by_the_one_who_asked_last() -> None:
-    heard: list[str] = []
+def test_checkpoint_calls_the_innermost_callback() -> None:
+    calls: list[str] = []
     checkpoint()
-    with checkpoint_callback(lambda: heard.append("outer")):
+    with checkpoint_callback(lambda: calls.append("outer")):
         checkpoint()
-        with checkpoint_callback(lambda: heard.append("inner")):
+        with checkpoint_callback(lambda: calls.append("inner")):
             assert list(with_checkpoints("ab")) == ["a", "b"]
         checkpoint()
     checkpoint()
-    assert heard == ["outer", "inner", "inner", "outer"]
+    assert calls == ["outer", "inner", "inner", "outer"]
 
 
-def test_what_was_asked_before_ends_and_is_not_answered(qtbot: QtBot, worker: Worker) -> None:
-    answers, begun = answers_of(worker), Event()
-    worker.submit(lambda: endless(begun))
-    assert begun.wait(5)
+def test_superseded_job_is_cancelled_without_a_result(qtbot: QtBot, worker: Worker) -> None:
+    results, started = collect_results(worker), Event()
+    worker.submit(lambda: loop_forever(started))
+    assert started.wait(5)
     worker.submit(lambda: 7)
-    qtbot.waitUntil(lambda: bool(answers), timeout=5_000)
-    assert [answer.value for answer in answers] == [7]
+    qtbot.waitUntil(lambda: bool(results), timeout=5_000)
+    assert [result.value for result in results] == [7]
 
 
-def test_what_is_stopped_answers_that_it_was(qtbot: QtBot, worker: Worker) -> None:
-    answers, begun = answers_of(worker), Event()
-    worker.submit(lambda: endless(begun))
-    assert begun.wait(5)
+def test_stopped_job_reports_a_stopped_result(qtbot: QtBot, worker: Worker) -> None:
+    results, started = collect_results(worker), Event()
+    worker.submit(lambda: loop_forever(started))
+    assert started.wait(5)
     worker.stop()
-    qtbot.waitUntil(lambda: bool(answers), timeout=5_000)
-    assert [(answer.stopped, answer.fault, answer.bug_trace) for answer in answers] == [(True, None, None)]
+    qtbot.waitUntil(lambda: bool(results), timeout=5_000)
+    assert [(result.stopped, result.fault, result.bug_trace) for result in results] == [(True, None, None)]
 
 
-def test_no_handler_of_errors_takes_the_end_for_one(qtbot: QtBot, worker: Worker) -> None:
-    answers, begun = answers_of(worker), Event()
+def test_except_exception_does_not_swallow_cancellation(qtbot: QtBot, worker: Worker) -> None:
+    results, started = collect_results(worker), Event()
 
-    def careful() -> str:
+    def catch_all_job() -> str:
         try:
-            endless(begun)
-        except Exception:  # noqa: BLE001 - as careful code does it
+            loop_forever(started)
+        except Exception:  # noqa: BLE001 - imitates defensive code
             return "an error"
         return "done"
 
-    worker.submit(careful)
-    assert begun.wait(5)
+    worker.submit(catch_all_job)
+    assert started.wait(5)
     worker.stop()
-    qtbot.waitUntil(lambda: bool(answers), timeout=5_000)
-    assert answers[0].stopped
+    qtbot.waitUntil(lambda: bool(results), timeout=5_000)
+    assert results[0].stopped
 
 
-def test_work_waits_until_the_window_has_nothing_left_to_do(qtbot: QtBot, pace: None, worker: Worker) -> None:
-    answers, begun, go, passed = answers_of(worker), Event(), Event(), Event()
+def test_work_pauses_until_the_gui_is_idle(qtbot: QtBot, pace: None, worker: Worker) -> None:
+    results, started, resume, passed = collect_results(worker), Event(), Event(), Event()
 
     def work() -> int:
-        begun.set()
-        go.wait(5)
+        started.set()
+        resume.wait(5)
         checkpoint()
         passed.set()
         return 1
 
     worker.submit(work)
-    assert begun.wait(5)
+    assert started.wait(5)
     mark_gui_busy()
-    go.set()
+    resume.set()
     assert not passed.wait(0.1), "it went on although the window was at something"
-    qtbot.waitUntil(lambda: bool(answers), timeout=5_000)
+    qtbot.waitUntil(lambda: bool(results), timeout=5_000)
     assert passed.is_set()
 
 
-def test_work_does_not_wait_for_ever(qtbot: QtBot, pace: None, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_pause_for_a_busy_gui_times_out(qtbot: QtBot, pace: None, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("wizard.ui.runtime.responsiveness._MAX_PAUSE_SECONDS", 0.1)
-    began = monotonic()
+    start = monotonic()
     mark_gui_busy()
-    waiting = Thread(target=wait_for_gui, daemon=True)
-    waiting.start()
-    waiting.join(30)
-    assert not waiting.is_alive(), "a window that never rests would keep it for good"
-    assert monotonic() - began >= 0.1
+    thread = Thread(target=wait_for_gui, daemon=True)
+    thread.start()
+    thread.join(30)
+    assert not thread.is_alive(), "a window that never rests would keep it for good"
+    assert monotonic() - start >= 0.1
 
 
-def test_a_window_that_waits_for_work_lets_it_go_on(
+def test_marking_the_gui_idle_lets_work_continue(
     qtbot: QtBot, pace: None, worker: Worker, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("wizard.ui.runtime.responsiveness._MAX_PAUSE_SECONDS", 60)
@@ -135,8 +135,8 @@ def test_a_window_that_waits_for_work_lets_it_go_on(
     worker.wait()
 
 
-def test_an_answer_to_somebody_who_is_gone_is_dropped(qtbot: QtBot) -> None:
-    """A window may be closed and deleted while something is still worked out for it."""
+def test_result_for_a_deleted_window_is_dropped(qtbot: QtBot) -> None:
+    """A window may be closed and deleted while its job is still running."""
     with qtbot.captureExceptions() as raised:
         for _ in range(20):
             window, begun = QObject(), Event()

@@ -1,4 +1,4 @@
-"""The desktop program as it starts: its window, its memory, its last resort."""
+"""Desktop application start-up: the window, saved settings and the handler for uncaught exceptions."""
 
 from __future__ import annotations
 
@@ -23,43 +23,44 @@ from wizard.ui.shell.window import MainWindow
 @pytest.fixture(autouse=True)
 def _hide_earlier_windows(qapp: QApplication) -> None:
     """A window left by a failed test would end these tests in a modal bug report."""
-    for window in _windows():
+    for window in _visible_windows():
         window.hide()
 
 
-def _windows() -> list[MainWindow]:
+def _visible_windows() -> list[MainWindow]:
     return [
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, MainWindow) and widget.isVisible()
     ]
 
 
-def test_the_program_opens_a_project_and_remembers_it(
+def test_the_app_opens_a_project_and_adds_it_to_recent_files(
     qapp: QApplication, qtbot: QtBot, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     path = tmp_path / "one.json"
     write_project(sample.project(), path)
-    seen: list[str] = []
+    observed: list[str] = []
 
-    def look() -> None:
-        if not _windows():
-            QTimer.singleShot(50, look)
+    def poll_window() -> None:
+        if not _visible_windows():
+            QTimer.singleShot(50, poll_window)
             return
-        (window,) = _windows()
+        (window,) = _visible_windows()
         if window.session.project.title and not window.session.busy:
-            seen.extend([window.session.project.title, window.view.panel.topology.text()])
+            observed.extend([window.session.project.title, window.view.panel.topology.text()])
             window.session.set_language("de")
-            # The last window ends the program. A second quit would come after it and end every later event loop.
+            # Closing the last window quits the application. A second quit would arrive later and end every subsequent
+            # event loop.
             window.close()
         else:
-            QTimer.singleShot(50, look)
+            QTimer.singleShot(50, poll_window)
 
     monkeypatch.setattr(sys, "excepthook", sys.excepthook)
-    QTimer.singleShot(50, look)
+    QTimer.singleShot(50, poll_window)
     tuning = gc.get_threshold(), sys.getswitchinterval()
     assert app.main(str(path)) == 0
     assert (gc.get_threshold(), sys.getswitchinterval()) == tuning
-    assert seen[0] == "VMware replacement 2027"
-    assert seen[1]
+    assert observed[0] == "VMware replacement 2027"
+    assert observed[1]
     assert read_settings().recent == (str(path),)
     assert read_settings().language == "de"
 
@@ -69,26 +70,26 @@ def test_a_bug_ends_in_a_report_not_in_a_traceback(
 ) -> None:
     reports: list[str] = []
 
-    def look() -> None:
-        if not _windows():
-            QTimer.singleShot(50, look)
+    def raise_when_shown() -> None:
+        if not _visible_windows():
+            QTimer.singleShot(50, raise_when_shown)
             return
         try:
             raise RuntimeError("a bug of the window")
         except RuntimeError as error:
-            QTimer.singleShot(50, read)
+            QTimer.singleShot(50, read_report)
             sys.excepthook(RuntimeError, error, error.__traceback__)
-        for window in _windows():
+        for window in _visible_windows():
             window.close()
 
-    def read() -> None:
+    def read_report() -> None:
         dialog = QApplication.activeModalWidget()
         assert isinstance(dialog, BugReportDialog)
         reports.append(dialog.report_view.toPlainText())
         QDialog.reject(dialog)
 
     monkeypatch.setattr(sys, "excepthook", sys.excepthook)
-    QTimer.singleShot(50, look)
+    QTimer.singleShot(50, raise_when_shown)
     assert app.main() == 0
     assert "RuntimeError" in reports[0]
     assert "a bug of the window" not in reports[0].replace('raise RuntimeError("a bug of the window")', "")

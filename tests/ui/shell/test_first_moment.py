@@ -1,4 +1,4 @@
-"""The start page stands before the rest of the program: nothing that is done in that moment is lost."""
+"""The start page appears before the rest of the application is loaded; no early user action is lost."""
 
 from __future__ import annotations
 
@@ -24,87 +24,91 @@ from wizard.ui.shell.actions import _SHORTCUTS
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.theme import Theme
 
-SHOP = PROJECT_TEMPLATES[0].path
-Begin = Callable[[], MainWindow]
+EXAMPLE_PATH = PROJECT_TEMPLATES[0].path
+StartWindow = Callable[[], MainWindow]
 
 
 @pytest.fixture
-def begin(theme: Theme) -> Iterator[Begin]:
-    """Open a window whose event loop has had no turn yet."""
-    made: list[MainWindow] = []
+def begin(theme: Theme) -> Iterator[StartWindow]:
+    """Open a window whose event loop has not run yet."""
+    windows: list[MainWindow] = []
 
-    def make() -> MainWindow:
-        behind = services()
-        behind.recent.remember(SHOP)
-        made.append(MainWindow(behind, theme, Answers(opening=SHOP, leaving=UnsavedChoice.DISCARD), at_start=True))
-        made[0].show()
-        return made[0]
+    def create_window() -> MainWindow:
+        fake_services = services()
+        fake_services.recent.remember(EXAMPLE_PATH)
+        windows.append(
+            MainWindow(
+                fake_services, theme, Answers(opening=EXAMPLE_PATH, leaving=UnsavedChoice.DISCARD), at_start=True
+            )
+        )
+        windows[0].show()
+        return windows[0]
 
-    yield make
-    assert made[0].close()
-    made[0].deleteLater()
+    yield create_window
+    assert windows[0].close()
+    windows[0].deleteLater()
 
 
-def drop(window: MainWindow) -> None:
+def drop_example(window: MainWindow) -> None:
     data = QMimeData()
-    data.setUrls([QUrl.fromLocalFile(str(SHOP))])
-    buttons, keys = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
-    window.dropEvent(QDropEvent(QPointF(9, 9), Qt.DropAction.CopyAction, data, buttons, keys))
+    data.setUrls([QUrl.fromLocalFile(str(EXAMPLE_PATH))])
+    buttons, modifiers = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
+    window.dropEvent(QDropEvent(QPointF(9, 9), Qt.DropAction.CopyAction, data, buttons, modifiers))
 
 
-WAYS: dict[str, Callable[[MainWindow], object]] = {
+OPEN_ACTIONS: dict[str, Callable[[MainWindow], object]] = {
     "tile": lambda window: QTest.mouseClick(window.start_page.tiles[0], Qt.MouseButton.LeftButton),
     "recent": lambda window: QTest.keyClick(window.start_page.recent_list, Qt.Key.Key_Return),
     "menu": lambda window: window.actions_["open"].trigger(),
-    "drop": drop,
+    "drop": drop_example,
 }
 
 
-@pytest.mark.parametrize("way", WAYS)
-def test_a_project_opens_before_the_rest_is_read(begin: Begin, way: str) -> None:
+@pytest.mark.parametrize("way", OPEN_ACTIONS)
+def test_a_project_opens_before_preloading_has_finished(begin: StartWindow, way: str) -> None:
     window = begin()
     assert window._workbench is None
-    WAYS[way](window)
+    OPEN_ACTIONS[way](window)
     assert wait_while(lambda: window.at_start)
-    title = read_project(SHOP).title
+    title = read_project(EXAMPLE_PATH).title
     assert wait_while(lambda: title not in window.top_bar.title.text())
 
 
 @pytest.mark.parametrize("name", sorted(_SHORTCUTS.keys() - {"menu"}))  # an open menu waits for a choice
-def test_each_action_may_be_the_first(begin: Begin, name: str) -> None:
+def test_each_action_works_immediately_after_startup(begin: StartWindow, name: str) -> None:
     window = begin()
     window.actions_[name].trigger()
     assert wait_while(lambda: window._preload_scheduler.busy or window._rebuild_scheduler.busy)
     assert not window.dialogs.reports
 
 
-def test_the_rest_comes_by_itself_and_moves_no_tile(begin: Begin) -> None:
+def test_preloading_starts_automatically_and_moves_no_tile(begin: StartWindow) -> None:
     window = begin()
     assert wait_while(lambda: window._needs_preload)
     tile = window.start_page.tiles[-1]
-    place = tile.mapToGlobal(tile.rect().center())
+    position = tile.mapToGlobal(tile.rect().center())
     QTest.mousePress(tile, Qt.MouseButton.LeftButton)
     assert wait_while(lambda: window.findChild(QPushButton, "open-recent") is None)
-    assert tile.mapToGlobal(tile.rect().center()) == place
+    assert tile.mapToGlobal(tile.rect().center()) == position
     QTest.mouseRelease(tile, Qt.MouseButton.LeftButton)
     assert not window.at_start
 
 
-def test_what_a_crash_left_is_there_from_the_first_moment(begin: Begin) -> None:
+def test_crash_recovery_is_offered_immediately(begin: StartWindow) -> None:
     write_recovery(
-        RecoveryCopy(saved_at=datetime.now(UTC), project=read_project(SHOP)), recovery_folder() / "left.json"
+        RecoveryCopy(saved_at=datetime.now(UTC), project=read_project(EXAMPLE_PATH)), recovery_folder() / "left.json"
     )
     assert begin().findChild(QPushButton, "recover") is not None
 
 
 @pytest.mark.parametrize("content", [b"", b"[1]", b"\xff", b"[" * 9999, b'{"recent": "a", "theme": 1}'], ids=len)
-def test_broken_settings_are_none(content: bytes) -> None:
+def test_corrupt_settings_are_ignored(content: bytes) -> None:
     settings_path().parent.mkdir()
     settings_path().write_bytes(content)
     assert (read_text_setting("theme"), recent_files()) == (None, [])
 
 
-def test_settings_of_an_editor_on_windows_are_read() -> None:
+def test_settings_with_a_byte_order_mark_are_read() -> None:
     settings_path().parent.mkdir()
     settings_path().write_text(json.dumps({"theme": "dark", "recent": ["a"]}), encoding="utf-8-sig")
     assert (read_text_setting("theme"), recent_files()) == ("dark", [Path("a")])

@@ -1,4 +1,4 @@
-"""What holds for the whole window: names of controls, contrast, models, themes, small screens."""
+"""Window-wide checks: accessible names, contrast, item models, themes and small screens."""
 
 from __future__ import annotations
 
@@ -26,8 +26,8 @@ from pytestqt.qtbot import QtBot
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
-from tests.ui.screenshots import render
-from tests.ui.window_scenes import views
+from tests.ui.screenshots import render_screenshots
+from tests.ui.window_scenes import show_step_views
 from wizard.documents.drawings.scene import PALETTE
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.text import Text
@@ -44,7 +44,7 @@ from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.tables.editable_records import EditableRecordsView
 
 OpenWindow = Callable[..., Person]
-_ON = [
+_TEXT_BACKGROUND_PAIRS = [
     ("ink", "paper"),
     ("ink", "surface"),
     ("ink", "raised"),
@@ -80,19 +80,19 @@ def _luminance(colour: str) -> float:
     def linear(value: float) -> float:
         return value / 12.92 if value <= 0.04045 else ((value + 0.055) / 1.055) ** 2.4
 
-    made = QColor(colour)
-    return 0.2126 * linear(made.redF()) + 0.7152 * linear(made.greenF()) + 0.0722 * linear(made.blueF())
+    rgb = QColor(colour)
+    return 0.2126 * linear(rgb.redF()) + 0.7152 * linear(rgb.greenF()) + 0.0722 * linear(rgb.blueF())
 
 
 @pytest.mark.parametrize("mode", [ThemeMode.LIGHT, ThemeMode.DARK])
-@pytest.mark.parametrize(("ink", "ground"), _ON)
-def test_words_have_contrast(mode: ThemeMode, ink: str, ground: str) -> None:
+@pytest.mark.parametrize(("ink", "ground"), _TEXT_BACKGROUND_PAIRS)
+def test_text_colours_meet_the_wcag_contrast_ratio(mode: ThemeMode, ink: str, ground: str) -> None:
     colours = load_colours(mode)
     light, dark = sorted((_luminance(colours[ink]), _luminance(colours[ground])), reverse=True)
     assert (light + 0.05) / (dark + 0.05) >= 4.5
 
 
-def test_both_themes_know_every_colour_of_a_drawing() -> None:
+def test_both_themes_define_every_diagram_colour() -> None:
     light, dark = load_colours(ThemeMode.LIGHT), load_colours(ThemeMode.DARK)
     assert light.keys() == dark.keys()
     assert PALETTE.keys() <= light.keys()
@@ -105,32 +105,32 @@ def test_every_control_has_a_name_and_can_be_reached(open_window: OpenWindow) ->
     for step in WIZARD_STEPS:
         person.go(step.id)
         person.wait()
-        for _ in views(person.window):
+        for _ in show_step_views(person.window):
             for kind in (QAbstractButton, QLineEdit, QComboBox, QTableView):
                 for control in person.window.findChildren(kind):
-                    if not control.isVisible() or _is_inner(control):
+                    if not control.isVisible() or _is_qt_internal(control):
                         continue
                     assert control.accessibleName(), (step.id, control)
                     assert control.focusPolicy() & Qt.FocusPolicy.TabFocus, (step.id, control.accessibleName())
 
 
-def _is_inner(control: QWidget) -> bool:
-    """Whether Qt made the control as part of another one."""
+def _is_qt_internal(control: QWidget) -> bool:
+    """Return whether Qt created the control as part of another one."""
     return control.objectName().startswith("qt_") or isinstance(control.parent(), QTableView | QScrollBar)
 
 
 def test_tab_reaches_the_whole_page_and_comes_back(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.BUDGET)
-    seen: list[QWidget] = []
-    while person.focus() not in seen:
-        seen.append(person.focus())
+    visited: list[QWidget] = []
+    while person.focus() not in visited:
+        visited.append(person.focus())
         person.press("Tab")
-    names = {widget.accessibleName() for widget in seen}
+    names = {widget.accessibleName() for widget in visited}
     assert {"Budget, net", "Currency", "Subscription", "Topology", "Next", "Save", "File"} <= names
 
 
-def test_words_are_not_cut_on_a_small_screen(open_window: OpenWindow) -> None:
+def test_text_is_not_clipped_on_a_small_screen(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     for code in ("en", "de"):
@@ -149,7 +149,7 @@ def test_words_are_not_cut_on_a_small_screen(open_window: OpenWindow) -> None:
                     assert button.sizeHint().width() <= button.width() + 1, (code, step.id, button.text())
 
 
-def test_the_way_on_stands_in_line_with_the_page(open_window: OpenWindow) -> None:
+def test_navigation_buttons_align_with_the_page_edges(open_window: OpenWindow) -> None:
     person = open_window()
     person.window.resize(1920, 1080)
     for plain in (True, False):
@@ -160,31 +160,34 @@ def test_the_way_on_stands_in_line_with_the_page(open_window: OpenWindow) -> Non
             view = person.window.view
             card = view.stack.currentWidget().findChild(Card)
             assert card is not None
-            assert _across(card) == (_across(view.back_button)[0], _across(view.next_button)[1]), (plain, step)
+            assert _horizontal_extent(card) == (
+                _horizontal_extent(view.back_button)[0],
+                _horizontal_extent(view.next_button)[1],
+            ), (plain, step)
 
 
-def _across(widget: QWidget) -> tuple[int, int]:
+def _horizontal_extent(widget: QWidget) -> tuple[int, int]:
     left = widget.mapToGlobal(widget.rect().topLeft()).x()
     return left, left + widget.width()
 
 
-def test_a_page_stays_where_it_is_when_it_begins_to_scroll(open_window: OpenWindow) -> None:
+def test_a_page_does_not_shift_when_it_becomes_scrollable(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.set_plain(plain=True)
     person.rest()
     person.go(StepId.STORAGE)
     page = person.window.view.stack.currentWidget()
     assert isinstance(page, Page)
-    places = set()
+    extents = set()
     for height, scrolls in ((700, True), (3000, False)):
         person.window.resize(1920, height)
         person.rest()
         assert page.verticalScrollBar().isEnabled() is scrolls
-        places.add(_across(page.widget()))
-    assert len(places) == 1
+        extents.add(_horizontal_extent(page.widget()))
+    assert len(extents) == 1
 
 
-def test_columns_become_fewer_before_words_are_cut(open_window: OpenWindow) -> None:
+def test_fields_reflow_into_fewer_columns_before_text_is_clipped(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.session.set_language("de")
@@ -205,7 +208,7 @@ def test_columns_become_fewer_before_words_are_cut(open_window: OpenWindow) -> N
     assert rows[1440] < rows[900]
 
 
-def test_the_bill_has_two_lines_at_most_beside_the_pages(open_window: OpenWindow) -> None:
+def test_bill_rows_have_at_most_two_lines_beside_the_preview(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     widths = {}
@@ -219,9 +222,9 @@ def test_the_bill_has_two_lines_at_most_beside_the_pages(open_window: OpenWindow
         widths[width] = page.preview.width()
         table = page.findChild(EditableRecordsView)
         assert table is not None
-        rows = [table.rowHeight(row) for row in range(table.records_model.rowCount())]
-        assert rows
-        assert max(rows) < 3 * table.fontMetrics().lineSpacing()
+        heights = [table.rowHeight(row) for row in range(table.records_model.rowCount())]
+        assert heights
+        assert max(heights) < 3 * table.fontMetrics().lineSpacing()
     assert widths[1366] < widths[1920]
 
 
@@ -239,7 +242,7 @@ def test_hidden_widgets_take_no_column(qtbot: QtBot) -> None:
     qtbot.waitUntil(lambda: widgets[2].width() == 400)
 
 
-def test_a_long_note_goes_on_in_a_second_line(open_window: OpenWindow) -> None:
+def test_a_long_note_wraps_onto_a_second_line(open_window: OpenWindow) -> None:
     metrics = QFontMetrics(themes.font(12))
     assert wrap_note("Hyperkonvergentes Ceph, Full Mesh", metrics, 164) == [
         "Hyperkonvergentes Ceph,",
@@ -251,22 +254,22 @@ def test_a_long_note_goes_on_in_a_second_line(open_window: OpenWindow) -> None:
 
 
 @pytest.mark.parametrize("width", [1024, 1366])
-def test_the_name_of_the_project_has_its_room(open_window: OpenWindow, width: int) -> None:
+def test_the_project_title_fits_in_the_top_bar(open_window: OpenWindow, width: int) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.session.set_language("de")
     person.rest()
     person.window.resize(width, 700)
     person.rest()
-    top = person.window.top_bar
-    assert top.title.fontMetrics().horizontalAdvance(top.title.text()) <= top.title.width()
-    undo = next(one for one in top.findChildren(QToolButton) if one.accessibleName() == "Rückgängig")
+    top_bar = person.window.top_bar
+    assert top_bar.title.fontMetrics().horizontalAdvance(top_bar.title.text()) <= top_bar.title.width()
+    undo = next(button for button in top_bar.findChildren(QToolButton) if button.accessibleName() == "Rückgängig")
     assert undo.isVisible()
     assert not undo.icon().isNull()
     assert undo.toolTip().startswith("Rückgängig")
 
 
-def test_what_is_cut_is_told_in_full(open_window: OpenWindow) -> None:
+def test_elided_names_appear_in_full_in_tooltips(open_window: OpenWindow) -> None:
     person = open_window()
     name = "A company of a rather long name & sons"
     person.session.open(sample.project(name), None)
@@ -276,7 +279,7 @@ def test_what_is_cut_is_told_in_full(open_window: OpenWindow) -> None:
     assert name in person.step(StepId.CUSTOMER).accessibleName()
 
 
-def test_foreign_names_are_words_and_never_markup(open_window: OpenWindow) -> None:
+def test_user_supplied_names_are_shown_as_plain_text(open_window: OpenWindow) -> None:
     name = "<b>Müller</b> & =cmd|'x' \u05e9\u05dc\u05d5\u05dd \U0001f600 " + "long " * 60
     person = open_window()
     person.session.open(sample.project(name), None)
@@ -299,13 +302,13 @@ def test_the_theme_can_be_switched(open_window: OpenWindow, theme: Theme) -> Non
     next(action for action in menu.actions() if action.text() == "Dark").trigger()
     try:
         assert themes.colour("paper") == QColor(load_colours(ThemeMode.DARK)["paper"])
-        # In turns; nothing of it is drawn before the whole window has the new colours.
+        # The theme is applied in steps; nothing is painted until the whole window has the new colours.
         assert not person.window.content.updatesEnabled()
         person.click(person.step(StepId.SITES))
         person.qtbot.waitUntil(lambda: not theme.busy)
         assert person.window.content.updatesEnabled()
         assert person.window.view.step is StepId.SITES
-        sheets = [part.styleSheet() for part in person.window.findChildren(QWidget) if part.styleSheet()]
+        sheets = [widget.styleSheet() for widget in person.window.findChildren(QWidget) if widget.styleSheet()]
         assert all(load_colours(ThemeMode.DARK)["paper"] in sheet and "@" not in sheet for sheet in sheets)
         assert person.session.services.preferences.get("theme") == "dark"
         theme.set_mode(ThemeMode.SYSTEM)
@@ -314,7 +317,7 @@ def test_the_theme_can_be_switched(open_window: OpenWindow, theme: Theme) -> Non
         theme.set_mode(ThemeMode.LIGHT)
 
 
-def test_every_control_is_in_the_theme(open_window: OpenWindow) -> None:
+def test_every_control_is_styled_by_the_theme(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     kinds = (QLabel, QAbstractButton, QLineEdit, QComboBox, QTableView, QScrollBar)
@@ -324,14 +327,16 @@ def test_every_control_is_in_the_theme(open_window: OpenWindow) -> None:
         for step in WIZARD_STEPS:
             person.go(step.id)
             person.wait()
-            shown = [one for kind in kinds for one in person.window.findChildren(kind) if one.isVisible()]
-            # The line of a list in which one types is drawn with the list.
-            shown = [one for one in shown if not isinstance(one.parent(), QComboBox)]
-            bare = [one for one in shown if not one.testAttribute(Qt.WidgetAttribute.WA_StyleSheet)]
-            assert not bare, (step.id, bare)
+            controls = [
+                control for kind in kinds for control in person.window.findChildren(kind) if control.isVisible()
+            ]
+            # The line edit of an editable combo box is painted with the combo box.
+            controls = [control for control in controls if not isinstance(control.parent(), QComboBox)]
+            unstyled = [control for control in controls if not control.testAttribute(Qt.WidgetAttribute.WA_StyleSheet)]
+            assert not unstyled, (step.id, unstyled)
 
 
-def test_the_table_model_is_sound(open_window: OpenWindow) -> None:
+def test_the_table_model_passes_the_qt_model_tester(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     model = RowsModel(person.session, "workload.groups", _guest_columns())
@@ -344,7 +349,7 @@ def test_the_table_model_is_sound(open_window: OpenWindow) -> None:
     model.deleteLater()
 
 
-def test_a_panel_without_room_gives_its_place_to_the_page(open_window: OpenWindow) -> None:
+def test_the_panel_is_hidden_in_a_narrow_window(open_window: OpenWindow) -> None:
     person = open_window()
     person.window.resize(900, 600)
     QApplication.processEvents()
@@ -356,7 +361,7 @@ def test_a_panel_without_room_gives_its_place_to_the_page(open_window: OpenWindo
 
 def test_every_step_can_be_rendered(qapp: QApplication, theme: Theme, tmp_path: Path) -> None:
     options = Namespace(languages=["de"], modes=["light"], sizes=["1366x768"], steps=["2", "8"], full=True)
-    render(qapp, theme, fakes.services(), sample.project(), tmp_path, options)
+    render_screenshots(qapp, theme, fakes.services(), sample.project(), tmp_path, options)
     assert sorted(path.name for path in tmp_path.glob("*.png")) == [
         "2-workload-de-light-1366x768.png",
         "8-recommendation-rack-de-light-1366x768.png",

@@ -1,4 +1,4 @@
-"""The live panel: what changed is shown for a moment, and every figure says why."""
+"""The live panel: changes are shown briefly, and every figure has an explanation."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QApplication, QCheckBox, QLabel, QPushButton, QWid
 
 from tests.documents import sample
 from tests.ui import fakes
-from tests.ui.person import Person, in_turns
+from tests.ui.person import Person, has_pending_steps
 from wizard.app import build_services
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.steps import StepId
@@ -29,52 +29,54 @@ OpenWindow = Callable[..., Person]
 EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"
 
 
-def card(person: Person) -> ExplanationPopup | None:
-    return next((one for one in person.window.findChildren(ExplanationPopup) if one.isVisible()), None)
+def visible_popup(person: Person) -> ExplanationPopup | None:
+    return next((popup for popup in person.window.findChildren(ExplanationPopup) if popup.isVisible()), None)
 
 
-def card_words(person: Person) -> str:
-    found = card(person)
-    assert found is not None
-    return person.words(found)
+def popup_text(person: Person) -> str:
+    popup = visible_popup(person)
+    assert popup is not None
+    return person.words(popup)
 
 
-def with_sample(open_window: OpenWindow) -> Person:
+def open_sample_project(open_window: OpenWindow) -> Person:
     person = open_window()
     person.session.open(sample.project(), None)
     person.wait()
     return person
 
 
-def real(open_window: OpenWindow, path: Path = EXAMPLE) -> Person:
+def open_with_real_engine(open_window: OpenWindow, path: Path = EXAMPLE) -> Person:
     person = open_window(replace(build_services(), today=lambda: date(2026, 11, 22)))
     person.session.open(read_project(path), None)
     person.wait()
     return person
 
 
-def best_price(person: Person) -> Assessment:
+def current_assessment(person: Person) -> Assessment:
     assert person.session.assessment is not None
     return person.session.assessment
 
 
 @pytest.mark.parametrize("key", ["nodes", "cores", "memory", "storage", "ports", "recovery", "power", "price"])
-def test_every_figure_says_why(open_window: OpenWindow, key: str) -> None:
-    person = real(open_window)
+def test_every_figure_opens_its_explanation(open_window: OpenWindow, key: str) -> None:
+    person = open_with_real_engine(open_window)
     figure = person.window.view.panel.figures[key]
     person.click(figure)
-    words = card_words(person)
-    assert f"{figure.name.text()}: {figure.value.text()}" in words
-    assert "= " in words
+    text = popup_text(person)
+    assert f"{figure.name.text()}: {figure.value.text()}" in text
+    assert "= " in text
     person.click(figure)
-    assert card(person) is None
+    assert visible_popup(person) is None
 
 
-def test_each_figure_is_that_of_the_design(open_window: OpenWindow) -> None:
+def test_each_figure_matches_the_design(open_window: OpenWindow) -> None:
     """Each node has four ports with 25 Gbit/s and three with 1 Gbit/s."""
-    figures = with_sample(open_window).window.view.panel.figures
-    shown = {key: f"{one.value.text()} | {one.remark.text()}".replace("\u00a0", " ") for key, one in figures.items()}
-    assert shown == {
+    figures = open_sample_project(open_window).window.view.panel.figures
+    texts = {
+        key: f"{figure.value.text()} | {figure.remark.text()}".replace("\u00a0", " ") for key, figure in figures.items()
+    }
+    assert texts == {
         "nodes": "4 | plus 2 other devices",
         "cores": "84 of 96 | 87.5 %",
         "memory": "1.07 TiB of 1.45 TiB | 73.9 %",
@@ -88,20 +90,20 @@ def test_each_figure_is_that_of_the_design(open_window: OpenWindow) -> None:
     assert figures["nodes"].toolTip() == "2U server, 24 × NVMe"
 
 
-def test_the_formula_stands_with_its_inputs_and_the_source_of_its_rules(open_window: OpenWindow) -> None:
-    person = real(open_window)
+def test_an_explanation_shows_formula_inputs_and_rule_sources(open_window: OpenWindow) -> None:
+    person = open_with_real_engine(open_window)
     person.click(person.window.view.panel.figures["cores"])
-    words = card_words(person)
+    text = popup_text(person)
     design = person.session.assessment.best.design  # type: ignore[union-attr]
-    calculation = next(one for one in design.calculations if one.key == "compute.reserved_threads")
-    assert "= host + osds × osd_threads + monitor + manager" in words
-    assert f"{calculation.inputs['osds']}\xa0drives" in words.split("\n")
+    calculation = next(entry for entry in design.calculations if entry.key == "compute.reserved_threads")
+    assert "= host + osds × osd_threads + monitor + manager" in text
+    assert f"{calculation.inputs['osds']}\xa0drives" in text.split("\n")
     for rule in calculation.rules:
-        assert f"rule {rule}: {best_price(person).rule_sources[rule]}" in words
+        assert f"rule {rule}: {current_assessment(person).rule_sources[rule]}" in text
 
 
-def test_why_is_asked_with_the_keyboard_and_escape_goes_back(open_window: OpenWindow) -> None:
-    person = with_sample(open_window)
+def test_an_explanation_opens_by_keyboard_and_escape_restores_focus(open_window: OpenWindow) -> None:
+    person = open_sample_project(open_window)
     figures = list(person.window.view.panel.figures.values())
     figures[0].setFocus(Qt.FocusReason.TabFocusReason)
     person.press("Down")
@@ -110,75 +112,75 @@ def test_why_is_asked_with_the_keyboard_and_escape_goes_back(open_window: OpenWi
     assert person.focus() is figures[0]
     for key in ("Return", "Space"):
         person.press(key)
-        found = card(person)
-        assert found is not None
-        assert found.isAncestorOf(person.focus())
+        popup = visible_popup(person)
+        assert popup is not None
+        assert popup.isAncestorOf(person.focus())
         person.press("Esc")
-        assert card(person) is None
+        assert visible_popup(person) is None
         assert person.focus() is figures[0]
 
 
-def test_the_card_is_closed_and_asked_for_something_else_while_it_is_filled(open_window: OpenWindow) -> None:
-    person = real(open_window)
+def test_the_popup_can_be_closed_or_switched_while_it_is_built(open_window: OpenWindow) -> None:
+    person = open_with_real_engine(open_window)
     figures = person.window.view.panel.figures
     QTest.mouseClick(figures["storage"], Qt.MouseButton.LeftButton)
-    assert in_turns(person.window)
+    assert has_pending_steps(person.window)
     QTest.keyClick(person.focus(), Qt.Key.Key_Escape)
-    assert card(person) is None
+    assert visible_popup(person) is None
     assert person.focus() is figures["storage"]
     for key in ("storage", "cores"):
         QTest.mouseClick(figures[key], Qt.MouseButton.LeftButton)
         QApplication.processEvents()
     person.rest()
-    found = card(person)
-    assert found is not None
-    assert found.updatesEnabled()
-    words = card_words(person)
-    assert "= host + osds × osd_threads + monitor + manager" in words
-    assert figures["storage"].name.text() not in words.split("\n")[0]
-    inner = found.findChild(QWidget, "why-inner")
-    assert found.height() >= min(inner.heightForWidth(inner.width()), 400), "as high as its words"
+    popup = visible_popup(person)
+    assert popup is not None
+    assert popup.updatesEnabled()
+    text = popup_text(person)
+    assert "= host + osds × osd_threads + monitor + manager" in text
+    assert figures["storage"].name.text() not in text.split("\n")[0]
+    content = popup.findChild(QWidget, "why-inner")
+    assert popup.height() >= min(content.heightForWidth(content.width()), 400), "as high as its words"
 
 
-def test_a_click_elsewhere_and_its_button_close_the_card(open_window: OpenWindow) -> None:
-    person = with_sample(open_window)
+def test_the_close_button_and_an_outside_click_close_the_popup(open_window: OpenWindow) -> None:
+    person = open_sample_project(open_window)
     price = person.window.view.panel.figures["price"]
     person.click(price)
     person.click(person.found(QPushButton, "close-why"))
-    assert card(person) is None
+    assert visible_popup(person) is None
     assert person.focus() is price
     person.click(price)
     person.click(person.step(StepId.SITES))
-    assert card(person) is None
+    assert visible_popup(person) is None
     assert person.window.view.step is StepId.SITES
 
 
-def test_the_card_stays_in_a_small_window(open_window: OpenWindow) -> None:
-    person = with_sample(open_window)
+def test_the_popup_fits_inside_a_small_window(open_window: OpenWindow) -> None:
+    person = open_sample_project(open_window)
     person.window.resize(1100, 560)
     QApplication.processEvents()
     person.click(person.window.view.panel.figures["nodes"])
-    found = card(person)
-    assert found is not None
-    assert found.parentWidget() is not None
-    assert found.parentWidget().rect().contains(found.geometry())
+    popup = visible_popup(person)
+    assert popup is not None
+    assert popup.parentWidget() is not None
+    assert popup.parentWidget().rect().contains(popup.geometry())
 
 
-def test_a_change_is_shown_for_a_moment_with_its_difference(
+def test_a_change_is_shown_briefly_with_its_difference(
     open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(change_summary, "CHANGE_DISPLAY_MS", 2500)
-    person = real(open_window)
+    person = open_with_real_engine(open_window)
     panel = person.window.view.panel
     assert [figure.change.text() for figure in panel.figures.values()] == [""] * len(panel.figures)
-    before = best_price(person)
+    before = current_assessment(person)
     person.go(StepId.WORKLOAD)
-    # Two letters are one change: both are compared with what was there before.
+    # Two keystrokes count as one change: both are compared with the original result.
     person.fill("workload.growth_percent_per_year", "6")
     person.wait()
     person.write("0")
     person.wait()
-    after = best_price(person)
+    after = current_assessment(person)
     assert before.best is not None
     assert after.best is not None
     assert before.best.design is not None
@@ -192,46 +194,46 @@ def test_a_change_is_shown_for_a_moment_with_its_difference(
     assert not panel.previous_topology.isVisible()
 
 
-def test_another_project_is_no_change(open_window: OpenWindow) -> None:
-    person = real(open_window)
+def test_opening_another_project_shows_no_differences(open_window: OpenWindow) -> None:
+    person = open_with_real_engine(open_window)
     person.session.open(read_project(EXAMPLE.with_name("two-sites.json")), None)
     person.wait()
     assert [figure.change.text() for figure in person.window.view.panel.figures.values() if figure.change.text()] == []
 
 
-def test_the_rest_of_the_findings_is_one_key_away(open_window: OpenWindow) -> None:
-    person = real(open_window)
-    more = person.found(QPushButton, "more-findings")
-    assert more.text().split()[-1].isdigit()
-    more.setFocus()
-    QTest.keyClick(more, Qt.Key.Key_Space)
+def test_the_more_findings_button_opens_the_recommendation(open_window: OpenWindow) -> None:
+    person = open_with_real_engine(open_window)
+    more_button = person.found(QPushButton, "more-findings")
+    assert more_button.text().split()[-1].isdigit()
+    more_button.setFocus()
+    QTest.keyClick(more_button, Qt.Key.Key_Space)
     assert person.window.view.step is StepId.RECOMMENDATION
 
 
-def test_names_in_an_explanation_are_words_and_never_markup(open_window: OpenWindow) -> None:
+def test_names_in_an_explanation_are_shown_as_plain_text(open_window: OpenWindow) -> None:
     person = open_window(fakes.services())
     person.session.open(sample.project("<b>Müller</b>"), None)
     person.wait()
     for figure in person.window.view.panel.figures.values():
         person.click(figure)
-        found = card(person)
-        assert found is not None
-        assert all(label.textFormat() is Qt.TextFormat.PlainText for label in found.findChildren(QLabel))
+        popup = visible_popup(person)
+        assert popup is not None
+        assert all(label.textFormat() is Qt.TextFormat.PlainText for label in popup.findChildren(QLabel))
         person.press("Esc")
     assert len(person.window.view.panel.findChildren(FigureButton)) == len(person.window.view.panel.figures)
 
 
 def test_the_ports_add_up_beside_a_sas_array_and_with_separate_networks(open_window: OpenWindow) -> None:
-    person = real(open_window, EXAMPLE.with_name("fleet.json"))
+    person = open_with_real_engine(open_window, EXAMPLE.with_name("fleet.json"))
     ports = person.window.view.panel.figures["ports"]
 
-    def shown() -> str:
+    def ports_text() -> str:
         return f"{ports.value.text()} | {ports.remark.text()}".replace("\u00a0", " ")
 
-    assert shown() == "3 | 2 × 10 G, 1 × 1 G, plus 2 × SAS"
+    assert ports_text() == "3 | 2 × 10 G, 1 × 1 G, plus 2 × SAS"
     for step in (StepId.STORAGE, StepId.BACKUP):
         person.go(step)
         boxes = person.window.findChildren(QCheckBox)
-        next(one for one in boxes if one.isVisible() and one.accessibleName().startswith("Separate")).click()
+        next(box for box in boxes if box.isVisible() and box.accessibleName().startswith("Separate")).click()
         person.wait()
-    assert shown() == "7 | 4 × 10 G, 3 × 1 G, plus 2 × SAS"
+    assert ports_text() == "7 | 4 × 10 G, 3 × 1 G, plus 2 × SAS"

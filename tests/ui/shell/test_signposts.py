@@ -1,4 +1,4 @@
-"""What stays in sight wherever one is: the price, what is on its way, and how it goes on from here."""
+"""Guidance that is visible on every page: the price, work in progress and the next step."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from wizard.ui.pages.recommendation import RecommendationPage
 OpenWindow = Callable[..., Person]
 
 
-def at_offer(open_window: OpenWindow) -> Person:
+def open_offer_page(open_window: OpenWindow) -> Person:
     person = open_window()
     person.window.resize(1400, 800)
     person.session.open(sample.project(), None)
@@ -37,8 +37,8 @@ def at_offer(open_window: OpenWindow) -> Person:
     return person
 
 
-def test_the_total_stays_in_sight_in_every_tab_of_the_offer(open_window: OpenWindow) -> None:
-    person = at_offer(open_window)
+def test_the_total_is_visible_on_every_offer_tab(open_window: OpenWindow) -> None:
+    person = open_offer_page(open_window)
     page = person.window.view.pages[StepId.OFFER]
     assert isinstance(page, OfferPage)
     for tab in page.tab_buttons.values():
@@ -49,34 +49,34 @@ def test_the_total_stays_in_sight_in_every_tab_of_the_offer(open_window: OpenWin
         assert not page.isAncestorOf(total), "it would scroll away"
 
 
-def test_one_price_is_in_sight_and_not_two(open_window: OpenWindow) -> None:
-    person = at_offer(open_window)
+def test_exactly_one_price_is_visible(open_window: OpenWindow) -> None:
+    person = open_offer_page(open_window)
     person.go(StepId.BACKUP)
     assert person.window.view.panel.isVisible()
-    assert not [one for one in person.window.findChildren(QLabel, "offer-total") if one.isVisible()]
+    assert not [label for label in person.window.findChildren(QLabel, "offer-total") if label.isVisible()]
     person.window.resize(1000, 700)
     person.rest()
     assert not person.window.view.panel.isVisible()
     assert "155,837.04" in person.found(QLabel, "offer-total").text()
 
 
-def test_who_waits_for_the_first_result_is_not_asked_for_guests(open_window: OpenWindow) -> None:
-    go_on = threading.Event()
+def test_no_prompt_for_guests_while_the_first_result_is_pending(open_window: OpenWindow) -> None:
+    release = threading.Event()
 
-    def slow(project: Project, on: date) -> Assessment:
-        go_on.wait(20)
+    def slow_size(project: Project, on: date) -> Assessment:
+        release.wait(20)
         return fakes.size(project, on)
 
-    person = open_window(fakes.services(slow))
+    person = open_window(fakes.services(slow_size))
     person.window.resize(1400, 800)
     person.session.open(sample.project(), None)
     for step in (StepId.WORKLOAD, StepId.RECOMMENDATION, StepId.OFFER):
         person.go(step)
-        words = person.words() + person.words(person.window.view.panel)
-        assert "Nothing" not in words, step
-        assert "nter VMs" not in words, step
-        assert step is StepId.WORKLOAD or "Calculating" in words, step
-    go_on.set()
+        text = person.words() + person.words(person.window.view.panel)
+        assert "Nothing" not in text, step
+        assert "nter VMs" not in text, step
+        assert step is StepId.WORKLOAD or "Calculating" in text, step
+    release.set()
     person.wait()
     assert "Calculating" not in person.words()
 
@@ -95,7 +95,7 @@ def test_the_plain_questions_end_with_two_ways_to_an_offer(open_window: OpenWind
     assert person.session.project.workload == sample.project().workload
 
 
-def test_a_tile_for_experts_leads_to_their_steps(open_window: OpenWindow) -> None:
+def test_an_expert_tile_switches_to_expert_mode(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.set_plain(plain=True)
     person.rest()
@@ -121,7 +121,7 @@ def test_one_click_adds_the_second_site(open_window: OpenWindow) -> None:
     assert person.session.project.sites == ()
 
 
-def test_an_inventory_on_the_start_page_leads_to_the_steps_for_experts(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_an_import_from_the_start_page_switches_to_expert_mode(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(importing=[tmp_path / "vinfo.xlsx"]))
     person.session.set_plain(plain=True)
     person.rest()
@@ -134,19 +134,21 @@ def test_an_inventory_on_the_start_page_leads_to_the_steps_for_experts(open_wind
     assert not person.session.plain
 
 
-def test_what_is_looked_for_pushes_nothing_down_when_it_comes(open_window: OpenWindow) -> None:
-    go_on = threading.Event()
+def test_arriving_variants_do_not_shift_the_layout(open_window: OpenWindow) -> None:
+    release = threading.Event()
 
-    def explore(project: Project, assessment: Assessment, tell: Callable[[], None] = lambda: None) -> Assessment:
-        tell()
-        go_on.wait(20)
-        own = summarise_design(assessment.best)
-        assert own is not None
+    def explore(project: Project, assessment: Assessment, on_progress: Callable[[], None] = lambda: None) -> Assessment:
+        on_progress()
+        release.wait(20)
+        summary = summarise_design(assessment.best)
+        assert summary is not None
         variants = tuple(
-            Variant(kind, Text("other"), (Text("a little"),), (), own, None, None, None, None)
+            Variant(kind, Text("other"), (Text("a little"),), (), summary, None, None, None, None)
             for kind in ("economy", "growth")
         )
-        return replace(assessment, exploration=Exploration(own, None, None, variants, None, (), Fraction(1, 10), ()))
+        return replace(
+            assessment, exploration=Exploration(summary, None, None, variants, None, (), Fraction(1, 10), ())
+        )
 
     person = open_window(replace(fakes.services(), explore=explore))
     person.window.resize(1400, 800)
@@ -158,34 +160,35 @@ def test_what_is_looked_for_pushes_nothing_down_when_it_comes(open_window: OpenW
     assert wait_while(lambda: page.session.explorer.trial_count == 0)
     person.rest()
     before = page.diagrams.mapTo(page.widget(), page.diagrams.rect().topLeft()).y()
-    go_on.set()
+    release.set()
     assert wait_while(lambda: page.session.explorer.running)
     person.rest()
     assert page.variants.growth.title.text() == page.variants.recommended.title.text()
     assert page.diagrams.mapTo(page.widget(), page.diagrams.rect().topLeft()).y() == before
 
 
-def test_where_nothing_fits_no_empty_chart_says_what_moves_the_price(open_window: OpenWindow) -> None:
+def test_the_sensitivity_chart_is_hidden_when_no_design_fits(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.wait()
     person.go(StepId.RECOMMENDATION)
     page = person.window.view.stack.currentWidget()
     assert isinstance(page, RecommendationPage)
-    nothing = Sensitivity("workload.groups.count", Text("Number of VMs"), None, None, None, None)
+    empty_sensitivity = Sensitivity("workload.groups.count", Text("Number of VMs"), None, None, None, None)
     assert person.session.assessment is not None
-    possible = summarise_design(person.session.assessment.best)
-    less = Relaxation("availability.ha", Text("no HA"), possible, None, None, None)
+    summary = summarise_design(person.session.assessment.best)
+    relaxation = Relaxation("availability.ha", Text("no HA"), summary, None, None, None)
     page.sensitivity_card.show_exploration(
-        Exploration(None, None, None, (), less, (less,), Fraction(1, 10), (nothing,)), Formatter(ENGLISH, "EUR")
+        Exploration(None, None, None, (), relaxation, (relaxation,), Fraction(1, 10), (empty_sensitivity,)),
+        Formatter(ENGLISH, "EUR"),
     )
     assert not page.sensitivity_card.isHidden()
     assert page.sensitivity_card.chart.isHidden()
-    words = [one.text() for one in page.sensitivity_card.findChildren(QLabel)]
-    assert "155,837.04\N{NO-BREAK SPACE}EUR" in words, "what it costs then, and not that there is no design"
+    texts = [label.text() for label in page.sensitivity_card.findChildren(QLabel)]
+    assert "155,837.04\N{NO-BREAK SPACE}EUR" in texts, "what it costs then, and not that there is no design"
 
 
-def test_who_has_one_machine_with_many_servers_knows_what_to_count(open_window: OpenWindow) -> None:
+def test_plain_mode_explains_how_to_count_virtual_servers(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.set_plain(plain=True)
     person.rest()

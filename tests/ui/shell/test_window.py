@@ -1,4 +1,4 @@
-"""The window as a person uses it, over services that answer at once."""
+"""The main window driven as a user would, with fake services that respond immediately."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def test_cells_are_typed_like_a_spreadsheet(open_window: OpenWindow) -> None:
     assert person.found(QLabel, "total-iops").text() == "–"
 
 
-def test_rows_are_pasted_repeated_and_deleted(open_window: OpenWindow) -> None:
+def test_rows_are_pasted_duplicated_and_deleted(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.WORKLOAD)
     QApplication.clipboard().setText("Name\tCount\tMemory\tKind\nweb\t10\t8 GiB\tVM\ndb\t2\tplenty\tcontainer\n")
@@ -74,7 +74,7 @@ def test_rows_are_pasted_repeated_and_deleted(open_window: OpenWindow) -> None:
     person.select_row("workload.groups", 0)
     QTest.keyClick(table.view, Qt.Key.Key_Delete)
     assert [group.name for group in person.session.project.workload.groups] == ["db", "web"]
-    # The text that could not be read moved up with its row.
+    # The invalid text moved up with its row.
     assert table.model.index(0, 3).data() == "plenty"
     person.cell("workload.groups", 0, 3, "64 GiB")
     assert person.session.project.workload.groups[0].memory == 64 * GIB
@@ -100,7 +100,7 @@ def test_invalid_text_is_kept_marked_and_not_lost(open_window: OpenWindow) -> No
     assert person.step(StepId.BUDGET).state == "done"
 
 
-def test_bounds_are_those_of_the_model(open_window: OpenWindow) -> None:
+def test_field_bounds_come_from_the_model(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.AVAILABILITY)
     person.fill("availability.node_failures", "17")
@@ -109,7 +109,7 @@ def test_bounds_are_those_of_the_model(open_window: OpenWindow) -> None:
     assert person.session.project.availability is not None
     assert person.session.project.availability.node_failures == 2
     person.fill("availability.node_failures", "")
-    # The last answer was taken back: it is as if nobody had asked.
+    # Clearing the last answer resets the whole section to unspecified.
     assert person.session.project.availability is None
 
 
@@ -127,7 +127,7 @@ def test_unknown_is_never_zero(open_window: OpenWindow) -> None:
     assert person.step(StepId.STORAGE).note == "Switch speed: unknown"
 
 
-def test_undo_and_redo_have_names_and_join_typing(open_window: OpenWindow) -> None:
+def test_undo_steps_are_named_and_merge_keystrokes(open_window: OpenWindow) -> None:
     person = open_window()
     undo = person.window.actions_["undo"]
     assert not undo.isEnabled()
@@ -147,29 +147,29 @@ def test_undo_and_redo_have_names_and_join_typing(open_window: OpenWindow) -> No
     assert person.line("customer.contact").text() == "Eva"
 
 
-def test_only_the_newest_answer_is_shown(open_window: OpenWindow) -> None:
-    gate, began, sized = threading.Event(), threading.Event(), []
+def test_only_the_latest_assessment_is_shown(open_window: OpenWindow) -> None:
+    gate, started, sized_titles = threading.Event(), threading.Event(), []
 
-    def slow(project: Project, on: date) -> Assessment:
-        sized.append(project.title)
+    def slow_size(project: Project, on: date) -> Assessment:
+        sized_titles.append(project.title)
         if project.title == "first":
-            began.set()
+            started.set()
             gate.wait(10)
-        made = fakes.size(project, on)
-        return replace(made, demand=replace(made.demand, guests=len(project.title)))
+        assessment = fakes.size(project, on)
+        return replace(assessment, demand=replace(assessment.demand, guests=len(project.title)))
 
-    person = open_window(fakes.services(slow))
-    group = sample.project().workload
-    person.session.open(Project(format="rackwright-project/1", title="first", workload=group), None)
-    person.qtbot.waitUntil(began.is_set)
-    seen: list[int] = []
-    person.session.assessed.connect(lambda: seen.append(person.session.assessment.demand.guests))
+    person = open_window(fakes.services(slow_size))
+    workload = sample.project().workload
+    person.session.open(Project(format="rackwright-project/1", title="first", workload=workload), None)
+    person.qtbot.waitUntil(started.is_set)
+    guest_counts: list[int] = []
+    person.session.assessed.connect(lambda: guest_counts.append(person.session.assessment.demand.guests))
     person.fill("title", "a longer title")
     gate.set()
     person.wait()
-    assert seen == [len("a longer title")]
-    assert sized[0] == "first"
-    assert sized[-1] == "a longer title"
+    assert guest_counts == [len("a longer title")]
+    assert sized_titles[0] == "first"
+    assert sized_titles[-1] == "a longer title"
 
 
 def test_steps_are_visited_in_any_order_by_mouse_and_keys(open_window: OpenWindow) -> None:
@@ -193,7 +193,7 @@ def test_steps_are_visited_in_any_order_by_mouse_and_keys(open_window: OpenWindo
     assert person.window.view.step is StepId.RECOMMENDATION
 
 
-def test_a_step_says_what_it_lacks(open_window: OpenWindow) -> None:
+def test_a_step_reports_its_missing_input(open_window: OpenWindow) -> None:
     person = open_window()
     assert person.step(StepId.WORKLOAD).state == "wrong"
     assert person.step(StepId.WORKLOAD).note == "VMs: none yet"
@@ -239,7 +239,7 @@ def test_sites_are_drawn_as_they_are_entered(open_window: OpenWindow) -> None:
     assert page.map.height() > 40
 
 
-def test_german_keeps_all_answers_and_reads_a_comma(open_window: OpenWindow) -> None:
+def test_switching_to_german_keeps_answers_and_parses_decimal_commas(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.go(StepId.BUDGET)
@@ -259,7 +259,7 @@ def test_german_keeps_all_answers_and_reads_a_comma(open_window: OpenWindow) -> 
     assert person.session.services.preferences.get("language") == "de"
 
 
-def test_an_import_and_the_export(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_an_inventory_is_imported_and_the_offer_exported(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(importing=[tmp_path / "rv.xlsx"], directory=tmp_path))
     person.fill("customer.name", "Muster")
     person.go(StepId.WORKLOAD)
@@ -282,30 +282,30 @@ def test_an_import_and_the_export(open_window: OpenWindow, tmp_path: Path) -> No
     assert person.answers.folders == [tmp_path]
 
 
-def test_recommendation_shows_why_and_why_not(open_window: OpenWindow) -> None:
+def test_recommendation_shows_calculations_and_excluded_topologies(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.go(StepId.RECOMMENDATION)
     person.wait()
-    words = person.words()
-    assert "Hyper-converged Ceph" in words
-    assert words.count("excluded") == 10
+    text = person.words()
+    assert "Hyper-converged Ceph" in text
+    assert text.count("excluded") == 10
     page = person.window.view.stack.currentWidget()
     page.calculations.setFocus()
     person.press("Down")
     assert "drives * drive_bytes" in page.formula.text()
-    show = person.found(QPushButton, "show-hci-ceph-mesh")
-    page.ensureWidgetVisible(show)
-    person.click(show)
+    show_button = person.found(QPushButton, "show-hci-ceph-mesh")
+    page.ensureWidgetVisible(show_button)
+    person.click(show_button)
     assert page.title.text() == "Hyper-converged Ceph, full mesh"
 
 
-def test_without_a_planned_failure_the_panel_shows_every_day(open_window: OpenWindow) -> None:
-    def single(project: Project, on: date) -> Assessment:
+def test_without_failure_tolerance_the_panel_shows_normal_operation(open_window: OpenWindow) -> None:
+    def size_without_failover(project: Project, on: date) -> Assessment:
         design = sample.design()
         return sample.assessment(replace(design, compute=replace(design.compute, failures_tolerated=0)))
 
-    person = open_window(fakes.services(single))
+    person = open_window(fakes.services(size_without_failover))
     person.session.open(sample.project(), None)
     person.wait()
     assert person.window.view.panel.figures["cores"].name.text() == "Cores"
@@ -313,7 +313,7 @@ def test_without_a_planned_failure_the_panel_shows_every_day(open_window: OpenWi
     assert person.figure("cores") == f"{compute.cores_needed} of {compute.cores_available}"
 
 
-def test_what_is_typed_while_a_page_is_made_is_typed_into_it(open_window: OpenWindow) -> None:
+def test_keys_typed_while_a_page_is_built_reach_that_page(open_window: OpenWindow) -> None:
     person = open_window()
     view = person.window.view
     QTest.keyClick(person.focus(), Qt.Key.Key_7, Qt.KeyboardModifier.ControlModifier)
@@ -322,7 +322,7 @@ def test_what_is_typed_while_a_page_is_made_is_typed_into_it(open_window: OpenWi
     QTest.keyClicks(person.focus(), "4200")
     QTest.keyClick(person.focus(), Qt.Key.Key_Tab)
     QTest.keyClicks(person.focus(), "CHF")
-    # Before that page is there, another one is called.
+    # Request another page before that one is built.
     view.go_to_step(StepId.CUSTOMER)
     QTest.keyClicks(person.focus(), "Offer")
     person.rest()
@@ -331,7 +331,7 @@ def test_what_is_typed_while_a_page_is_made_is_typed_into_it(open_window: OpenWi
     assert person.line("title").text() == "Offer"
 
 
-def test_a_click_between_two_turns_of_a_page_is_heard(open_window: OpenWindow) -> None:
+def test_a_click_while_a_page_is_built_is_handled(open_window: OpenWindow) -> None:
     person = open_window()
     view = person.window.view
     for step in (StepId.RECOMMENDATION, StepId.BACKUP, StepId.WORKLOAD):
@@ -341,13 +341,13 @@ def test_a_click_between_two_turns_of_a_page_is_heard(open_window: OpenWindow) -
     person.rest()
     assert view.step is StepId.WORKLOAD
     assert view.stack.currentWidget() is view.pages[StepId.WORKLOAD]
-    # What was not finished is not kept half made.
+    # A partly built page is discarded.
     assert StepId.RECOMMENDATION not in view.pages
     person.go(StepId.RECOMMENDATION)
     assert view.stack.currentWidget() is view.pages[StepId.RECOMMENDATION]
 
 
-def test_an_empty_result_leads_to_the_step_that_lacks_something(open_window: OpenWindow) -> None:
+def test_an_empty_result_links_to_the_incomplete_step(open_window: OpenWindow) -> None:
     person = open_window()
     for step in (StepId.RECOMMENDATION, StepId.OFFER):
         person.go(step)
@@ -359,4 +359,4 @@ def test_an_empty_result_leads_to_the_step_that_lacks_something(open_window: Ope
     person.click(person.table("workload.groups").add_button)
     person.wait()
     person.go(StepId.RECOMMENDATION)
-    assert not [each for each in person.window.findChildren(QPushButton, "to-missing") if each.isVisible()]
+    assert not [link for link in person.window.findChildren(QPushButton, "to-missing") if link.isVisible()]

@@ -1,4 +1,4 @@
-"""The window does what windows do: it fits the screen, keeps its place and the focus, and knows the usual keys."""
+"""Standard window behaviour: fitting the screen, keeping geometry and focus, and common shortcuts."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from wizard.ui.theme import ThemeMode, monochrome_icon
 OpenWindow = Callable[..., Person]
 
 
-class Screen:
+class FakeScreen:
     def __init__(self, width: int, height: int) -> None:
         self._area = QRect(0, 0, width, height)
 
@@ -31,10 +31,10 @@ class Screen:
 
 
 @pytest.mark.parametrize(("screen", "maximised"), [((1366, 768), True), ((1440, 900), True), ((1920, 1040), False)])
-def test_it_opens_inside_the_screen(
+def test_the_window_opens_inside_the_screen(
     open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch, screen: tuple[int, int], maximised: bool
 ) -> None:
-    monkeypatch.setattr(window_behaviour.QGuiApplication, "primaryScreen", lambda: Screen(*screen))
+    monkeypatch.setattr(window_behaviour.QGuiApplication, "primaryScreen", lambda: FakeScreen(*screen))
     window = open_window().window
     window.hide()
     window.behaviour.restore_geometry()
@@ -44,15 +44,15 @@ def test_it_opens_inside_the_screen(
     assert bool(window.windowState() & Qt.WindowState.WindowMaximized) is maximised
 
 
-def test_it_opens_as_it_was_closed(open_window: OpenWindow) -> None:
-    behind = fakes.services()
-    first = open_window(behind).window
+def test_the_window_restores_its_last_size(open_window: OpenWindow) -> None:
+    services = fakes.services()
+    first = open_window(services).window
     first.resize(900, 600)
     first.close()
-    second = open_window(behind).window
+    second = open_window(services).window
     second.behaviour.restore_geometry()
-    room = QGuiApplication.primaryScreen().availableGeometry()
-    assert second.width() == min(900, max(room.width(), second.minimumWidth()))
+    available = QGuiApplication.primaryScreen().availableGeometry()
+    assert second.width() == min(900, max(available.width(), second.minimumWidth()))
     assert second.width() != 1440
 
 
@@ -70,19 +70,21 @@ def test_the_focus_stays_after_an_export(open_window: OpenWindow, tmp_path: Path
     person.session.open(sample.project(), None)
     person.wait()
     button = next(
-        made for made in person.window.top_bar.findChildren(window_behaviour.QToolButton) if made.text() == "Export"
+        tool_button
+        for tool_button in person.window.top_bar.findChildren(window_behaviour.QToolButton)
+        if tool_button.text() == "Export"
     )
-    for at in (button, person.line("customer.name")):
-        at.setFocus()
+    for widget in (button, person.line("customer.name")):
+        widget.setFocus()
         person.press("Ctrl+E")
         person.wait()
-        person.qtbot.waitUntil(lambda at=at: person.window.focusWidget() is at)
+        person.qtbot.waitUntil(lambda widget=widget: person.window.focusWidget() is widget)
 
 
-def test_find_leads_from_place_to_place_and_escape_ends_it(open_window: OpenWindow) -> None:
+def test_find_reports_matches_and_escape_restores_the_focus(open_window: OpenWindow) -> None:
     person = open_window()
-    at = person.line("customer.name")
-    at.setFocus()
+    name_edit = person.line("customer.name")
+    name_edit.setFocus()
     person.press("Ctrl+F")
     bar = person.window.content._find_bar
     assert bar is not None
@@ -93,11 +95,11 @@ def test_find_leads_from_place_to_place_and_escape_ends_it(open_window: OpenWind
     assert bar.result_label.text() == "not found"
     QTest.keyClick(bar.search_field, Qt.Key.Key_Escape)
     assert not bar.isVisible()
-    assert person.window.focusWidget() is at
+    assert person.window.focusWidget() is name_edit
 
 
 def test_the_offer_is_printed(open_window: OpenWindow) -> None:
-    person = open_window(replace(fakes.services(), write_pdf=lambda *asked: b"%PDF-"))
+    person = open_window(replace(fakes.services(), write_pdf=lambda *args: b"%PDF-"))
     person.session.open(sample.project(), None)
     person.wait()
     person.press("Ctrl+P")
@@ -113,10 +115,10 @@ def test_full_screen_and_back(open_window: OpenWindow) -> None:
     assert not person.window.isFullScreen()
 
 
-def test_what_can_be_undone_looks_so_in_the_dark(open_window: OpenWindow) -> None:
+def test_enabled_and_disabled_icons_differ_in_both_themes(open_window: OpenWindow) -> None:
     person = open_window()
 
-    def strength(mode: QIcon.Mode) -> int:
+    def max_lightness(mode: QIcon.Mode) -> int:
         image = monochrome_icon("undo").pixmap(16, 16, mode).toImage()
         colours = [image.pixelColor(x, y) for x in range(16) for y in range(16)]
         return max((colour.lightness() for colour in colours if colour.alpha() > 200), default=0)
@@ -124,14 +126,14 @@ def test_what_can_be_undone_looks_so_in_the_dark(open_window: OpenWindow) -> Non
     theme = person.window._theme
     try:
         theme.set_mode(ThemeMode.DARK)
-        assert strength(QIcon.Mode.Normal) > strength(QIcon.Mode.Disabled) + 60
+        assert max_lightness(QIcon.Mode.Normal) > max_lightness(QIcon.Mode.Disabled) + 60
         theme.set_mode(ThemeMode.LIGHT)
-        assert strength(QIcon.Mode.Normal) < strength(QIcon.Mode.Disabled) - 60
+        assert max_lightness(QIcon.Mode.Normal) < max_lightness(QIcon.Mode.Disabled) - 60
     finally:
         theme.set_mode(ThemeMode.LIGHT)
 
 
-def test_the_language_stays_where_it_is(open_window: OpenWindow) -> None:
+def test_the_language_button_does_not_move(open_window: OpenWindow) -> None:
     person = open_window()
     before = person.window.top_bar.language_button.mapTo(
         person.window, person.window.top_bar.language_button.rect().center()
@@ -144,16 +146,18 @@ def test_the_language_stays_where_it_is(open_window: OpenWindow) -> None:
     assert button.mapTo(person.window, button.rect().center()) == before
 
 
-def test_an_offer_opens_for_who_makes_it(open_window: OpenWindow, tmp_path: Path) -> None:
-    asked, offered = tmp_path / "asked.json", tmp_path / "offered.json"
+def test_a_project_with_offer_terms_opens_in_expert_mode(open_window: OpenWindow, tmp_path: Path) -> None:
+    without_offer, with_offer = tmp_path / "asked.json", tmp_path / "offered.json"
     project = sample.project()
-    write_project(project.model_copy(update={"offer": type(project.offer)(), "revisions": (), "tender": ()}), asked)
+    write_project(
+        project.model_copy(update={"offer": type(project.offer)(), "revisions": (), "tender": ()}), without_offer
+    )
     terms = type(project.offer)(discount_percent=3)
-    write_project(project.model_copy(update={"offer": terms}), offered)
+    write_project(project.model_copy(update={"offer": terms}), with_offer)
     person = open_window()
     person.session.set_plain(plain=True)
     person.rest()
-    for path, plain in ((asked, True), (offered, False)):
+    for path, plain in ((without_offer, True), (with_offer, False)):
         person.window.files.load_project(path)
         person.wait()
         person.rest()

@@ -1,4 +1,4 @@
-"""How answers are typed and written, in both languages."""
+"""Parsing and formatting of user input in both languages."""
 
 from __future__ import annotations
 
@@ -28,8 +28,8 @@ from wizard.ui.text.parsers import (
 )
 
 GERMAN = language("de")
-ASKED = "could mean"
-"""Where a text has two meanings, the reader is asked."""
+AMBIGUOUS = "could mean"
+"""Part of the error message for input with two possible meanings."""
 TB = 10**12
 
 WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberCodec(whole=True), NumberCodec(), NumberCodec("%"), MoneyCodec(), SizeCodec()
@@ -39,7 +39,7 @@ WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberCodec(whole=True), NumberCodec(), Num
 @pytest.mark.parametrize(
     ("entry", "text", "value"),
     [
-        # thousands of money and counts, whichever mark they have
+        # thousands in amounts and counts, with any separator
         (MONEY, "30.000", 30_000),
         (MONEY, "30,000", 30_000),
         (MONEY, "1.200", 1_200),
@@ -71,15 +71,15 @@ WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberCodec(whole=True), NumberCodec(), Num
         (NumberCodec("vCPU", whole=True), "8 vCPU", 8),
         (NumberCodec("years", whole=True), "5 Jahre", 5),
         (NumberCodec("years", whole=True), "3 years", 3),
-        # fractions, whichever mark they have
+        # decimals, with either separator
         (NUMBER, "1,5", Fraction(3, 2)),
         (NUMBER, "1.5", Fraction(3, 2)),
         (NUMBER, "0,125", Fraction(1, 8)),
         (NUMBER, "1.234,5", Fraction(2469, 2)),
         (NUMBER, "1,234.5", Fraction(2469, 2)),
         (NUMBER, "-3", -3),
-        (NUMBER, "1.234", ASKED),
-        (NUMBER, "1,234", ASKED),
+        (NUMBER, "1.234", AMBIGUOUS),
+        (NUMBER, "1,234", AMBIGUOUS),
         (NUMBER, "1.2340", Fraction(617, 500)),
         (NUMBER, "1234", 1234),
         (SHARE, "10%", 10),
@@ -89,15 +89,15 @@ WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberCodec(whole=True), NumberCodec(), Num
         (NumberCodec("min"), "15 Minuten", 15),
         (NumberCodec("min"), "1 Tag", 1440),
         (NumberCodec("h"), "90 min", Fraction(3, 2)),
-        (NumberCodec("min"), "1.440", ASKED),
+        (NumberCodec("min"), "1.440", AMBIGUOUS),
         (NumberCodec("Gbit/s"), "10 GbE", 10),
         (NumberCodec("Mbit/s"), "1 Gbit/s", 1000),
         (DecimalCodec(), "0,2945", Decimal("0.2945")),
         (DecimalCodec(), "0.2945", Decimal("0.2945")),
         (DecimalCodec(), "1.125", Decimal("1.125")),
-        (DecimalCodec(large=True), "17.234", ASKED),
+        (DecimalCodec(large=True), "17.234", AMBIGUOUS),
         (DecimalCodec(large=True), "0,93451234", Decimal("0.93451234")),
-        # memory and disks of guests are counted in powers of two, whatever the letters say
+        # guest memory and disk sizes are binary, regardless of the unit's spelling
         (GUEST_SIZE_CODEC, "16", 16 * GIB),
         (GUEST_SIZE_CODEC, "16GB", 16 * GIB),
         (GUEST_SIZE_CODEC, "64G", 64 * GIB),
@@ -110,10 +110,10 @@ WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberCodec(whole=True), NumberCodec(), Num
         (GUEST_SIZE_CODEC, "2,000 GB", 2000 * GIB),
         (GUEST_SIZE_CODEC, "1.024", 1024 * GIB),
         (GUEST_SIZE_CODEC, "1 To", 1024 * GIB),
-        (GUEST_SIZE_CODEC, "1.234 TB", ASKED),
+        (GUEST_SIZE_CODEC, "1.234 TB", AMBIGUOUS),
         (GUEST_SIZE_CODEC, "30k", "not a valid size"),
         (GUEST_SIZE_CODEC, "16 apples", "not a valid size"),
-        # arrays and drives are sold in decimal units, and a number alone says nothing of them
+        # arrays and drives are sold in decimal units, and the unit is required
         (ARRAY, "40 TB", 40 * TB),
         (ARRAY, "3,84 TB", 3_840_000_000_000),
         (ARRAY, "40 TiB", 40 * 1024 * GIB),
@@ -123,9 +123,7 @@ WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberCodec(whole=True), NumberCodec(), Num
         (ARRAY, "GiB", "not a valid size"),
     ],
 )
-def test_that_both_languages_read_what_people_write(
-    entry: FieldCodec, text: str, value: object, words: Language
-) -> None:
+def test_common_notations_parse_in_both_languages(entry: FieldCodec, text: str, value: object, words: Language) -> None:
     if isinstance(value, str):
         with pytest.raises(InputFault, match=value):
             entry.parse(text, words)
@@ -133,7 +131,7 @@ def test_that_both_languages_read_what_people_write(
         assert entry.parse(text, words) == value
 
 
-def test_that_the_question_names_both_readings_in_a_form_that_is_read() -> None:
+def test_ambiguity_error_gives_both_values_in_parseable_form() -> None:
     with pytest.raises(InputFault, match=r"“1.234” could mean 1234 or 1,2340: enter one of them"):
         NUMBER.parse("1.234", GERMAN)
     with pytest.raises(InputFault, match=r"“1.500 TB” could mean 1500 TB or 1.5 TB"):
@@ -143,7 +141,7 @@ def test_that_the_question_names_both_readings_in_a_form_that_is_read() -> None:
 
 
 @pytest.mark.parametrize("text", ["a", "1..2", "1e5", "٣", "1.5.2", "0x10", "∞", "9" * 5000])
-def test_other_texts_are_refused(text: str) -> None:
+def test_invalid_numbers_are_rejected(text: str) -> None:
     with pytest.raises(InputFault):
         NUMBER.parse(text, ENGLISH)
 
@@ -157,7 +155,7 @@ def test_unknown_is_none_and_never_zero(entry: NumberCodec, text: str) -> None:
     assert entry.to_text(None, ENGLISH) == ""
 
 
-def test_codes_and_words_are_read() -> None:
+def test_codes_and_text_are_parsed() -> None:
     assert UpperCaseCodec().parse("at ", ENGLISH) == "AT"
     assert TextCodec(optional=True).parse(" ", ENGLISH) is None
 
@@ -165,30 +163,30 @@ def test_codes_and_words_are_read() -> None:
 @given(st.integers(min_value=1, max_value=2**62), st.sampled_from([ENGLISH, GERMAN]))
 @example(1_234 * 10**9, ENGLISH)
 @example(10**12, GERMAN)
-def test_sizes_are_written_exactly(size: int, words: Language) -> None:
-    for entry in (ARRAY, GUEST_SIZE_CODEC):
-        assert entry.parse(entry.to_text(size, words), words) == size
+def test_sizes_round_trip_exactly(size: int, words: Language) -> None:
+    for codec in (ARRAY, GUEST_SIZE_CODEC):
+        assert codec.parse(codec.to_text(size, words), words) == size
 
 
 @given(st.decimals(min_value=-(10**6), max_value=10**6, places=8), st.sampled_from([ENGLISH, GERMAN]))
 @example(Decimal("1.234"), ENGLISH)
-def test_numbers_are_written_exactly(number: Decimal, words: Language) -> None:
-    for entry in (NUMBER, SHARE, DecimalCodec(), DecimalCodec(large=True)):
-        assert entry.parse(format_exact_number(number, words), words) == number
+def test_numbers_round_trip_exactly(number: Decimal, words: Language) -> None:
+    for codec in (NUMBER, SHARE, DecimalCodec(), DecimalCodec(large=True)):
+        assert codec.parse(format_exact_number(number, words), words) == number
 
 
 @given(st.decimals(min_value=0, max_value=10**9, places=2), st.sampled_from([ENGLISH, GERMAN]))
-def test_money_is_written_exactly(amount: Decimal, words: Language) -> None:
+def test_money_round_trips_exactly(amount: Decimal, words: Language) -> None:
     assert MoneyCodec().parse(MoneyCodec().to_text(amount, words), words) == amount
 
 
-def test_sizes_read_well() -> None:
-    write = SizeCodec().to_text
+def test_sizes_are_formatted_in_readable_units() -> None:
+    to_text = SizeCodec().to_text
     assert GUEST_SIZE_CODEC.to_text(GUEST_SIZE_CODEC.parse("16GB", ENGLISH), GERMAN) == "16 GiB"
-    assert write(16 * GIB, ENGLISH) == "16 GiB"
-    assert write(1536 * GIB, GERMAN) == "1,5 TiB"
-    assert write(3_840_000_000_000, ENGLISH) == "3.84 TB"
-    assert write(1, ENGLISH) == "1 B"
+    assert to_text(16 * GIB, ENGLISH) == "16 GiB"
+    assert to_text(1536 * GIB, GERMAN) == "1,5 TiB"
+    assert to_text(3_840_000_000_000, ENGLISH) == "3.84 TB"
+    assert to_text(1, ENGLISH) == "1 B"
 
 
 @pytest.mark.parametrize(
@@ -204,16 +202,16 @@ def test_sizes_read_well() -> None:
         "Dec 31, 2026",
     ],
 )
-def test_days_are_read_in_any_usual_form(text: str) -> None:
+def test_dates_parse_in_common_formats(text: str) -> None:
     assert DateCodec().parse(text, ENGLISH) == date(2026, 12, 31)
 
 
 @pytest.mark.parametrize("text", ["soon", "2026-13-01", "31.02.2026", "1" * 10_000])
-def test_what_is_no_day_is_refused(text: str) -> None:
+def test_invalid_dates_are_rejected(text: str) -> None:
     with pytest.raises(InputFault, match="is not a valid date"):
         DateCodec().parse(text, ENGLISH)
 
 
-def test_an_amount_beyond_all_sense_is_refused() -> None:
+def test_excessive_amount_is_rejected() -> None:
     with pytest.raises(InputFault, match="too large"):
         MoneyCodec().parse("9" * 40, ENGLISH)

@@ -1,4 +1,4 @@
-"""Branding at the window: fields with their faults, templates with their line, the real pages beside them."""
+"""The branding tool: field validation, template errors with line numbers, and the live PDF preview."""
 
 from __future__ import annotations
 
@@ -43,42 +43,42 @@ def _short_debounce(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("wizard.ui.widgets.graphics.preview._DEBOUNCE_MS", 10)
 
 
-def tool(person: Person) -> BrandingTool:
+def open_branding_tool(person: Person) -> BrandingTool:
     return person.open_tool(BrandingTool, "Ctrl+Shift+B")
 
 
-def pages(made: BrandingTool) -> int:
-    return len([page for page in made.preview.findChildren(QLabel, "preview-page") if page.isVisible()])
+def preview_page_count(tool: BrandingTool) -> int:
+    return len([page for page in tool.preview.findChildren(QLabel, "preview-page") if page.isVisible()])
 
 
-def template(person: Person, made: BrandingTool, text: str) -> None:
-    made.texts.editor.setFocus()
+def type_template(person: Person, tool: BrandingTool, text: str) -> None:
+    tool.texts.editor.setFocus()
     person.press("Ctrl+A")
     person.press("Del")
     for line in text.split("\n"):
         person.write(line)
-        QTest.keyClick(made.texts.editor, Qt.Key.Key_Return)
-    person.settle(made)
+        QTest.keyClick(tool.texts.editor, Qt.Key.Key_Return)
+    person.settle(tool)
 
 
-def test_the_offer_is_seen_in_the_look_that_is_typed_and_kept(open_window: OpenWindow) -> None:
+def test_branding_is_previewed_saved_and_deactivated(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.wait()
-    made = tool(person)
-    person.qtbot.waitUntil(lambda: pages(made) > 3, timeout=30_000)
-    made.appearance.company.setFocus()
+    tool = open_branding_tool(person)
+    person.qtbot.waitUntil(lambda: preview_page_count(tool) > 3, timeout=30_000)
+    tool.appearance.company.setFocus()
     person.write("Muster & Söhne <GmbH> (invented)")
-    made.appearance.letterhead.setFocus()
+    tool.appearance.letterhead.setFocus()
     person.write("Street 1")
-    QTest.keyClick(made.appearance.letterhead, Qt.Key.Key_Return)
+    QTest.keyClick(tool.appearance.letterhead, Qt.Key.Key_Return)
     person.write("Town")
-    made.appearance.colours[0].line.setFocus()
+    tool.appearance.colours[0].line.setFocus()
     person.write("#7a1f5c")
-    person.settle(made)
-    assert made.problems == ()
-    person.click(made.use_button)
-    person.settle(made)
+    person.settle(tool)
+    assert tool.problems == ()
+    person.click(tool.use_button)
+    person.settle(tool)
     brand = configured_brand()
     assert brand is not None
     assert (brand.name, brand.accent) == ("Muster & Söhne <GmbH> (invented)", "#7A1F5C")
@@ -87,29 +87,29 @@ def test_the_offer_is_seen_in_the_look_that_is_typed_and_kept(open_window: OpenW
     person.press("Esc")
     assert person.window.tools.current is None
     assert person.answers.asked == 0
-    again = tool(person)
-    assert again.appearance.company.text() == brand.name
-    person.click(again.plain_button)
-    person.settle(again)
+    reopened = open_branding_tool(person)
+    assert reopened.appearance.company.text() == brand.name
+    person.click(reopened.plain_button)
+    person.settle(reopened)
     assert configured_brand() is None
     assert read_brand(BrandingService().default_path).accent == "#7A1F5C", "the files stay"
 
 
-def test_the_example_is_shown_where_there_is_no_offer(open_window: OpenWindow) -> None:
+def test_an_example_is_previewed_when_there_is_no_offer(open_window: OpenWindow) -> None:
     person = open_window()
-    made = tool(person)
-    person.qtbot.waitUntil(lambda: pages(made) > 3, timeout=60_000)
+    tool = open_branding_tool(person)
+    person.qtbot.waitUntil(lambda: preview_page_count(tool) > 3, timeout=60_000)
 
 
-def test_the_export_is_written_in_it(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_the_export_uses_the_saved_branding(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(app.build_services(), fakes.Answers(directory=tmp_path))
     person.session.open(read_project(Path("templates/examples/branch-shop.json")), None)
     person.wait()
-    made = tool(person)
-    person.click(made.example_button)
-    person.settle(made)
+    tool = open_branding_tool(person)
+    person.click(tool.example_button)
+    person.settle(tool)
     person.press("Ctrl+S")
-    person.settle(made)
+    person.settle(tool)
     person.press("Esc")
     person.window.activateWindow()
     person.qtbot.waitUntil(person.window.isActiveWindow)
@@ -121,150 +121,150 @@ def test_the_export_is_written_in_it(open_window: OpenWindow, tmp_path: Path) ->
     assert "Example Systems Ltd" in pdf_text(path.read_bytes())
 
 
-def test_a_fault_of_a_template_stands_at_its_line(open_window: OpenWindow) -> None:
+def test_a_template_error_is_shown_at_its_line(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
-    template(person, made, "Dear {{ contact }},\n\n{{ nobody }}")
-    assert "letter.en.txt:3: 'nobody' is undefined" in made.texts.error_label.text()
-    (mark,) = made.texts.editor.extraSelections()
-    assert mark.cursor.block().text() == "{{ nobody }}"  # type: ignore[attr-defined]
-    assert not made.use_button.isEnabled()
-    made.texts.language.setCurrentIndex(made.texts.language.findData("de"))
-    person.settle(made)
-    assert made.texts.editor.toPlainText() == ""
-    assert "letter.en.txt:3" in made.texts.other_errors_label.text(), "a fault of another text is not forgotten"
-    made.texts.language.setCurrentIndex(made.texts.language.findData("en"))
-    template(person, made, "{% for a in [1,2] %}x")
-    assert "letter.en.txt:" in made.texts.error_label.text()
-    template(person, made, "{{ ''.__class__.__mro__ }}")
-    assert "letter.en.txt:1" in made.texts.error_label.text()
-    template(person, made, "{{ 9**9**9**9 }}")
-    assert "not allowed" in made.texts.error_label.text()
-    template(person, made, "Dear {{ contact }}")
-    assert made.texts.error_label.text() == ""
-    assert made.use_button.isEnabled()
+    tool = open_branding_tool(person)
+    type_template(person, tool, "Dear {{ contact }},\n\n{{ nobody }}")
+    assert "letter.en.txt:3: 'nobody' is undefined" in tool.texts.error_label.text()
+    (highlight,) = tool.texts.editor.extraSelections()
+    assert highlight.cursor.block().text() == "{{ nobody }}"  # type: ignore[attr-defined]
+    assert not tool.use_button.isEnabled()
+    tool.texts.language.setCurrentIndex(tool.texts.language.findData("de"))
+    person.settle(tool)
+    assert tool.texts.editor.toPlainText() == ""
+    assert "letter.en.txt:3" in tool.texts.other_errors_label.text(), "a fault of another text is not forgotten"
+    tool.texts.language.setCurrentIndex(tool.texts.language.findData("en"))
+    type_template(person, tool, "{% for a in [1,2] %}x")
+    assert "letter.en.txt:" in tool.texts.error_label.text()
+    type_template(person, tool, "{{ ''.__class__.__mro__ }}")
+    assert "letter.en.txt:1" in tool.texts.error_label.text()
+    type_template(person, tool, "{{ 9**9**9**9 }}")
+    assert "not allowed" in tool.texts.error_label.text()
+    type_template(person, tool, "Dear {{ contact }}")
+    assert tool.texts.error_label.text() == ""
+    assert tool.use_button.isEnabled()
 
 
-def test_a_value_is_inserted_by_name(open_window: OpenWindow) -> None:
+def test_a_placeholder_is_inserted_by_name(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
-    made.texts.placeholder_combo.setCurrentIndex(made.texts.placeholder_combo.findData("total_net"))
+    tool = open_branding_tool(person)
+    tool.texts.placeholder_combo.setCurrentIndex(tool.texts.placeholder_combo.findData("total_net"))
     person.click(person.found(QPushButton, "insert-value"))
-    assert made.texts.editor.toPlainText() == "{{ total_net }}"
+    assert tool.texts.editor.toPlainText() == "{{ total_net }}"
     person.press("Ctrl+Z")
-    assert made.texts.editor.toPlainText() == ""
+    assert tool.texts.editor.toPlainText() == ""
     person.press("Ctrl+Y")
-    assert made.texts.editor.toPlainText() == "{{ total_net }}"
+    assert tool.texts.editor.toPlainText() == "{{ total_net }}"
 
 
 @pytest.mark.parametrize(
     ("colour", "said"),
     [("#FFDD00", "Too light"), ("#12345", "enter a colour such as"), ("red", "enter a colour such as")],
 )
-def test_a_colour_that_cannot_be_read_is_said(open_window: OpenWindow, colour: str, said: str) -> None:
+def test_an_invalid_or_too_light_colour_is_reported(open_window: OpenWindow, colour: str, said: str) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
-    field = made.appearance.colours[1]
+    tool = open_branding_tool(person)
+    field = tool.appearance.colours[1]
     field.line.setFocus()
     person.write(colour)
-    person.settle(made)
+    person.settle(tool)
     assert said in field.field.message
     assert field.line.property("invalid")
     assert field.line.text() == colour
-    assert not made.use_button.isEnabled()
+    assert not tool.use_button.isEnabled()
     person.press("Ctrl+A")
     person.press("Del")
-    person.settle(made)
+    person.settle(tool)
     assert "meets WCAG AA" in field.field.message
 
 
 def test_a_colour_is_picked(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(colouring="#102030", leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
+    tool = open_branding_tool(person)
     person.click(person.found(QPushButton, "pick-accent"))
-    assert made.editor.brand.accent == "#102030"
-    assert made.appearance.colours[0].line.text() == "#102030"
+    assert tool.editor.brand.accent == "#102030"
+    assert tool.appearance.colours[0].line.text() == "#102030"
 
 
-def test_names_and_letterheads_that_are_too_long_are_refused_and_stay(open_window: OpenWindow) -> None:
+def test_overlong_name_and_letterhead_are_rejected_but_not_cleared(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
-    made.appearance.company.setText("x" * 10_000)
-    made.appearance.company.textEdited.emit(made.appearance.company.text())
-    made.appearance.letterhead.setFocus()
+    tool = open_branding_tool(person)
+    tool.appearance.company.setText("x" * 10_000)
+    tool.appearance.company.textEdited.emit(tool.appearance.company.text())
+    tool.appearance.letterhead.setFocus()
     for _ in range(7):
         person.write("line")
-        QTest.keyClick(made.appearance.letterhead, Qt.Key.Key_Return)
-    person.settle(made)
-    assert "200" in made.appearance.company_field.message
-    assert "6" in made.appearance.letterhead_field.message
-    assert len(made.appearance.company.text()) == 10_000
-    assert not made.use_button.isEnabled()
+        QTest.keyClick(tool.appearance.letterhead, Qt.Key.Key_Return)
+    person.settle(tool)
+    assert "200" in tool.appearance.company_field.message
+    assert "6" in tool.appearance.letterhead_field.message
+    assert len(tool.appearance.company.text()) == 10_000
+    assert not tool.use_button.isEnabled()
 
 
-def test_logo_and_fonts_are_chosen_tried_and_removed(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_logo_and_fonts_are_chosen_validated_and_removed(open_window: OpenWindow, tmp_path: Path) -> None:
     content = io.BytesIO()
     Image.new("RGBA", (300, 80), (200, 30, 30, 128)).save(content, "PNG")
     logo, broken = tmp_path / "Logo <&>.png", tmp_path / "broken.png"
     logo.write_bytes(content.getvalue())
     broken.write_bytes(b"\x89PNG no picture")
     person = open_window(answers=fakes.Answers(picking=broken, leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
-    person.click(made.appearance.logo.choose_button)
-    person.settle(made)
-    assert "broken.png" in made.appearance.logo_error.text()
+    tool = open_branding_tool(person)
+    person.click(tool.appearance.logo.choose_button)
+    person.settle(tool)
+    assert "broken.png" in tool.appearance.logo_error.text()
     person.answers.picking = logo
-    person.click(made.appearance.logo.choose_button)
-    person.settle(made)
-    assert not made.appearance.logo_error.isVisible()
-    assert made.appearance.logo.picture.isVisible()
+    person.click(tool.appearance.logo.choose_button)
+    person.settle(tool)
+    assert not tool.appearance.logo_error.isVisible()
+    assert tool.appearance.logo.picture.isVisible()
     person.answers.picking = FONTS / "Inter-Bold.ttf"
-    person.click(made.appearance.regular.choose_button)
-    person.settle(made)
-    assert "choose both fonts" in made.appearance.fonts_error.text()
-    person.click(made.appearance.semibold.choose_button)
-    person.settle(made)
-    assert made.problems == ()
+    person.click(tool.appearance.regular.choose_button)
+    person.settle(tool)
+    assert "choose both fonts" in tool.appearance.fonts_error.text()
+    person.click(tool.appearance.semibold.choose_button)
+    person.settle(tool)
+    assert tool.problems == ()
     person.answers.picking = tmp_path / "gone.png"
-    person.click(made.appearance.logo.choose_button)
-    person.settle(made)
+    person.click(tool.appearance.logo.choose_button)
+    person.settle(tool)
     assert person.answers.shown_faults[-1][0] == "The file cannot be read."
-    assert made.editor.brand.logo is not None
-    person.click(made.appearance.logo.remove_button)
-    assert made.editor.brand.logo is None
+    assert tool.editor.brand.logo is not None
+    person.click(tool.appearance.logo.remove_button)
+    assert tool.editor.brand.logo is None
     person.press("Ctrl+Z")
-    assert made.editor.brand.logo is not None
+    assert tool.editor.brand.logo is not None
 
 
-def test_a_full_disk_keeps_everything(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_saving_to_a_full_disk_keeps_the_edits(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
-    made.appearance.company.setFocus()
+    tool = open_branding_tool(person)
+    tool.appearance.company.setFocus()
     person.write("Kept")
-    person.settle(made)
+    person.settle(tool)
 
-    def full(*_: object) -> None:
+    def raise_disk_full(*_: object) -> None:
         raise OSError(28, "No space left on device")
 
     with monkeypatch.context() as patch:
-        patch.setattr(files.os, "fsync", full)
+        patch.setattr(files.os, "fsync", raise_disk_full)
         person.press("Ctrl+S")
-        person.settle(made)
+        person.settle(tool)
     ((title, lines),) = person.answers.shown_faults
     assert title == "The branding cannot be saved."
     assert "No space left on device" in lines[0]
-    assert made.editor.dirty
-    assert made.appearance.company.text() == "Kept"
+    assert tool.editor.dirty
+    assert tool.appearance.company.text() == "Kept"
     assert configured_brand() is None
 
 
-def test_a_branding_in_use_that_is_gone_is_said(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_a_missing_active_branding_is_reported(open_window: OpenWindow, tmp_path: Path) -> None:
     BrandingService().activate_brand(tmp_path / "gone")
     person = open_window(answers=fakes.Answers(directory=tmp_path))
-    made = tool(person)
+    tool = open_branding_tool(person)
     assert person.answers.shown_faults[0][0] == "The current branding cannot be read."
-    person.click(made.open_button)
-    person.settle(made)
+    person.click(tool.open_button)
+    person.settle(tool)
     assert person.answers.shown_faults[1][0] == "The branding cannot be read."
     person.press("Esc")
     assert person.window.tools.current is None
@@ -273,10 +273,10 @@ def test_a_branding_in_use_that_is_gone_is_said(open_window: OpenWindow, tmp_pat
 @pytest.mark.parametrize("answer", list(UnsavedChoice))
 def test_closing_asks_about_changes(open_window: OpenWindow, answer: UnsavedChoice) -> None:
     person = open_window(answers=fakes.Answers(leaving=answer))
-    made = tool(person)
-    made.appearance.company.setFocus()
+    tool = open_branding_tool(person)
+    tool.appearance.company.setFocus()
     person.write("Example Ltd")
-    person.settle(made)
+    person.settle(tool)
     person.press("Esc")
     person.qtbot.waitUntil(lambda: (person.window.tools.current is None) is (answer is not UnsavedChoice.CANCEL))
     assert person.answers.asked == 1
@@ -284,40 +284,40 @@ def test_closing_asks_about_changes(open_window: OpenWindow, answer: UnsavedChoi
     person.answers.leaving = UnsavedChoice.DISCARD
 
 
-def test_f1_opens_its_page_of_the_guide(open_window: OpenWindow) -> None:
+def test_f1_opens_the_branding_page_of_the_guide(open_window: OpenWindow) -> None:
     from wizard.ui.help.guide import GuideDialog
 
     person = open_window()
-    made = tool(person)
+    tool = open_branding_tool(person)
     person.press("F1")
-    (guide,) = made.findChildren(GuideDialog)
+    (guide,) = tool.findChildren(GuideDialog)
     assert guide.page_list.currentItem().text() == "Branding"
     assert guide.isVisible()
     guide.close()
 
 
-def test_the_company_of_the_branding_is_not_asked_again() -> None:
-    behind = app.build_services()
-    session, offer = Session(behind), next(step for step in WIZARD_STEPS if step.id is StepId.OFFER)
+def test_the_branding_company_is_the_default_vendor() -> None:
+    services = app.build_services()
+    session, offer_step = Session(services), next(step for step in WIZARD_STEPS if step.id is StepId.OFFER)
 
-    def missing() -> list[str]:
-        return [problem.field for problem in step_status.step_problems(session, offer)]
+    def missing_fields() -> list[str]:
+        return [problem.field for problem in step_status.step_problems(session, offer_step)]
 
-    assert missing() == ["offer.vendor"]
-    behind.load_branding().save_brand(Brand(name="Systemhaus Beispiel GmbH"), None, activate=True)
-    assert (behind.vendor_details("en").vendor, missing()) == ("Systemhaus Beispiel GmbH", [])
+    assert missing_fields() == ["offer.vendor"]
+    services.load_branding().save_brand(Brand(name="Systemhaus Beispiel GmbH"), None, activate=True)
+    assert (services.vendor_details("en").vendor, missing_fields()) == ("Systemhaus Beispiel GmbH", [])
     project = read_project(EXAMPLE)
-    sized = behind.size(project, DAY)
-    assert behind.make_offer(project, sized, on=DAY, view="customer").vendor == "Systemhaus Beispiel GmbH"
-    own = validated_copy(project, offer=validated_copy(project.offer, vendor="Muster IT KG"))
-    assert behind.make_offer(own, sized, on=DAY, view="customer").vendor == "Muster IT KG"
-    behind.load_branding().activate_brand(None)
-    assert missing() == ["offer.vendor"]
+    assessment = services.size(project, DAY)
+    assert services.make_offer(project, assessment, on=DAY, view="customer").vendor == "Systemhaus Beispiel GmbH"
+    with_vendor = validated_copy(project, offer=validated_copy(project.offer, vendor="Muster IT KG"))
+    assert services.make_offer(with_vendor, assessment, on=DAY, view="customer").vendor == "Muster IT KG"
+    services.load_branding().activate_brand(None)
+    assert missing_fields() == ["offer.vendor"]
 
 
 def test_closing_right_after_an_edit_starts_no_further_job(open_window):
     person = open_window()
-    dialog = tool(person)
+    dialog = open_branding_tool(person)
     dialog.editor.changed.emit()
     dialog.shut_down()
     assert [timer for timer in dialog.findChildren(QTimer) if timer.isActive()] == []

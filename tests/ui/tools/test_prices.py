@@ -1,4 +1,4 @@
-"""Prices and parts at the window: a supplier's list is looked at before anything is kept, parts are edited in cells."""
+"""The prices and parts tool: previewing a supplier's price list before saving, and editing parts in cells."""
 
 from __future__ import annotations
 
@@ -35,8 +35,8 @@ from wizard.ui.widgets.base import ComboBox
 from wizard.ui.widgets.tables.table_view import CellPainter
 
 OpenWindow = Callable[..., Person]
-PART = "epyc-4245p"
-LIST = """Musterdistribution GmbH;;;;;;
+PART_ID = "epyc-4245p"
+PRICE_LIST_CSV = """Musterdistribution GmbH;;;;;;
 Artikelnummer;Bezeichnung;Listenpreis;Rabatt %;EK netto;Währung;gültig bis
 epyc-4245p;CPU;"1.234,50";20;;EUR;31.12.2026
 4711;Modul;"1.000,00";10;"850,00";EUR;31.12.2026
@@ -50,26 +50,26 @@ ssd-sata-ri-0.96tb;SSD;abc;;;EUR;31.12.2026
 @pytest.fixture
 def listing(tmp_path: Path) -> Path:
     path = tmp_path / "Preisliste Herbst <&>.csv"
-    path.write_bytes(LIST.encode("cp1252"))
+    path.write_bytes(PRICE_LIST_CSV.encode("cp1252"))
     return path
 
 
-def tool(person: Person) -> PricesTool:
+def open_prices_tool(person: Person) -> PricesTool:
     return person.open_tool(PricesTool, "Ctrl+Shift+P")
 
 
-def cell(person: Person, made: PricesTool, id: str, column: str, text: str) -> None:
+def edit_part_cell(person: Person, tool: PricesTool, id: str, column: str, text: str) -> None:
     """Type into a cell, as in a spreadsheet."""
-    view, model = made.parts.view, made.parts.model
+    view, model = tool.parts.view, tool.parts.model
     row = model.row_of(id)
     assert row is not None
-    index = model.index(row, [one.key for one in model.columns].index(column))
+    index = model.index(row, [spec.key for spec in model.columns].index(column))
     view.setFocus()
     view.setCurrentIndex(index)
     QTest.keyClick(view, Qt.Key.Key_F2)
     person.press("Ctrl+A")
     person.press("Del")
-    if len(text) > 1_000:  # nobody types that
+    if len(text) > 1_000:  # too long to type, so paste it
         QApplication.clipboard().setText(text)
         person.press("Ctrl+V")
     else:
@@ -77,84 +77,84 @@ def cell(person: Person, made: PricesTool, id: str, column: str, text: str) -> N
     person.press("Return")
 
 
-def shown(made: PricesTool, id: str, column: str) -> str:
-    model = made.parts.model
+def part_cell_text(tool: PricesTool, id: str, column: str) -> str:
+    model = tool.parts.model
     row = model.row_of(id)
     assert row is not None
-    return str(model.index(row, [one.key for one in model.columns].index(column)).data())
+    return str(model.index(row, [spec.key for spec in model.columns].index(column)).data())
 
 
-def rows(made: PricesTool) -> list[tuple[str, str]]:
-    model = made.price_list.report.table.model()
+def report_rows(tool: PricesTool) -> list[tuple[str, str]]:
+    model = tool.price_list.report.table.model()
     return [(model.index(row, 1).data(), model.index(row, 5).data()) for row in range(model.rowCount())]
 
 
-def mean(person: Person, heading: str, words: str) -> None:
-    """Choose what a column means with the arrow keys, past the meanings that other columns have."""
+def map_column(person: Person, heading: str, meaning: str) -> None:
+    """Choose a column's meaning with the arrow keys, passing over meanings assigned to other columns."""
     combo = person.found(ComboBox, f"meaning-{heading}")
-    go_to(combo, combo.findText(words))
+    move_to_index(combo, combo.findText(meaning))
 
 
-def choose(combo: ComboBox, data: object) -> None:
+def choose_by_data(combo: ComboBox, data: object) -> None:
     """Choose an entry with the keyboard."""
-    go_to(combo, combo.findData(data))
+    move_to_index(combo, combo.findData(data))
 
 
-def go_to(combo: ComboBox, index: int) -> None:
+def move_to_index(combo: ComboBox, index: int) -> None:
     combo.setFocus()
-    move = index - combo.currentIndex()
-    for _ in range(abs(move)):
-        QTest.keyClick(combo, Qt.Key.Key_Down if move > 0 else Qt.Key.Key_Up)
+    steps = index - combo.currentIndex()
+    for _ in range(abs(steps)):
+        QTest.keyClick(combo, Qt.Key.Key_Down if steps > 0 else Qt.Key.Key_Up)
     QApplication.processEvents()
 
 
 # --- a price list -----------------------------------------------------------------------------------------------------
 
 
-def test_a_list_is_shown_row_by_row_before_anything_is_kept(open_window: OpenWindow, listing: Path) -> None:
+def test_a_price_list_is_previewed_before_anything_is_saved(open_window: OpenWindow, listing: Path) -> None:
     person = open_window(answers=fakes.Answers(listing=listing))
-    made = tool(person)
+    tool = open_prices_tool(person)
     person.click(person.found(QPushButton, "tab-list"))
     person.click(person.found(QPushButton, "choose-list"))
-    person.settle(made)
+    person.settle(tool)
     assert person.found(ComboBox, "meaning-Artikelnummer").currentText() == "Part number"
-    assert f"its heading. {PART}, 4711" in person.found(ComboBox, "meaning-Artikelnummer").accessibleDescription()
-    assert rows(made) == [
-        (PART, "Imported"),
+    assert f"its heading. {PART_ID}, 4711" in person.found(ComboBox, "meaning-Artikelnummer").accessibleDescription()
+    assert report_rows(tool) == [
+        (PART_ID, "Imported"),
         ("4711", "Unknown part"),
         ("am5-1u", "Price missing"),
-        (PART, "Duplicate row"),
+        (PART_ID, "Duplicate row"),
         ("boot-m2-480gb", "Other currency"),
         ("ssd-sata-ri-0.96tb", "Unreadable"),
     ]
-    assert made.price_list.report.summary.text().startswith("1 of 6 rows imported, 1 price changes")
-    choose(made.price_list.report.kind_combo, "unknown-part")
-    assert rows(made) == [("4711", "Unknown part")]
-    choose(made.price_list.report.kind_combo, "")
-    made.price_list.report.search.setFocus()
+    assert tool.price_list.report.summary.text().startswith("1 of 6 rows imported, 1 price changes")
+    choose_by_data(tool.price_list.report.kind_combo, "unknown-part")
+    assert report_rows(tool) == [("4711", "Unknown part")]
+    choose_by_data(tool.price_list.report.kind_combo, "")
+    tool.price_list.report.search.setFocus()
     person.write("chf")
-    assert rows(made) == [("boot-m2-480gb", "Other currency")]
+    assert report_rows(tool) == [("boot-m2-480gb", "Other currency")]
     assert read_settings().catalogue is None
     assert read_settings().price_lists == ()
-    assert made.editor.catalogue == bundled_catalogue()
+    assert tool.editor.catalogue == bundled_catalogue()
 
 
-def test_these_prices_are_used_at_once_and_given_back(open_window: OpenWindow, listing: Path) -> None:
-    behind = app.build_services()
-    person = open_window(behind, fakes.Answers(listing=listing))
+def test_imported_prices_apply_immediately_and_can_be_reverted(open_window: OpenWindow, listing: Path) -> None:
+    services = app.build_services()
+    person = open_window(services, fakes.Answers(listing=listing))
     project = read_project(Path("templates/examples/branch-shop.json"))
     person.session.open(project, None)
     person.wait()
     assert person.session.assessment is not None
     assert person.session.assessment.catalogue_indicative
-    cheapest = {line.part for line in person.session.assessment.best.design.bill}  # type: ignore[union-attr]
-    cpu = next(iter(cheapest & {part.id for part in bundled_catalogue().cpus}))
+    billed_parts = {line.part for line in person.session.assessment.best.design.bill}  # type: ignore[union-attr]
+    cpu = next(iter(billed_parts & {part.id for part in bundled_catalogue().cpus}))
     listing.write_text(f"SKU;Netto\n{cpu};1,00\n", encoding="utf-8")
-    made = tool(person)
-    made.handle_files([listing])
-    person.settle(made)
+    tool = open_prices_tool(person)
+    tool.handle_files([listing])
+    person.settle(tool)
     person.click(person.found(QPushButton, "use-prices"))
-    person.settle(made)
+    person.settle(tool)
     person.wait()
     after = person.session.assessment
     assert after is not None
@@ -162,80 +162,80 @@ def test_these_prices_are_used_at_once_and_given_back(open_window: OpenWindow, l
     line = next(line for line in after.best.design.bill if line.part == cpu)  # type: ignore[union-attr]
     assert line.unit_net == Decimal("1.00")
     assert line.price_source == listing.name
-    own = CatalogueService().default_path
-    assert read_settings().catalogue == str(own)
-    assert read_catalogue(own).parts[cpu].price.net == Decimal("1.00")
+    catalogue_path = CatalogueService().default_path
+    assert read_settings().catalogue == str(catalogue_path)
+    assert read_catalogue(catalogue_path).parts[cpu].price.net == Decimal("1.00")
     assert read_settings().price_lists[0].columns == {"part": "SKU", "purchase": "Netto"}
     person.click(person.found(QPushButton, "use-bundled"))
-    person.settle(made)
+    person.settle(tool)
     person.wait()
     assert read_settings().catalogue is None
     assert person.session.assessment.catalogue_indicative  # type: ignore[union-attr]
-    assert own.exists()
+    assert catalogue_path.exists()
 
 
-def test_columns_aliases_and_terms_are_answered_and_remembered(open_window: OpenWindow, listing: Path) -> None:
+def test_column_mapping_aliases_and_markup_are_saved_and_reused(open_window: OpenWindow, listing: Path) -> None:
     person = open_window()
-    made = tool(person)
-    made.handle_files([listing])
-    person.settle(made)
-    form = made.price_list.form
-    mean(person, "Listenpreis", "Ignored")
-    person.settle(made)
-    assert (PART, "Price missing") in rows(made), "without the column of the list price there is no price"
-    mean(person, "Listenpreis", "List price")
+    tool = open_prices_tool(person)
+    tool.handle_files([listing])
+    person.settle(tool)
+    form = tool.price_list.form
+    map_column(person, "Listenpreis", "Ignored")
+    person.settle(tool)
+    assert (PART_ID, "Price missing") in report_rows(tool), "without the column of the list price there is no price"
+    map_column(person, "Listenpreis", "List price")
     assert "as you specified" in person.found(ComboBox, "meaning-Listenpreis").accessibleDescription()
     form.term_fields["markup_percent"].control.setFocus()
     person.write("12.5x")
     assert "not a number" in form.term_fields["markup_percent"].message
     person.press("Backspace")
-    person.settle(made)
-    report = made.price_list.report
+    person.settle(tool)
+    report = tool.price_list.report
     report.table.selectRow(1)
     report.part_combo.setCurrentIndex(report.part_combo.findData("ram-udimm-48"))
     person.click(report.assign_button)
-    person.settle(made)
-    assert ("4711", "Conflict") in rows(made)
-    person.click(made.price_list.use_button)
-    person.settle(made)
-    kept = read_catalogue(CatalogueService().default_path)
-    price = kept.parts["ram-udimm-48"].price
+    person.settle(tool)
+    assert ("4711", "Conflict") in report_rows(tool)
+    person.click(tool.price_list.use_button)
+    person.settle(tool)
+    catalogue = read_catalogue(CatalogueService().default_path)
+    price = catalogue.parts["ram-udimm-48"].price
     assert (price.list_net, price.purchase_net, price.net) == (Decimal("1000.00"), Decimal("850.00"), Decimal("956.25"))
     (mapping,) = read_settings().price_lists
     assert mapping.aliases == {"4711": "ram-udimm-48"}
     assert mapping.markup_percent == Decimal("12.5")
-    made.handle_files([listing])
-    person.settle(made)
-    assert ("4711", "Conflict") in rows(made), "the second list of this supplier needs no words"
+    tool.handle_files([listing])
+    person.settle(tool)
+    assert ("4711", "Conflict") in report_rows(tool), "the second list of this supplier needs no words"
     assert "same as last time" in person.found(ComboBox, "meaning-Listenpreis").accessibleDescription()
 
 
-def test_the_part_has_to_be_named_first(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_the_part_number_column_must_be_mapped_first(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "list.csv"
     path.write_text("Their,Much\nepyc-4245p,100\n", encoding="utf-8")
     person = open_window()
-    made = tool(person)
-    made.handle_files([path])
-    person.settle(made)
-    assert made.price_list.error_notice.isVisible()
-    assert not made.price_list.use_button.isEnabled()
-    mean(person, "Their", "Part number")
-    person.settle(made)
-    mean(person, "Much", "Selling price, net")
-    person.settle(made)
-    assert rows(made) == [(PART, "Imported")]
-    assert made.price_list.use_button.isEnabled()
+    tool = open_prices_tool(person)
+    tool.handle_files([path])
+    person.settle(tool)
+    assert tool.price_list.error_notice.isVisible()
+    assert not tool.price_list.use_button.isEnabled()
+    map_column(person, "Their", "Part number")
+    person.settle(tool)
+    map_column(person, "Much", "Selling price, net")
+    person.settle(tool)
+    assert report_rows(tool) == [(PART_ID, "Imported")]
+    assert tool.price_list.use_button.isEnabled()
 
 
 def test_a_dropped_list_is_read(open_window: OpenWindow, listing: Path) -> None:
     person = open_window()
-    made = tool(person)
+    tool = open_prices_tool(person)
     data = QMimeData()
     data.setUrls([QUrl.fromLocalFile(str(listing))])
-    buttons, keys = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
-    made.dropEvent(QDropEvent(QPoint(9, 9).toPointF(), Qt.DropAction.CopyAction, data, buttons, keys))
-    person.settle(made)
-    assert len(rows(made)) == 6
+    buttons, modifiers = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
+    tool.dropEvent(QDropEvent(QPoint(9, 9).toPointF(), Qt.DropAction.CopyAction, data, buttons, modifiers))
+    person.settle(tool)
+    assert len(report_rows(tool)) == 6
 
 
 @pytest.mark.parametrize(
@@ -247,35 +247,35 @@ def test_a_dropped_list_is_read(open_window: OpenWindow, listing: Path) -> None:
         ("noise.csv", bytes(range(256)) * 40, "noise.csv: "),
     ],
 )
-def test_a_hostile_file_gives_an_error_and_loses_nothing(
+def test_a_malformed_file_reports_an_error_and_keeps_the_preview(
     open_window: OpenWindow, listing: Path, tmp_path: Path, name: str, content: bytes, words: str
 ) -> None:
     person = open_window()
-    made = tool(person)
-    made.handle_files([listing])
-    person.settle(made)
-    before = rows(made)
+    tool = open_prices_tool(person)
+    tool.handle_files([listing])
+    person.settle(tool)
+    before = report_rows(tool)
     path = tmp_path / name
     path.write_bytes(content)
-    made.handle_files([path])
-    person.settle(made)
+    tool.handle_files([path])
+    person.settle(tool)
     ((title, lines),) = person.answers.shown_faults
     assert title == "The price list cannot be read."
     assert words in lines[0]
-    assert rows(made) == before
-    made.handle_files([tmp_path / "gone.csv"])
-    person.settle(made)
+    assert report_rows(tool) == before
+    tool.handle_files([tmp_path / "gone.csv"])
+    person.settle(tool)
     assert len(person.answers.shown_faults) == 2
 
 
-def test_the_reason_is_said_in_the_language_of_the_window(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_the_read_error_is_shown_in_the_ui_language(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "leer.csv"
     path.write_bytes(b"")
     i18n.set_language(language("de"))
     person = open_window()
-    made = tool(person)
-    made.handle_files([path])
-    person.settle(made)
+    tool = open_prices_tool(person)
+    tool.handle_files([path])
+    person.settle(tool)
     ((_, lines),) = person.answers.shown_faults
     assert lines == ("leer.csv: enthält keine Zeilen",)
 
@@ -283,53 +283,53 @@ def test_the_reason_is_said_in_the_language_of_the_window(open_window: OpenWindo
 def test_reading_can_be_cancelled_and_the_tool_closed_meanwhile(open_window: OpenWindow, listing: Path) -> None:
     gate = threading.Event()
 
-    class Slow(CatalogueService):
+    class SlowCatalogueService(CatalogueService):
         def open_list(self, path: Path) -> Any:
             gate.wait(10)
             return super().open_list(path)
 
-    person = open_window(replace(fakes.services(), prices=Slow()))
-    made = tool(person)
-    made.handle_files([listing])
-    person.qtbot.waitUntil(made.busy_bar.isVisible)
-    person.click(made.busy_bar.cancel_button)
-    assert not made.busy_bar.isVisible()
-    made.handle_files([listing])
+    person = open_window(replace(fakes.services(), prices=SlowCatalogueService()))
+    tool = open_prices_tool(person)
+    tool.handle_files([listing])
+    person.qtbot.waitUntil(tool.busy_bar.isVisible)
+    person.click(tool.busy_bar.cancel_button)
+    assert not tool.busy_bar.isVisible()
+    tool.handle_files([listing])
     person.press("Esc")
     assert person.window.tools.current is None
     gate.set()
-    again = tool(person)
-    again.show_page(1)
-    person.settle(again)
-    assert rows(again) == []
-    again.handle_files([listing])
-    person.settle(again)
-    assert len(rows(again)) == 6
+    reopened = open_prices_tool(person)
+    reopened.show_page(1)
+    person.settle(reopened)
+    assert report_rows(reopened) == []
+    reopened.handle_files([listing])
+    person.settle(reopened)
+    assert len(report_rows(reopened)) == 6
 
 
-def test_a_long_list_ends_where_its_reading_is_cancelled(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_cancelling_interrupts_the_import_of_a_long_list(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "long.csv"
     lines = "".join(f"x{n};{n},50\n" for n in range(60_000))
     path.write_text(f"SKU;Net price\n{lines}", encoding="utf-8")
-    begun, read = threading.Event(), threading.Event()
+    started, finished = threading.Event(), threading.Event()
 
-    class Telling(CatalogueService):
+    class SignallingCatalogueService(CatalogueService):
         def preview_import(self, opened: Any, mapping: Any, catalogue: Any, on: Any) -> Any:
-            begun.set()
-            made = super().preview_import(opened, mapping, catalogue, on)
-            read.set()
-            return made
+            started.set()
+            preview = super().preview_import(opened, mapping, catalogue, on)
+            finished.set()
+            return preview
 
-    person = open_window(replace(fakes.services(), prices=Telling()))
-    made = tool(person)
-    made.handle_files([path])
-    person.qtbot.waitUntil(begun.is_set, timeout=20_000)
-    person.click(made.busy_bar.cancel_button)
+    person = open_window(replace(fakes.services(), prices=SignallingCatalogueService()))
+    tool = open_prices_tool(person)
+    tool.handle_files([path])
+    person.qtbot.waitUntil(started.is_set, timeout=20_000)
+    person.click(tool.busy_bar.cancel_button)
     person.window.tools.shut_down()
-    assert not read.is_set()
+    assert not finished.is_set()
 
 
-def test_names_of_any_length_are_shown_as_they_are(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_very_long_names_do_not_widen_the_tool(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "list.xlsx"
     with xlsxwriter.Workbook(path) as book:
         sheet = book.add_worksheet()
@@ -337,61 +337,65 @@ def test_names_of_any_length_are_shown_as_they_are(open_window: OpenWindow, tmp_
         for row in range(1, 400):
             sheet.write_row(row, 0, ["<i>", f"{'n' * 10_000}{row}", "🚀" * 2_000, row])
     person = open_window()
-    made = tool(person)
-    made.handle_files([path])
-    person.settle(made)
-    assert len(rows(made)) == 399
-    assert made.width() <= person.window.width()
+    tool = open_prices_tool(person)
+    tool.handle_files([path])
+    person.settle(tool)
+    assert len(report_rows(tool)) == 399
+    assert tool.width() <= person.window.width()
 
 
 # --- parts ------------------------------------------------------------------------------------------------------------
 
 
-def test_a_part_is_found_edited_undone_and_kept(open_window: OpenWindow) -> None:
+def test_a_part_is_found_edited_undone_and_saved(open_window: OpenWindow) -> None:
     person = open_window()
-    made = tool(person)
-    made.parts.search.setFocus()
+    tool = open_prices_tool(person)
+    tool.parts.search.setFocus()
     person.write("4245p")
-    assert made.parts.model.rowCount() == 1
-    cell(person, made, PART, "list_net", "1,000.00")
-    cell(person, made, PART, "discount_percent", "20")
-    assert shown(made, PART, "purchase_net") == "800.00"
-    assert shown(made, PART, "source") == "entered manually"
-    assert shown(made, PART, "state") == ""
-    cell(person, made, PART, "net", "950")
+    assert tool.parts.model.rowCount() == 1
+    edit_part_cell(person, tool, PART_ID, "list_net", "1,000.00")
+    edit_part_cell(person, tool, PART_ID, "discount_percent", "20")
+    assert part_cell_text(tool, PART_ID, "purchase_net") == "800.00"
+    assert part_cell_text(tool, PART_ID, "source") == "entered manually"
+    assert part_cell_text(tool, PART_ID, "state") == ""
+    edit_part_cell(person, tool, PART_ID, "net", "950")
     person.press("Ctrl+Z")
-    assert shown(made, PART, "net") == i18n.current_language().money(bundled_catalogue().parts[PART].price.net)
+    assert part_cell_text(tool, PART_ID, "net") == i18n.current_language().money(
+        bundled_catalogue().parts[PART_ID].price.net
+    )
     person.press("Ctrl+Y")
-    assert shown(made, PART, "net") == "950.00"
-    cell(person, made, PART, "valid_until", "2027-03-31")
+    assert part_cell_text(tool, PART_ID, "net") == "950.00"
+    edit_part_cell(person, tool, PART_ID, "valid_until", "2027-03-31")
     assert person.found(QPushButton, "save-catalogue").isEnabled()
     person.press("Ctrl+S")
-    person.settle(made)
-    price = read_catalogue(CatalogueService().default_path).parts[PART].price
+    person.settle(tool)
+    price = read_catalogue(CatalogueService().default_path).parts[PART_ID].price
     assert (price.net, price.purchase_net, price.valid_until) == (Decimal(950), Decimal(800), date(2027, 3, 31))
-    assert not made.editor.dirty
-    assert "Now in use. The project is being recalculated." in person.words(made)
+    assert not tool.editor.dirty
+    assert "Now in use. The project is being recalculated." in person.words(tool)
     person.press("Esc")
     assert person.window.tools.current is None
     assert person.answers.asked == 0
 
 
-def test_a_change_draws_its_own_row_only(open_window: OpenWindow) -> None:
+def test_an_edit_repaints_only_its_own_row(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
-    drawn: list[tuple[int, int]] = []
-    model = made.parts.model
-    model.dataChanged.connect(lambda first, last, *_: drawn.append((first.row(), last.row())))
-    row = model.row_of(PART)
-    # The first change makes a catalogue of its own of the bundled one, whose other prices remember what they were.
+    tool = open_prices_tool(person)
+    changed_ranges: list[tuple[int, int]] = []
+    model = tool.parts.model
+    model.dataChanged.connect(lambda first, last, *_: changed_ranges.append((first.row(), last.row())))
+    row = model.row_of(PART_ID)
+    # The first edit turns the bundled catalogue into a custom one, whose other prices stay marked as indicative.
     for text in ("950", "abc", "960"):
-        cell(person, made, PART, "net", text)
-        assert shown(made, PART, "net") == {"950": "950.00", "960": "960.00"}.get(text, text)
+        edit_part_cell(person, tool, PART_ID, "net", text)
+        assert part_cell_text(tool, PART_ID, "net") == {"950": "950.00", "960": "960.00"}.get(text, text)
     for _ in range(2):
         person.press("Ctrl+Z")
-    assert shown(made, PART, "net") == i18n.current_language().money(bundled_catalogue().parts[PART].price.net)
-    assert len(drawn) >= 5
-    assert set(drawn) == {(row, row)}
+    assert part_cell_text(tool, PART_ID, "net") == i18n.current_language().money(
+        bundled_catalogue().parts[PART_ID].price.net
+    )
+    assert len(changed_ranges) >= 5
+    assert set(changed_ranges) == {(row, row)}
 
 
 @pytest.mark.parametrize(
@@ -408,62 +412,62 @@ def test_a_change_draws_its_own_row_only(open_window: OpenWindow) -> None:
         ("net", "5000000000", "too high for a price"),
     ],
 )
-def test_a_refused_value_stays_in_its_cell_with_the_reason(
+def test_a_rejected_value_stays_in_its_cell_with_the_reason(
     open_window: OpenWindow, column: str, text: str, reason: str
 ) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
-    before = made.editor.catalogue
-    cell(person, made, PART, column, text)
-    assert shown(made, PART, column) == text
-    assert reason in made.parts.messages.text()
-    model = made.parts.model
-    index = model.index(model.row_of(PART) or 0, [one.key for one in model.columns].index(column))
+    tool = open_prices_tool(person)
+    before = tool.editor.catalogue
+    edit_part_cell(person, tool, PART_ID, column, text)
+    assert part_cell_text(tool, PART_ID, column) == text
+    assert reason in tool.parts.messages.text()
+    model = tool.parts.model
+    index = model.index(model.row_of(PART_ID) or 0, [spec.key for spec in model.columns].index(column))
     assert reason in str(index.data(Qt.ItemDataRole.AccessibleDescriptionRole))
-    assert made.editor.catalogue == before
+    assert tool.editor.catalogue == before
     person.press("Ctrl+Z")
-    assert not made.parts.messages.isVisible()
-    assert shown(made, PART, column) != text
+    assert not tool.parts.messages.isVisible()
+    assert part_cell_text(tool, PART_ID, column) != text
 
 
 def test_a_copy_is_added_renamed_and_removed(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
-    made.parts.show_part(PART)
-    assert not made.parts.remove_button.isEnabled(), "what travels with the program is not removed"
-    person.click(made.parts.copy_button)
-    new = f"{PART}-own"
-    assert shown(made, new, "state").startswith("custom part")
-    cell(person, made, new, "name", "x" * 10_000)
-    assert shown(made, new, "name") == "x" * 10_000
-    made.parts.show_part(new)
-    person.click(made.parts.remove_button)
-    assert made.parts.model.row_of(new) is None
-    assert made.editor.catalogue.parts.keys() == bundled_catalogue().parts.keys()
+    tool = open_prices_tool(person)
+    tool.parts.show_part(PART_ID)
+    assert not tool.parts.remove_button.isEnabled(), "what travels with the program is not removed"
+    person.click(tool.parts.copy_button)
+    copy_id = f"{PART_ID}-own"
+    assert part_cell_text(tool, copy_id, "state").startswith("custom part")
+    edit_part_cell(person, tool, copy_id, "name", "x" * 10_000)
+    assert part_cell_text(tool, copy_id, "name") == "x" * 10_000
+    tool.parts.show_part(copy_id)
+    person.click(tool.parts.remove_button)
+    assert tool.parts.model.row_of(copy_id) is None
+    assert tool.editor.catalogue.parts.keys() == bundled_catalogue().parts.keys()
 
 
-def test_a_part_is_taken_off_the_list_by_keyboard(open_window: OpenWindow) -> None:
+def test_a_part_is_marked_unavailable_by_keyboard(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
-    view, model = made.parts.view, made.parts.model
-    column = [one.key for one in model.columns].index("available")
+    tool = open_prices_tool(person)
+    view, model = tool.parts.view, tool.parts.model
+    column = [spec.key for spec in model.columns].index("available")
     view.setFocus()
-    view.setCurrentIndex(model.index(model.row_of(PART) or 0, column))
+    view.setCurrentIndex(model.index(model.row_of(PART_ID) or 0, column))
     QTest.keyClick(view, Qt.Key.Key_F2)
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Down)
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Return)
     QApplication.processEvents()
-    assert not made.editor.catalogue.parts[PART].available
-    assert "not available" in shown(made, PART, "state")
-    made.parts.filter_combo.setCurrentIndex(made.parts.filter_combo.findText("not available"))
-    assert made.parts.model.rowCount() == 1
+    assert not tool.editor.catalogue.parts[PART_ID].available
+    assert "not available" in part_cell_text(tool, PART_ID, "state")
+    tool.parts.filter_combo.setCurrentIndex(tool.parts.filter_combo.findText("not available"))
+    assert tool.parts.model.rowCount() == 1
 
 
 @pytest.mark.parametrize("answer", list(UnsavedChoice))
 def test_closing_asks_about_changes(open_window: OpenWindow, answer: UnsavedChoice) -> None:
     person = open_window(answers=fakes.Answers(leaving=answer))
-    made = tool(person)
-    cell(person, made, PART, "net", "950")
+    tool = open_prices_tool(person)
+    edit_part_cell(person, tool, PART_ID, "net", "950")
     person.press("Esc")
     person.qtbot.waitUntil(lambda: (person.window.tools.current is None) is (answer is not UnsavedChoice.CANCEL))
     assert person.answers.asked == 1
@@ -472,58 +476,58 @@ def test_closing_asks_about_changes(open_window: OpenWindow, answer: UnsavedChoi
     person.answers.leaving = UnsavedChoice.DISCARD
 
 
-def test_a_full_disk_keeps_everything(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_saving_to_a_full_disk_keeps_the_edits(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
-    made = tool(person)
-    cell(person, made, PART, "net", "950")
+    tool = open_prices_tool(person)
+    edit_part_cell(person, tool, PART_ID, "net", "950")
 
-    def full(*_: object) -> None:
+    def raise_disk_full(*_: object) -> None:
         raise OSError(28, "No space left on device")
 
     with monkeypatch.context() as patch:
-        patch.setattr(files.os, "fsync", full)
+        patch.setattr(files.os, "fsync", raise_disk_full)
         person.press("Ctrl+S")
-        person.settle(made)
+        person.settle(tool)
     ((title, lines),) = person.answers.shown_faults
     assert title == "The catalogue cannot be saved."
     assert "No space left on device" in lines[0]
-    assert shown(made, PART, "net") == "950.00"
-    assert made.editor.dirty
+    assert part_cell_text(tool, PART_ID, "net") == "950.00"
+    assert tool.editor.dirty
     assert read_settings().catalogue is None
 
 
-def test_a_broken_catalogue_of_ones_own_is_said(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_a_corrupt_custom_catalogue_is_reported(open_window: OpenWindow, tmp_path: Path) -> None:
     broken = tmp_path / "own.json"
     broken.write_text("{", encoding="utf-8")
     person = open_window(answers=fakes.Answers(opening=broken))
-    made = tool(person)
-    person.click(made.open_button)
-    person.settle(made)
+    tool = open_prices_tool(person)
+    person.click(tool.open_button)
+    person.settle(tool)
     ((title, _),) = person.answers.shown_faults
     assert title == "The catalogue cannot be read."
-    assert made.editor.catalogue == bundled_catalogue()
+    assert tool.editor.catalogue == bundled_catalogue()
 
 
-def test_the_pins_know_a_part_that_was_added(open_window: OpenWindow) -> None:
+def test_an_added_part_is_offered_for_pinning(open_window: OpenWindow) -> None:
     person = open_window(app.build_services())
     person.session.open(sample.project(), None)
     person.wait()
     person.go(StepId.RECOMMENDATION)
-    made = tool(person)
-    made.parts.show_part(PART)
-    person.click(made.parts.copy_button)
+    tool = open_prices_tool(person)
+    tool.parts.show_part(PART_ID)
+    person.click(tool.parts.copy_button)
     person.press("Ctrl+S")
-    person.settle(made)
+    person.settle(tool)
     person.press("Esc")
     person.wait()
     parts = person.session.services.offered_parts(person.session.project, "cpu")
     assert any("(copy)" in part.name for part in parts)
 
 
-def test_the_name_of_a_part_is_read_whole(open_window: OpenWindow) -> None:
-    view = tool(open_window()).parts.view
+def test_a_long_part_name_is_not_elided(open_window: OpenWindow) -> None:
+    view = open_prices_tool(open_window()).parts.view
     painter, model = view.itemDelegate(), view.model()
     assert isinstance(painter, CellPainter)
     name = "RI SATA 3.84TB (PM893/5400 PRO class)"
-    (found,) = model.match(model.index(0, 1), Qt.ItemDataRole.DisplayRole, name, 1, Qt.MatchFlag.MatchContains)
-    assert painter.shaped_text(found.data(), view.columnWidth(1), numeric=False).text() == found.data()
+    (index,) = model.match(model.index(0, 1), Qt.ItemDataRole.DisplayRole, name, 1, Qt.MatchFlag.MatchContains)
+    assert painter.shaped_text(index.data(), view.columnWidth(1), numeric=False).text() == index.data()

@@ -1,4 +1,4 @@
-"""A tool while it is made: what is typed, dropped or called off before its parts are there."""
+"""Typing, dropping files and cancelling while a tool is still being built."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from PySide6.QtWidgets import QApplication, QPushButton
 
 from tests.ui import fakes
 from tests.ui.at_offer import EXAMPLE
-from tests.ui.person import Person, in_turns
-from tests.ui.tool_scenes import LIST, REQUIREMENTS
+from tests.ui.person import Person, has_pending_steps
+from tests.ui.tool_scenes import PRICE_LIST_CSV, REQUIREMENTS_CSV
 from wizard.app import build_services
 from wizard.persistence.projects import read_project
 from wizard.ui.files.dialogs import UnsavedChoice
@@ -26,11 +26,11 @@ from wizard.ui.tools.tender import TenderTool
 from wizard.ui.tools.tool import ToolDialog
 
 OpenWindow = Callable[..., Person]
-KEYS = {"P": "Prices and parts", "B": "Branding", "T": "Tender"}
+TITLES_BY_SHORTCUT = {"P": "Prices and parts", "B": "Branding", "T": "Tender"}
 
 
-def being_made(person: Person, letter: str) -> ToolDialog:
-    """Open a tool by its keys, and wait for no more than that it has the keyboard."""
+def start_opening_tool(person: Person, letter: str) -> ToolDialog:
+    """Open a tool by its shortcut and wait only until it has the keyboard focus."""
     person.window.activateWindow()
     person.qtbot.waitUntil(person.window.isActiveWindow)
     person.window.setFocus()
@@ -43,21 +43,21 @@ def being_made(person: Person, letter: str) -> ToolDialog:
     return tool
 
 
-def rested(person: Person, tool: ToolDialog) -> None:
+def wait_until_idle(person: Person, tool: ToolDialog) -> None:
     person.qtbot.waitUntil(lambda: not tool.busy and not tool.waiting, timeout=60_000)
     person.rest()
 
 
-def drop(tool: ToolDialog, path: Path) -> None:
+def drop_file(tool: ToolDialog, path: Path) -> None:
     data = QMimeData()
     data.setUrls([QUrl.fromLocalFile(str(path))])
-    buttons, keys = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
-    tool.dropEvent(QDropEvent(QPoint(9, 9).toPointF(), Qt.DropAction.CopyAction, data, buttons, keys))
+    buttons, modifiers = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
+    tool.dropEvent(QDropEvent(QPoint(9, 9).toPointF(), Qt.DropAction.CopyAction, data, buttons, modifiers))
 
 
-def test_what_is_typed_while_a_tool_is_made_is_typed_into_its_first_field(open_window: OpenWindow) -> None:
+def test_keys_typed_while_a_tool_is_built_reach_its_first_field(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
-    prices = cast("PricesTool", being_made(person, "P"))
+    prices = cast("PricesTool", start_opening_tool(person, "P"))
     QTest.keyClicks(person.focus(), "4245")
     for _ in range(3):
         assert not prices.is_ready
@@ -67,25 +67,25 @@ def test_what_is_typed_while_a_tool_is_made_is_typed_into_its_first_field(open_w
     QTest.keyClicks(person.focus(), "px")
     QTest.keyClick(person.focus(), Qt.Key.Key_Backspace)
     QTest.keyClick(person.focus(), Qt.Key.Key_Tab)
-    rested(person, prices)
+    wait_until_idle(person, prices)
     assert prices.parts.search.text() == "4245p"
     assert prices.parts.model.rowCount() == 1
     assert person.focus() is prices.parts.filter_combo, "Tab leads on from the field"
     person.press("Esc")
-    branding = cast("BrandingTool", being_made(person, "B"))
+    branding = cast("BrandingTool", start_opening_tool(person, "B"))
     QTest.keyClicks(person.focus(), "Example")
     QTest.keyClick(person.focus(), Qt.Key.Key_Z, Qt.KeyboardModifier.ControlModifier)
     QTest.keyClicks(person.focus(), "Ltd")
-    rested(person, branding)
+    wait_until_idle(person, branding)
     assert branding.editor.brand.name == "Ltd", "undo comes in its order"
     assert person.focus() is branding.appearance.company
 
 
-@pytest.mark.parametrize("letter", KEYS)
+@pytest.mark.parametrize("letter", TITLES_BY_SHORTCUT)
 @pytest.mark.parametrize("turns", [0, 1, 3, 6])
-def test_escape_closes_a_tool_that_is_being_made(open_window: OpenWindow, letter: str, turns: int) -> None:
+def test_escape_closes_a_tool_that_is_being_built(open_window: OpenWindow, letter: str, turns: int) -> None:
     person = open_window()
-    tool = being_made(person, letter)
+    tool = start_opening_tool(person, letter)
     for _ in range(turns):
         QApplication.processEvents()
     QTest.keyClick(person.focus(), Qt.Key.Key_Escape)
@@ -93,46 +93,46 @@ def test_escape_closes_a_tool_that_is_being_made(open_window: OpenWindow, letter
     assert not tool.isVisible()
     assert person.answers.asked == 0
     person.wait()
-    again = being_made(person, letter)
-    rested(person, again)
-    assert again.is_ready
+    reopened = start_opening_tool(person, letter)
+    wait_until_idle(person, reopened)
+    assert reopened.is_ready
     person.press("Esc")
     assert person.window.tools.current is None
     assert not person.answers.reports
 
 
-@pytest.mark.parametrize("letter", KEYS)
-def test_the_window_closes_while_a_tool_is_made(open_window: OpenWindow, letter: str) -> None:
+@pytest.mark.parametrize("letter", TITLES_BY_SHORTCUT)
+def test_the_window_closes_while_a_tool_is_being_built(open_window: OpenWindow, letter: str) -> None:
     person = open_window()
-    tool = being_made(person, letter)
+    tool = start_opening_tool(person, letter)
     QApplication.processEvents()
     person.window.close()
-    assert not in_turns(person.window)
+    assert not has_pending_steps(person.window)
     assert not tool.is_ready
     QApplication.processEvents()
     assert not person.answers.reports
 
 
-@pytest.mark.parametrize(("letter", "title"), KEYS.items())
-def test_a_screen_reader_hears_the_title_first_and_then_the_control_that_the_work_begins_with(
+@pytest.mark.parametrize(("letter", "title"), TITLES_BY_SHORTCUT.items())
+def test_a_screen_reader_gets_the_title_then_the_initial_control(
     open_window: OpenWindow, letter: str, title: str
 ) -> None:
     person = open_window()
-    tool = being_made(person, letter)
+    tool = start_opening_tool(person, letter)
     assert tool.windowTitle() == tool.accessibleName() == title
-    heard = QAccessible.queryAccessibleInterface(person.focus())
-    assert heard.text(QAccessible.Text.Name) == title
-    rested(person, tool)
+    accessible = QAccessible.queryAccessibleInterface(person.focus())
+    assert accessible.text(QAccessible.Text.Name) == title
+    wait_until_idle(person, tool)
     assert person.focus() is tool.initial_focus
     assert tool.initial_focus.isVisible()
 
 
-def test_a_list_that_is_dropped_on_prices_while_they_are_made_is_read(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_a_list_dropped_while_the_prices_tool_is_built_is_read(open_window: OpenWindow, tmp_path: Path) -> None:
     person, path = open_window(), tmp_path / "list.csv"
-    path.write_text(LIST, encoding="utf-8")
-    tool = cast("PricesTool", being_made(person, "P"))
-    drop(tool, path)
-    rested(person, tool)
+    path.write_text(PRICE_LIST_CSV, encoding="utf-8")
+    tool = cast("PricesTool", start_opening_tool(person, "P"))
+    drop_file(tool, path)
+    wait_until_idle(person, tool)
     assert tool.price_list.isVisible()
     assert tool.price_list.report.table.model().rowCount() == 8
     tool.handle_files([path])
@@ -141,31 +141,31 @@ def test_a_list_that_is_dropped_on_prices_while_they_are_made_is_read(open_windo
     assert person.window.tools.current is None
 
 
-def test_a_list_that_is_dropped_on_a_tender_while_it_is_made_is_read(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_a_list_dropped_while_the_tender_tool_is_built_is_read(open_window: OpenWindow, tmp_path: Path) -> None:
     person, path = open_window(build_services()), tmp_path / "criteria.csv"
     person.session.open(read_project(EXAMPLE), None)
     person.wait()
-    path.write_text(REQUIREMENTS, encoding="utf-8")
-    tool = cast("TenderTool", being_made(person, "T"))
-    drop(tool, path)
+    path.write_text(REQUIREMENTS_CSV, encoding="utf-8")
+    tool = cast("TenderTool", start_opening_tool(person, "T"))
+    drop_file(tool, path)
     person.qtbot.waitUntil(lambda: tool.opened_list is not None, timeout=20_000)
     person.rest()
     assert tool.model.rowCount() == 5
     tool.cancel()
 
 
-def test_the_page_of_a_price_list_is_given_up_for_the_parts(open_window: OpenWindow) -> None:
+def test_searching_parts_cancels_building_the_price_list_page(open_window: OpenWindow) -> None:
     person = open_window()
-    tool = cast("PricesTool", being_made(person, "P"))
-    rested(person, tool)
+    tool = cast("PricesTool", start_opening_tool(person, "P"))
+    wait_until_idle(person, tool)
     QTest.mouseClick(person.found(QPushButton, "tab-list"), Qt.MouseButton.LeftButton)
     QApplication.processEvents()
     assert tool.parts.isVisible(), "it stays until the other one is made"
     QTest.keyClick(person.focus(), Qt.Key.Key_F, Qt.KeyboardModifier.ControlModifier)
-    rested(person, tool)
+    wait_until_idle(person, tool)
     assert tool.pages.currentWidget() is tool.parts
     assert person.focus() is tool.parts.search
     assert not [page for page in tool.findChildren(PriceListPage) if page.isVisible()]
     person.click(person.found(QPushButton, "tab-list"))
-    rested(person, tool)
+    wait_until_idle(person, tool)
     assert tool.price_list.invitation.isVisible()

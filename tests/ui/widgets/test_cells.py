@@ -1,4 +1,4 @@
-"""Keys, clicks and the wheel at tables: what is typed lands in the cell that has the focus, and stays there."""
+"""Keyboard, mouse and wheel input in tables: typed text reaches the focused cell and is kept."""
 
 from __future__ import annotations
 
@@ -27,67 +27,67 @@ from wizard.ui.widgets.tables.editable_records import EditableRecordsView
 from wizard.ui.widgets.tables.records import RecordsTable
 
 OpenWindow = Callable[..., Person]
-GUESTS = "workload.groups"
-_NONE, _LEFT = Qt.KeyboardModifier.NoModifier, Qt.MouseButton.LeftButton
-VCPU = 2
+GROUPS_PATH = "workload.groups"
+_NO_MODIFIER, _LEFT_BUTTON = Qt.KeyboardModifier.NoModifier, Qt.MouseButton.LeftButton
+VCPU_COLUMN = 2
 
 
-def project_of(vcpus: list[int]) -> Project:
+def project_with_vcpus(vcpus: list[int]) -> Project:
     groups = [GuestGroup(name=f"vm{n}", vcpus=vcpu, memory=GIB, disk=GIB) for n, vcpu in enumerate(vcpus)]
     return Project.model_validate({"format": "rackwright-project/1", "workload": {"groups": groups}})
 
 
 @pytest.fixture
 def guests(open_window: OpenWindow) -> Person:
-    """Ten guests; the first one has the only figure that begins with 4."""
+    """Open a project with ten guests; only the first has a value that starts with 4."""
     person = open_window()
-    person.session.open(project_of([4, 2, 2, 2, 2, 2, 2, 64, 2, 2]), None)
+    person.session.open(project_with_vcpus([4, 2, 2, 2, 2, 2, 2, 64, 2, 2]), None)
     person.go(StepId.WORKLOAD)
     return person
 
 
-def vcpus(person: Person) -> list[int]:
+def vcpu_counts(person: Person) -> list[int]:
     return [group.vcpus for group in person.session.project.workload.groups]
 
 
-def click(view: QTableView, index: QModelIndex) -> None:
-    QTest.mouseClick(view.viewport(), _LEFT, _NONE, view.visualRect(index).center())
+def click_cell(view: QTableView, index: QModelIndex) -> None:
+    QTest.mouseClick(view.viewport(), _LEFT_BUTTON, _NO_MODIFIER, view.visualRect(index).center())
 
 
-def strike(text: str) -> None:
-    """Type as fast as keys come: nothing is waited for between them."""
+def type_keys(text: str) -> None:
+    """Type the text without processing events between keystrokes."""
     for letter in text:
         QTest.keyClick(QApplication.focusWidget(), letter)
 
 
-def enter() -> None:
+def press_enter() -> None:
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Return)
-    # Qt takes the text with the next turn of the event loop.
+    # Qt commits the text in the next event-loop iteration.
     QApplication.processEvents()
 
 
 @pytest.mark.parametrize("clicks", [1, 2, 3, 4])
-def test_what_is_typed_replaces_the_cell_however_often_it_was_clicked(guests: Person, clicks: int) -> None:
-    view = guests.table(GUESTS).view
-    cell = view.model().index(7, VCPU)
+def test_typing_replaces_the_cell_after_any_number_of_clicks(guests: Person, clicks: int) -> None:
+    view = guests.table(GROUPS_PATH).view
+    cell = view.model().index(7, VCPU_COLUMN)
     for _ in range(clicks):
         target = QApplication.focusWidget()
         if isinstance(target, QLineEdit):
-            QTest.mouseClick(target, _LEFT)
+            QTest.mouseClick(target, _LEFT_BUTTON)
         else:
-            click(view, cell)
-    strike("48")
-    enter()
-    assert vcpus(guests) == [4, 2, 2, 2, 2, 2, 2, 48, 2, 2]
+            click_cell(view, cell)
+    type_keys("48")
+    press_enter()
+    assert vcpu_counts(guests) == [4, 2, 2, 2, 2, 2, 2, 48, 2, 2]
 
 
 @pytest.mark.parametrize("key", [Qt.Key.Key_F2, None])
-def test_a_value_is_edited_as_a_whole(guests: Person, key: Qt.Key | None) -> None:
-    view = guests.table(GUESTS).view
-    cell = view.model().index(7, VCPU)
-    click(view, cell)
+def test_the_editor_opens_with_the_whole_value_selected(guests: Person, key: Qt.Key | None) -> None:
+    view = guests.table(GROUPS_PATH).view
+    cell = view.model().index(7, VCPU_COLUMN)
+    click_cell(view, cell)
     if key is None:
-        QTest.mouseDClick(view.viewport(), _LEFT, _NONE, view.visualRect(cell).center())
+        QTest.mouseDClick(view.viewport(), _LEFT_BUTTON, _NO_MODIFIER, view.visualRect(cell).center())
     else:
         QTest.keyClick(view, key)
     editor = QApplication.focusWidget()
@@ -95,72 +95,72 @@ def test_a_value_is_edited_as_a_whole(guests: Person, key: Qt.Key | None) -> Non
     assert editor.selectedText() == "64"
 
 
-def test_a_value_that_is_typed_goes_with_its_guest_while_the_rows_are_sorted(guests: Person) -> None:
-    table = guests.table(GUESTS)
-    click(table.view, table.model.index(7, VCPU))
-    strike("4")
-    table.controller.sort_by_column(VCPU, descending=True)
+def test_an_open_editor_follows_its_row_when_rows_are_sorted(guests: Person) -> None:
+    table = guests.table(GROUPS_PATH)
+    click_cell(table.view, table.model.index(7, VCPU_COLUMN))
+    type_keys("4")
+    table.controller.sort_by_column(VCPU_COLUMN, descending=True)
     QApplication.processEvents()
-    strike("8")
-    enter()
+    type_keys("8")
+    press_enter()
     groups = {group.name: group.vcpus for group in guests.session.project.workload.groups}
     assert groups["vm7"] == 48
     assert sorted(groups.values()) == [2] * 8 + [4, 48]
 
 
-def test_the_focus_goes_with_its_guest_when_others_come_and_go(guests: Person) -> None:
-    table, session = guests.table(GUESTS), guests.session
-    click(table.view, table.model.index(7, VCPU))
+def test_focus_follows_its_row_when_other_rows_move_or_are_removed(guests: Person) -> None:
+    table, session = guests.table(GROUPS_PATH), guests.session
+    click_cell(table.view, table.model.index(7, VCPU_COLUMN))
     rows = session.project.workload.groups
-    session.apply_change(with_answer(session.project, GUESTS, (rows[9], *rows[2:8])), Text("Others"))
+    session.apply_change(with_answer(session.project, GROUPS_PATH, (rows[9], *rows[2:8])), Text("Others"))
     guests.rest()
-    strike("48")
-    enter()
+    type_keys("48")
+    press_enter()
     groups = [(group.name, group.vcpus) for group in session.project.workload.groups]
     assert groups == [("vm9", 2), *((f"vm{n}", 2) for n in range(2, 7)), ("vm7", 48)]
 
 
-def test_undo_in_a_cell_takes_back_what_is_written_there(guests: Person) -> None:
-    table = guests.table(GUESTS)
-    guests.cell(GUESTS, 1, VCPU, "6")
-    click(table.view, table.model.index(7, VCPU))
-    strike("48")
+def test_undo_in_an_open_editor_reverts_the_typed_text_first(guests: Person) -> None:
+    table = guests.table(GROUPS_PATH)
+    guests.cell(GROUPS_PATH, 1, VCPU_COLUMN, "6")
+    click_cell(table.view, table.model.index(7, VCPU_COLUMN))
+    type_keys("48")
     guests.press("Ctrl+Z")
     editor = QApplication.focusWidget()
     assert isinstance(editor, QLineEdit)
     assert editor.selectedText() == "64"
     guests.press("Ctrl+Z")
-    assert vcpus(guests) == [4, 2, 2, 2, 2, 2, 2, 64, 2, 2]
+    assert vcpu_counts(guests) == [4, 2, 2, 2, 2, 2, 2, 64, 2, 2]
 
 
-def test_a_row_that_is_edited_stays_in_sight_of_the_filter(guests: Person) -> None:
-    table = guests.table(GUESTS)
+def test_an_edited_row_stays_visible_despite_the_filter(guests: Person) -> None:
+    table = guests.table(GROUPS_PATH)
     table.filter_edit.setText("64")
     guests.rest()
-    cell = table.model.index(7, VCPU)
-    click(table.view, cell)
-    strike("48")
-    enter()
+    cell = table.model.index(7, VCPU_COLUMN)
+    click_cell(table.view, cell)
+    type_keys("48")
+    press_enter()
     guests.rest()
     assert not table.view.isRowHidden(7)
-    strike("32")
-    enter()
-    assert vcpus(guests) == [4, 2, 2, 2, 2, 2, 2, 32, 2, 2]
+    type_keys("32")
+    press_enter()
+    assert vcpu_counts(guests) == [4, 2, 2, 2, 2, 2, 2, 32, 2, 2]
 
 
 def test_no_hidden_row_has_the_focus(guests: Person) -> None:
-    table = guests.table(GUESTS)
-    click(table.view, table.model.index(0, VCPU))
+    table = guests.table(GROUPS_PATH)
+    click_cell(table.view, table.model.index(0, VCPU_COLUMN))
     table.filter_edit.setFocus()
     table.filter_edit.setText("vm7")
     guests.rest()
     table.view.setFocus()
-    strike("48")
-    enter()
-    assert vcpus(guests) == [4, 2, 2, 2, 2, 2, 2, 48, 2, 2]
+    type_keys("48")
+    press_enter()
+    assert vcpu_counts(guests) == [4, 2, 2, 2, 2, 2, 2, 48, 2, 2]
 
 
-# --- while figures are worked out -------------------------------------------------------------------------------------
+# --- editing during a recalculation -----------------------------------------------------------------------------------
 
 
 @pytest.fixture
@@ -184,57 +184,57 @@ def quiet() -> Services:
     return services()
 
 
-def test_a_price_that_is_typed_outlives_a_calculation(bill: EditableRecordsView) -> None:
+def test_a_half_typed_price_survives_a_recalculation(bill: EditableRecordsView) -> None:
     session = bill.records_model.session
     row = next(row for row, line in enumerate(sample.offer().lines) if line.priced)
     quantity = bill.records_model.index(row, 2)
-    click(bill, quantity)
-    strike("3")
+    click_cell(bill, quantity)
+    type_keys("3")
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Tab)
-    strike("12")
-    # The offer of the new quantity arrives: every sum is another one.
+    type_keys("12")
+    # The offer for the new quantity arrives and changes every total.
     bill.records_model.dataChanged.emit(
         bill.records_model.index(0, 0), bill.records_model.index(bill.records_model.rowCount() - 1, 6)
     )
     bill.show_records(sample.offer().lines)
-    strike("50")
-    enter()
+    type_keys("50")
+    press_enter()
     (edit,) = session.project.offer.edits
     assert (edit.quantity, edit.unit_net) == (3, 1250)
 
 
-def test_tab_leads_from_one_cell_that_can_be_edited_to_the_next(bill: EditableRecordsView) -> None:
+def test_tab_moves_to_the_next_editable_cell(bill: EditableRecordsView) -> None:
     bill.setCurrentIndex(bill.records_model.index(0, 3))
-    strike("5")
+    type_keys("5")
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Tab)
     assert bill.records_model.columns[bill.currentIndex().column()].key == "discount_percent"
 
 
-def test_an_editor_that_nobody_wrote_in_shows_and_leaves_the_newest_value(guests: Person) -> None:
-    table, session = guests.table(GUESTS), guests.session
-    click(table.view, table.model.index(7, VCPU))
+def test_an_untouched_editor_shows_and_keeps_the_latest_value(guests: Person) -> None:
+    table, session = guests.table(GROUPS_PATH), guests.session
+    click_cell(table.view, table.model.index(7, VCPU_COLUMN))
     QTest.keyClick(table.view, Qt.Key.Key_F2)
-    session.apply_change(with_answer(session.project, f"{GUESTS}.7.vcpus", 12), Text("vCPU"))
+    session.apply_change(with_answer(session.project, f"{GROUPS_PATH}.7.vcpus", 12), Text("vCPU"))
     guests.rest()
     editor = QApplication.focusWidget()
     assert isinstance(editor, QLineEdit)
     assert (editor.text(), editor.selectedText()) == ("12", "12")
-    enter()
-    assert vcpus(guests)[7] == 12
+    press_enter()
+    assert vcpu_counts(guests)[7] == 12
 
 
 # --- the wheel --------------------------------------------------------------------------------------------------------
 
 
-def turn(widget: QWidget, notches: int) -> None:
-    """Turn the wheel over a widget: what it does not want goes on to what it stands in."""
+def scroll_wheel(widget: QWidget, notches: int) -> None:
+    """Send a wheel event over a widget; if the widget ignores it, it propagates to the parent."""
     window = widget.window()
-    place = QPointF(widget.mapTo(window, widget.rect().center()))
-    QTest.wheelEvent(window.windowHandle(), place, QPoint(0, 120 * notches))
+    position = QPointF(widget.mapTo(window, widget.rect().center()))
+    QTest.wheelEvent(window.windowHandle(), position, QPoint(0, 120 * notches))
 
 
 @pytest.mark.parametrize("focused", [False, True])
-def test_the_wheel_changes_no_choice(theme: Theme, focused: bool) -> None:
+def test_the_wheel_does_not_change_a_combo_box(theme: Theme, focused: bool) -> None:
     combo = ComboBox()
     combo.addItems(["a", "b", "c"])
     combo.setCurrentIndex(1)
@@ -243,29 +243,29 @@ def test_the_wheel_changes_no_choice(theme: Theme, focused: bool) -> None:
         combo.activateWindow()
         combo.setFocus()
     for notches in (1, -1, -1):
-        turn(combo, notches)
+        scroll_wheel(combo, notches)
         assert combo.currentIndex() == 1
 
 
 def test_the_wheel_scrolls_a_table_and_then_the_page(qapp: QApplication, theme: Theme) -> None:
-    page, inner = ScrollPage(), QWidget()
-    column = QVBoxLayout(inner)
+    page, content = ScrollPage(), QWidget()
+    layout = QVBoxLayout(content)
     table: RecordsTable[int] = RecordsTable("Numbers", [RecordColumn(Text("Number"), str)], max_rows=5)
     table.show_records(range(8))
-    for part in (table, QWidget()):
-        part.setMinimumHeight(200)
-        column.addWidget(part)
-    inner.setMinimumHeight(2_000)
-    page.setWidget(inner)
+    for widget in (table, QWidget()):
+        widget.setMinimumHeight(200)
+        layout.addWidget(widget)
+    content.setMinimumHeight(2_000)
+    page.setWidget(content)
     page.resize(400, 300)
     page.show()
     qapp.processEvents()
-    bar, whole = table.verticalScrollBar(), page.verticalScrollBar()
-    while bar.value() < bar.maximum():
-        turn(table.viewport(), -1)
-    assert whole.value() == 0
-    turn(table.viewport(), -1)
-    assert whole.value() > 0
-    # The page is being scrolled: what comes under the pointer does not stop it.
-    turn(table.viewport(), 1)
-    assert (whole.value(), bar.value()) == (0, bar.maximum())
+    table_bar, page_bar = table.verticalScrollBar(), page.verticalScrollBar()
+    while table_bar.value() < table_bar.maximum():
+        scroll_wheel(table.viewport(), -1)
+    assert page_bar.value() == 0
+    scroll_wheel(table.viewport(), -1)
+    assert page_bar.value() > 0
+    # While the page is scrolling, a table that moves under the pointer does not capture the wheel.
+    scroll_wheel(table.viewport(), 1)
+    assert (page_bar.value(), table_bar.value()) == (0, table_bar.maximum())

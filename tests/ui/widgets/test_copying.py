@@ -1,9 +1,9 @@
-"""A program that ends with cells of its own on the clipboard ends well."""
+"""The application exits cleanly while its copied cells are still on the clipboard."""
 
 import subprocess
 import sys
 
-COPIES = """
+COPY_SCRIPT = """
 from PySide6.QtWidgets import QApplication
 from wizard.ui.widgets.tables.copying import CopySource, create_cells_mime_data
 application = QApplication([])
@@ -11,5 +11,5 @@ application.clipboard().setMimeData(create_cells_mime_data("a", CopySource("tabl
 """
 
 
-def test_the_program_ends_well_after_cells_were_copied() -> None:
-    assert subprocess.run([sys.executable, "-c", COPIES], check=False).returncode == 0
+def test_the_application_exits_cleanly_after_copying_cells() -> None:
+    assert subprocess.run([sys.executable, "-c", COPY_SCRIPT], check=False).returncode == 0

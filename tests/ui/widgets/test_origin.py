@@ -1,4 +1,4 @@
-"""Sources of rules lead to their pages on the web, from wherever the window says why."""
+"""Rule sources link to their web pages wherever the window shows an explanation."""
 
 from __future__ import annotations
 
@@ -16,36 +16,36 @@ from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.source_label import SourceLabel
 
 OpenWindow = Callable[..., Person]
-CLUSTER = 'Proxmox VE Administration Guide, "Cluster Manager", Requirements'
-ADDRESS = "https://pve.proxmox.com/pve-docs/chapter-pvecm.html"
+CLUSTER_SOURCE = 'Proxmox VE Administration Guide, "Cluster Manager", Requirements'
+SOURCE_URL = "https://pve.proxmox.com/pve-docs/chapter-pvecm.html"
 
 
-def test_a_source_with_an_address_is_opened_with_the_keyboard(open_window: OpenWindow, opened_pages: list[str]) -> None:
+def test_a_source_with_a_url_is_opened_with_the_keyboard(open_window: OpenWindow, opened_pages: list[str]) -> None:
     person = open_window()
-    made = SourceLabel()
-    made.setParent(person.window)
-    made.show_sources(("cluster.nodes", CLUSTER))
-    made.resize(600, 40)
-    made.show()
-    made.setFocus(Qt.FocusReason.TabFocusReason)
+    label = SourceLabel()
+    label.setParent(person.window)
+    label.show_sources(("cluster.nodes", CLUSTER_SOURCE))
+    label.resize(600, 40)
+    label.show()
+    label.setFocus(Qt.FocusReason.TabFocusReason)
     person.press("Tab")
     person.press("Return")
-    assert opened_pages == [ADDRESS]
-    assert made.toolTip() == ADDRESS
+    assert opened_pages == [SOURCE_URL]
+    assert label.toolTip() == SOURCE_URL
 
 
-def test_one_without_an_address_is_said_in_the_language_of_the_window(open_window: OpenWindow) -> None:
+def test_a_source_without_a_url_is_translated_and_escaped(open_window: OpenWindow) -> None:
     open_window()
     i18n.set_language(language("de"))
-    made = SourceLabel()
-    made.show_sources(("", "Planning value; no vendor source"))
-    assert made.text() == "Planungswert; keine Herstellerangabe"
-    assert made.focusPolicy() is Qt.FocusPolicy.NoFocus
-    made.show_sources(("", "a <b> & c"))
-    assert made.text() == "a &lt;b&gt; &amp; c"
+    label = SourceLabel()
+    label.show_sources(("", "Planning value; no vendor source"))
+    assert label.text() == "Planungswert; keine Herstellerangabe"
+    assert label.focusPolicy() is Qt.FocusPolicy.NoFocus
+    label.show_sources(("", "a <b> & c"))
+    assert label.text() == "a &lt;b&gt; &amp; c"
 
 
-def test_the_card_of_a_figure_and_the_findings_have_links(open_window: OpenWindow, opened_pages: list[str]) -> None:
+def test_findings_link_to_their_sources(open_window: OpenWindow, opened_pages: list[str]) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.wait()
@@ -53,7 +53,7 @@ def test_the_card_of_a_figure_and_the_findings_have_links(open_window: OpenWindo
     person.wait()
     page = person.window.view.pages[StepId.RECOMMENDATION]
     notices = page.findChildren(Notice)
-    links = [one for notice in notices for one in notice.findChildren(QLabel) if "<a href=" in one.text()]
+    links = [label for notice in notices for label in notice.findChildren(QLabel) if "<a href=" in label.text()]
     assert links
-    links[0].linkActivated.emit(ADDRESS)
-    assert opened_pages == [ADDRESS]
+    links[0].linkActivated.emit(SOURCE_URL)
+    assert opened_pages == [SOURCE_URL]

@@ -1,4 +1,4 @@
-"""Tables that go over the clipboard: from a spreadsheet into a table, and from a table into a spreadsheet."""
+"""Copying and pasting tables between the application and a spreadsheet."""
 
 from __future__ import annotations
 
@@ -7,40 +7,40 @@ from collections.abc import Callable
 import pytest
 from PySide6.QtWidgets import QApplication, QComboBox, QPushButton
 
-from tests.ui.files.test_list_dialog import is_asked, mean, press
+from tests.ui.files.test_list_dialog import click_named_button, is_review_dialog_open, select_column_meaning
 from tests.ui.person import Person
-from tests.ui.widgets.test_spreadsheet import project_of, select
+from tests.ui.widgets.test_spreadsheet import project_with_guests, select_cells
 from wizard.flow.guided.steps import StepId
 from wizard.model.units import GIB
 from wizard.ui.runtime.worker import MAX_SYNCHRONOUS_ROWS
 from wizard.ui.widgets.tables.table import RowsTable
 
 OpenWindow = Callable[..., Person]
-PATH = "workload.groups"
+GROUPS_PATH = "workload.groups"
 TIB = 1024 * GIB
-DC, SQL = ("DC01", 2, 8 * GIB, 100 * GIB), ("SQL01", 8, 64 * GIB, TIB * 3 // 2)
+DC_ROW, SQL_ROW = ("DC01", 2, 8 * GIB, 100 * GIB), ("SQL01", 8, 64 * GIB, TIB * 3 // 2)
 
 
 @pytest.fixture
 def person(open_window: OpenWindow) -> Person:
-    """Somebody with one guest, whose row has the focus."""
+    """Open a project with one guest and focus its row."""
     person = open_window()
-    person.session.open(project_of("old"), None)
+    person.session.open(project_with_guests("old"), None)
     person.go(StepId.WORKLOAD)
-    select(person, 0, 0, 0, 0)
+    select_cells(person, 0, 0, 0, 0)
     return person
 
 
-def paste(person: Person, text: str) -> RowsTable:
+def paste_text(person: Person, text: str) -> RowsTable:
     QApplication.clipboard().setText(text)
     person.press("Ctrl+V")
-    return person.table(PATH)
+    return person.table(GROUPS_PATH)
 
 
-def pasted(person: Person) -> list[tuple[object, ...]]:
-    """Return what was added; the guest that was there is as before."""
-    old, *groups = person.session.project.workload.groups
-    assert (old.name, old.vcpus, old.memory) == ("old", 1, GIB)
+def pasted_rows(person: Person) -> list[tuple[object, ...]]:
+    """Return the added rows, asserting that the original guest is unchanged."""
+    original, *groups = person.session.project.workload.groups
+    assert (original.name, original.vcpus, original.memory) == ("old", 1, GIB)
     return [(group.name, group.vcpus, group.memory, group.disk) for group in groups]
 
 
@@ -61,91 +61,91 @@ def pasted(person: Person) -> list[tuple[object, ...]]:
         "DC01\t2\t8192\t100 GiB\nSQL01\t8\t65536\t1.5 TiB\nSumme\t10\t73728\t",
     ],
 )
-def test_a_list_is_added_with_all_its_columns(person: Person, text: str, language: str) -> None:
+def test_a_pasted_table_is_added_with_all_its_columns(person: Person, text: str, language: str) -> None:
     person.session.set_language(language)
     person.rest()
-    table = paste(person, text)
-    assert pasted(person) == [DC, SQL]
+    table = paste_text(person, text)
+    assert pasted_rows(person) == [DC_ROW, SQL_ROW]
     assert table.paste_report.isVisible()
     assert not table.paste_report.missing_label.isVisible()
     person.press("Ctrl+Z")
-    assert pasted(person) == []
+    assert pasted_rows(person) == []
     assert not table.paste_report.isVisible()
 
 
-def test_what_was_not_taken_is_said_and_can_be_said_better(person: Person) -> None:
-    table = paste(person, "VM\tOwner\tRechenwerk\tRAM\nDC01\tAnna\t2\t8 GiB\nSQL01\tBob\t8\t64 GiB")
+def test_unmapped_columns_are_reported_and_can_be_remapped(person: Person) -> None:
+    table = paste_text(person, "VM\tOwner\tRechenwerk\tRAM\nDC01\tAnna\t2\t8 GiB\nSQL01\tBob\t8\t64 GiB")
     assert table.paste_report.missing_label.text() == (
         "Not imported: Owner, Rechenwerk\nNot in the table, so assumed for every row: vCPU 2, Disk / VM 40 GiB"
     )
-    press(person, "pasted-columns")
-    mean(person, "Rechenwerk", "vCPU")
-    press(person, "list-take")
-    assert [row[1] for row in pasted(person)] == [2, 8]
+    click_named_button(person, "pasted-columns")
+    select_column_meaning(person, "Rechenwerk", "vCPU")
+    click_named_button(person, "list-take")
+    assert [row[1] for row in pasted_rows(person)] == [2, 8]
     assert "Rechenwerk" not in table.paste_report.missing_label.text()
     person.press("Ctrl+Z")
-    assert pasted(person) == [], "however it was read, it is one paste"
-    # The next table of this sender is read like that.
-    paste(person, "VM\tOwner\tRechenwerk\tRAM\nWEB01\tAnna\t4\t8 GiB")
-    assert pasted(person) == [("WEB01", 4, 8 * GIB, 40 * GIB)]
+    assert pasted_rows(person) == [], "however it was read, it is one paste"
+    # The next table with these headings reuses the mapping.
+    paste_text(person, "VM\tOwner\tRechenwerk\tRAM\nWEB01\tAnna\t4\t8 GiB")
+    assert pasted_rows(person) == [("WEB01", 4, 8 * GIB, 40 * GIB)]
 
 
-def test_a_table_without_headings_is_shown_before_it_comes_in(person: Person) -> None:
-    paste(person, "DC01\t2\t8 GiB\t100 GiB\nSQL01\t8\t64 GiB\t1,5 TB")
-    assert is_asked(person)
-    assert pasted(person) == []
-    read = [person.found(QComboBox, f"meaning-{letter}").currentText() for letter in "ABCD"]
-    assert read == ["Name", "vCPU", "Memory", "Disk"]
+def test_a_table_without_headings_is_previewed_before_import(person: Person) -> None:
+    paste_text(person, "DC01\t2\t8 GiB\t100 GiB\nSQL01\t8\t64 GiB\t1,5 TB")
+    assert is_review_dialog_open(person)
+    assert pasted_rows(person) == []
+    meanings = [person.found(QComboBox, f"meaning-{letter}").currentText() for letter in "ABCD"]
+    assert meanings == ["Name", "vCPU", "Memory", "Disk"]
     assert person.found(QPushButton, "list-take").text() == "Add 2 VMs"
-    press(person, "list-take")
-    assert pasted(person) == [DC, SQL]
+    click_named_button(person, "list-take")
+    assert pasted_rows(person) == [DC_ROW, SQL_ROW]
 
 
 def test_bare_numbers_without_headings_need_one_answer(person: Person) -> None:
-    paste(person, "DC01\t2\t8\t100\nSQL01\t8\t64\t1536")
-    press(person, "list-take")
+    paste_text(person, "DC01\t2\t8\t100\nSQL01\t8\t64\t1536")
+    click_named_button(person, "list-take")
     assert person.focus() is person.found(QPushButton, "question-0-0"), "which column holds the vCPUs"
-    press(person, "question-0-0")
-    press(person, "list-take")
-    assert pasted(person) == [DC, SQL]
+    click_named_button(person, "question-0-0")
+    click_named_button(person, "list-take")
+    assert pasted_rows(person) == [DC_ROW, SQL_ROW]
 
 
-def test_storage_means_disks_unless_they_stand_beside_it(person: Person) -> None:
-    paste(person, "Name\tCPU\tRAM (GB)\tStorage\nDC01\t2\t8\t100 GB")
-    assert pasted(person) == [DC]
-    paste(person, "Name\tvCPU\tMemory / VM\tDisk / VM\tStorage\nDC01\t2\t8 GiB\t100 GiB\thard disks")
+def test_storage_column_means_disk_size_unless_a_disk_column_exists(person: Person) -> None:
+    paste_text(person, "Name\tCPU\tRAM (GB)\tStorage\nDC01\t2\t8\t100 GB")
+    assert pasted_rows(person) == [DC_ROW]
+    paste_text(person, "Name\tvCPU\tMemory / VM\tDisk / VM\tStorage\nDC01\t2\t8 GiB\t100 GiB\thard disks")
     assert person.session.project.workload.groups[-1].storage == "disk"
 
 
-def test_names_alone_are_rows_and_a_list_can_be_left(person: Person) -> None:
-    paste(person, "DC01\nSQL01")
-    assert [row[0] for row in pasted(person)] == ["DC01", "SQL01"]
+def test_bare_names_become_rows_and_a_paste_can_be_cancelled(person: Person) -> None:
+    paste_text(person, "DC01\nSQL01")
+    assert [row[0] for row in pasted_rows(person)] == ["DC01", "SQL01"]
     person.press("Ctrl+Z")
-    paste(person, "DC01\t2\t8\t100")
-    press(person, "list-cancel")
-    assert pasted(person) == []
+    paste_text(person, "DC01\t2\t8\t100")
+    click_named_button(person, "list-cancel")
+    assert pasted_rows(person) == []
 
 
-def test_one_undo_takes_back_a_paste_with_all_that_could_not_be_read(person: Person) -> None:
-    table = paste(person, "Name\tvCPU\tRAM\tDisk\na\tmany\tplenty\t1 GiB\nb\t2\t\t1 GiB\nc\t2\t8 GB\t1 GiB")
+def test_one_undo_reverts_a_paste_including_its_invalid_cells(person: Person) -> None:
+    table = paste_text(person, "Name\tvCPU\tRAM\tDisk\na\tmany\tplenty\t1 GiB\nb\t2\t\t1 GiB\nc\t2\t8 GB\t1 GiB")
     assert len(person.session.drafts) == 3
-    person.cell(PATH, 0, 1, "7")
+    person.cell(GROUPS_PATH, 0, 1, "7")
     person.press("Ctrl+Z")
     assert (person.session.project.workload.groups[0].count, len(person.session.drafts)) == (1, 3)
     person.press("Ctrl+Z")
-    assert (pasted(person), person.session.drafts) == ([], {})
+    assert (pasted_rows(person), person.session.drafts) == ([], {})
     person.press("Ctrl+Shift+Z")
     assert [table.model.index(row, column).data() for row, column in ((1, 2), (1, 3))] == ["many", "plenty"]
 
 
 def test_the_progress_of_a_large_paste_does_not_replace_the_empty_text(person: Person) -> None:
     count = MAX_SYNCHRONOUS_ROWS + 1
-    table = person.table(PATH)
-    during: list[str] = []
-    table.controller.parsing_started.connect(lambda _: during.append(person.words(table)))
-    paste(person, "Name\tvCPU\tRAM\tDisk\n" + "".join(f"vm{row}\t2\t8 GiB\t100 GiB\n" for row in range(count)))
-    person.qtbot.waitUntil(lambda: len(pasted(person)) == count)
-    assert "Reading" in during[0]
+    table = person.table(GROUPS_PATH)
+    texts_while_parsing: list[str] = []
+    table.controller.parsing_started.connect(lambda _: texts_while_parsing.append(person.words(table)))
+    paste_text(person, "Name\tvCPU\tRAM\tDisk\n" + "".join(f"vm{row}\t2\t8 GiB\t100 GiB\n" for row in range(count)))
+    person.qtbot.waitUntil(lambda: len(pasted_rows(person)) == count)
+    assert "Reading" in texts_while_parsing[0]
     assert "Reading" not in person.words(table)
     person.press("Ctrl+A")
     person.click(table.delete_button)
@@ -153,12 +153,12 @@ def test_the_progress_of_a_large_paste_does_not_replace_the_empty_text(person: P
     assert "Reading" not in person.words(table)
 
 
-def test_cells_of_one_column_are_written_over_others_and_a_table_is_added(person: Person) -> None:
-    person.session.open(project_of("a", "b", "c", "d"), None)
+def test_pasted_cells_overwrite_and_a_pasted_table_is_appended(person: Person) -> None:
+    person.session.open(project_with_guests("a", "b", "c", "d"), None)
     person.rest()
-    select(person, 0, 1, 2, 2)
+    select_cells(person, 0, 1, 2, 2)
     person.press("Ctrl+C")
-    select(person, 2, 2, 2, 2)
+    select_cells(person, 2, 2, 2, 2)
     person.press("Ctrl+V")
     assert [group.vcpus for group in person.session.project.workload.groups] == [1, 2, 1, 2]
     person.press("Ctrl+A")
@@ -168,14 +168,14 @@ def test_cells_of_one_column_are_written_over_others_and_a_table_is_added(person
     assert [(group.name, group.vcpus) for group in groups[4:]] == [("a", 1), ("b", 2), ("c", 1), ("d", 2)]
 
 
-def test_a_table_is_copied_with_its_headings_in_the_words_of_its_reader(person: Person) -> None:
+def test_a_table_is_copied_with_localised_headings_and_numbers(person: Person) -> None:
     person.session.set_language("de")
     person.rest()
-    person.cell(PATH, 0, 3, "1,5 GiB")
-    person.cell(PATH, 0, 0, '"x" y')
-    person.table(PATH).view.setFocus()
+    person.cell(GROUPS_PATH, 0, 3, "1,5 GiB")
+    person.cell(GROUPS_PATH, 0, 0, '"x" y')
+    person.table(GROUPS_PATH).view.setFocus()
     person.press("Ctrl+A")
     person.press("Ctrl+C")
-    head, row = QApplication.clipboard().text().split("\n")
-    assert head.split("\t")[:4] == ["Name", "Anzahl", "vCPU", "RAM / VM"]
+    header, row = QApplication.clipboard().text().split("\n")
+    assert header.split("\t")[:4] == ["Name", "Anzahl", "vCPU", "RAM / VM"]
     assert row.split("\t")[:6] == ['"""x"" y"', "1", "1", "1,5 GiB", "1 GiB", ""]

@@ -1,4 +1,4 @@
-"""The pages beside an offer: never those of another one, and drawn by one thread at a time."""
+"""The PDF preview never shows pages of another offer and renders on one thread at a time."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ from PySide6.QtWidgets import QLabel
 from pytestqt.qtbot import QtBot
 
 from tests.ui import fakes
-from tests.ui.at_offer import page
+from tests.ui.at_offer import current_offer_page
 from tests.ui.person import Person
 from wizard.flow.guided.steps import new_project
 from wizard.ui.state.session import Session
 from wizard.ui.widgets.graphics.preview import PdfPreview, render_page_images
 
 
-class _Pdfium:
-    """Stands in for the library, and counts how many threads are in it."""
+class _FakePdfium:
+    """Fake pypdfium2 module that counts the threads using it concurrently."""
 
     def __init__(self) -> None:
         self.inside = self.most = self.closed = 0
@@ -54,15 +54,15 @@ class _Pdfium:
         return SimpleNamespace(buffer=bytearray(4), width=1, height=1, stride=4, close=self.close)
 
 
-def test_two_threads_never_draw_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    library, together = _Pdfium(), Barrier(4)
+def test_two_threads_never_render_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    library, barrier = _FakePdfium(), Barrier(4)
     monkeypatch.setitem(sys.modules, "pypdfium2", library)
 
-    def draw() -> None:
-        together.wait()
+    def render_pages() -> None:
+        barrier.wait()
         render_page_images(b"", 10)
 
-    threads = [Thread(target=draw) for _ in range(4)]
+    threads = [Thread(target=render_pages) for _ in range(4)]
     for thread in threads:
         thread.start()
     for thread in threads:
@@ -71,59 +71,61 @@ def test_two_threads_never_draw_at_once(monkeypatch: pytest.MonkeyPatch) -> None
     assert library.closed == 4 * (1 + 2 * 2), "what is left open would be closed by whichever thread collects it"
 
 
-def test_the_library_is_used_in_one_place() -> None:
-    users = [path for path in Path("wizard").rglob("*.py") if "import pypdfium2" in path.read_text(encoding="utf-8")]
-    assert users == [Path("wizard/documents/pdfium.py")]
+def test_pypdfium2_is_imported_by_one_module_only() -> None:
+    importers = [
+        path for path in Path("wizard").rglob("*.py") if "import pypdfium2" in path.read_text(encoding="utf-8")
+    ]
+    assert importers == [Path("wizard/documents/pdfium.py")]
 
 
-def _pages(preview: PdfPreview) -> list[QLabel]:
+def _visible_pages(preview: PdfPreview) -> list[QLabel]:
     return [page for page in preview.findChildren(QLabel, "preview-page") if page.isVisible()]
 
 
-def test_old_pages_go_before_the_new_ones_are_drawn(qtbot: QtBot) -> None:
+def test_old_pages_are_removed_before_new_ones_are_rendered(qtbot: QtBot) -> None:
     preview = PdfPreview(Session(fakes.services()))
     qtbot.addWidget(preview)
     preview.show()
     content = fakes.write_pdf(None, None, None)  # type: ignore[arg-type]
     preview.show_document(lambda: content)
-    qtbot.waitUntil(lambda: len(_pages(preview)) == 2 and not preview.busy, timeout=10_000)
+    qtbot.waitUntil(lambda: len(_visible_pages(preview)) == 2 and not preview.busy, timeout=10_000)
     preview.show_document(lambda: content)
-    assert not _pages(preview)
+    assert not _visible_pages(preview)
     assert preview.busy
-    qtbot.waitUntil(lambda: len(_pages(preview)) == 2 and not preview.busy, timeout=10_000)
+    qtbot.waitUntil(lambda: len(_visible_pages(preview)) == 2 and not preview.busy, timeout=10_000)
 
 
-def test_pages_that_come_late_are_not_shown_for_another_offer(qtbot: QtBot) -> None:
+def test_late_pages_of_a_previous_offer_are_discarded(qtbot: QtBot) -> None:
     preview = PdfPreview(Session(fakes.services()))
     qtbot.addWidget(preview)
     preview.show()
     content = fakes.write_pdf(None, None, None)  # type: ignore[arg-type]
-    begun, go_on = Event(), Event()
+    started, release = Event(), Event()
 
-    def slowly() -> bytes:
-        begun.set()
-        go_on.wait(5)
+    def slow_document() -> bytes:
+        started.set()
+        release.wait(5)
         return content
 
-    preview.show_document(slowly)
-    qtbot.waitUntil(begun.is_set, timeout=5_000)
+    preview.show_document(slow_document)
+    qtbot.waitUntil(started.is_set, timeout=5_000)
     preview.show_document(lambda: content)
-    go_on.set()
+    release.set()
     qtbot.wait(200)
-    assert not _pages(preview), "they are those of the offer before"
+    assert not _visible_pages(preview), "they are those of the offer before"
 
 
-def test_nothing_of_the_project_before_stays_in_sight(person: Person, tmp_path: Path) -> None:
-    """Its pages, its chosen topology, a filter, the folder of its files, and its tender are no longer there at once."""
-    shown = page(person)
-    person.qtbot.waitUntil(lambda: bool(_pages(shown.preview)), timeout=60_000)
+def test_opening_a_project_clears_the_state_of_the_previous_one(person: Person, tmp_path: Path) -> None:
+    """Its pages, chosen topology, filter, export folder and tender are cleared immediately."""
+    offer_page = current_offer_page(person)
+    person.qtbot.waitUntil(lambda: bool(_visible_pages(offer_page.preview)), timeout=60_000)
     person.session.requirements_path = tmp_path / "tender.csv"
     person.window.exports._last_folder = tmp_path
     person.session.open(new_project("en"), None)
-    assert not _pages(shown.preview)
+    assert not _visible_pages(offer_page.preview)
     assert person.session.requirements_path is None
     assert person.window.exports._last_folder is None
     person.rest()
-    words = person.words()
-    assert "Gemischtwaren" not in words
-    assert "16,3" not in words
+    text = person.words()
+    assert "Gemischtwaren" not in text
+    assert "16,3" not in text

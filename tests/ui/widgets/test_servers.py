@@ -1,4 +1,4 @@
-"""Servers of today are typed, and nothing that was typed is lost or lands in another row."""
+"""Entering existing servers: no input is lost or applied to another row."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from wizard.persistence.languages import language
 from wizard.ui.text.equipment import DrivesCodec, PortsCodec
 from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec
 
-PATH = "existing.servers"
+SERVERS_PATH = "existing.servers"
 
 
 @pytest.mark.parametrize(
@@ -29,7 +29,7 @@ PATH = "existing.servers"
         (PortsCodec(), "2x25GbE,4 x 2,5 Gbit/s", "2 × 25 + 4 × 2.5"),
     ],
 )
-def test_equipment_is_read_as_people_write_it(entry: FieldCodec, typed: str, written: str) -> None:
+def test_drives_and_ports_are_parsed_from_common_notations(entry: FieldCodec, typed: str, written: str) -> None:
     value, german = entry.parse(typed, ENGLISH), language("de")
     assert entry.to_text(value, ENGLISH) == written
     assert entry.parse(entry.to_text(value, german), german) == value
@@ -37,13 +37,13 @@ def test_equipment_is_read_as_people_write_it(entry: FieldCodec, typed: str, wri
 
 @pytest.mark.parametrize("entry", [DrivesCodec(), PortsCodec()])
 @pytest.mark.parametrize("typed", ["8 x", "8 x SSD", "0 x 1 GB", "2 x 0 GB", "2 x ?", "2 x 1 TB SSD HDD"])
-def test_half_an_answer_is_refused(entry: FieldCodec, typed: str) -> None:
+def test_incomplete_or_invalid_equipment_is_rejected(entry: FieldCodec, typed: str) -> None:
     with pytest.raises(INPUT_ERRORS):
         entry.parse(typed, ENGLISH)
 
 
-def add(person: Person, name: str) -> None:
-    person.click(person.table(PATH).add_button)
+def add_server(person: Person, name: str) -> None:
+    person.click(person.table(SERVERS_PATH).add_button)
     person.write(name)
     person.press("Return")
 
@@ -54,19 +54,19 @@ def test_details_stay_with_their_row(open_window: Callable[..., Person], plain: 
     person.session.set_plain(plain=plain)
     person.rest()
     person.go(StepId.STORAGE)
-    add(person, "old")
-    person.fill(f"{PATH}.year", "2019")
-    add(person, "new")
-    person.cell(PATH, 1, 3, "512")
-    person.fill(f"{PATH}.ports", "2x25")
-    person.fill(f"{PATH}.drives", "some")
+    add_server(person, "old")
+    person.fill(f"{SERVERS_PATH}.year", "2019")
+    add_server(person, "new")
+    person.cell(SERVERS_PATH, 1, 3, "512")
+    person.fill(f"{SERVERS_PATH}.ports", "2x25")
+    person.fill(f"{SERVERS_PATH}.drives", "some")
     old, new = person.session.project.existing.servers
     assert (old.year, old.ports, new.year, new.ports[0].gbps, new.memory) == (2019, (), None, 25, 512 * GIB)
-    person.select_row(PATH, 0)
-    assert (person.line(f"{PATH}.year").text(), person.line(f"{PATH}.drives").text()) == ("2019", "")
-    person.click(person.table(PATH).delete_button)
-    assert (person.line(f"{PATH}.year").text(), person.line(f"{PATH}.drives").text()) == ("", "some")
-    person.fill(f"{PATH}.drives", "1 TB")
+    person.select_row(SERVERS_PATH, 0)
+    assert (person.line(f"{SERVERS_PATH}.year").text(), person.line(f"{SERVERS_PATH}.drives").text()) == ("2019", "")
+    person.click(person.table(SERVERS_PATH).delete_button)
+    assert (person.line(f"{SERVERS_PATH}.year").text(), person.line(f"{SERVERS_PATH}.drives").text()) == ("", "some")
+    person.fill(f"{SERVERS_PATH}.drives", "1 TB")
     while person.session.project.existing.servers:
         person.session.undo()
         person.rest()
@@ -75,6 +75,6 @@ def test_details_stay_with_their_row(open_window: Callable[..., Person], plain: 
 
 def test_servers_follow_their_site() -> None:
     project = sample.project()
-    project = with_answer(project, PATH, (Server(count=1, cores=8, memory=GIB, site=project.sites[0].name),))
+    project = with_answer(project, SERVERS_PATH, (Server(count=1, cores=8, memory=GIB, site=project.sites[0].name),))
     assert rename_site(project, 0, "Cellar").existing.servers[0].site == "Cellar"
     assert remove_sites(project, {0}).existing.servers[0].site is None

@@ -1,4 +1,4 @@
-"""The table of guests as a spreadsheet: fill, sort, filter, paste, delete, undo; 10,000 rows; after an import."""
+"""The guest table as a spreadsheet: fill, sort, filter, paste, delete, undo, 10,000 rows and imports."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ from wizard.model.units import GIB, MIB
 from wizard.ui.widgets.base import ComboBox
 
 OpenWindow = Callable[..., Person]
-PATH = "workload.groups"
+GROUPS_PATH = "workload.groups"
 
 
-def project_of(*names: str, **fields: object) -> Project:
+def project_with_guests(*names: str, **fields: object) -> Project:
     groups = [GuestGroup(name=name, vcpus=number, memory=GIB, disk=GIB) for number, name in enumerate(names, 1)]
     return Project.model_validate({"format": "rackwright-project/1", "workload": {"groups": groups}, **fields})
 
@@ -32,18 +32,18 @@ def project_of(*names: str, **fields: object) -> Project:
 @pytest.fixture
 def person(open_window: OpenWindow) -> Person:
     person = open_window()
-    person.session.open(project_of("delta", "alpha", "echo", "bravo", "charlie", "alphabet", "golf"), None)
+    person.session.open(project_with_guests("delta", "alpha", "echo", "bravo", "charlie", "alphabet", "golf"), None)
     person.go(StepId.WORKLOAD)
     return person
 
 
-def names(person: Person) -> list[str]:
+def guest_names(person: Person) -> list[str]:
     return [group.name for group in person.session.project.workload.groups]
 
 
-def select(person: Person, top: int, bottom: int, left: int, right: int) -> None:
-    """Drag over cells."""
-    view = person.table(PATH).view
+def select_cells(person: Person, top: int, bottom: int, left: int, right: int) -> None:
+    """Select a rectangular range of cells, as a mouse drag would."""
+    view = person.table(GROUPS_PATH).view
     model = view.model()
     area = QItemSelection(model.index(top, left), model.index(bottom, right))
     view.setCurrentIndex(model.index(top, left))
@@ -52,46 +52,46 @@ def select(person: Person, top: int, bottom: int, left: int, right: int) -> None
 
 
 def test_cells_are_filled_down(person: Person) -> None:
-    person.cell(PATH, 0, 1, "12")
-    select(person, 0, 3, 1, 2)
+    person.cell(GROUPS_PATH, 0, 1, "12")
+    select_cells(person, 0, 3, 1, 2)
     person.press("Ctrl+D")
     groups = person.session.project.workload.groups
     assert [(group.count, group.vcpus) for group in groups[:5]] == [(12, 1), (12, 1), (12, 1), (12, 1), (1, 5)]
     assert person.window.actions_["undo"].toolTip() == "Undo: VMs: filled down (Ctrl+Z)"
     person.press("Ctrl+Z")
     assert [group.vcpus for group in person.session.project.workload.groups[:4]] == [1, 2, 3, 4]
-    select(person, 4, 4, 1, 1)
-    person.cell(PATH, 3, 1, "7")
-    select(person, 4, 4, 1, 1)
+    select_cells(person, 4, 4, 1, 1)
+    person.cell(GROUPS_PATH, 3, 1, "7")
+    select_cells(person, 4, 4, 1, 1)
     person.press("Ctrl+D")
     assert person.session.project.workload.groups[4].count == 7
 
 
-def test_rows_are_sorted_and_what_is_unknown_stands_last(person: Person) -> None:
-    table = person.table(PATH)
+def test_rows_are_sorted_with_unknown_values_last(person: Person) -> None:
+    table = person.table(GROUPS_PATH)
     memory, iops = ([column.key for column in table.model.columns].index(key) for key in ("memory", "iops"))
-    person.cell(PATH, 2, iops, "300")
-    person.cell(PATH, 4, iops, "100")
-    person.cell(PATH, 0, memory, "plenty")
-    select(person, 0, 0, 0, 0)
+    person.cell(GROUPS_PATH, 2, iops, "300")
+    person.cell(GROUPS_PATH, 4, iops, "100")
+    person.cell(GROUPS_PATH, 0, memory, "plenty")
+    select_cells(person, 0, 0, 0, 0)
     person.click(table.sort_button)
-    assert names(person) == sorted(["delta", "alpha", "echo", "bravo", "charlie", "alphabet", "golf"])
-    # The text that could not be read moved with its row.
-    assert table.model.index(names(person).index("delta"), memory).data() == "plenty"
+    assert guest_names(person) == sorted(["delta", "alpha", "echo", "bravo", "charlie", "alphabet", "golf"])
+    # The invalid text moved with its row.
+    assert table.model.index(guest_names(person).index("delta"), memory).data() == "plenty"
     person.click(table.sort_button)
-    assert names(person)[0] == "golf"
+    assert guest_names(person)[0] == "golf"
     header = table.view.horizontalHeader()
     middle = QPoint(header.sectionViewportPosition(iops) + 10, header.height() // 2)
     QTest.mouseDClick(header.viewport(), Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier, middle)
-    assert names(person)[:2] == ["charlie", "echo"]
-    person.session.drop_draft(f"{PATH}.{names(person).index('delta')}.memory")
+    assert guest_names(person)[:2] == ["charlie", "echo"]
+    person.session.drop_draft(f"{GROUPS_PATH}.{guest_names(person).index('delta')}.memory")
     for _ in range(3):
         person.press("Ctrl+Z")
-    assert names(person)[0] == "delta"
+    assert guest_names(person)[0] == "delta"
 
 
-def test_a_filter_hides_rows_and_protects_them(person: Person) -> None:
-    table = person.table(PATH)
+def test_a_filter_hides_rows_and_protects_them_from_deletion(person: Person) -> None:
+    table = person.table(GROUPS_PATH)
     table.filter_edit.setFocus()
     person.write("alph")
     assert table.count_label.text() == "2 of 7 rows"
@@ -99,7 +99,7 @@ def test_a_filter_hides_rows_and_protects_them(person: Person) -> None:
     table.view.setFocus()
     table.view.selectAll()
     QTest.keyClick(table.view, Qt.Key.Key_Delete)
-    assert names(person) == ["delta", "echo", "bravo", "charlie", "golf"]
+    assert guest_names(person) == ["delta", "echo", "bravo", "charlie", "golf"]
     assert person.found(QLabel, "total-guests").text() == "5"
     table.filter_edit.setFocus()
     person.press("Ctrl+A")
@@ -108,8 +108,8 @@ def test_a_filter_hides_rows_and_protects_them(person: Person) -> None:
     assert not any(table.view.isRowHidden(row) for row in range(5))
 
 
-def test_a_copy_is_what_a_spreadsheet_takes(person: Person) -> None:
-    select(person, 0, 1, 0, 2)
+def test_cells_are_copied_as_tab_separated_text(person: Person) -> None:
+    select_cells(person, 0, 1, 0, 2)
     person.press("Ctrl+C")
     assert QApplication.clipboard().text() == "delta\t1\t1\nalpha\t1\t2"
 
@@ -122,11 +122,11 @@ def test_ten_thousand_rows_are_pasted_scrolled_and_filtered(open_window: OpenWin
         "\n".join(["Name\tCount\tvCPU\tMemory\tDisk", *lines, "bad\tmany\t1\t1 GiB\t1 GiB"])
     )
     person.press("Ctrl+V")
-    # So much is read beside the window, which goes on.
+    # A paste this large is parsed in the background, so the window stays responsive.
     assert not person.session.project.workload.groups
     person.qtbot.waitUntil(lambda: len(person.session.project.workload.groups) == 10_001, timeout=20_000)
     person.wait()
-    table = person.table(PATH)
+    table = person.table(GROUPS_PATH)
     assert "Count, row 10,001: “many” is not a number" in table.messages.text()
     assert table.model.index(9_999, 0).data() == "vm9999"
     for row in (160, 5_000, 10_000):
@@ -142,34 +142,34 @@ def test_ten_thousand_rows_are_pasted_scrolled_and_filtered(open_window: OpenWin
     QApplication.processEvents(QEventLoop.ProcessEventsFlag.AllEvents)
 
 
-def test_thousands_of_rows_are_copied_filled_and_sorted_beside_the_window(open_window: OpenWindow) -> None:
+def test_large_tables_are_copied_filled_and_sorted_in_the_background(open_window: OpenWindow) -> None:
     person = open_window()
-    person.session.open(project_of(*(f"vm{number}" for number in range(2_000))), None)
+    person.session.open(project_with_guests(*(f"vm{number}" for number in range(2_000))), None)
     person.go(StepId.WORKLOAD)
-    table = person.table(PATH)
-    person.cell(PATH, 3, 3, "plenty")
+    table = person.table(GROUPS_PATH)
+    person.cell(GROUPS_PATH, 3, 3, "plenty")
     table.view.setFocus()
     person.press("Ctrl+A")
     person.press("Ctrl+C")
     person.qtbot.waitUntil(lambda: QApplication.clipboard().text().count("\n") == 2_000)
-    head, *lines = QApplication.clipboard().text().splitlines()
-    assert head.startswith("Name\tCount\t")
+    header, *lines = QApplication.clipboard().text().splitlines()
+    assert header.startswith("Name\tCount\t")
     assert [line.split("\t")[0] for line in (lines[0], lines[-1])] == ["vm0", "vm1999"]
     assert lines[3].split("\t")[3] == "plenty", "what cannot be read is copied as it stands there"
-    select(person, 0, 1_999, 2, 2)
+    select_cells(person, 0, 1_999, 2, 2)
     person.press("Ctrl+D")
-    # What is typed meanwhile is not lost: the work is done once more on the rows as they are by then.
-    person.session.apply_change(with_answer(person.session.project, f"{PATH}.5.name", "typed"), Text("Name"))
+    # A concurrent edit is not lost: the operation is repeated on the updated rows.
+    person.session.apply_change(with_answer(person.session.project, f"{GROUPS_PATH}.5.name", "typed"), Text("Name"))
     person.qtbot.waitUntil(lambda: {group.vcpus for group in person.session.project.workload.groups} == {1})
-    assert names(person)[5] == "typed"
+    assert guest_names(person)[5] == "typed"
     table.controller.sort_by_column(0, descending=True)
-    person.qtbot.waitUntil(lambda: names(person)[0] == "vm999")
-    assert names(person)[-2:] == ["vm0", "typed"]
-    # The text that could not be read moved with its row.
-    assert table.model.index(names(person).index("vm3"), 3).data() == "plenty"
+    person.qtbot.waitUntil(lambda: guest_names(person)[0] == "vm999")
+    assert guest_names(person)[-2:] == ["vm0", "typed"]
+    # The invalid text moved with its row.
+    assert table.model.index(guest_names(person).index("vm3"), 3).data() == "plenty"
 
 
-def test_after_an_import_the_guests_are_counted_in_another_way(open_window: OpenWindow, tmp_path: Path) -> None:
+def test_import_options_can_be_changed_and_undone_after_an_import(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(importing=[tmp_path / "rv.xlsx"]))
     person.session.open(sample.project(), None)
     person.go(StepId.WORKLOAD)
@@ -178,19 +178,19 @@ def test_after_an_import_the_guests_are_counted_in_another_way(open_window: Open
     person.click(person.found(QPushButton, "question-guests-1"))
     person.click(person.found(QPushButton, "list-take"))
     person.wait()
-    words = person.words()
-    assert "12 rows read, 10 VMs included." in words
-    assert "Excluded: 2 templates: they never run." in words
-    off = person.found(QCheckBox, "include-off")
-    assert off.text() == "Include the powered-off VM"
-    off.setFocus()
+    text = person.words()
+    assert "12 rows read, 10 VMs included." in text
+    assert "Excluded: 2 templates: they never run." in text
+    include_off = person.found(QCheckBox, "include-off")
+    assert include_off.text() == "Include the powered-off VM"
+    include_off.setFocus()
     person.press("Space")
     person.wait()
     assert person.session.project.workload.groups[0].count == 9
     assert not person.found(QCheckBox, "include-off").isChecked()
     assert person.found(ComboBox, "storage-basis").currentText() == "virtual disks"
     person.press("Ctrl+Z")
-    # Undo leads back to the other way of counting, and to the time before.
+    # Undo first restores the previous import options, then the project before the import.
     assert person.session.project.workload.groups[0].count == 10
     assert person.found(QCheckBox, "include-off").isChecked()
     person.press("Ctrl+Z")
@@ -198,23 +198,23 @@ def test_after_an_import_the_guests_are_counted_in_another_way(open_window: Open
     assert person.session.project == sample.project()
 
 
-def test_only_sums_are_entered_where_there_is_no_list(open_window: OpenWindow) -> None:
+def test_totals_can_be_entered_when_there_is_no_guest_list(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.WORKLOAD)
-    sums = person.window.view.stack.currentWidget().totals_card
-    lines = {line.objectName(): line for line in sums.findChildren(type(person.table(PATH).filter_edit))}
+    totals_card = person.window.view.stack.currentWidget().totals_card
+    edits = {line.objectName(): line for line in totals_card.findChildren(type(person.table(GROUPS_PATH).filter_edit))}
     for name, text in (("sum-guests", "40"), ("sum-vcpus", "160"), ("sum-memory", "640 GiB"), ("sum-disk", "4 TB")):
-        lines[name].setFocus()
+        edits[name].setFocus()
         person.write(text)
     person.press("Return")
     (group,) = person.session.project.workload.groups
     assert (group.count, group.vcpus, group.memory, group.disk) == (40, 4, 16 * GIB, 104_858 * MIB)
-    assert sums.isVisible()
-    person.click(person.table(PATH).add_button)
-    assert not sums.isVisible()
+    assert totals_card.isVisible()
+    person.click(person.table(GROUPS_PATH).add_button)
+    assert not totals_card.isVisible()
 
 
-def test_sums_stay_in_sight_and_are_taken_once(open_window: OpenWindow) -> None:
+def test_totals_stay_visible_and_are_applied_once(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.set_plain(plain=True)
     person.rest()
@@ -227,7 +227,7 @@ def test_sums_stay_in_sight_and_are_taken_once(open_window: OpenWindow) -> None:
         person.press("Return")
         assert [group.count for group in person.session.project.workload.groups] == [14]
         assert (guests.text(), disk.text()) == ("14", "2 TB")
-    # Another language has other fields: they say what the project holds.
+    # Changing the language rebuilds the fields, which then show the project's values.
     person.session.set_language("de")
     person.rest()
     assert person.found(QLineEdit, "sum-guests").text() == "14"
@@ -242,11 +242,11 @@ def test_sums_stay_in_sight_and_are_taken_once(open_window: OpenWindow) -> None:
         ("list-cancel", "", ["a", "b"]),
     ],
 )
-def test_an_inventory_asks_what_becomes_of_the_guests(
+def test_an_import_asks_whether_to_add_or_replace_guests(
     open_window: OpenWindow, tmp_path: Path, answer: str, says: str, names: list[str]
 ) -> None:
     person = open_window()
-    person.session.open(project_of("a", "b"), None)
+    person.session.open(project_with_guests("a", "b"), None)
     person.go(StepId.WORKLOAD)
     person.window.files.handle_files([tmp_path / "rv.xlsx"], as_new_project=False)
     person.wait()
@@ -254,14 +254,14 @@ def test_an_inventory_asks_what_becomes_of_the_guests(
     assert person.focus() is person.found(QPushButton, "question-guests-0"), "neither is chosen beforehand"
     person.click(person.found(QPushButton, answer))
     if says:
-        take = person.found(QPushButton, "list-take")
-        assert take.text() == says
-        person.click(take)
+        confirm_button = person.found(QPushButton, "list-take")
+        assert confirm_button.text() == says
+        person.click(confirm_button)
     person.wait()
     assert [group.name for group in person.session.project.workload.groups] == names
     if answer == "question-guests-0":
-        off = person.found(QCheckBox, "include-off")
-        person.click(off)
+        include_off = person.found(QCheckBox, "include-off")
+        person.click(include_off)
         person.wait()
         groups = [(group.name, group.count) for group in person.session.project.workload.groups]
         assert groups == [("a", 1), ("b", 1), ("imported", 9)], "counted in another way, the others stay"
@@ -287,11 +287,11 @@ def test_delete_after_a_paste_removes_only_the_pasted_rows(open_window):
     person.session.open(sample.project(), None)
     person.go(StepId.WORKLOAD)
     before = person.session.project.workload.groups
-    person.select_row(PATH, 0)
+    person.select_row(GROUPS_PATH, 0)
     QApplication.clipboard().setText("Name\tvCPU\tRAM (GB)\tDisk (GB)\na\t2\t4\t50\nb\t4\t8\t90\n")
     # Sent through the window, so that Qt knows that Ctrl is down.
     QTest.keyClick(person.window.windowHandle(), Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
     person.wait()
     assert len(person.session.project.workload.groups) == len(before) + 2
-    person.click(person.table(PATH).delete_button)
+    person.click(person.table(GROUPS_PATH).delete_button)
     assert person.session.project.workload.groups == before

@@ -1,4 +1,4 @@
-"""Sizing by measured use: shown where somebody has measured it, and switched there."""
+"""The card for sizing by measured usage appears when measurements exist and switches the sizing basis."""
 
 from __future__ import annotations
 
@@ -13,23 +13,23 @@ from wizard.model.units import GIB, TIB
 from wizard.ui.widgets.inventory.measured_usage import MeasuredUsageCard
 
 
-def test_the_switch_is_there_where_something_was_measured(person: Person) -> None:
+def test_sizing_by_measured_usage_is_offered_when_measurements_exist(person: Person) -> None:
     person.go(StepId.WORKLOAD)
     (card,) = person.window.findChildren(MeasuredUsageCard)
     assert not card.isVisible()
-    used = Measured(cpu_percent=10, memory=4 * GIB, days=7)
-    group = GuestGroup(name="all", count=100, vcpus=4, memory=16 * GIB, disk=TIB // 10, measured=used)
+    usage = Measured(cpu_percent=10, memory=4 * GIB, days=7)
+    group = GuestGroup(name="all", count=100, vcpus=4, memory=16 * GIB, disk=TIB // 10, measured=usage)
     person.session.apply_change(with_answer(person.session.project, "workload.groups", (group,)), Text("VMs"))
     person.wait()
-    said = " ".join(one.text() for one in card.findChildren(QLabel)).replace("\xa0", " ")
-    assert "In use: 10 % of 400 vCPUs, 400 GiB of 1.56 TiB memory; measured over 7 days" in said
+    text = " ".join(label.text() for label in card.findChildren(QLabel)).replace("\xa0", " ")
+    assert "In use: 10 % of 400 vCPUs, 400 GiB of 1.56 TiB memory; measured over 7 days" in text
     assert not card.reserve.isVisible()
     assert person.session.assessment is not None
-    given = person.session.assessment.demand.memory_bytes
+    allocated_bytes = person.session.assessment.demand.memory_bytes
     person.choose("workload.size_by", "measured usage plus headroom")
     assert card.reserve.edit.placeholderText() == "default: 30"
     person.fill("workload.reserve_percent", "50")
     person.wait()
     demand = person.session.assessment.demand
-    # 4 GiB and half of it instead of 16, but for what growth rounds.
-    assert (demand.reserve_percent, abs(demand.memory_bytes * 16 - given * 6) < 100) == (50, True)
+    # 4 GiB plus 50 % instead of 16 GiB, allowing for rounding in the growth calculation.
+    assert (demand.reserve_percent, abs(demand.memory_bytes * 16 - allocated_bytes * 6) < 100) == (50, True)

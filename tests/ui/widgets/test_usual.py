@@ -1,4 +1,4 @@
-"""An empty field shows the value that the sizing takes."""
+"""An empty field shows the default value that the sizing uses."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.ui.widgets.fields.form import LineField
 
 OpenWindow = Callable[..., Person]
 
-USUAL = {
+DEFAULTS_BY_STEP = {
     StepId.WORKLOAD: {"workload.growth_percent_per_year": "0", "workload.years": "3", "workload.vcpus_per_core": "4"},
     StepId.AVAILABILITY: {
         "availability.node_failures": "1",
@@ -34,32 +34,32 @@ USUAL = {
 }
 
 
-def shown(person: Person, path: str) -> str:
+def placeholder_text(person: Person, path: str) -> str:
     return person.found(LineField, path).edit.placeholderText()
 
 
-def test_every_field_says_what_is_usual(open_window: OpenWindow) -> None:
+def test_every_field_shows_its_default(open_window: OpenWindow) -> None:
     person = open_window()
-    for step, fields in USUAL.items():
+    for step, fields in DEFAULTS_BY_STEP.items():
         person.go(step)
-        assert {path: shown(person, path) for path in fields} == {
+        assert {path: placeholder_text(person, path) for path in fields} == {
             path: f"default: {value}" for path, value in fields.items()
         }
 
 
-def test_what_is_usual_follows_the_other_answers_and_the_rules_of_the_project(open_window: OpenWindow) -> None:
+def test_defaults_follow_other_answers_and_project_rules(open_window: OpenWindow) -> None:
     person = open_window()
     project = with_answer(with_answer(person.session.project, "availability.ha", False), "backup.keep.daily", 14)
     person.session.apply_change(with_answer(project, "rules", {"default.growth_percent": 12.5}), None)
     person.go(StepId.WORKLOAD)
-    assert shown(person, "workload.growth_percent_per_year") == "default: 12.5"
+    assert placeholder_text(person, "workload.growth_percent_per_year") == "default: 12.5"
     person.go(StepId.AVAILABILITY)
-    assert shown(person, "availability.rpo_minutes") == "default: a restore from backup"
+    assert placeholder_text(person, "availability.rpo_minutes") == "default: a restore from backup"
     person.go(StepId.BACKUP)
-    assert shown(person, "backup.keep.weekly") == "default: 0"
+    assert placeholder_text(person, "backup.keep.weekly") == "default: 0"
 
 
-def test_a_budget_of_30_000_is_shown_as_such_and_two_readings_are_asked(open_window: OpenWindow) -> None:
+def test_a_budget_is_reformatted_and_an_ambiguous_number_is_rejected(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.BUDGET)
     person.fill("budget.net", "30.000")
