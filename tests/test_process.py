@@ -69,6 +69,7 @@ def test_work_runs_in_another_process_and_returns_its_result(other: WorkerProces
     assert first == second != os.getpid()
 
 
+@pytest.mark.slow
 def test_progress_is_delivered_in_order(other: WorkerProcess) -> None:
     received: list[int] = []
     assert other.run(partial(count_up, 5), received.append) == 5

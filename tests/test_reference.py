@@ -77,6 +77,7 @@ def test_every_command_has_an_example():
     assert set(re.findall(r"^rackwright (\w+) ", page, re.MULTILINE)) == commands
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["commands.md", "project-file.md", "rules.md"])
 def test_examples_run_as_written(name, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)

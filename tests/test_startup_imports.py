@@ -10,6 +10,9 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
+
 ROOT = Path(__file__).resolve().parents[1]
 EXAMPLE_PROJECT = "templates/examples/small-company-ha.json"
 GUI_MODULES = {"PySide6", "shiboken6", "wizard.ui", "wizard.app"}

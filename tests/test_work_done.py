@@ -41,6 +41,7 @@ def test_each_part_of_the_catalogue_is_checked_once() -> None:
     assert count_executed_lines(lambda: read_catalogue(path)) < 500 * len(read_catalogue(path).parts)
 
 
+@pytest.mark.slow
 def test_ten_times_the_parts_cost_at_most_twice_the_work() -> None:
     def count_sizing_lines(factor: int) -> int:
         parts, rules = enlarge_catalogue(bundled_catalogue(), factor), bundled_rulebook()
@@ -59,6 +60,7 @@ def count_import_lines(path: Path, guests: int, custom: int = 0) -> int:
     return count_executed_lines(lambda: import_files([book]))
 
 
+@pytest.mark.slow
 def test_each_row_of_an_inventory_is_read_once(tmp_path: Path) -> None:
     count_import_lines(tmp_path, 10)
     few, many = count_import_lines(tmp_path, 40), count_import_lines(tmp_path, 80)
@@ -68,6 +70,7 @@ def test_each_row_of_an_inventory_is_read_once(tmp_path: Path) -> None:
     assert long - wide < 1.2 * (many - few), "of columns that nobody needs the heading is looked at, and no cell"
 
 
+@pytest.mark.slow
 def test_each_row_of_a_list_is_read_once(tmp_path: Path) -> None:
     def count_list_import_lines(machines: int) -> int:
         rows = [[f"vm{n}", 1 + n % 8, 8, 100] if n % 10 else ["Summe", 36, 72, 900] for n in range(machines)]
@@ -82,6 +85,7 @@ def test_each_row_of_a_list_is_read_once(tmp_path: Path) -> None:
     assert more - many < 300 * 900
 
 
+@pytest.mark.slow
 def test_validation_errors_add_little_work(tmp_path: Path) -> None:
     """An invalid group takes at most three times the work of a valid one."""
     valid, typo = {"name": "web", "count": 1, "vcpus": 2, "memory": "8 GiB", "disk": "80 GiB"}, {"memroy": 1}

@@ -57,6 +57,7 @@ def write_minimal_project(path, **sections):
     return path
 
 
+@pytest.mark.slow
 def test_cli_module_is_executable():
     result = subprocess.run(
         [sys.executable, "-m", "wizard.cli", "--version"], capture_output=True, text=True, check=True
@@ -64,6 +65,7 @@ def test_cli_module_is_executable():
     assert result.stdout.strip() == f"rackwright {__version__}"
 
 
+@pytest.mark.slow
 def test_version_and_help():
     assert run_process("--version").stdout.strip() == f"rackwright {__version__}"
     text = run_command("--help").stdout
@@ -74,6 +76,7 @@ def test_version_and_help():
         assert len(result.stdout.splitlines()) > 5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("project", EXAMPLES, ids=lambda path: path.stem)
 def test_every_example_has_a_recommendation(project):
     assessment = size_as_json(project)
@@ -119,12 +122,14 @@ def test_language_option_translates_the_texts():
     assert german["topologies"][0]["reasons"][0]["text"] != english["topologies"][0]["reasons"][0]["text"]
 
 
+@pytest.mark.slow
 def test_plain_output_names_the_recommendation():
     result = run_process("size", PROJECT)
     assert result.returncode == 0
     assert f"Recommended: {size_as_json(PROJECT)['recommended']}" in result.stdout
 
 
+@pytest.mark.slow
 def test_quote_writes_both_files(tmp_path):
     result = run_process("quote", PROJECT, "--out", tmp_path / "offer", "--language", "de")
     assert result.returncode == 0, result.stderr
@@ -212,6 +217,7 @@ def test_malformed_files_are_rejected_without_a_traceback(tmp_path, content):
         assert result.stderr.count("\n") >= 1
 
 
+@pytest.mark.slow
 def test_a_missing_file_is_reported(tmp_path):
     for args in (("size", tmp_path / "no.json"), ("import", tmp_path / "no.xlsx"), (tmp_path / "no.json",)):
         result = run_process(*args)
@@ -220,6 +226,7 @@ def test_a_missing_file_is_reported(tmp_path):
         assert "Traceback" not in result.stderr
 
 
+@pytest.mark.slow
 def test_an_unwritable_folder_is_reported(tmp_path):
     blocked = tmp_path / "file"
     blocked.write_text("")
@@ -228,6 +235,7 @@ def test_an_unwritable_folder_is_reported(tmp_path):
     assert str(blocked) in result.stderr
 
 
+@pytest.mark.slow
 def test_a_custom_catalogue_replaces_the_bundled_one(tmp_path):
     catalogue = json.loads(Path("resources/catalogue/indicative-2026-11.json").read_text(encoding="utf-8"))
     catalogue["label"], catalogue["indicative"] = "Beispielhändler, Preisliste 1", False
@@ -247,6 +255,7 @@ def recommended_total(assessment):
     return best["design"]["price"]["total_net"]
 
 
+@pytest.mark.slow
 def test_price_expiry_depends_on_the_given_date():
     early, late = (
         json.loads(run_command("size", PROJECT, "--json", "--on", day).stdout) for day in ("2026-10-01", "2030-01-01")
@@ -261,6 +270,7 @@ def test_price_expiry_depends_on_the_given_date():
     assert early["fingerprint"] == late["fingerprint"]
 
 
+@pytest.mark.slow
 def test_from_an_inventory_to_an_offer(tmp_path):
     folder = tmp_path / "export"
     folder.mkdir()
@@ -286,6 +296,7 @@ def test_from_an_inventory_to_an_offer(tmp_path):
     assert len(result.stdout.splitlines()) == 2
 
 
+@pytest.mark.slow
 def test_explore_adds_variants_relaxations_and_sensitivities(tmp_path):
     shop = {"groups": [{"count": 60, "vcpus": 4, "memory": "16 GiB", "disk": "200 GiB"}]}
     project = write_minimal_project(tmp_path / "shop.json", workload=shop)
@@ -299,6 +310,7 @@ def test_explore_adds_variants_relaxations_and_sensitivities(tmp_path):
     assert "Eine Anforderung weniger:" not in run_command("size", project, "--language", "de").stdout
 
 
+@pytest.mark.slow
 def test_quote_writes_the_bill_for_other_systems(tmp_path):
     result = run_command("quote", PROJECT, "--out", tmp_path / "offer", "--formats", "json,csv")
     assert result.returncode == 0, result.stderr
@@ -322,6 +334,7 @@ def test_price_list_becomes_a_catalogue_usable_for_sizing(tmp_path):
     assert (refused.returncode, "currency" in refused.stderr) == (2, True)
 
 
+@pytest.mark.slow
 def test_blocked_bid_writes_only_a_checklist_or_a_draft(tmp_path):
     list_path = tmp_path / "list.csv"
     list_path.write_text("No;Class;Requirement;Answer\n1;A;At least 3 servers;\n2;A;Certified;\n", encoding="utf-8")
@@ -337,6 +350,7 @@ def test_blocked_bid_writes_only_a_checklist_or_a_draft(tmp_path):
     assert filled.read_text(encoding="utf-8").splitlines()[1] == "1;A;At least 3 servers;fulfilled"
 
 
+@pytest.mark.slow
 def test_sent_revision_is_frozen_and_the_next_lists_the_changes(tmp_path):
     project = write_minimal_project(tmp_path / "p.json", offer={"vendor": "Muster IT KG"})
     result = run_command("quote", project, "--out", tmp_path, "--formats", "json", "--send", "--on", "2026-11-22")

@@ -75,6 +75,7 @@ def test_schema_command_backs_up_the_existing_file(folder: Path, capsys: pytest.
     assert backup.name in errors
 
 
+@pytest.mark.slow
 def test_control_characters_in_a_title_are_not_printed(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     title = "Mill\u001b[2J\u009b31m\u0000\nRecommended: nothing"
     (folder / "p.json").write_text(json.dumps({**PROJECT, "title": title}), encoding="utf-8")
@@ -86,6 +87,7 @@ def test_control_characters_in_a_title_are_not_printed(folder: Path, capsys: pyt
     assert "\u009b" not in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_missing_catalogue_is_reported(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (folder / "p.json").write_text(json.dumps(PROJECT), encoding="utf-8")
     write_settings(Settings(catalogue="/gone/own.json"))

@@ -12,6 +12,8 @@ from wizard.cli import main
 from wizard.persistence.catalogues import bundled_catalogue, write_catalogue
 from wizard.persistence.settings import update_settings
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def run(tmp_path, monkeypatch, capsys):

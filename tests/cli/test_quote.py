@@ -14,6 +14,9 @@ from wizard.model.mappings import RequirementMapping
 from wizard.model.tender import RequirementField
 from wizard.persistence.settings import FOLDER_VARIABLE, read_settings, write_settings
 
+pytestmark = pytest.mark.slow
+
+
 SHOP = "templates/examples/branch-shop.json"
 
 

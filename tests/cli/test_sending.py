@@ -50,6 +50,7 @@ def modify_project(project: Path, title: str) -> None:
     project.write_text(json.dumps(data | {"mail_gateways": len(title)}), encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_every_revision_keeps_its_files(project: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     out = tmp_path / "out"
     assert run_quote(project, out, "--send") == 0
@@ -70,6 +71,7 @@ def test_every_revision_keeps_its_files(project: Path, tmp_path: Path, capsys: p
     assert "sent revisions: A, B" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_revision_without_archived_files_gives_an_error(
     project: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -100,6 +102,7 @@ def test_no_files_remain_if_saving_the_revision_fails(
     assert [path.name for path in project.parent.iterdir()] == ["p.json"]
 
 
+@pytest.mark.slow
 def test_branding_company_is_the_default_vendor(project: Path, tmp_path: Path) -> None:
     BrandingService().save_brand(Brand(name="Systemhaus Beispiel GmbH"), None, activate=True)
 
@@ -114,6 +117,7 @@ def test_branding_company_is_the_default_vendor(project: Path, tmp_path: Path) -
     assert quoted_vendor("plain", "--plain") == ""
 
 
+@pytest.mark.slow
 def test_project_opened_from_a_sent_pdf_includes_its_revision(project: Path, tmp_path: Path) -> None:
     assert run_quote(project, tmp_path, "--send", "--formats", "pdf") == 0
     (pdf_path,) = tmp_path.glob("*_RevA_*.pdf")

@@ -4,6 +4,7 @@ import io
 
 import openpyxl
 import pikepdf
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -20,6 +21,7 @@ _CHARACTERS = st.one_of(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=12, deadline=None)
 @given(st.text(_CHARACTERS, min_size=1, max_size=300))
 def test_any_name_produces_readable_documents(name: str) -> None:

@@ -49,6 +49,7 @@ def test_a_bill_of_all_kinds_satisfies_the_schema(code: str) -> None:
     assert data["format"] == "rackwright-bill/1"
 
 
+@pytest.mark.slow
 @FEW_EXAMPLES
 @given(lines=sized_lines(), said=offer_terms())
 def test_random_bills_satisfy_the_schema(lines: tuple[BillLine, ...], said: OfferTerms) -> None:

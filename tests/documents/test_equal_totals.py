@@ -13,6 +13,7 @@ import re
 from decimal import Decimal
 from pathlib import Path
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from openpyxl.utils.cell import coordinate_to_tuple
@@ -137,6 +138,7 @@ def check_layout(offer: Offer) -> None:
     assert sum(net.quantize(Decimal("0.01"), "ROUND_HALF_UP") for net in nets) == offer.total_net
 
 
+@pytest.mark.slow
 @SETTINGS
 @given(lines=sized_lines(), said=offer_terms(), package=st.booleans())
 def test_every_file_has_the_same_totals(lines: tuple[BillLine, ...], said: OfferTerms, package: bool) -> None:
@@ -148,6 +150,7 @@ def test_every_file_has_the_same_totals(lines: tuple[BillLine, ...], said: Offer
     check_workbook(offer)
 
 
+@pytest.mark.slow
 @FEW_EXAMPLES
 @given(lines=sized_lines(), said=offer_terms())
 def test_pdf_prints_the_totals(lines: tuple[BillLine, ...], said: OfferTerms) -> None:
@@ -156,6 +159,7 @@ def test_pdf_prints_the_totals(lines: tuple[BillLine, ...], said: OfferTerms) ->
     assert all(part in text for part in expected_summary_texts(offer))
 
 
+@pytest.mark.slow
 @FEW_EXAMPLES
 @given(lines=sized_lines(), offer=offer_terms(), data=st.data())
 def test_editing_a_quantity_or_discount_updates_every_total(lines, offer, data) -> None:  # type: ignore[no-untyped-def]
@@ -187,6 +191,7 @@ def test_editing_a_quantity_or_discount_updates_every_total(lines, offer, data) 
         )
 
 
+@pytest.mark.slow
 def test_libreoffice_computes_a_bill_of_all_kinds(tmp_path: Path) -> None:
     offer = offer_with_all_kinds()
     after = workbook_cells(recalculate_workbook(workbook(offer, ENGLISH), tmp_path))

@@ -33,6 +33,7 @@ def assess_example(path: Path) -> tuple[Project, Assessment]:
     return project, bundled_sizer().size(project, DAY)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_sums_of_an_example_are_in_both_documents(path: Path, code: str) -> None:
@@ -68,6 +69,7 @@ def test_racks_and_cables_of_an_example_are_drawn_without_overlap(path: Path) ->
                 assert_valid_layout(scene)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_backup_chapter_covers_copy_rule_offsite_link_and_tape(code: str) -> None:
     example = next(path for path in EXAMPLES if path.stem == "small-company-ha")

@@ -36,6 +36,7 @@ def example_calculations() -> Iterator[Calculation]:
         yield from () if offer.costs is None else offer.costs.calculations
 
 
+@pytest.mark.slow
 def test_every_example_input_has_a_unit() -> None:
     without_unit = {
         (name, calculation.formula)

@@ -71,6 +71,7 @@ def test_hostile_names_give_safe_file_names(name: str) -> None:
     assert_safe_file_name(offer_file_name(replace(_OFFER, number=name, project=_project_for_customer(name)), "pdf"))
 
 
+@pytest.mark.slow
 @given(st.text(max_size=300), st.text(max_size=300))
 def test_any_number_and_customer_give_a_safe_file_name(number: str, customer: str) -> None:
     assert_safe_file_name(

@@ -22,6 +22,9 @@ from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.persistence.languages import language
 
+pytestmark = pytest.mark.slow
+
+
 EXEMPT_CHAPTERS = {
     "request": "what the customer said: it is the source",
     "changes": "each amount is explained by its cause, beside it",

@@ -15,6 +15,7 @@ from wizard.documents.offer.branding import BrandStyle
 from wizard.documents.word import render_docx
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["branch-shop", "server-check"])
 def test_no_word_figure_or_drawing_is_lost(name: str) -> None:
     document = example_document(name, "de")

@@ -175,6 +175,7 @@ def test_a_pinned_topology_is_sized_where_another_is_cheaper(catalogue, rules):
     assert assessment.judged(Topology.HCI_CEPH_MESH).rank == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("parts", "excluded", "because"),
     [

@@ -953,6 +953,7 @@ def count_matching_messages(topology: str, parts: dict, level: Level | None, sen
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("level", "sentence", "concerned", "others"),
     [(case[0], case[1], case[2], case[3:]) for case in [*FINDING_PAIRS, *BACKUP_PAIRS, *STORAGE_PAIRS]],
@@ -965,6 +966,7 @@ def test_finding_appears_only_where_it_applies(level, sentence, concerned, other
         assert count_matching_messages(*other, level, pattern) == 0, other
 
 
+@pytest.mark.slow
 def test_every_finding_has_a_test_case():
     modules = [import_module(info.name) for info in pkgutil.walk_packages(wizard.engine.__path__, "wizard.engine.")]
     modules = [module for module in modules if ".existing." not in module.__name__]  # covered by their own tests

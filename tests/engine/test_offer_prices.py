@@ -48,6 +48,7 @@ def test_every_total_uses_selling_prices(catalogue, rules):
     assert not sold.best.design.bill[0].at_cost
 
 
+@pytest.mark.slow
 def test_equal_selling_prices_give_the_same_sizing(catalogue, rules):
     """A 25 % markup on 80, a 20 % margin on 80 and a 150 % markup on 40 all sell for 100."""
     assessments = [

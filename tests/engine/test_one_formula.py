@@ -78,6 +78,7 @@ def find_contradictions(design: Design) -> list[str]:
     return [key for key, agrees in agree.items() if not agrees]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("formula", "topology", "key"),
     [

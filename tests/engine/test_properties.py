@@ -4,6 +4,7 @@ from datetime import timedelta
 from decimal import Decimal
 from itertools import pairwise
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -137,6 +138,7 @@ def test_guests_that_fit_exactly_buy_nothing_more(nodes, guests, vcpus, topology
     assert larger is None or larger.cents >= exact.cents
 
 
+@pytest.mark.slow
 @property_settings
 @given(
     chosen=st.lists(groups, min_size=1, max_size=3),
@@ -159,6 +161,7 @@ def test_more_is_never_cheaper(chosen, situation, which, field, factor):
     assert more_price is None or (less_price is not None and less_price <= more_price)
 
 
+@pytest.mark.slow
 @property_settings
 @given(chosen=st.lists(groups, min_size=1, max_size=3), situation=situations, euros=st.integers(1, 400_000))
 def test_a_larger_budget_never_fits_less(chosen, situation, euros):
@@ -174,6 +177,7 @@ def test_a_larger_budget_never_fits_less(chosen, situation, euros):
             assert (in_tight.verdict is Verdict.FITS) == (in_tight.design.price.total_net <= Decimal(euros))
 
 
+@pytest.mark.slow
 @property_settings
 @given(chosen=st.lists(groups, min_size=1, max_size=3), situation=situations, days=st.integers(0, 900))
 def test_the_day_changes_no_price(chosen, situation, days):
@@ -185,6 +189,7 @@ def test_the_day_changes_no_price(chosen, situation, days):
     ]
 
 
+@pytest.mark.slow
 @property_settings
 @given(
     chosen=st.lists(groups, min_size=1, max_size=3),

@@ -58,6 +58,7 @@ def test_formulas_have_no_magic_numbers(path):
                 assert not offenders, f"{path}:{node.lineno} hides {offenders} in {node.value!r}"
 
 
+@pytest.mark.slow
 def test_every_rule_is_used():
     code = "\n".join(path.read_text() for path in Path("wizard").rglob("*.py"))
     unused = [id for id in bundled_rulebook() if not _is_referenced(id, code)]
@@ -83,6 +84,7 @@ def test_every_rule_has_a_source_and_a_sentence():
             assert "our own value" not in rule.source.split(";")[0], rule.id
 
 
+@pytest.mark.slow
 def test_every_rule_that_the_engine_names_exists():
     """A rule is named in a call: rules("…"), reason("…"), finding(level, "…"), record_figure(…, name="…")."""
     rules = bundled_rulebook()

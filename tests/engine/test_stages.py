@@ -59,6 +59,7 @@ def offer_for_project(project):
     return build_full_offer(project, FULL_SIZER.size(project, DAY), FULL_SIZER.size, on=DAY)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("topology", SITUATIONS)
 @property_settings
 @given(guests=st.lists(groups, min_size=1, max_size=2), growth=st.integers(5, 40), archive=st.integers(0, 1))
@@ -77,6 +78,7 @@ def test_expansion_keeps_all_parts_and_meets_later_demand(topology, guests, grow
         assert backup.usable_bytes * backup.side_by_side >= backup.stored.typical_bytes
 
 
+@pytest.mark.slow
 @property_settings
 @given(guests=st.lists(groups, min_size=1, max_size=3), growth=st.integers(5, 50))
 def test_expansion_matches_exhaustive_enumeration(guests, growth):
@@ -110,6 +112,7 @@ def test_expansion_matches_exhaustive_enumeration(guests, growth):
     assert (candidate and candidate.cents) == min(prices, default=None)
 
 
+@pytest.mark.slow
 @property_settings
 @given(guests=groups, growth=st.integers(0, 30), faster=st.integers(0, 9), more=st.integers(0, 9))
 def test_more_demand_is_never_cheaper_with_growth(guests, growth, faster, more):
@@ -120,6 +123,7 @@ def test_more_demand_is_never_cheaper_with_growth(guests, growth, faster, more):
     assert larger is None or smaller <= larger
 
 
+@pytest.mark.slow
 def test_full_slots_are_reported_and_expansion_adds_a_node():
     offer = offer_for_project(growing_project(Topology.HCI_CEPH, [group(count=100, iops=120, write_percent=30)]))
     assert "The memory slots are full: adding memory means adding nodes." in [
@@ -132,6 +136,7 @@ def test_full_slots_are_reported_and_expansion_adds_a_node():
     assert [part.quantity for part in offer.expansion.parts if "96 GB" in str(part.text)] == [12]
 
 
+@pytest.mark.slow
 def test_pair_expands_to_a_cluster_or_explains_why_not():
     unrestricted, limited = (
         offer_for_project(
@@ -176,6 +181,7 @@ def test_bays_stay_free_if_a_larger_chassis_costs_little_more(growth, euros, tib
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("growth", [0, 20])
 def test_growth_variant_and_its_expansion_only_add_parts(growth):
     project = growing_project(Topology.HCI_CEPH, [group(count=40)], growth)

@@ -22,6 +22,7 @@ def offer():
     return make_offer(project, bundled_sizer().size(project, DAY), on=DAY)
 
 
+@pytest.mark.slow
 def test_a_full_disk_leaves_the_old_files(offer, tmp_path, monkeypatch):
     paths = quoting.write_quote(offer, tmp_path, ENGLISH)
     before = [path.read_bytes() for path in paths]
@@ -36,6 +37,7 @@ def test_a_full_disk_leaves_the_old_files(offer, tmp_path, monkeypatch):
     assert sorted(tmp_path.iterdir()) == sorted(paths)
 
 
+@pytest.mark.slow
 def test_progress_ends_at_a_hundred(offer, tmp_path):
     percents = []
     quoting.write_quote(offer, tmp_path, ENGLISH, percents.append)
@@ -43,6 +45,7 @@ def test_progress_ends_at_a_hundred(offer, tmp_path):
     assert percents[-1] == 100
 
 
+@pytest.mark.slow
 def test_the_same_offer_gives_the_same_files(offer, tmp_path):
     first, second = (quoting.write_quote(offer, tmp_path / name, ENGLISH) for name in ("a", "b"))
     assert [path.read_bytes() for path in first] == [path.read_bytes() for path in second]

@@ -72,10 +72,12 @@ def run_corosync(text, folder):
     return result.returncode, result.stderr
 
 
+@pytest.mark.slow
 def test_every_topology_is_among_the_designs():
     assert {cached_plan(name).offer.topology for name in PROJECT_DATA} == set(Topology)
 
 
+@pytest.mark.slow
 def test_ifup_accepts_generated_interfaces_and_rejects_invalid_ones(tmp_path):
     kinds = {re.sub(r"10(\.\d+){3}|#.*|nic\d+", "", text): text for text in files_ending_with("interfaces")}
     for text in kinds.values():

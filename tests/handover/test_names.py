@@ -94,6 +94,7 @@ def test_overrides_are_excluded_from_offers_and_copies():
         assert "hidden.example" not in copy.model_dump_json()
 
 
+@pytest.mark.slow
 def test_command_saves_overrides_and_backs_up_edited_files(tmp_path, capsys):
     path, out = tmp_path / "project.json", tmp_path / "out"
     path.write_text(json.dumps(PROJECT_DATA["disk"]))

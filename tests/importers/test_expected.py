@@ -111,6 +111,7 @@ def test_that_disks_shared_by_several_guests_count_once(expected: dict[str, Any]
     assert disks == mib_to_bytes(extra["vdisk_capacity_mib_shared_paths_counted_once"] - secondary_mib)
 
 
+@pytest.mark.slow
 def test_expected_audit_entries_are_reported_for_each_file(expected: dict[str, Any]) -> None:
     expected_entries = {
         "rvtools/lrivallain_comprehensive_test_data.xlsx": (

@@ -50,6 +50,7 @@ def _little(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(contents, "build_wheel", lambda: stub_wheel)
 
 
+@pytest.mark.slow
 def test_wheel_is_reproducible_and_complete(wheel: Path) -> None:
     before = sha256(wheel.read_bytes()).hexdigest()
     assert sha256(contents.build_wheel().read_bytes()).hexdigest() == before
@@ -62,6 +63,7 @@ def test_wheel_is_reproducible_and_complete(wheel: Path) -> None:
     assert expected <= packed
 
 
+@pytest.mark.slow
 def test_program_runs_from_the_unpacked_wheel(wheel: Path, tmp_path: Path) -> None:
     contents.unpack_wheels([wheel], tmp_path / "lib")
     (tmp_path / "RVTools_tabvInfo.csv").write_text(INVENTORY, encoding="utf-8")
@@ -77,6 +79,7 @@ def test_program_runs_from_the_unpacked_wheel(wheel: Path, tmp_path: Path) -> No
     assert (tmp_path / "examples" / "fleet.rackwright").is_file()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_little")
 def test_the_deb_ties_projects_to_the_program(tmp_path: Path) -> None:
     need_tool("dpkg-deb")
@@ -102,6 +105,7 @@ def test_the_deb_ties_projects_to_the_program(tmp_path: Path) -> None:
         assert (library / "wizard" / "cli" / "__init__.py").is_file()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_little")
 def test_the_setup_is_packed_without_a_warning_and_the_same_each_time() -> None:
     need_tool("makensis")

@@ -28,6 +28,7 @@ def brand_contents(brand: Brand) -> tuple[object, ...]:
     return brand.name, brand.accent, brand.ink, brand.quiet, brand.letterhead, file_contents, texts
 
 
+@pytest.mark.slow
 @settings(deadline=None)  # disk access can be slow
 @given(NAMES, st.lists(NAMES, max_size=6), st.text(max_size=200))
 def test_brand_round_trips(tmp_path_factory: pytest.TempPathFactory, name: str, lines: list[str], words: str) -> None:

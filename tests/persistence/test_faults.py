@@ -175,6 +175,7 @@ def test_values_are_truncated_and_stripped_of_control_characters(tmp_path: Path)
     ]
 
 
+@pytest.mark.slow
 def test_very_many_faults_are_counted(tmp_path: Path) -> None:
     lines = error_lines(tmp_path, project_data(workload={"groups": [{**GROUP, "memroy": 1}] * 20_000}))
     assert lines[-1] == f"and {20000 - MAX_SHOWN_FAULTS:,} more errors"
@@ -203,6 +204,7 @@ JSON_VALUES = st.recursive(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=200, deadline=None)
 @given(place=st.integers(0, 40), value=JSON_VALUES)
 def test_no_value_in_any_field_causes_a_traceback(

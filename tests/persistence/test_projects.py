@@ -220,6 +220,7 @@ def projects(draw: st.DrawFn) -> Project:
 MINIMAL_PROJECT = Project(format=PROJECT_FORMAT, workload=Workload(groups=(GuestGroup(vcpus=1, memory=2**30, disk=0),)))
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(project=projects())
 def test_project_round_trips(project: Project, tmp_path_factory: pytest.TempPathFactory) -> None:
@@ -384,6 +385,7 @@ def test_a_layout_is_read(tmp_path: Path) -> None:
         read_project(path)
 
 
+@pytest.mark.slow
 def test_unknown_value_may_be_null_or_omitted(tmp_path: Path) -> None:
     """The headless contract: only ``format`` and ``workload`` are required, also in the published schema."""
     group = {"vcpus": 4, "memory": "16 GiB", "disk": "100 GiB"}
@@ -413,6 +415,7 @@ def test_unknown_value_may_be_null_or_omitted(tmp_path: Path) -> None:
         read_project(path)
 
 
+@pytest.mark.slow
 def test_schemas_are_published() -> None:
     assert SCHEMAS == ("project", "assessment", "layout", "import")
     for name in SCHEMAS:

@@ -146,6 +146,7 @@ def test_full_disk_leaves_no_partial_files(path: Path, tmp_path: Path, place: st
     assert not (path.parent / ARCHIVE_FOLDER).exists()
 
 
+@pytest.mark.slow
 @pytest.mark.posix
 def test_interrupted_send_is_completed_or_rolled_back_on_next_start(tmp_path: Path) -> None:
     """Kill the process at each file system call in turn."""

@@ -24,6 +24,9 @@ from tests.ui.window_scenes import show_step_views
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.inventory import Inventory
 
+pytestmark = pytest.mark.slow
+
+
 OpenWindow = Callable[..., Person]
 _ROLES_NEEDING_NAMES = {
     QAccessible.Role.Button,

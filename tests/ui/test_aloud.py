@@ -27,6 +27,7 @@ EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.j
 OpenWindow = Callable[..., Person]
 
 
+@pytest.mark.slow
 def test_screen_reader_announces_the_effect_of_a_change(tmp_path: Path) -> None:
     """After raising node failures from one to two, the announced figures match the displayed ones."""
     project = shutil.copy(EXAMPLE, tmp_path / "heard.json")

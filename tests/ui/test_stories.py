@@ -26,6 +26,9 @@ from wizard.persistence.projects import read_project, write_project
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.widgets.survey.question import QuestionCard
 
+pytestmark = pytest.mark.slow
+
+
 OpenWindow = Callable[..., Person]
 DAY = date(2026, 11, 22)
 

@@ -149,6 +149,7 @@ def check_files(person: Person, folder: Path, design: dict[str, Any]) -> None:
     assert float(total) in [cell for cell in cells if isinstance(cell, int | float)]
 
 
+@pytest.mark.slow
 def test_undo_triggers_resizing(person: Person) -> None:
     complete_wizard(person)
     before = person.window.view.panel.price.text()
@@ -161,6 +162,7 @@ def test_undo_triggers_resizing(person: Person) -> None:
     assert person.window.view.panel.price.text() == before
 
 
+@pytest.mark.slow
 def test_exceeded_budget_is_reported(person: Person) -> None:
     complete_wizard(person)
     person.go(StepId.BUDGET)

@@ -121,6 +121,7 @@ def test_only_answers_results_and_recalculation_flag_change(book: bytes) -> None
     assert new_xml == old_xml
 
 
+@pytest.mark.slow
 def test_libreoffice_computes_the_new_results(book: bytes, tmp_path: Path) -> None:
     after = workbook_cells(recalculate_workbook(fill_workbook(book, SHEET, ANSWERS).content, tmp_path))
     assert [after["Points"].get(cell) for cell in ("A1", "A2", "A3", "A4", "A5", "A6", "A7", "A8")] == [
@@ -179,6 +180,7 @@ def test_missing_sheet_is_reported(book: bytes) -> None:
         fill_workbook(book, "nowhere", ANSWERS)
 
 
+@pytest.mark.slow
 def test_dependency_tracing_scales_linearly(tmp_path: Path) -> None:
     """Doubling the formulas only doubles the work, although each depends on the previous one."""
 

@@ -83,6 +83,7 @@ def test_sketch_draws_all_nodes_if_they_fit_or_else_a_count(count: int, drawn: i
     assert labels == ([] if drawn == count else [f"{count} ×"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("design", [sample.stretch_design(), sample.fleet(1), sample.fleet(5), sample.fleet(50)])
 def test_sites_fit(design: Design) -> None:
     assert_valid_layout(topology_scene(design, FORMATTER, fonts.measure_label))
@@ -165,6 +166,7 @@ def test_diagram_fits_the_page_and_keeps_the_minimum_font_size(design: Design) -
     assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL_SIZE
 
 
+@pytest.mark.slow
 def test_machines_that_do_not_fit_are_grouped_with_a_note() -> None:
     note = "Identical machines and sites are drawn once, with their quantity."
     small = topology_scene(sample.design(200), FORMATTER, fonts.measure_label)

@@ -33,6 +33,7 @@ def logo_file(image_format: str = "PNG", size: tuple[int, int] = (300, 80), mode
     return BrandFile("logo.png", target.getvalue())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_the_example_fills_letter_and_terms(code: str) -> None:
     brand = read_brand(asset_folder(AssetKind.TEMPLATES) / "brand")
@@ -43,6 +44,7 @@ def test_the_example_fills_letter_and_terms(code: str) -> None:
     assert language(code).money(sample.offer().total_net) in text
 
 
+@pytest.mark.slow
 def test_colours_logo_and_fonts_are_in_the_file() -> None:
     brand = Brand(
         accent="#7A1F5C",
@@ -61,10 +63,12 @@ def test_colours_logo_and_fonts_are_in_the_file() -> None:
         assert ".478431 .121569 .360784 rg" in file.pages[0].Contents.read_bytes().decode("latin-1")
 
 
+@pytest.mark.slow
 def test_without_a_branding_nothing_changes() -> None:
     assert pdf(sample.offer(), ENGLISH, brand=Brand()) == pdf(sample.offer(), ENGLISH)
 
 
+@pytest.mark.slow
 def test_bid_omits_the_partner_terms() -> None:
     brand = read_brand(asset_folder(AssetKind.TEMPLATES) / "brand")
     text = pdf_text(pdf(replace(sample.offer(), mode="tender"), ENGLISH, brand=brand))
@@ -98,6 +102,7 @@ def test_non_utf8_template_is_rejected() -> None:
         pdf(sample.offer(), ENGLISH, brand=brand)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sample.HOSTILE.values(), ids=sample.HOSTILE)
 def test_hostile_name_is_treated_as_plain_text(name: str) -> None:
     assert "Dear" in pdf_text(
@@ -165,6 +170,7 @@ def test_every_problem_is_reported_with_its_field_and_line() -> None:
     assert list(check_brand(read_brand(asset_folder(AssetKind.TEMPLATES) / "brand"), sources)) == []
 
 
+@pytest.mark.slow
 def test_brand_text_colours_are_used() -> None:
     with pikepdf.open(io.BytesIO(pdf(sample.offer(), ENGLISH, brand=Brand(ink="#102030", quiet="#405060")))) as file:
         drawn = b"".join(page.Contents.read_bytes() for page in file.pages)

@@ -24,6 +24,7 @@ def offer_with_contact(contact: VendorContact, vendor: str = "Systemhaus Muster"
     return make_offer(project.model_copy(update={"offer": terms}), assessment, on=DAY)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("code", "title"), [("en", "Your contact"), ("de", "Ihr Ansprechpartner")])
 def test_contact_appears_on_the_cover_and_in_the_summary(code: str, title: str) -> None:
     offer = offer_with_contact(ERIKA)
@@ -35,6 +36,7 @@ def test_contact_appears_on_the_cover_and_in_the_summary(code: str, title: str) 
     assert {title, contact_line} <= set(summary.values())
 
 
+@pytest.mark.slow
 def test_empty_contact_fields_are_omitted() -> None:
     no_contact, phone_only = (
         pdf_text(pdf(offer_with_contact(contact), language("en")))
@@ -47,6 +49,7 @@ def test_empty_contact_fields_are_omitted() -> None:
     )
 
 
+@pytest.mark.slow
 def test_templates_can_use_the_contact_fields() -> None:
     template = b"Ask {{ vendor_contact }}, {{ vendor_phone }} or {{ vendor_email }}."
     brand = Brand(texts={("en", "letter"): BrandFile("letter.txt", template)})

@@ -38,6 +38,7 @@ def page_texts(offer: Offer, code: str = "en", brand: Brand | None = None) -> li
     return texts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_the_price_is_on_page_one_and_the_signature_on_page_two(path: Path) -> None:
     offer = binding_offer(path.stem)
@@ -50,10 +51,12 @@ def test_the_price_is_on_page_one_and_the_signature_on_page_two(path: Path) -> N
         assert len(rest) <= 4
 
 
+@pytest.mark.slow
 def test_long_names_do_not_push_the_signature_off_page_two() -> None:
     assert "Unterschrift des Auftraggebers" in page_texts(crowded_offer(), "de", LETTERHEAD)[1]
 
 
+@pytest.mark.slow
 def test_parties_and_terms_are_printed_in_full() -> None:
     text = " ".join(page_texts(binding_offer())[:2])
     assert [
@@ -84,6 +87,7 @@ def test_only_a_binding_customer_offer_has_a_signature_block() -> None:
         assert not any(isinstance(block, SignatureBlock) for block in offer_document(other, ENGLISH).blocks)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "event", "outcome"),
     [
@@ -102,6 +106,7 @@ def test_failure_scenario_outcomes(name: str, event: str, outcome: Text | None) 
     }.get(event) == outcome
 
 
+@pytest.mark.slow
 def test_gap_shows_its_remedy_until_the_warning_is_dismissed() -> None:
     offer = binding_offer()
     remedy = next(remedy for remedy in offer.remedies if remedy.key == "offsite")

@@ -45,6 +45,7 @@ def test_first_page_agrees_with_the_failure_matrix(name: str) -> None:
         }, component
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["two-sites", "fleet"])
 def test_failure_matrix_fits_on_one_page(name: str) -> None:
     content = pdf(drilled_offer(name), language("de"), None, "short", LETTERHEAD, None, frozenset(["drill"]))
@@ -52,6 +53,7 @@ def test_failure_matrix_fits_on_one_page(name: str) -> None:
     assert ["wenn etwas ausfällt?" in page for page in pages if "Was zu tun ist" in page] == [True]
 
 
+@pytest.mark.slow
 def test_table_lists_required_administrator_actions() -> None:
     offer = drilled_offer("two-sites")
     text = " ".join(pdf_text(pdf(offer, ENGLISH, None, "short", LETTERHEAD, None, frozenset(["drill"]))).split())
@@ -61,6 +63,7 @@ def test_table_lists_required_administrator_actions() -> None:
     assert any(str(value).startswith("If Corosync and Ceph choose different sites") for value in sheet.values())
 
 
+@pytest.mark.slow
 def test_workbook_lists_failures_and_computes_downtime(tmp_path: Path) -> None:
     offer = drilled_offer("small-company-ha")
     content = workbook(offer, ENGLISH)
@@ -72,6 +75,7 @@ def test_workbook_lists_failures_and_computes_downtime(tmp_path: Path) -> None:
     )
 
 
+@pytest.mark.slow
 def test_bid_cites_the_matrix_and_omits_alternatives_and_estimates(tmp_path: Path) -> None:
     requirements = tmp_path / "list.csv"
     requirements.write_text("No.;Requirement;Answer\n1;The failure of a drive must be tolerated.;\n", encoding="utf-8")

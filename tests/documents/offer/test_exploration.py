@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+import pytest
+
 from tests.documents.test_examples import EXAMPLES
 from tests.documents.test_links import detailed_offer
 from wizard.documents.blocks import Paragraph
@@ -10,6 +12,7 @@ from wizard.model.project import Topology
 from wizard.persistence.languages import language
 
 
+@pytest.mark.slow
 def test_input_that_changes_the_topology_is_reported() -> None:
     offer = detailed_offer(next(path for path in EXAMPLES if path.stem == "small-company-ha"))
     exploration = offer.assessment.exploration

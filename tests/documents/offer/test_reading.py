@@ -347,6 +347,7 @@ def test_exclusion_reasons_cite_each_source_once(code: str) -> None:
             assert repeated == [], (name, row.cells[0])
 
 
+@pytest.mark.slow
 def test_single_node_figures_do_not_mention_a_planned_failure() -> None:
     for name, planned in (("branch-shop", False), ("vmware-replacement", True)):
         titles = [block.title for block in example_document(name).blocks if isinstance(block, Derivation)]

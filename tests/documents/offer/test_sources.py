@@ -6,6 +6,7 @@ import io
 
 import openpyxl
 import pikepdf
+import pytest
 
 from tests.documents import sample
 from wizard.documents.offer.source_urls import source_url
@@ -33,6 +34,7 @@ def test_every_cited_proxmox_manual_has_a_url():
     ] == []
 
 
+@pytest.mark.slow
 def test_sources_are_hyperlinks_in_pdf_and_workbook():
     offer = sample.offer()
     with pikepdf.open(io.BytesIO(pdf(offer, ENGLISH))) as file:

@@ -21,6 +21,9 @@ from wizard.model.offer import Offer
 from wizard.persistence.brands import read_brand
 from wizard.persistence.languages import language
 
+pytestmark = pytest.mark.slow
+
+
 CODES = ("en", "de")
 NAMES = ("scripts", "branch-shop", "san-reuse", "small-company-ha", "two-sites", "fleet")
 _EVERY_SCRIPT = f"{sample.HOSTILE['emoji']} {sample.HOSTILE['hebrew']} {sample.HOSTILE['arabic']}"

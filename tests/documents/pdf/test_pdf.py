@@ -37,6 +37,7 @@ def test_the_same_offer_gives_the_same_bytes(code: str) -> None:
     assert uncached_pdf(sample.offer(), language(code)) == pdf(sample.offer(), language(code))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", [key for key in sample.HOSTILE if key not in ("long", "words", "control")])
 def test_hostile_name_is_printed_intact(key: str) -> None:
     name = sample.HOSTILE[key]
@@ -91,6 +92,7 @@ def test_every_page_has_number_and_fingerprint() -> None:
     document.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "design", [sample.stretch_design(), sample.fleet(), sample.fleet(50), sample.design(50), sample.design(1)]
 )
@@ -98,6 +100,7 @@ def test_every_shape_of_design_is_drawn(design) -> None:  # type: ignore[no-unty
     assert len(pdf(sample.offer(chosen=design), ENGLISH)) > 10_000
 
 
+@pytest.mark.slow
 def test_forty_groups_are_listed_and_the_rest_is_summed_up() -> None:
     text = pdf_text(pdf(sample.offer(groups=43), ENGLISH))
     assert "Application servers 40" in text

@@ -154,6 +154,7 @@ def _heading_titles(document: Document) -> list[str]:
     return [block.text for block in document.blocks if isinstance(block, Heading) and not block.front_matter]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", ["de", "en"])
 @pytest.mark.parametrize("name", ["sample", "vmware-replacement", "two-sites", "fleet", "branch-shop"])
 def test_tagged_text_matches_the_source_blocks(name: str, code: str) -> None:
@@ -186,6 +187,7 @@ def test_right_to_left_text_is_read_in_logical_order(name: str) -> None:
     assert tagged_texts(replace(cached_document("sample", "de"), blocks=(Paragraph(text),))) == [text]
 
 
+@pytest.mark.slow
 def test_letterhead_is_read_first() -> None:
     brand = Brand(letterhead=("Muster IT GmbH · Ring 1 · Wien", "Telefon +43 1 234"))
     lines = screen_reader_lines(pdf(sample.offer(), language("de"), brand=brand))
@@ -205,6 +207,7 @@ def test_row_headers_are_unique(name: str) -> None:
         assert len(set(headers)) == len(headers)
 
 
+@pytest.mark.slow
 def test_link_descriptions_name_their_target() -> None:
     with pikepdf.open(io.BytesIO(render_pdf(cached_document("vmware-replacement", "de")))) as file:
         names = {collapse_whitespace(str(link.Contents)) for page in file.pages for link in page.obj.get("/Annots", [])}

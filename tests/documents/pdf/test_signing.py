@@ -53,6 +53,7 @@ def run_pdfsig(content: bytes, path: Path) -> str:
     return result.stdout
 
 
+@pytest.mark.slow
 def test_pdfsig_validates_the_signature(certificate: SigningCertificate, tmp_path: Path) -> None:
     content = sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHMENT), certificate)
     report = run_pdfsig(content, tmp_path / "signed.pdf")
@@ -63,6 +64,7 @@ def test_pdfsig_validates_the_signature(certificate: SigningCertificate, tmp_pat
     assert embedded_project(content) == _ATTACHMENT.content
 
 
+@pytest.mark.slow
 def test_changed_byte_invalidates_the_signature(certificate: SigningCertificate, tmp_path: Path) -> None:
     content = sign_pdf(pdf(sample.offer(), ENGLISH), certificate)
     offset = content.index(b"/Producer") if b"/Producer" in content else len(content) // 3
@@ -70,6 +72,7 @@ def test_changed_byte_invalidates_the_signature(certificate: SigningCertificate,
     assert "Signature is Valid" not in run_pdfsig(broken, tmp_path / "broken.pdf")
 
 
+@pytest.mark.slow
 def test_signed_pdf_still_conforms(certificate: SigningCertificate, tmp_path: Path, faults: PdfValidator) -> None:  # noqa: F811
     path = tmp_path / "signed.pdf"
     path.write_bytes(sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHMENT), certificate))

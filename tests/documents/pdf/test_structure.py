@@ -69,6 +69,7 @@ def load_tagged_pdf(name: str, code: str) -> TaggedPdf:
 NAMES = ("sample", "branch-shop", "san-reuse", "small-company-ha", "two-sites", "vmware-replacement")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_everything_painted_is_content_or_artifact(name: str) -> None:
     tagged = load_tagged_pdf(name, "de")
@@ -76,6 +77,7 @@ def test_everything_painted_is_content_or_artifact(name: str) -> None:
         assert [operator for operator in tagged.operators(page) if operator[1] is None] == [], page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_marked_content_has_one_element_and_follows_page_order(name: str) -> None:
     tagged = load_tagged_pdf(name, "en")

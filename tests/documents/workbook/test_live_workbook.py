@@ -103,6 +103,7 @@ def check_offer(edited: EditedWorkbook, expected: Offer) -> None:
         assert edited.label("Cost over the years", "Total, status quo", year_columns[costs.years]) == costs.today_total
 
 
+@pytest.mark.slow
 def test_a_quantity_changes_bill_summary_options_and_costs(tmp_path: Path) -> None:
     project, _ = detailed_project()
     offer = build_offer(project)
@@ -118,6 +119,7 @@ def test_a_quantity_changes_bill_summary_options_and_costs(tmp_path: Path) -> No
     )
 
 
+@pytest.mark.slow
 def test_offer_discount_changes_all_dependent_totals(tmp_path: Path) -> None:
     project, _ = detailed_project()
 
@@ -131,6 +133,7 @@ def test_offer_discount_changes_all_dependent_totals(tmp_path: Path) -> None:
     assert any(str(value).startswith("Discount of 7.5 %") for value in edited.values["Summary"].values())
 
 
+@pytest.mark.slow
 def test_a_discount_on_a_line_changes_its_price_and_all_sums(tmp_path: Path) -> None:
     project, _ = detailed_project()
     line = next(line for line in build_offer(project).lines if line.own and line.kind == "normal")
@@ -144,6 +147,7 @@ def test_a_discount_on_a_line_changes_its_price_and_all_sums(tmp_path: Path) -> 
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rate", [13, 10])
 def test_a_rate_of_vat_changes_every_position_that_has_it(rate: int, tmp_path: Path) -> None:
     project, _ = detailed_project()
@@ -163,6 +167,7 @@ def test_a_rate_of_vat_changes_every_position_that_has_it(rate: int, tmp_path: P
     assert f"VAT {rate} % ({expected.vat.country})" in edited.values["Bill"].values()
 
 
+@pytest.mark.slow
 def test_energy_price_rise_and_service_life_change_the_costs(tmp_path: Path) -> None:
     project, _ = detailed_project()
 
@@ -187,6 +192,7 @@ def test_energy_price_rise_and_service_life_change_the_costs(tmp_path: Path) -> 
     assert edited.named("Calc_costs_energy") == energy.result
 
 
+@pytest.mark.slow
 def test_years_change_totals_and_their_labels(tmp_path: Path) -> None:
     project, _ = detailed_project()
     offer = build_offer(project)
@@ -205,6 +211,7 @@ def test_years_change_totals_and_their_labels(tmp_path: Path) -> None:
     )
 
 
+@pytest.mark.slow
 def test_growth_and_guests_change_demand_capacity_and_backup(tmp_path: Path) -> None:
     project, assessment = detailed_project()
     offer = build_offer(project)
@@ -231,6 +238,7 @@ def test_growth_and_guests_change_demand_capacity_and_backup(tmp_path: Path) -> 
     assert shown == round_to_cents(needed / 2**30)
 
 
+@pytest.mark.slow
 def test_larger_drives_change_raw_nominal_usable_and_the_share_used(tmp_path: Path) -> None:
     project, assessment = assess_example(next(path for path in EXAMPLES if path.stem == "vmware-replacement"))
     offer = make_offer(project, assessment, on=DAY)
@@ -256,6 +264,7 @@ def test_larger_drives_change_raw_nominal_usable_and_the_share_used(tmp_path: Pa
     )
 
 
+@pytest.mark.slow
 def test_ports_of_the_network_are_counted_from_its_sheet(tmp_path: Path) -> None:
     project, assessment = assess_example(next(path for path in EXAMPLES if path.stem == "vmware-replacement"))
     offer = make_offer(project, assessment, on=DAY)
@@ -267,6 +276,7 @@ def test_ports_of_the_network_are_counted_from_its_sheet(tmp_path: Path) -> None
     assert edited.named("Ports_per_node") == offer.design.ports_per_node + 2
 
 
+@pytest.mark.slow
 def test_the_vendors_margin_follows_the_bill(tmp_path: Path) -> None:
     project, _ = detailed_project()
     line = next(line for line in build_offer(project).lines if line.own and line.kind == "normal")

@@ -182,6 +182,7 @@ def test_invalid_workbook_is_rejected(content: bytes) -> None:
         fill_and_load(content)
 
 
+@pytest.mark.slow
 def test_formulas_of_the_template_are_computed_when_it_is_opened(tmp_path: Path) -> None:
     """The file has no stale cached results and requests a full recalculation."""
     book = openpyxl.load_workbook(io.BytesIO(build_template()))

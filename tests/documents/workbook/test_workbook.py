@@ -56,6 +56,7 @@ def test_cached_values_match_the_offer() -> None:
     assert summary_amounts(workbook(sample.offer(), ENGLISH)) == expected_sums(sample.offer())
 
 
+@pytest.mark.slow
 def test_libreoffice_computes_the_same_to_the_cent(tmp_path: Path) -> None:
     content = workbook(sample.offer(), ENGLISH)
     recomputed = recalculate_workbook(content, tmp_path)
@@ -183,6 +184,7 @@ def test_the_customer_gets_nothing_internal(code: str) -> None:
     assert b"4242" not in unzipped_bytes(workbook(sample.offer(), language(code)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_every_formula_of_every_sheet_gives_the_stored_value(code: str, tmp_path: Path) -> None:
     example = next(path for path in EXAMPLES if path.stem == "two-sites")

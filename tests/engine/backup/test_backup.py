@@ -408,6 +408,7 @@ def test_branches_back_up_to_headquarters(catalogue, rules):
     assert [len(findings_for_rule(design, rule)) for rule in ("offsite.accounts", "backup.verify_days")] == [1, 1]
 
 
+@pytest.mark.slow
 def test_branch_is_restored_over_its_site_link(catalogue, rules):
     single = {"ha": False}
     unknown = fleet_design(catalogue, rules, availability=single)

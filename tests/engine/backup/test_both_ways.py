@@ -1,5 +1,6 @@
 """Inverse formulas agree: the capacity of a size, and the smallest size with a given capacity."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -12,6 +13,7 @@ RULES = bundled_rulebook()
 STORED_BYTES = st.integers(1, 5_000 * TB)
 
 
+@pytest.mark.slow
 @given(STORED_BYTES)
 def test_required_pool_is_the_smallest_that_holds_the_backups(stored: int) -> None:
     pool = required_pool_bytes(stored).value(RULES)

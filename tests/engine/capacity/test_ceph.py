@@ -70,6 +70,7 @@ def brute_force_max_blocks(capacities: tuple[int, ...], copies: int) -> int:
     return best
 
 
+@pytest.mark.slow
 @settings(max_examples=example_count(150), deadline=None)
 @given(st.lists(st.integers(0, 4), min_size=1, max_size=4).map(tuple), st.integers(1, 3))
 def test_bound_matches_brute_force_placement(capacities: tuple[int, ...], copies: int) -> None:
@@ -181,6 +182,7 @@ def test_usable_bytes_are_exact() -> None:
     assert capacity.usable_bytes == floor(Fraction(99, 100) * Fraction(90, 100) * Fraction(85, 100) * 16 * TB)
 
 
+@pytest.mark.slow
 @settings(max_examples=example_count(120), deadline=None)
 @given(st.integers(1, 12), st.integers(1, 24), st.integers(1, 30 * TB), st.integers(1, 5), st.sampled_from([1, 2]))
 def test_fast_path_equals_the_general_one(hosts: int, osds: int, size: int, copies: int, sites: int) -> None:
@@ -216,6 +218,7 @@ def test_usable_bytes_never_exceed_max_usable_share(
 LAYOUTS = st.lists(st.lists(SIZES, min_size=1, max_size=6), min_size=3, max_size=7)
 
 
+@pytest.mark.slow
 @settings(max_examples=example_count(150), deadline=None)
 @given(LAYOUTS, st.data())
 def test_extra_drive_never_lowers_the_bound(hosts: list[list[int]], data: st.DataObject) -> None:
@@ -226,6 +229,7 @@ def test_extra_drive_never_lowers_the_bound(hosts: list[list[int]], data: st.Dat
     assert ceph.ceph_capacity(ceph_layout(extended), RULES).ideal_bytes >= before.ideal_bytes
 
 
+@pytest.mark.slow
 @settings(max_examples=example_count(150), deadline=None)
 @given(st.integers(3, 8), st.integers(1, 12), SIZES)
 def test_extra_drive_in_every_host_never_lowers_usable_bytes(hosts: int, osds: int, size: int) -> None:
@@ -233,6 +237,7 @@ def test_extra_drive_in_every_host_never_lowers_usable_bytes(hosts: int, osds: i
     assert after.usable_bytes >= before.usable_bytes
 
 
+@pytest.mark.slow
 @settings(max_examples=example_count(100), deadline=None)
 @given(LAYOUTS, st.sampled_from([{"copies": 3}, {"copies": 2}, {"data": 2, "coding": 1}, {"data": 4, "coding": 2}]))
 def test_every_figure_follows_from_its_formula(hosts: list[list[int]], pool: dict[str, int]) -> None:

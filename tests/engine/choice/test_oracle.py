@@ -6,6 +6,7 @@ from tests.engine.choice import oracle
 from tests.engine.choice.choices import SEARCH_CASES, prepare_search, search_price_cents
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SEARCH_CASES)
 def test_the_solver_finds_nothing_cheaper(name):
     """Prices agree to the cent. The solver sees totals only; guest placement is tested separately."""

@@ -79,6 +79,7 @@ projects = st.builds(
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "topology", [Topology.HCI_CEPH, Topology.HCI_CEPH_MESH, Topology.CLUSTER_SHARED, Topology.TWO_NODE_SHARED]
 )

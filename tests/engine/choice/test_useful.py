@@ -27,6 +27,7 @@ def cheapest_prices(project, catalogue):
     return prices
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:Generating overly large repr")
 @settings(max_examples=example_count(10), deadline=None, suppress_health_check=list(HealthCheck))
 @given(catalogue=catalogues(), project=projects)

@@ -345,6 +345,7 @@ CASES = [
 MEMORY_ASSUMPTION = "Memory is not overcommitted; ballooning and KSM do not count as capacity."
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("key", "sentence", "left_open", "stated"), CASES)
 def test_assumption_is_listed_only_for_unspecified_setting(catalogue, rules, key, sentence, left_open, stated):
     def listed_assumptions(parts):

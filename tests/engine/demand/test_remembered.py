@@ -40,6 +40,7 @@ def assessment_json(project, catalogue, rules, on=DAY) -> bytes:
     return ASSESSMENT_ADAPTER.dump_json(assess(project, catalogue, rules, on))
 
 
+@pytest.mark.slow
 def test_cached_results_equal_uncached_results(catalogue, rules, monkeypatch):
     project = make_project(workload={"groups": [group(name=f"vm{n}", vcpus=1 + n % 3) for n in range(12)], "years": 3})
     snapshots = []
@@ -66,6 +67,7 @@ def test_budget_is_reevaluated_on_each_assessment(catalogue, rules):
 TEXTS = st.text(max_size=12) | st.sampled_from(['"groups":[]', '\\"groups":[]', "groups", '{"workload":{"groups":[]}}'])
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(names=st.lists(TEXTS, min_size=1, max_size=4), title=TEXTS, customer=TEXTS, growth=st.integers(0, 99))
 def test_fingerprint_equals_hash_of_the_whole_project(names, title, customer, growth):

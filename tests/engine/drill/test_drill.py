@@ -81,6 +81,7 @@ def test_cases_cover_every_topology():
     assert {topology for topology, _ in CASES.values()} == set(Topology)
 
 
+@pytest.mark.slow
 @every_case
 def test_outcome_of_any_failure_is_consistent(name):
     drill, rng, german = design_and_drill(name)[1], random.Random(name), language("de")
@@ -104,6 +105,7 @@ def test_outcome_of_any_failure_is_consistent(name):
     assert 0 < minutes.low < minutes.typical < minutes.high
 
 
+@pytest.mark.slow
 @every_case
 def test_single_device_failures_match_the_design(name):
     sized, drill = design_and_drill(name)
@@ -149,6 +151,7 @@ def test_the_planned_failure_has_the_figures_of_the_design(name):
     assert not drill.simulate(too_many).quorum
 
 
+@pytest.mark.slow
 @every_case
 def test_next_may_fail_holds_for_every_node(name):
     drill = design_and_drill(name)[1]

@@ -58,6 +58,7 @@ def test_largest_server_is_assumed_to_fail():
     assert existing_assessment(servers, vm_group(3, memory=254), there=SAN).missing == Shortfall(memory_bytes=254 * GIB)
 
 
+@pytest.mark.slow
 def test_one_large_host_does_not_help_three_copies():
     data = vm_group(1, disk=8000)
     assert existing_assessment([existing_server(drives=flash_drives(4))], data).verdict == "enough"
@@ -214,6 +215,7 @@ FINDING_CASES = [
 ]
 
 
+@pytest.mark.slow
 def test_missing_information_is_reported_only_when_missing():
     known = [existing_server(drives=[], ports=[{"count": 4, "gbps": 10}])]
     baseline = existing_assessment(
@@ -228,6 +230,7 @@ def test_missing_information_is_reported_only_when_missing():
     assert uncovered_templates(sentence_templates(findings), all_texts) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(24))
 def test_extensions_suffice_and_cost_no_more_than_a_new_design(seed):
     pick = random.Random(seed).choice

@@ -51,6 +51,7 @@ def variant_of_kind(exploration: Exploration, kind):
     return next(variant for variant in exploration.variants if variant.kind == kind)
 
 
+@pytest.mark.slow
 def test_applying_an_alternative_gives_its_price(growing, catalogue, rules):
     project, _, exploration = growing
     alternatives = [
@@ -89,6 +90,7 @@ def test_every_amount_is_a_difference_of_two_assessed_prices(growing, catalogue,
     assert exploration.recommended.total_net == base
 
 
+@pytest.mark.slow
 def test_rpo_relaxation_states_the_actual_data_loss(catalogue, rules):
     """With an unreachable budget the largest step, a day, is tried; the resulting design loses far less."""
     project, _, exploration = assess_and_explore(
@@ -112,6 +114,7 @@ def test_growth_variant_reports_its_runway(growing):
     assert not grown.given_up
 
 
+@pytest.mark.slow
 def test_growth_variant_adds_a_node_if_no_growth_is_specified(rules):
     _, _, exploration = assess_and_explore(bundled_catalogue(), rules, preferences={"topology": Topology.HCI_CEPH})
     grown = variant_of_kind(exploration, "growth")
@@ -141,6 +144,7 @@ def test_relaxation_lists_its_consequences(growing):
     assert "VM recovery time" in recovery_time
 
 
+@pytest.mark.slow
 def test_relaxing_ha_also_applies_to_groups_that_request_it(catalogue, rules):
     exploration = assess_and_explore(
         catalogue, rules, workload={"groups": [group(ha=True), group(count=2)], "years": 0}
@@ -149,6 +153,7 @@ def test_relaxing_ha_also_applies_to_groups_that_request_it(catalogue, rules):
     assert given_up.figures.nodes == 1
 
 
+@pytest.mark.slow
 def test_relaxations_are_ordered_by_severity(catalogue, rules):
     parts = {
         **TWO_SITES,
@@ -171,6 +176,7 @@ def test_relaxations_are_ordered_by_severity(catalogue, rules):
     assert exploration.relaxation is None
 
 
+@pytest.mark.slow
 def test_node_failures_are_given_up_one_at_a_time(catalogue, rules):
     _, _, exploration = assess_and_explore(catalogue, rules, availability={"node_failures": 3})
     relaxation = next(
@@ -180,6 +186,7 @@ def test_node_failures_are_given_up_one_at_a_time(catalogue, rules):
     assert relaxation.difference_net < 0
 
 
+@pytest.mark.slow
 def test_small_budget_selects_the_mildest_relaxation_that_fits(growing, catalogue, rules):
     _, _, unlimited = growing
     by_name = {relaxation.requirement: relaxation.figures.total_net for relaxation in unlimited.relaxations}
@@ -196,6 +203,7 @@ def test_small_budget_selects_the_mildest_relaxation_that_fits(growing, catalogu
         assert economy.missing_net is None
 
 
+@pytest.mark.slow
 def test_pins_are_released_first(growing, catalogue, rules):
     """An overpriced pinned processor breaks the budget; unpinning it fits without relaxing a requirement."""
     costliest = max(catalogue.cpus, key=lambda cpu: cpu.cents)
@@ -209,6 +217,7 @@ def test_pins_are_released_first(growing, catalogue, rules):
     assert exploration.relaxation.figures == unpinned.recommended
 
 
+@pytest.mark.slow
 def test_smallest_step_within_budget_is_chosen(growing, catalogue, rules):
     project, _, _ = growing
     workload = project.workload
@@ -227,6 +236,7 @@ def test_smallest_step_within_budget_is_chosen(growing, catalogue, rules):
     assert relaxation.lasts_years >= 1
 
 
+@pytest.mark.slow
 def test_no_relaxation_fits_a_tiny_budget(catalogue, rules):
     _, _, exploration = assess_and_explore(catalogue, rules, budget={"net": "1.00"})
     assert exploration.relaxation is None
@@ -266,6 +276,7 @@ def test_sensitivities_are_sorted_and_right_in_sign(growing):
     }
 
 
+@pytest.mark.slow
 def test_input_that_makes_every_design_infeasible_ranks_first(rules):
     huge = {"groups": [group(count=1, memory="7800 GiB")], "years": 0}
     exploration = assess_and_explore(bundled_catalogue(), rules, workload=huge, availability={"ha": False})[2]
@@ -294,6 +305,7 @@ def test_integer_quantities_scale_by_their_total(by):
     assert (keep.last, keep.hourly, keep.yearly) == (0, 0, 0)
 
 
+@pytest.mark.slow
 def test_exploring_a_fleet_and_existing_storage(catalogue, rules):
     fleet = {
         "sites": [{"name": "A"}, {"name": "B", "role": "branch"}],
@@ -306,12 +318,14 @@ def test_exploring_a_fleet_and_existing_storage(catalogue, rules):
         assert exploration.recommended.spare >= 0
 
 
+@pytest.mark.slow
 def test_exploration_is_deterministic(growing, catalogue, rules):
     project, assessment, exploration = growing
     assert explore_alternatives(project, catalogue, rules, DAY, assessment) == exploration
     assert isinstance(exploration.recommended.total_net, Decimal)
 
 
+@pytest.mark.slow
 def test_runway_date_from_a_leap_day(catalogue, rules):
     project = make_project(**GROWING)
     leap = date(2028, 2, 29)

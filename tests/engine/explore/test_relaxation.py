@@ -121,12 +121,14 @@ BOUNDARY_CASES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("requirement", "asked", "step"), BOUNDARY_CASES)
 def test_relaxation_steps_at_their_boundaries(requirement, asked, step):
     text = relaxation_texts(**asked).get(requirement)
     assert text is step is None or fnmatchcase(text, step), text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("budget", "title"),
     [
@@ -175,6 +177,7 @@ def test_difference_from_the_recommended_design():
     assert runner.difference_from_baseline(other, "key") == Difference(2, -8, 24 * GIB, 7, Decimal("4.50"))
 
 
+@pytest.mark.slow
 def test_every_price_difference_has_a_calculation():
     """Each variant and feasible relaxation records its price less the recommended design's."""
     project = make_project(**with_availability(ha=False))

@@ -49,6 +49,7 @@ def cabling_tables(design):
     return [design.cabling, *(entry.design.cabling for entry in design.per_site)]
 
 
+@pytest.mark.slow
 def test_every_cable_of_the_bill_has_one_row(designs, catalogue):
     for design in designs:
         bought = Counter()

@@ -187,6 +187,7 @@ def ceph_speed(design):
     return next(network.gbps for network in design.networks if network.name == "ceph")
 
 
+@pytest.mark.slow
 def test_a_rebuild_in_time_takes_faster_ports_or_more_nodes(catalogue, rules):
     baseline = assess_project(catalogue, rules, **LARGE).judged(Topology.HCI_CEPH).design
     for hours in (8, 2, 1):

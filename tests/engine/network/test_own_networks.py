@@ -3,6 +3,8 @@
 from collections import Counter
 from fractions import Fraction
 
+import pytest
+
 from tests.flow.scenarios.test_remedies import example_with_answers, remedies_by_key, size_and_build_offer
 from wizard.flow.project.answers import validated_copy
 
@@ -53,6 +55,7 @@ def test_bandwidth_left_during_backup_and_migration():
     assert [network.fallback for network in design.networks] == ["bond", "second-link", "by-hand"]
 
 
+@pytest.mark.slow
 def test_only_fleet_headquarters_has_a_backup_network():
     fleet = size_example("fleet", DEDICATED_NETWORKS)
     headquarters, *branches = (entry.design for entry in fleet.per_site)
@@ -78,6 +81,7 @@ def test_kept_servers_get_cards_or_a_warning():
     assert any("“Backup” is not included" in str(finding.text) for finding in full.findings)
 
 
+@pytest.mark.slow
 def test_the_remedy_for_a_slow_restore_keeps_the_nodes():
     trial = remedies_by_key(example_with_answers("vmware-replacement"))["restore"]
     assert trial.after.design.nodes[0].count == trial.before.design.nodes[0].count

@@ -69,6 +69,7 @@ projects = st.builds(
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("topology", [Topology.SINGLE_ZFS, Topology.HCI_CEPH])
 @settings(max_examples=example_count(20), deadline=None, suppress_health_check=list(HealthCheck))
 @given(catalogue=catalogues(), project=projects)

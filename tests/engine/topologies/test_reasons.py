@@ -335,6 +335,7 @@ CASES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("topology", "sentence", "beyond", "enough"), CASES, ids=[case[1][:60] for case in CASES])
 def test_a_topology_is_excluded_just_beyond_its_limit(topology, sentence, beyond, enough):
     reasons = [str(reason.text) for reason in topology_result(topology, beyond).reasons]

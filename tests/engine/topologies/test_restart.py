@@ -30,6 +30,7 @@ def test_the_guests_of_a_lost_node_start_four_at_a_time(guests: int, minutes: in
     assert restart_minutes(guests, 4) == minutes
 
 
+@pytest.mark.slow
 @given(st.integers(1, 3_000), st.integers(4, 9))
 def test_no_restart_is_shorter_than_the_minimum(guests: int, nodes: int) -> None:
     minimum = min_ha_restart_minutes().value(make_context(make_project()).rules)

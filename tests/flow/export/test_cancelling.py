@@ -17,6 +17,9 @@ from wizard.model.offer import Offer
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project
 
+pytestmark = pytest.mark.slow
+
+
 DAY = date(2026, 11, 22)
 KINDS: tuple[FileKind, ...] = ("pdf", "xlsx", "csv")
 MAX_WORK_SHARE = 0.15

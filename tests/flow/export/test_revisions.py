@@ -106,6 +106,7 @@ def test_the_changes_name_their_causes_and_add_up(sent):
     assert changes_since_last_revision(PROJECT, SIZER.size, DAY) == ()
 
 
+@pytest.mark.slow
 def test_offer_lists_changes_only_if_it_differs_from_the_last_revision(sent):
     def change_summary(project):
         offer = build_full_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
@@ -115,6 +116,7 @@ def test_offer_lists_changes_only_if_it_differs_from_the_last_revision(sent):
     assert change_summary(positions.change_terms(sent, discount_percent=Decimal(4))) == ("A", 1)
 
 
+@pytest.mark.slow
 @given(
     known=st.dictionaries(st.integers(0, 30), st.integers(1, 40), max_size=20).map(
         lambda drawn: {str(key): number for number, key in enumerate(sorted(drawn), start=1)}

@@ -65,6 +65,7 @@ def test_running_estimate_states_how_the_price_changed() -> None:
     assert str(running_estimate(current, assessment_with_total("50000.00", "CHF"))) == estimate
 
 
+@pytest.mark.slow
 def test_each_concession_is_a_survey_answer_that_meets_the_budget() -> None:
     sizer = bundled_sizer()
 

@@ -106,6 +106,7 @@ def test_accepted_revision_takes_precedence_over_later_ones():
         assert find_sold_offer(project, SIZER, DAY).offer.design.nodes == example_with_offer()[1].design.nodes
 
 
+@pytest.mark.slow
 def test_price_changes_do_not_alter_the_sold_design():
     project, offer = example_with_offer()
     cpu = SIZER.catalogue.parts[offer.design.nodes[0].cpu]
@@ -118,6 +119,7 @@ def test_price_changes_do_not_alter_the_sold_design():
         find_sold_offer(sent_project(), replace(SIZER, catalogue=SIZER.catalogue.replaced({"cpus": others})), DAY)
 
 
+@pytest.mark.slow
 def test_a_fleet_is_compared_site_by_site(tmp_path):
     project, offer = example_with_offer("fleet")
     site = offer.design.per_site[1]
@@ -127,6 +129,7 @@ def test_a_fleet_is_compared_site_by_site(tmp_path):
         compare_as_built(project, files, SIZER, DAY)
 
 
+@pytest.mark.slow
 def test_extension_reports_memory_that_was_not_installed(tmp_path):
     project, offer = example_with_offer("server-check")
     sizes = (project.existing.servers[0].memory, *2 * [offer.extension.kept[0].memory])

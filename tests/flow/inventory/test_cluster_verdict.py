@@ -119,6 +119,7 @@ def test_pools_that_are_imported_later_reach_the_project(tmp_path):
     assert [(pool.size, pool.min_size) for pool in existing.ceph_pools] == [(2, 1)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("other", "vcpus"),
     [

@@ -70,6 +70,7 @@ CASES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("view", ["customer", "internal"])
 @pytest.mark.parametrize("case", CASES)
 def test_every_file_is_written_at_the_price_of_the_extension(case, view):
@@ -102,6 +103,7 @@ def test_kept_servers_are_not_sold_but_cost_energy_and_support():
         positions.change_position(project, kept_line, unit_net=Decimal(5))
 
 
+@pytest.mark.slow
 def test_price_on_request_blocks_a_binding_offer_until_entered():
     project = extension_project(servers=[SERVER | {"memory_type": "DDR2"}], way="parts", offer={"mode": "binding"})
     offer = build_offer_for(project)
@@ -140,6 +142,7 @@ def test_next_revision_names_the_replacement_solution(first, then):
     assert "instead of" in str(change.effect)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("keep", [True, False])
 def test_purchase_prices_do_not_affect_the_customer_view(keep):
     first, second = (
@@ -153,6 +156,7 @@ def test_purchase_prices_do_not_affect_the_customer_view(keep):
     assert (first.assessment.existing, first.sized) == (second.assessment.existing, second.sized)
 
 
+@pytest.mark.slow
 def test_extension_options_with_only_purchase_prices_are_not_compared():
     sizer, project = Sizer(with_purchase_prices(SIZER.catalogue, 8), SIZER.rulebook), extension_project(way="parts")
     for line in build_offer_for(project, sizer).lines:
@@ -164,6 +168,7 @@ def test_extension_options_with_only_purchase_prices_are_not_compared():
     assert "ways" in chapter_anchors(build_offer_for(project, sizer, view="internal")) - chapter_anchors(offer)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guests", [10, 60])
 def test_recalculated_workbook_matches_the_offer(guests, tmp_path):
     offer = build_offer_for(

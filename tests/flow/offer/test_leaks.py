@@ -31,6 +31,9 @@ from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
 from wizard.persistence.rulebook import bundled_rulebook
 
+pytestmark = pytest.mark.slow
+
+
 DAY = date(2026, 11, 22)
 D = Decimal
 PURCHASE, MARKUP, MARGIN_FLOOR, CATALOGUE_COST = D("7351.19"), D("17.31"), D("13.37"), D("611.83")

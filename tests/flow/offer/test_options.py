@@ -3,6 +3,7 @@
 from dataclasses import replace
 from decimal import Decimal
 
+import pytest
 from hypothesis import given, settings
 
 from tests.documents import bills, sample
@@ -47,6 +48,7 @@ def line_by_key(offer: Offer, key: str) -> OfferLine:
     return next(line for line in offer.lines if line.key == key)
 
 
+@pytest.mark.slow
 @settings(max_examples=example_count(60), deadline=None)
 @given(lines=bills.sized_lines(), said=bills.offer_terms())
 def test_stated_difference_equals_the_difference_of_two_offers(lines, said) -> None:

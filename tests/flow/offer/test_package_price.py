@@ -24,6 +24,9 @@ from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.projects import read_project
 from wizard.persistence.rulebook import bundled_rulebook
 
+pytestmark = pytest.mark.slow
+
+
 SIZER = Sizer(with_purchase_prices(bundled_catalogue(), 7), bundled_rulebook())
 
 

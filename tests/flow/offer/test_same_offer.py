@@ -90,6 +90,7 @@ def without_fingerprint(offer):
 COST_ONLY, WITH_SELLING_PRICE = False, True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("way", "sold"),
     [
@@ -118,6 +119,7 @@ def explored_offers():
     )
 
 
+@pytest.mark.slow
 def test_variants_and_sensitivities_do_not_reveal_purchase_prices():
     high_cost, low_cost = explored_offers()
     assert high_cost.assessment.exploration.variants
@@ -140,6 +142,7 @@ def test_customer_view_omits_designs_without_selling_prices():
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_every_file_is_identical_for_both_price_lists(code):
     """A PDF is compared through its document and embedded project, a workbook part by part."""

@@ -34,6 +34,7 @@ def cost_row(offer, key):
 PROJECT = read_project(Path("templates/examples/small-company-ha.json"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_first_year_has_the_one_off_costs_and_one_year_of_recurring_costs(path):
     project = positions.change_terms(read_project(path), discount_percent=D("3.3"), costs={"kwh_price": "0"})
@@ -101,6 +102,7 @@ def test_late_or_unpriced_expansion_adds_no_costs():
     assert "From 02/2030, growth exceeds the capacity offered" in str(unpriced.assumptions[-1])
 
 
+@pytest.mark.slow
 def test_expansion_covers_the_rest_of_the_comparison_period():
     offer = build_offer_for(project_with_growth(20, 1))
     assert offer.expansion.first.months < 48
@@ -114,12 +116,14 @@ def project_with_growth(growth, years=3):
     return PROJECT.model_copy(update={"workload": workload, "preferences": preferences})
 
 
+@pytest.mark.slow
 def test_without_growth_nothing_runs_out():
     expansion = build_offer_for(project_with_growth(0)).expansion
     assert (expansion.first, expansion.parts) == (None, ())
     assert "Without growth, the capacity does not run" in str(expansion.text)
 
 
+@pytest.mark.slow
 def test_runways_cover_the_planning_period_and_the_expansion_is_priced():
     expansion = build_offer_for(project_with_growth(20)).expansion
     assert all(runway.months is None or runway.months >= 36 for runway in expansion.runways), (
@@ -137,6 +141,7 @@ def test_runway_ends_in_the_month_when_demand_reaches_capacity():
             assert demand[0] <= runway.available < demand[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("percent", [10, 20, 40])
 def test_expansion_price_equals_the_difference_of_the_two_bills(percent):
     assessments = []
@@ -157,6 +162,7 @@ def test_expansion_price_equals_the_difference_of_the_two_bills(percent):
         assert part.net == part.quantity * part.unit_net
 
 
+@pytest.mark.slow
 def test_each_row_of_the_costs_has_its_calculation():
     offer = build_offer_for(project_with_growth(20))
     results = {calculation.key: calculation.result for calculation in offer.costs.calculations}

@@ -45,6 +45,7 @@ def import_rows(tmp_path, rows, catalogue=CATALOGUE, **mapping_fields):
     return import_price_list(tmp_path / "list.csv", catalogue, DAY, mapping=PriceMapping(**mapping_fields))[:2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["branch-shop", "server-check"])
 def test_every_line_of_a_binding_offer_can_be_ordered_by_its_number(name, tmp_path, capsys):
     list_path, catalogue_path, project, out = (

@@ -33,14 +33,17 @@ def offered(offer, tmp_path):
     return write_quote(offer, tmp_path, ENGLISH)[0]
 
 
+@pytest.mark.slow
 def test_offer_pdf_opens_as_its_project(offer, offered):
     assert open_project(offered) == offer.project == read_project(SHOP)
 
 
+@pytest.mark.slow
 def test_pdf_is_recognised_regardless_of_its_extension(offer, offered):
     assert open_project(offered.rename(offered.with_suffix(".json"))) == offer.project
 
 
+@pytest.mark.slow
 def test_quote_command_reproduces_the_pdf_from_itself(offered, tmp_path, capfdbinary):
     options = ["--out", str(tmp_path / "again"), "--on", "2026-11-22", "--language", "en", "--document", "complete"]
     assert cli.main(["quote", str(offered), *options]) == 0
@@ -48,6 +51,7 @@ def test_quote_command_reproduces_the_pdf_from_itself(offered, tmp_path, capfdbi
     assert reproduced.read_bytes() == offered.read_bytes()
 
 
+@pytest.mark.slow
 def test_a_tender_pdf_embeds_no_project(offer, tmp_path):
     path = write_quote(offer, tmp_path, ENGLISH, tender=True)[0]
     with pytest.raises(FileFault, match="is a PDF without a readable project"):
@@ -57,6 +61,7 @@ def test_a_tender_pdf_embeds_no_project(offer, tmp_path):
         assert b"<pdfaid:part>2</pdfaid:part>" in file.Root.Metadata.read_bytes()
 
 
+@pytest.mark.slow
 def test_error_in_the_embedded_project_is_reported(offered):
     with pikepdf.open(offered, allow_overwriting_input=True) as file:
         file.Root.AF[0].EF.F.write(b'{"format": "rackwright-project/1", "workloads": {}}')
@@ -65,6 +70,7 @@ def test_error_in_the_embedded_project_is_reported(offered):
         open_project(offered)
 
 
+@pytest.mark.slow
 def test_a_decompression_bomb_is_refused(offered):
     with pikepdf.open(offered, allow_overwriting_input=True) as file:
         file.Root.AF[0].EF.F.write(zlib.compress(bytes(60_000_000), 9), filter=pikepdf.Name.FlateDecode)
@@ -81,6 +87,7 @@ def test_a_broken_pdf_is_refused(tmp_path, content):
         open_project(path)
 
 
+@pytest.mark.slow
 def test_attachment_with_another_name_is_ignored(offered):
     with pikepdf.open(offered, allow_overwriting_input=True) as file:
         assert str(file.Root.AF[0].UF) == PROJECT_FILE_NAME

@@ -3,6 +3,8 @@
 from dataclasses import replace
 from decimal import Decimal
 
+import pytest
+
 from tests.documents import sample
 from tests.documents.test_examples import EXAMPLES, assess_example
 from wizard.flow.results.changes import announce_result, figure_changes
@@ -19,6 +21,7 @@ def change_texts(before: Assessment, after: Assessment) -> dict[str, str]:
     return {key: str(text) for key, text in figure_changes(before, after).items()}
 
 
+@pytest.mark.slow
 def test_identical_designs_have_no_changes() -> None:
     assert change_texts(assessment_for(sample.design()), assessment_for(sample.design())) == {}
 

@@ -42,6 +42,7 @@ def remedies_by_key(project: Project, sizer: Sizer = SIZER) -> dict[str, RemedyT
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "name", "answers"),
     [
@@ -77,6 +78,7 @@ def test_remedy_costs_the_same_when_proposed_optional_or_applied(
     assert abs(option.optional_per_year_net - remedy.per_year_net) <= Decimal("0.02")
 
 
+@pytest.mark.slow
 def test_remedy_keeps_a_manually_chosen_topology() -> None:
     offsite = next(
         trial
@@ -96,6 +98,7 @@ def test_remedy_shows_the_manually_set_price() -> None:
     assert remedies_by_key(project)["offline"].remedy.once_net == 999
 
 
+@pytest.mark.slow
 def test_option_blocks_if_outdated_or_binding_without_a_firm_price() -> None:
     project = with_remedy_option(remedies_by_key(example_with_answers())["offsite"], ENGLISH)
     grown = with_answer(project, "workload.growth_percent_per_year", 30)
@@ -117,6 +120,7 @@ def test_no_offsite_remedy_if_the_connection_is_too_slow() -> None:
     assert "offsite" not in remedies_by_key(example_with_answers(answers={"backup.offsite_mbps": 1}))
 
 
+@pytest.mark.slow
 def test_a_bid_lists_no_remedies() -> None:
     for mode, has_remedies in (("binding", True), ("tender", False)):
         project = example_with_answers(answers={"offer.mode": mode})
@@ -136,6 +140,7 @@ def test_only_the_accepted_warning_is_removed() -> None:
     assert accept_warning(acknowledged, first, " ") == project
 
 
+@pytest.mark.slow
 def test_option_has_markup_and_part_numbers_but_hides_purchase_prices() -> None:
     results = []
     for tenths, markup in ((8, 25), (4, 150)):
@@ -152,6 +157,7 @@ def test_option_has_markup_and_part_numbers_but_hides_purchase_prices() -> None:
     assert results[0] == results[1]
 
 
+@pytest.mark.slow
 def test_binding_offer_with_firmly_priced_options_is_sendable() -> None:
     catalogue = with_orderable_parts(with_purchase_prices(SIZER.catalogue, 8, sold=True))
     firm = {"confidence": "A", "indicative": False, "valid_until": date(2030, 1, 1)}

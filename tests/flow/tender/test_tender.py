@@ -94,6 +94,7 @@ def test_requirements_are_read_verbatim(buyers):
     assert requirement_list.columns["answer"] == 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("example", "status"), [("small-company-ha", None), ("two-sites", "fulfilled"), ("branch-shop", None)]
 )
@@ -110,6 +111,7 @@ def test_asynchronous_replication_does_not_prove_lossless_failover(example, stat
     assert propose_answer(Requirement(1, "1", text, "exclusion"), collect_proofs(offer)).status == status
 
 
+@pytest.mark.slow
 def test_only_answer_cells_are_touched(buyers, tmp_path):
     before = buyers.read_bytes()
     bundle = build_bid_bundle(PROJECT, buyers, SIZER.size, DAY, GERMAN)
@@ -156,6 +158,7 @@ PROVABLE_REQUIREMENTS = (
 )
 
 
+@pytest.mark.slow
 def test_page_cited_as_evidence_contains_the_figure(tmp_path):
     import pypdfium2
 
@@ -174,6 +177,7 @@ def test_page_cited_as_evidence_contains_the_figure(tmp_path):
     document.close()
 
 
+@pytest.mark.slow
 def test_an_open_exclusion_criterion_blocks_the_release(buyers, tmp_path):
     bundle = build_bid_bundle(PROJECT, buyers, SIZER.size, DAY, ENGLISH)
     assert not bundle.releasable
@@ -187,6 +191,7 @@ def test_an_open_exclusion_criterion_blocks_the_release(buyers, tmp_path):
     assert {path.parent.name for path in drafted} == {"draft", "bid"}
 
 
+@pytest.mark.slow
 def test_bidder_answers_override_proposals_and_are_saved(buyers, tmp_path):
     requirement_list = read_requirements(buyers)
     open_requirement = requirement_list.requirements[4]
@@ -211,6 +216,7 @@ def test_bidder_answers_override_proposals_and_are_saved(buyers, tmp_path):
     assert set_bidder_answer(project, open_requirement) == PROJECT
 
 
+@pytest.mark.slow
 def test_a_releasable_bid_is_written_for_upload(tmp_path):
     path = tmp_path / "Kriterien.csv"
     path.write_bytes(
@@ -243,6 +249,7 @@ def test_a_releasable_bid_is_written_for_upload(tmp_path):
     assert all(line.startswith("Beizulegen: ") for line in to_do[4:])
 
 
+@pytest.mark.slow
 def test_list_without_a_criterion_class_blocks_the_release(tmp_path):
     path = tmp_path / "Kriterien.csv"
     path.write_text("Nr;Anforderung;Antwort\n1;Mindestens 3 Server;\n", encoding="utf-8")

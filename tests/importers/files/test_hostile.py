@@ -85,6 +85,7 @@ def test_encrypted_and_legacy_workbooks_are_identified(tmp_path: Path) -> None:
     assert ".xls" in rejection_message(old)
 
 
+@pytest.mark.slow
 def test_xls_workbook_is_prescanned_before_reading(tmp_path: Path) -> None:
     rows = [("Name", "CPU", "RAM (GB)"), ("web", 2.0, 8.0)]
     cells = {(number, column): cell for number, row in enumerate(rows) for column, cell in enumerate(row)}
@@ -166,6 +167,7 @@ def test_memory_limit_stops_worker_if_prescan_misses_sparse_sheet(
     assert "needs more than 2 GiB of memory" in rejection_message(path)
 
 
+@pytest.mark.slow
 @pytest.mark.posix
 def test_workbook_is_read_on_platforms_without_sigxcpu(tmp_path: Path) -> None:
     path = books.write_workbook(tmp_path / "book.xlsx", VALID_SHEETS)
@@ -189,6 +191,7 @@ def test_a_workbook_is_read_where_limits_cannot_be_set(tmp_path, monkeypatch):
     assert read.import_files([path]) == expected
 
 
+@pytest.mark.slow
 def test_hanging_worker_is_terminated(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = books.write_workbook(tmp_path / "book.xlsx", VALID_SHEETS)
     slow = tmp_path / "slow.py"
@@ -199,6 +202,7 @@ def test_hanging_worker_is_terminated(tmp_path: Path, monkeypatch: pytest.Monkey
     assert "took longer than 1 second" in rejection_message(path)
 
 
+@pytest.mark.slow
 def test_slow_but_active_worker_is_not_terminated(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     if not Path("/proc/self/stat").exists():
         pytest.skip("the system does not tell how long a process has worked")
@@ -217,6 +221,7 @@ def test_slow_but_active_worker_is_not_terminated(tmp_path: Path, monkeypatch: p
     assert tables.read_workbook(path, frozenset({"vinfo"})).sheets
 
 
+@pytest.mark.slow
 def test_worker_exceeding_cpu_limit_is_terminated(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     pytest.importorskip("resource", reason="work is limited on POSIX systems only")
     path = books.write_workbook(tmp_path / "book.xlsx", VALID_SHEETS)
@@ -303,6 +308,7 @@ def test_rejection_message_is_translated(tmp_path: Path) -> None:
 TABLE_LIKE = st.text(alphabet='VM,;"\t\r\nPowerstateCPUsMemory0123456789.', max_size=300)
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.binary(max_size=400) | TABLE_LIKE.map(lambda text: f"VM,Powerstate,CPUs,Memory\r\n{text}".encode()))
 def test_that_any_text_is_read_or_refused(tmp_path: Path, content: bytes) -> None:

@@ -58,6 +58,7 @@ def read_vinfo_cells(book: io.BytesIO | Path) -> list[list[object]]:
     return [row + [""] * (40 - len(row)) for row in rows] if start else []
 
 
+@pytest.mark.slow
 @settings(
     max_examples=example_count(60),
     derandomize=EXAMPLES_OVERRIDE is None,
@@ -84,6 +85,7 @@ def test_that_every_other_cell_stays_as_it_was(tmp_path: Path, rows: list[list[s
         ]
 
 
+@pytest.mark.slow
 @settings(
     max_examples=example_count(60),
     derandomize=EXAMPLES_OVERRIDE is None,
@@ -179,6 +181,7 @@ def test_cancellation_stops_the_workbook_reader(tmp_path: Path, monkeypatch: pyt
     assert monotonic() - start < 30
 
 
+@pytest.mark.slow
 def test_fallback_in_mid_sheet_does_not_duplicate_rows(tmp_path: Path) -> None:
     rows = "".join(f'<row r="{n}"><c r="A{n}"><v>{n}</v></c><c r="B{n}"><v>0</v></c></row>' for n in range(1, 20_000))
     rows += '<row r="20000"><c r="A20000"><f>A19999+1</f><v>20000</v></c></row>'

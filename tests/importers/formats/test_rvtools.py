@@ -325,6 +325,7 @@ def write_export(path: Path, created: str, *guests: tuple[str, str, str, int]) -
     return books.write_workbook(path, {"vInfo": [header, *rows], "vMetaData": meta})
 
 
+@pytest.mark.slow
 def test_newer_export_wins_for_a_guest_in_both(tmp_path: Path) -> None:
     new = write_export(tmp_path / "new.xlsx", "2026-02-01T10:00:00", ("a", "u1", "v1", 8), ("c", "u3", "v1", 2))
     old = write_export(tmp_path / "old.xlsx", "2025-02-01T10:00:00", ("a", "u1", "v1", 4), ("b", "u2", "v1", 2))
@@ -447,6 +448,7 @@ def test_that_addresses_serials_and_annotations_are_not_kept(tmp_path: Path) -> 
         assert secret not in dump
 
 
+@pytest.mark.slow
 def test_that_ten_thousand_guests_are_read_exactly(tmp_path: Path) -> None:
     count, width = 10_000, 70
     header = [*books.VINFO_HEADER, "VM UUID", *(f"Custom {n}" for n in range(width - 8))]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import replace
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -63,6 +64,7 @@ def test_tool_profiles_are_discovered() -> None:
     assert len(tool_profiles()) > 5
 
 
+@pytest.mark.slow
 @settings(max_examples=example_count(150), derandomize=EXAMPLES_OVERRIDE is None, deadline=None)
 @given(found=arbitrary_sheets())
 def test_that_an_export_with_any_cells_is_read_or_refused(found: dict[str, RawTable]) -> None:

@@ -172,6 +172,7 @@ def test_count_column_expands_a_row_into_several_guests(tmp_path: Path) -> None:
     assert inventory.totals.memory_bytes == 76 * GIB
 
 
+@pytest.mark.slow
 def test_ambiguous_unit_produces_a_question_with_choices(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     rows: list[list[Any]] = [["Name", "RAM", "CPU"], ["a", 512, 2], ["b", 1024, 4]]
     with pytest.raises(OpenQuestions) as caught:
@@ -193,6 +194,7 @@ def test_ambiguous_unit_produces_a_question_with_choices(tmp_path: Path, capsys:
     assert cli.main(["import", path, "--map", "remember=RAM"]) == 2
 
 
+@pytest.mark.slow
 def test_columns_of_headerless_table_are_inferred_from_cells(tmp_path: Path) -> None:
     rows: list[list[Any]] = [["dc1", 2, "8 GB", "100 GB"], ["sql1", 8, "64 GB", "1536 GB"]]
     assert guest_sizes(import_list(tmp_path, rows)) == [tuple(row) for row in ROWS[:2]]

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -17,6 +18,9 @@ from wizard.importers.tender.read import read_requirements
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Inventory
 from wizard.model.understood import OpenQuestions
+
+pytestmark = pytest.mark.slow
+
 
 GIB = 2**30
 property_settings = settings(

@@ -45,6 +45,7 @@ def test_corrupt_file_shows_errors_and_keeps_the_project(open_window: OpenWindow
     assert person.line("customer.name").text() == "Kept"
 
 
+@pytest.mark.slow
 def test_open_save_and_recent(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "one.rackwright.json"
     write_project(sample.project(), path)
@@ -157,6 +158,7 @@ def test_unwritable_export_folder_shows_an_error_not_a_bug_report(open_window: O
     assert person.window.actions_["export"].isEnabled()
 
 
+@pytest.mark.slow
 def test_save_commits_the_open_cell_editor(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(saving=tmp_path / "one.json"))
     person.go(StepId.WORKLOAD)
@@ -199,6 +201,7 @@ def test_exception_while_saving_answers_shows_a_bug_report(open_window: OpenWind
     assert "ZeroDivisionError: a bug" in person.answers.reports[0]
 
 
+@pytest.mark.slow
 def test_pseudonymised_copy_writes_a_separate_key_file(person: Person, tmp_path: Path) -> None:
     person.answers.saving = tmp_path / "copy.rackwright"
     project = person.session.project

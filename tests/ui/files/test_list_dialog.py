@@ -21,6 +21,9 @@ from wizard.model.units import GIB
 from wizard.persistence.settings import read_settings
 from wizard.ui.files.list_dialog import ImportReviewDialog
 
+pytestmark = pytest.mark.slow
+
+
 OpenWindow = Callable[..., Person]
 AMBIGUOUS_ROWS: Rows = [["Name", "RAM", "CPU", "Disk (GB)"], ["a", 512, 2, 100], ["b", 1024, 4, 200]]
 """The RAM column has no unit, so the values could be MB or GB."""

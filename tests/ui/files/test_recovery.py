@@ -69,6 +69,7 @@ def wait_for_recovery_file(text: str) -> None:
     raise AssertionError("no copy was written")
 
 
+@pytest.mark.slow
 @pytest.mark.posix
 def test_a_killed_program_loses_nothing(open_window: OpenWindow) -> None:
     title = "Typed before the crash"
@@ -112,6 +113,7 @@ def test_recovery_file_exists_only_while_changes_are_unsaved(
     assert person.window.view.rail.autosave_label.text() == ""
 
 
+@pytest.mark.slow
 def test_autosave_waits_for_sizing_to_finish(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(autosave, "AUTOSAVE_SECONDS", 1)
     resume = threading.Event()
@@ -134,6 +136,7 @@ def test_autosave_waits_for_sizing_to_finish(open_window: OpenWindow, monkeypatc
         resume.set()
 
 
+@pytest.mark.slow
 def test_opening_a_file_offers_its_recovery_copy_first(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "one.json"
     write_project(sample.project(), path)
@@ -156,6 +159,7 @@ def test_opening_a_file_offers_its_recovery_copy_first(open_window: OpenWindow, 
     assert read_project(path).title == "Changed since"
 
 
+@pytest.mark.slow
 def test_discarding_deletes_the_recovery_file(open_window: OpenWindow) -> None:
     first = open_window()
     first.fill("title", "Not wanted")

@@ -47,6 +47,7 @@ def titles_in_folder(path: Path) -> dict[str, str]:
     return {read_project(file).title: "file" if file == path else "beside" for file in path.parent.glob("*.rackwright")}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("choice", "expected", "shown"),
     [
@@ -72,6 +73,7 @@ def test_save_conflict_is_resolved_as_chosen(
     assert second.session.dirty is (choice is ConflictChoice.NEITHER)
 
 
+@pytest.mark.slow
 def test_resolved_conflict_does_not_prompt_again(both: tuple[Person, Person], path: Path) -> None:
     first, second = both
     second.answers.counting = ConflictChoice.MINE
@@ -92,6 +94,7 @@ def test_save_as_preserves_an_existing_project(open_window: OpenWindow, path: Pa
     assert titles_in_folder(path) == {"New": "file", sample.project().title: "beside"}
 
 
+@pytest.mark.slow
 def test_deleted_file_marks_the_project_as_unsaved(open_window: OpenWindow, path: Path) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.CANCEL))
     person.window.files.load_project(path)

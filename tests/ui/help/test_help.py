@@ -85,6 +85,7 @@ def _mask_values(text: str) -> str:
     return re.sub(r"\{[^}]+\}|\b[AB]\b|\b\d\d\.\d{4}\b", "…", text.replace("'", "’"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_guide_pictures_are_up_to_date(qapp: QApplication, theme: Theme, code: str) -> None:
     """Regenerate outdated pictures with ``python -m tests.ui.screenshots OUT --guide``."""
@@ -98,6 +99,7 @@ def test_guide_pictures_are_up_to_date(qapp: QApplication, theme: Theme, code: s
     assert {path.name for path in GUIDE_PICTURES_FOLDER.glob(f"*-{code}.png")} == file_names
 
 
+@pytest.mark.slow
 def test_readme_picture_is_up_to_date(qapp: QApplication, theme: Theme) -> None:
     window, page = open_readme_page(qapp, theme)
     with Image.open(README_PICTURE) as picture:
@@ -105,6 +107,7 @@ def test_readme_picture_is_up_to_date(qapp: QApplication, theme: Theme) -> None:
     dispose_window(window)
 
 
+@pytest.mark.slow
 def test_f1_opens_the_guide_for_the_current_page(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -135,6 +138,7 @@ def test_f1_opens_the_guide_for_the_current_page(open_window: OpenWindow) -> Non
     german_guide.close()
 
 
+@pytest.mark.slow
 def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     person = open_window()
     person.press("F1")
@@ -170,6 +174,7 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     guide.close()
 
 
+@pytest.mark.slow
 def test_guide_search_uses_the_ui_language(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.set_language("de")
@@ -194,6 +199,7 @@ def test_guide_lists_all_shortcuts(open_window: OpenWindow) -> None:
     person.window.guide.close()
 
 
+@pytest.mark.slow
 def test_shortcut_key_names_are_localised(open_window: OpenWindow) -> None:
     person = open_window()
     assert person.window.actions_["save_as"].toolTip() == "Save as … (Ctrl+Shift+S)"
@@ -219,6 +225,7 @@ def test_qt_standard_buttons_use_the_ui_language(open_window: OpenWindow) -> Non
         assert box.buttons()[0].text().replace("&", "") == label
 
 
+@pytest.mark.slow
 def test_a_term_is_explained_beside_its_field(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.AVAILABILITY)
@@ -240,6 +247,7 @@ def test_a_term_is_explained_beside_its_field(open_window: OpenWindow) -> None:
     assert "never share a node" in content
 
 
+@pytest.mark.slow
 def test_panel_and_recommendation_have_glossary_buttons(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -281,6 +289,7 @@ def test_explanation_popup_shows_glossary_button_if_it_has_terms(open_window: Op
     assert card.glossary_button.isVisible() == bool(card.glossary_button.terms)
 
 
+@pytest.mark.slow
 def test_the_glossary_lists_every_term_in_both_languages(open_window: OpenWindow) -> None:
     person = open_window()
     for code in ("en", "de"):
@@ -303,6 +312,7 @@ def test_abbreviations_do_not_match_inside_other_words() -> None:
     assert [term.id for term in terms_in_templates("VMs with HA")] == ["guest", "ha"]
 
 
+@pytest.mark.slow
 def test_first_use_hint_stays_dismissed(open_window: OpenWindow, qtbot: QtBot) -> None:
     services = fakes.services()
     services.preferences.set("seen", "")

@@ -19,6 +19,9 @@ from wizard.model.project import Topology
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.tools.prices import PricesTool
 
+pytestmark = pytest.mark.slow
+
+
 VM_LIST = "Name\tvCPU\tRAM GB\tDisk GB\nfiles\t4\t16\t500\nmail\t8\t32\t1000\n"
 
 

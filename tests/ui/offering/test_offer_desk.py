@@ -1,5 +1,6 @@
 """Handling warnings, entering addresses, recording the customer's decision and copying an offer."""
 
+import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.ui.at_offer import click_tab
@@ -9,6 +10,8 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId
 from wizard.model.text import ENGLISH
 from wizard.ui.tools.branding import BrandingTool
+
+pytestmark = pytest.mark.slow
 
 
 def wait_for_remedies(person: Person) -> None:

@@ -1,5 +1,6 @@
 """The offer page for an extension of existing servers."""
 
+import pytest
 from PySide6.QtWidgets import QTableView
 
 from tests.flow.offer.test_extension_offer import CASES, SERVER, extension_project
@@ -8,6 +9,8 @@ from tests.ui.offering.test_offer_terms import assert_totals_match_json, edit_ce
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.model.project import Project
+
+pytestmark = pytest.mark.slow
 
 
 def show_offer_page(person: Person, project: Project) -> None:

@@ -1,7 +1,11 @@
 """An offer keeps the number under which it was first exported."""
 
+import pytest
+
 from wizard.flow.guided.steps import StepId
 from wizard.ui.files.dialogs import UnsavedChoice
+
+pytestmark = pytest.mark.slow
 
 
 def export_and_read_number(person):

@@ -9,6 +9,7 @@ from decimal import Decimal
 from pathlib import Path
 
 import pypdfium2
+import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QProgressBar, QPushButton, QWidget
@@ -67,6 +68,7 @@ def parse_amount(text: str) -> Decimal:
     return Decimal(text.replace(",", "").split("\xa0")[0])
 
 
+@pytest.mark.slow
 def test_quantity_text_price_and_discount_are_edited_in_their_cells(person: Person) -> None:
     before, unit_price = parse_amount(total_text(person)), parse_amount(cell_text(person, 0, "unit_net"))
     quantity = int(cell_text(person, 0, "quantity"))
@@ -92,6 +94,7 @@ def test_quantity_text_price_and_discount_are_edited_in_their_cells(person: Pers
     assert person.session.project.offer.edits == ()
 
 
+@pytest.mark.slow
 def test_the_headline_total_and_section_subtotals_match_the_bill(person: Person) -> None:
     before = person.found(QLabel, "offer-chief").text()
     assert before == total_text(person)
@@ -104,6 +107,7 @@ def test_the_headline_total_and_section_subtotals_match_the_bill(person: Person)
     assert sum(one_off_amounts) == parse_amount(person.found(QLabel, "offer-total-0").text())
 
 
+@pytest.mark.slow
 def test_a_new_item_is_scrolled_into_view_and_focused(person: Person) -> None:
     person.window.resize(1366, 768)
     person.rest()
@@ -118,6 +122,7 @@ def test_a_new_item_is_scrolled_into_view_and_focused(person: Person) -> None:
     assert person.focus() is view
 
 
+@pytest.mark.slow
 def test_an_optional_item_is_excluded_from_the_total(person: Person) -> None:
     before, net = parse_amount(total_text(person)), parse_amount(cell_text(person, 0, "net"))
     view = bill_editor(person).view
@@ -135,6 +140,7 @@ def test_an_optional_item_is_excluded_from_the_total(person: Person) -> None:
     assert parse_amount(total_text(person)) == before
 
 
+@pytest.mark.slow
 def test_a_rejected_value_stays_in_its_cell_with_the_reason(person: Person) -> None:
     before = cell_text(person, 0, "quantity")
     edit_cell(person, 0, "quantity", "many")
@@ -159,6 +165,7 @@ def test_a_rejected_value_stays_in_its_cell_with_the_reason(person: Person) -> N
     assert cell_text(person, 0, "quantity") == before
 
 
+@pytest.mark.slow
 def test_services_are_added_and_items_removed(person: Person) -> None:
     editor = bill_editor(person)
     rows = editor.view.model().rowCount()
@@ -189,6 +196,7 @@ def wait_for_preview_pages(person: Person) -> list[QLabel]:
     return visible_pages()
 
 
+@pytest.mark.slow
 def test_the_preview_matches_the_pdf_and_follows_edits(person: Person) -> None:
     pages = wait_for_preview_pages(person)
     click_tab(person, "files")
@@ -212,6 +220,7 @@ def test_the_preview_matches_the_pdf_and_follows_edits(person: Person) -> None:
     person.qtbot.waitUntil(lambda: wait_for_preview_pages(person)[0].width() > width, timeout=30_000)
 
 
+@pytest.mark.slow
 def test_the_preview_replaces_the_panel_in_a_wide_window(person: Person) -> None:
     assert current_offer_page(person).preview.isVisible()
     assert not person.window.view.panel.isVisible()
@@ -224,6 +233,7 @@ def test_the_preview_replaces_the_panel_in_a_wide_window(person: Person) -> None
     assert person.window.view.panel.isVisible()
 
 
+@pytest.mark.slow
 def test_an_export_shows_its_progress_and_can_be_cancelled(open_window: OpenWindow, tmp_path: Path) -> None:
     steps_done: list[int] = []
 

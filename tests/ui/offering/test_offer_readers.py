@@ -1,5 +1,6 @@
 """Choosing the edition of an offer and the chapters of that edition."""
 
+import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.ui.at_offer import click_tab
@@ -10,6 +11,7 @@ from wizard.flow.ordering import DEFAULT_ORDER
 from wizard.ui.offering.files import FilesTab
 
 
+@pytest.mark.slow
 def test_chapters_are_saved_per_edition_and_a_bid_stays_complete(person: Person) -> None:
     click_tab(person, "files")
     files = person.window.findChild(FilesTab)

@@ -32,6 +32,9 @@ from wizard.persistence.projects import read_project
 from wizard.ui.offering.bill import BillTab
 from wizard.ui.widgets.tables.sums import TotalsList
 
+pytestmark = pytest.mark.slow
+
+
 OpenWindow = Callable[..., Person]
 
 

@@ -24,6 +24,9 @@ from wizard.persistence.projects import read_project
 from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.pages.variants import VariantCard
 
+pytestmark = pytest.mark.slow
+
+
 OpenWindow = Callable[..., Person]
 EXAMPLES = asset_folder(AssetKind.TEMPLATES) / "examples"
 DAY = date(2026, 11, 22)

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QPushButton, QWidget
@@ -23,6 +24,9 @@ from wizard.ui.pages.plain_result import PlainResultPage
 from wizard.ui.widgets.base import ComboBox
 from wizard.ui.widgets.fields.rules import RulesCard
 from wizard.ui.widgets.survey.question import QuestionCard
+
+pytestmark = pytest.mark.slow
+
 
 OpenWindow = Callable[..., Person]
 

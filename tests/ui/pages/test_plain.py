@@ -28,6 +28,9 @@ from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.shell import price_line
 from wizard.ui.widgets.survey.question import QuestionCard
 
+pytestmark = pytest.mark.slow
+
+
 OpenWindow = Callable[..., Person]
 
 

@@ -48,6 +48,7 @@ def drop_files(person: Person, *paths: Path) -> None:
     person.wait()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("template", PROJECT_TEMPLATES, ids=lambda template: template.id)
 def test_each_template_opens_without_its_customer(open_window: OpenWindow, template: ProjectTemplate) -> None:
     person = open_window()
@@ -74,6 +75,7 @@ def test_each_template_is_translated_into_german(template: ProjectTemplate) -> N
     assert len(english.site_links) == len(german.site_links)
 
 
+@pytest.mark.slow
 def test_visiting_the_start_page_keeps_unsaved_changes(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.CANCEL))
     person.fill("title", "Mine")
@@ -91,6 +93,7 @@ def test_visiting_the_start_page_keeps_unsaved_changes(open_window: OpenWindow) 
     assert person.session.project.title == ""
 
 
+@pytest.mark.slow
 def test_a_recent_project_is_previewed_before_it_is_opened(open_window: OpenWindow, tmp_path: Path) -> None:
     path, missing = tmp_path / "one.rackwright.json", tmp_path / "gone.json"
     write_project(sample.project(), path)
@@ -129,6 +132,7 @@ def drop_hint_text(person: Person, *paths: Path) -> str:
     return text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("at_start", [True, False])
 def test_the_drop_overlay_describes_the_action_for_each_file_type(
     open_window: OpenWindow, tmp_path: Path, at_start: bool
@@ -162,6 +166,7 @@ def test_the_drop_overlay_describes_the_action_for_each_file_type(
     assert drop_hint_text(person, project, prices).startswith("This cannot be imported")
 
 
+@pytest.mark.slow
 def test_a_dropped_price_list_opens_the_prices_tool(open_window: OpenWindow, tmp_path: Path) -> None:
     prices = tmp_path / "prices.csv"
     prices.write_text("Artikelnummer;Bezeichnung;EK netto\nA-1;Server;100,00\n", encoding="utf-8")
@@ -175,6 +180,7 @@ def test_a_dropped_price_list_opens_the_prices_tool(open_window: OpenWindow, tmp
     assert person.window.at_start
 
 
+@pytest.mark.slow
 def test_a_dropped_requirement_list_needs_an_open_project(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "criteria.csv"
     path.write_text("Nr;Anforderung;Art;Antwort\n1;Mindestens drei Server;A;\n", encoding="utf-8")
@@ -196,6 +202,7 @@ def test_a_dropped_requirement_list_needs_an_open_project(open_window: OpenWindo
     tool.reject()
 
 
+@pytest.mark.slow
 def test_a_dropped_inventory_becomes_a_project(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window()
     person.window.show_start()
@@ -222,6 +229,7 @@ def test_a_dropped_project_opens_and_a_broken_one_changes_nothing(open_window: O
     assert "broken.json" in person.answers.shown_faults[0][0]
 
 
+@pytest.mark.slow
 def test_a_dropped_offer_pdf_opens_its_project_and_is_not_overwritten(open_window: OpenWindow, tmp_path: Path) -> None:
     offer = sample.offer()
     path, _ = write_quote(offer, tmp_path, ENGLISH)
@@ -236,6 +244,7 @@ def test_a_dropped_offer_pdf_opens_its_project_and_is_not_overwritten(open_windo
     assert path.read_bytes() == before
 
 
+@pytest.mark.slow
 def test_the_start_page_changes_its_language(open_window: OpenWindow) -> None:
     person = open_window()
     person.window.show_start()

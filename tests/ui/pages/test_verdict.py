@@ -40,6 +40,7 @@ def set_answer(owner: Person, path: str, value: object) -> None:
     owner.wait()
 
 
+@pytest.mark.slow
 def test_the_earliest_date_is_marked_and_opens_its_calculation(owner: Person) -> None:
     assert "Are your 3 servers sufficient?" in owner.words()
     (marked,) = [
@@ -53,6 +54,7 @@ def test_the_earliest_date_is_marked_and_opens_its_calculation(owner: Person) ->
     assert owner.focus() is marked
 
 
+@pytest.mark.slow
 def test_the_selected_extension_is_shown_in_the_steps_and_panel(owner: Person) -> None:
     panel, options = owner.window.view.panel, owner.session.assessment.existing.ways
     assert len(options) > 1
@@ -70,6 +72,7 @@ def test_the_selected_extension_is_shown_in_the_steps_and_panel(owner: Person) -
         assert "All topologies" not in owner.words()
 
 
+@pytest.mark.slow
 def test_a_backup_server_alone_is_no_failure(owner: Person) -> None:
     set_answer(owner, "existing", Existing(keep_nodes=True))
     assert "No topology" not in owner.words(owner.window)
@@ -79,6 +82,7 @@ def test_a_backup_server_alone_is_no_failure(owner: Person) -> None:
     assert "Your servers are retained" not in owner.words()
 
 
+@pytest.mark.slow
 def test_a_self_assessment_shows_no_exact_price(owner: Person) -> None:
     extension = owner.session.assessment.extension
     owner.session.set_plain(plain=True)
@@ -88,6 +92,7 @@ def test_a_self_assessment_shows_no_exact_price(owner: Person) -> None:
     assert ENGLISH.money(extension.price.total_net) not in owner.words()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("together", [4, 1])
 def test_the_files_of_a_cluster_lead_to_a_verdict(
     open_window: Callable[..., Person], tmp_path: Path, together: int

@@ -24,6 +24,7 @@ OpenWindow = Callable[..., Person]
 _QT_HANDLERS = ("showEvent", "hideEvent", "paintEvent", "resizeEvent")
 
 
+@pytest.mark.slow
 def test_every_paint_and_layout_handler_is_guarded() -> None:
     folder = Path(wizard.ui.__file__).parent
     unguarded, handler_count = [], 0
@@ -71,6 +72,7 @@ def test_exception_is_reported_once_and_the_widget_survives(qtbot: QtBot, monkey
     assert not widget.grab().isNull()
 
 
+@pytest.mark.slow
 def test_page_refresh_error_is_reported_and_the_window_survives(
     open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -98,6 +98,7 @@ def test_both_themes_define_every_diagram_colour() -> None:
     assert PALETTE.keys() <= light.keys()
 
 
+@pytest.mark.slow
 def test_every_control_has_a_name_and_can_be_reached(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -119,6 +120,7 @@ def _is_qt_internal(control: QWidget) -> bool:
     return control.objectName().startswith("qt_") or isinstance(control.parent(), QTableView | QScrollBar)
 
 
+@pytest.mark.slow
 def test_tab_reaches_the_whole_page_and_comes_back(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.BUDGET)
@@ -130,6 +132,7 @@ def test_tab_reaches_the_whole_page_and_comes_back(open_window: OpenWindow) -> N
     assert {"Budget, net", "Currency", "Subscription", "Topology", "Next", "Save", "File"} <= names
 
 
+@pytest.mark.slow
 def test_text_is_not_clipped_on_a_small_screen(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -149,6 +152,7 @@ def test_text_is_not_clipped_on_a_small_screen(open_window: OpenWindow) -> None:
                     assert button.sizeHint().width() <= button.width() + 1, (code, step.id, button.text())
 
 
+@pytest.mark.slow
 def test_navigation_buttons_align_with_the_page_edges(open_window: OpenWindow) -> None:
     person = open_window()
     person.window.resize(1920, 1080)
@@ -171,6 +175,7 @@ def _horizontal_extent(widget: QWidget) -> tuple[int, int]:
     return left, left + widget.width()
 
 
+@pytest.mark.slow
 def test_a_page_does_not_shift_when_it_becomes_scrollable(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.set_plain(plain=True)
@@ -187,6 +192,7 @@ def test_a_page_does_not_shift_when_it_becomes_scrollable(open_window: OpenWindo
     assert len(extents) == 1
 
 
+@pytest.mark.slow
 def test_fields_reflow_into_fewer_columns_before_text_is_clipped(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -208,6 +214,7 @@ def test_fields_reflow_into_fewer_columns_before_text_is_clipped(open_window: Op
     assert rows[1440] < rows[900]
 
 
+@pytest.mark.slow
 def test_bill_rows_have_at_most_two_lines_beside_the_preview(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -253,6 +260,7 @@ def test_a_long_note_wraps_onto_a_second_line(open_window: OpenWindow) -> None:
     assert wrap_note("x" * 200, metrics, 164) == ["x" * 200]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("width", [1024, 1366])
 def test_the_project_title_fits_in_the_top_bar(open_window: OpenWindow, width: int) -> None:
     person = open_window()
@@ -279,6 +287,7 @@ def test_elided_names_appear_in_full_in_tooltips(open_window: OpenWindow) -> Non
     assert name in person.step(StepId.CUSTOMER).accessibleName()
 
 
+@pytest.mark.slow
 def test_user_supplied_names_are_shown_as_plain_text(open_window: OpenWindow) -> None:
     name = "<b>Müller</b> & =cmd|'x' \u05e9\u05dc\u05d5\u05dd \U0001f600 " + "long " * 60
     person = open_window()
@@ -296,6 +305,7 @@ def test_user_supplied_names_are_shown_as_plain_text(open_window: OpenWindow) ->
     assert person.window.width() <= 1440
 
 
+@pytest.mark.slow
 def test_the_theme_can_be_switched(open_window: OpenWindow, theme: Theme) -> None:
     person = open_window()
     menu = person.window.top_bar.mode_button.menu()
@@ -317,6 +327,7 @@ def test_the_theme_can_be_switched(open_window: OpenWindow, theme: Theme) -> Non
         theme.set_mode(ThemeMode.LIGHT)
 
 
+@pytest.mark.slow
 def test_every_control_is_styled_by_the_theme(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -336,6 +347,7 @@ def test_every_control_is_styled_by_the_theme(open_window: OpenWindow) -> None:
             assert not unstyled, (step.id, unstyled)
 
 
+@pytest.mark.slow
 def test_the_table_model_passes_the_qt_model_tester(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -359,6 +371,7 @@ def test_the_panel_is_hidden_in_a_narrow_window(open_window: OpenWindow) -> None
     assert person.window.view.panel.isVisible()
 
 
+@pytest.mark.slow
 def test_every_step_can_be_rendered(qapp: QApplication, theme: Theme, tmp_path: Path) -> None:
     options = Namespace(languages=["de"], modes=["light"], sizes=["1366x768"], steps=["2", "8"], full=True)
     render_screenshots(qapp, theme, fakes.services(), sample.project(), tmp_path, options)

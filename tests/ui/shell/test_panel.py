@@ -58,6 +58,7 @@ def current_assessment(person: Person) -> Assessment:
     return person.session.assessment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", ["nodes", "cores", "memory", "storage", "ports", "recovery", "power", "price"])
 def test_every_figure_opens_its_explanation(open_window: OpenWindow, key: str) -> None:
     person = open_with_real_engine(open_window)
@@ -90,6 +91,7 @@ def test_each_figure_matches_the_design(open_window: OpenWindow) -> None:
     assert figures["nodes"].toolTip() == "2U server, 24 × NVMe"
 
 
+@pytest.mark.slow
 def test_an_explanation_shows_formula_inputs_and_rule_sources(open_window: OpenWindow) -> None:
     person = open_with_real_engine(open_window)
     person.click(person.window.view.panel.figures["cores"])
@@ -102,6 +104,7 @@ def test_an_explanation_shows_formula_inputs_and_rule_sources(open_window: OpenW
         assert f"rule {rule}: {current_assessment(person).rule_sources[rule]}" in text
 
 
+@pytest.mark.slow
 def test_an_explanation_opens_by_keyboard_and_escape_restores_focus(open_window: OpenWindow) -> None:
     person = open_sample_project(open_window)
     figures = list(person.window.view.panel.figures.values())
@@ -120,6 +123,7 @@ def test_an_explanation_opens_by_keyboard_and_escape_restores_focus(open_window:
         assert person.focus() is figures[0]
 
 
+@pytest.mark.slow
 def test_the_popup_can_be_closed_or_switched_while_it_is_built(open_window: OpenWindow) -> None:
     person = open_with_real_engine(open_window)
     figures = person.window.view.panel.figures
@@ -142,6 +146,7 @@ def test_the_popup_can_be_closed_or_switched_while_it_is_built(open_window: Open
     assert popup.height() >= min(content.heightForWidth(content.width()), 400), "as high as its words"
 
 
+@pytest.mark.slow
 def test_the_close_button_and_an_outside_click_close_the_popup(open_window: OpenWindow) -> None:
     person = open_sample_project(open_window)
     price = person.window.view.panel.figures["price"]
@@ -155,6 +160,7 @@ def test_the_close_button_and_an_outside_click_close_the_popup(open_window: Open
     assert person.window.view.step is StepId.SITES
 
 
+@pytest.mark.slow
 def test_the_popup_fits_inside_a_small_window(open_window: OpenWindow) -> None:
     person = open_sample_project(open_window)
     person.window.resize(1100, 560)
@@ -166,6 +172,7 @@ def test_the_popup_fits_inside_a_small_window(open_window: OpenWindow) -> None:
     assert popup.parentWidget().rect().contains(popup.geometry())
 
 
+@pytest.mark.slow
 def test_a_change_is_shown_briefly_with_its_difference(
     open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -194,6 +201,7 @@ def test_a_change_is_shown_briefly_with_its_difference(
     assert not panel.previous_topology.isVisible()
 
 
+@pytest.mark.slow
 def test_opening_another_project_shows_no_differences(open_window: OpenWindow) -> None:
     person = open_with_real_engine(open_window)
     person.session.open(read_project(EXAMPLE.with_name("two-sites.json")), None)
@@ -210,6 +218,7 @@ def test_the_more_findings_button_opens_the_recommendation(open_window: OpenWind
     assert person.window.view.step is StepId.RECOMMENDATION
 
 
+@pytest.mark.slow
 def test_names_in_an_explanation_are_shown_as_plain_text(open_window: OpenWindow) -> None:
     person = open_window(fakes.services())
     person.session.open(sample.project("<b>Müller</b>"), None)
@@ -223,6 +232,7 @@ def test_names_in_an_explanation_are_shown_as_plain_text(open_window: OpenWindow
     assert len(person.window.view.panel.findChildren(FigureButton)) == len(person.window.view.panel.figures)
 
 
+@pytest.mark.slow
 def test_the_ports_add_up_beside_a_sas_array_and_with_separate_networks(open_window: OpenWindow) -> None:
     person = open_with_real_engine(open_window, EXAMPLE.with_name("fleet.json"))
     ports = person.window.view.panel.figures["ports"]

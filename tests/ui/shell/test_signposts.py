@@ -9,6 +9,7 @@ from datetime import date
 from fractions import Fraction
 from pathlib import Path
 
+import pytest
 from PySide6.QtWidgets import QLabel, QPushButton
 
 from tests.documents import sample
@@ -24,6 +25,9 @@ from wizard.model.project import Budget, Project
 from wizard.model.text import ENGLISH, Text
 from wizard.ui.pages.offer import OfferPage
 from wizard.ui.pages.recommendation import RecommendationPage
+
+pytestmark = pytest.mark.slow
+
 
 OpenWindow = Callable[..., Person]
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+import pytest
 from PySide6.QtWidgets import QLabel, QPushButton
 
 from tests.ui.at_offer import click_tab
@@ -13,6 +14,9 @@ from wizard.flow.offer import positions
 from wizard.model.assessment import Verdict
 from wizard.ui.offering.remarks import RemarkList
 from wizard.ui.shell.rail import StepButton
+
+pytestmark = pytest.mark.slow
+
 
 D = Decimal
 

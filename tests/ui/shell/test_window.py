@@ -10,6 +10,7 @@ from datetime import date
 from fractions import Fraction
 from pathlib import Path
 
+import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
@@ -25,6 +26,7 @@ from wizard.model.units import GIB
 OpenWindow = Callable[..., Person]
 
 
+@pytest.mark.slow
 def test_fields_change_the_project_and_the_panel(open_window: OpenWindow) -> None:
     person = open_window()
     person.fill("customer.name", "Musterwerk GmbH")
@@ -39,6 +41,7 @@ def test_fields_change_the_project_and_the_panel(open_window: OpenWindow) -> Non
     assert "ms" in person.window.view.panel.time_label.text()
 
 
+@pytest.mark.slow
 def test_cells_are_typed_like_a_spreadsheet(open_window: OpenWindow) -> None:
     person = open_window()
     person.press("Ctrl+2")
@@ -58,6 +61,7 @@ def test_cells_are_typed_like_a_spreadsheet(open_window: OpenWindow) -> None:
     assert person.found(QLabel, "total-iops").text() == "–"
 
 
+@pytest.mark.slow
 def test_rows_are_pasted_duplicated_and_deleted(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.WORKLOAD)
@@ -81,6 +85,7 @@ def test_rows_are_pasted_duplicated_and_deleted(open_window: OpenWindow) -> None
     assert not table.messages.isVisible()
 
 
+@pytest.mark.slow
 def test_invalid_text_is_kept_marked_and_not_lost(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.BUDGET)
@@ -100,6 +105,7 @@ def test_invalid_text_is_kept_marked_and_not_lost(open_window: OpenWindow) -> No
     assert person.step(StepId.BUDGET).state == "done"
 
 
+@pytest.mark.slow
 def test_field_bounds_come_from_the_model(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.AVAILABILITY)
@@ -113,6 +119,7 @@ def test_field_bounds_come_from_the_model(open_window: OpenWindow) -> None:
     assert person.session.project.availability is None
 
 
+@pytest.mark.slow
 def test_unknown_is_never_zero(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.STORAGE)
@@ -127,6 +134,7 @@ def test_unknown_is_never_zero(open_window: OpenWindow) -> None:
     assert person.step(StepId.STORAGE).note == "Switch speed: unknown"
 
 
+@pytest.mark.slow
 def test_undo_steps_are_named_and_merge_keystrokes(open_window: OpenWindow) -> None:
     person = open_window()
     undo = person.window.actions_["undo"]
@@ -147,6 +155,7 @@ def test_undo_steps_are_named_and_merge_keystrokes(open_window: OpenWindow) -> N
     assert person.line("customer.contact").text() == "Eva"
 
 
+@pytest.mark.slow
 def test_only_the_latest_assessment_is_shown(open_window: OpenWindow) -> None:
     gate, started, sized_titles = threading.Event(), threading.Event(), []
 
@@ -172,6 +181,7 @@ def test_only_the_latest_assessment_is_shown(open_window: OpenWindow) -> None:
     assert sized_titles[-1] == "a longer title"
 
 
+@pytest.mark.slow
 def test_steps_are_visited_in_any_order_by_mouse_and_keys(open_window: OpenWindow) -> None:
     person = open_window()
     for step in reversed(WIZARD_STEPS):
@@ -193,6 +203,7 @@ def test_steps_are_visited_in_any_order_by_mouse_and_keys(open_window: OpenWindo
     assert person.window.view.step is StepId.RECOMMENDATION
 
 
+@pytest.mark.slow
 def test_a_step_reports_its_missing_input(open_window: OpenWindow) -> None:
     person = open_window()
     assert person.step(StepId.WORKLOAD).state == "wrong"
@@ -204,6 +215,7 @@ def test_a_step_reports_its_missing_input(open_window: OpenWindow) -> None:
     assert person.step(StepId.AVAILABILITY).note == "Site failure: requires two data sites, found 0"
 
 
+@pytest.mark.slow
 def test_sites_are_renamed_everywhere(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -223,6 +235,7 @@ def test_sites_are_renamed_everywhere(open_window: OpenWindow) -> None:
     assert person.session.project.site_links == ()
 
 
+@pytest.mark.slow
 def test_sites_are_drawn_as_they_are_entered(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.SITES)
@@ -239,6 +252,7 @@ def test_sites_are_drawn_as_they_are_entered(open_window: OpenWindow) -> None:
     assert page.map.height() > 40
 
 
+@pytest.mark.slow
 def test_switching_to_german_keeps_answers_and_parses_decimal_commas(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -259,6 +273,7 @@ def test_switching_to_german_keeps_answers_and_parses_decimal_commas(open_window
     assert person.session.services.preferences.get("language") == "de"
 
 
+@pytest.mark.slow
 def test_an_inventory_is_imported_and_the_offer_exported(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(importing=[tmp_path / "rv.xlsx"], directory=tmp_path))
     person.fill("customer.name", "Muster")
@@ -282,6 +297,7 @@ def test_an_inventory_is_imported_and_the_offer_exported(open_window: OpenWindow
     assert person.answers.folders == [tmp_path]
 
 
+@pytest.mark.slow
 def test_recommendation_shows_calculations_and_excluded_topologies(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -313,6 +329,7 @@ def test_without_failure_tolerance_the_panel_shows_normal_operation(open_window:
     assert person.figure("cores") == f"{compute.cores_needed} of {compute.cores_available}"
 
 
+@pytest.mark.slow
 def test_keys_typed_while_a_page_is_built_reach_that_page(open_window: OpenWindow) -> None:
     person = open_window()
     view = person.window.view
@@ -331,6 +348,7 @@ def test_keys_typed_while_a_page_is_built_reach_that_page(open_window: OpenWindo
     assert person.line("title").text() == "Offer"
 
 
+@pytest.mark.slow
 def test_a_click_while_a_page_is_built_is_handled(open_window: OpenWindow) -> None:
     person = open_window()
     view = person.window.view
@@ -347,6 +365,7 @@ def test_a_click_while_a_page_is_built_is_handled(open_window: OpenWindow) -> No
     assert view.stack.currentWidget() is view.pages[StepId.RECOMMENDATION]
 
 
+@pytest.mark.slow
 def test_an_empty_result_links_to_the_incomplete_step(open_window: OpenWindow) -> None:
     person = open_window()
     for step in (StepId.RECOMMENDATION, StepId.OFFER):

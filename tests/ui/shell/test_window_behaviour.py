@@ -44,6 +44,7 @@ def test_the_window_opens_inside_the_screen(
     assert bool(window.windowState() & Qt.WindowState.WindowMaximized) is maximised
 
 
+@pytest.mark.slow
 def test_the_window_restores_its_last_size(open_window: OpenWindow) -> None:
     services = fakes.services()
     first = open_window(services).window
@@ -65,6 +66,7 @@ def test_enter_presses_a_tile(open_window: OpenWindow) -> None:
     assert not person.window.at_start
 
 
+@pytest.mark.slow
 def test_the_focus_stays_after_an_export(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(directory=tmp_path))
     person.session.open(sample.project(), None)
@@ -133,6 +135,7 @@ def test_enabled_and_disabled_icons_differ_in_both_themes(open_window: OpenWindo
         theme.set_mode(ThemeMode.LIGHT)
 
 
+@pytest.mark.slow
 def test_the_language_button_does_not_move(open_window: OpenWindow) -> None:
     person = open_window()
     before = person.window.top_bar.language_button.mapTo(
@@ -146,6 +149,7 @@ def test_the_language_button_does_not_move(open_window: OpenWindow) -> None:
     assert button.mapTo(person.window, button.rect().center()) == before
 
 
+@pytest.mark.slow
 def test_a_project_with_offer_terms_opens_in_expert_mode(open_window: OpenWindow, tmp_path: Path) -> None:
     without_offer, with_offer = tmp_path / "asked.json", tmp_path / "offered.json"
     project = sample.project()

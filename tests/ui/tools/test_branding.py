@@ -61,6 +61,7 @@ def type_template(person: Person, tool: BrandingTool, text: str) -> None:
     person.settle(tool)
 
 
+@pytest.mark.slow
 def test_branding_is_previewed_saved_and_deactivated(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -95,12 +96,14 @@ def test_branding_is_previewed_saved_and_deactivated(open_window: OpenWindow) ->
     assert read_brand(BrandingService().default_path).accent == "#7A1F5C", "the files stay"
 
 
+@pytest.mark.slow
 def test_an_example_is_previewed_when_there_is_no_offer(open_window: OpenWindow) -> None:
     person = open_window()
     tool = open_branding_tool(person)
     person.qtbot.waitUntil(lambda: preview_page_count(tool) > 3, timeout=60_000)
 
 
+@pytest.mark.slow
 def test_the_export_uses_the_saved_branding(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(app.build_services(), fakes.Answers(directory=tmp_path))
     person.session.open(read_project(Path("templates/examples/branch-shop.json")), None)
@@ -121,6 +124,7 @@ def test_the_export_uses_the_saved_branding(open_window: OpenWindow, tmp_path: P
     assert "Example Systems Ltd" in pdf_text(path.read_bytes())
 
 
+@pytest.mark.slow
 def test_a_template_error_is_shown_at_its_line(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     tool = open_branding_tool(person)
@@ -145,6 +149,7 @@ def test_a_template_error_is_shown_at_its_line(open_window: OpenWindow) -> None:
     assert tool.use_button.isEnabled()
 
 
+@pytest.mark.slow
 def test_a_placeholder_is_inserted_by_name(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     tool = open_branding_tool(person)
@@ -157,6 +162,7 @@ def test_a_placeholder_is_inserted_by_name(open_window: OpenWindow) -> None:
     assert tool.texts.editor.toPlainText() == "{{ total_net }}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("colour", "said"),
     [("#FFDD00", "Too light"), ("#12345", "enter a colour such as"), ("red", "enter a colour such as")],
@@ -178,6 +184,7 @@ def test_an_invalid_or_too_light_colour_is_reported(open_window: OpenWindow, col
     assert "meets WCAG AA" in field.field.message
 
 
+@pytest.mark.slow
 def test_a_colour_is_picked(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(colouring="#102030", leaving=UnsavedChoice.DISCARD))
     tool = open_branding_tool(person)
@@ -186,6 +193,7 @@ def test_a_colour_is_picked(open_window: OpenWindow) -> None:
     assert tool.appearance.colours[0].line.text() == "#102030"
 
 
+@pytest.mark.slow
 def test_overlong_name_and_letterhead_are_rejected_but_not_cleared(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     tool = open_branding_tool(person)
@@ -202,6 +210,7 @@ def test_overlong_name_and_letterhead_are_rejected_but_not_cleared(open_window: 
     assert not tool.use_button.isEnabled()
 
 
+@pytest.mark.slow
 def test_logo_and_fonts_are_chosen_validated_and_removed(open_window: OpenWindow, tmp_path: Path) -> None:
     content = io.BytesIO()
     Image.new("RGBA", (300, 80), (200, 30, 30, 128)).save(content, "PNG")
@@ -236,6 +245,7 @@ def test_logo_and_fonts_are_chosen_validated_and_removed(open_window: OpenWindow
     assert tool.editor.brand.logo is not None
 
 
+@pytest.mark.slow
 def test_saving_to_a_full_disk_keeps_the_edits(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     tool = open_branding_tool(person)
@@ -258,6 +268,7 @@ def test_saving_to_a_full_disk_keeps_the_edits(open_window: OpenWindow, monkeypa
     assert configured_brand() is None
 
 
+@pytest.mark.slow
 def test_a_missing_active_branding_is_reported(open_window: OpenWindow, tmp_path: Path) -> None:
     BrandingService().activate_brand(tmp_path / "gone")
     person = open_window(answers=fakes.Answers(directory=tmp_path))
@@ -270,6 +281,7 @@ def test_a_missing_active_branding_is_reported(open_window: OpenWindow, tmp_path
     assert person.window.tools.current is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", list(UnsavedChoice))
 def test_closing_asks_about_changes(open_window: OpenWindow, answer: UnsavedChoice) -> None:
     person = open_window(answers=fakes.Answers(leaving=answer))
@@ -284,6 +296,7 @@ def test_closing_asks_about_changes(open_window: OpenWindow, answer: UnsavedChoi
     person.answers.leaving = UnsavedChoice.DISCARD
 
 
+@pytest.mark.slow
 def test_f1_opens_the_branding_page_of_the_guide(open_window: OpenWindow) -> None:
     from wizard.ui.help.guide import GuideDialog
 

@@ -25,6 +25,8 @@ from wizard.ui.drill.layout import site_number
 from wizard.ui.text import screen_reader
 from wizard.ui.tools.drill import DrillTool
 
+pytestmark = pytest.mark.slow
+
 
 class DrillDriver:
     def __init__(self, person: Person, example: str) -> None:

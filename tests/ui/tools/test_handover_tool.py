@@ -11,6 +11,8 @@ from tests.ui.tool_scenes import wait_for_tool
 from wizard.app import build_services
 from wizard.ui.tools.handover_entries import VALUE_COLUMN
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def answers(tmp_path):

@@ -1,5 +1,6 @@
 """Entering the actual product for a generic bill line, and its effect on the bill."""
 
+import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
@@ -13,6 +14,7 @@ from wizard.flow.sizing import own_sizer
 from wizard.persistence.projects import read_project
 
 
+@pytest.mark.slow
 def test_product_details_reach_the_bill_and_an_accessory_is_added(open_window: OpenWindow) -> None:
     person = open_window(app.build_services(), fakes.Answers())
     show_offer_page(person, read_project(EXAMPLE))

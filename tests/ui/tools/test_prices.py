@@ -111,6 +111,7 @@ def move_to_index(combo: ComboBox, index: int) -> None:
 # --- a price list -----------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_price_list_is_previewed_before_anything_is_saved(open_window: OpenWindow, listing: Path) -> None:
     person = open_window(answers=fakes.Answers(listing=listing))
     tool = open_prices_tool(person)
@@ -139,6 +140,7 @@ def test_a_price_list_is_previewed_before_anything_is_saved(open_window: OpenWin
     assert tool.editor.catalogue == bundled_catalogue()
 
 
+@pytest.mark.slow
 def test_imported_prices_apply_immediately_and_can_be_reverted(open_window: OpenWindow, listing: Path) -> None:
     services = app.build_services()
     person = open_window(services, fakes.Answers(listing=listing))
@@ -174,6 +176,7 @@ def test_imported_prices_apply_immediately_and_can_be_reverted(open_window: Open
     assert catalogue_path.exists()
 
 
+@pytest.mark.slow
 def test_column_mapping_aliases_and_markup_are_saved_and_reused(open_window: OpenWindow, listing: Path) -> None:
     person = open_window()
     tool = open_prices_tool(person)
@@ -210,6 +213,7 @@ def test_column_mapping_aliases_and_markup_are_saved_and_reused(open_window: Ope
     assert "same as last time" in person.found(ComboBox, "meaning-Listenpreis").accessibleDescription()
 
 
+@pytest.mark.slow
 def test_the_part_number_column_must_be_mapped_first(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "list.csv"
     path.write_text("Their,Much\nepyc-4245p,100\n", encoding="utf-8")
@@ -227,6 +231,7 @@ def test_the_part_number_column_must_be_mapped_first(open_window: OpenWindow, tm
     assert tool.price_list.use_button.isEnabled()
 
 
+@pytest.mark.slow
 def test_a_dropped_list_is_read(open_window: OpenWindow, listing: Path) -> None:
     person = open_window()
     tool = open_prices_tool(person)
@@ -238,6 +243,7 @@ def test_a_dropped_list_is_read(open_window: OpenWindow, listing: Path) -> None:
     assert len(report_rows(tool)) == 6
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "content", "words"),
     [
@@ -268,6 +274,7 @@ def test_a_malformed_file_reports_an_error_and_keeps_the_preview(
     assert len(person.answers.shown_faults) == 2
 
 
+@pytest.mark.slow
 def test_the_read_error_is_shown_in_the_ui_language(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "leer.csv"
     path.write_bytes(b"")
@@ -280,6 +287,7 @@ def test_the_read_error_is_shown_in_the_ui_language(open_window: OpenWindow, tmp
     assert lines == ("leer.csv: enthält keine Zeilen",)
 
 
+@pytest.mark.slow
 def test_reading_can_be_cancelled_and_the_tool_closed_meanwhile(open_window: OpenWindow, listing: Path) -> None:
     gate = threading.Event()
 
@@ -307,6 +315,7 @@ def test_reading_can_be_cancelled_and_the_tool_closed_meanwhile(open_window: Ope
     assert len(report_rows(reopened)) == 6
 
 
+@pytest.mark.slow
 def test_cancelling_interrupts_the_import_of_a_long_list(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "long.csv"
     lines = "".join(f"x{n};{n},50\n" for n in range(60_000))
@@ -329,6 +338,7 @@ def test_cancelling_interrupts_the_import_of_a_long_list(open_window: OpenWindow
     assert not finished.is_set()
 
 
+@pytest.mark.slow
 def test_very_long_names_do_not_widen_the_tool(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "list.xlsx"
     with xlsxwriter.Workbook(path) as book:
@@ -347,6 +357,7 @@ def test_very_long_names_do_not_widen_the_tool(open_window: OpenWindow, tmp_path
 # --- parts ------------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_part_is_found_edited_undone_and_saved(open_window: OpenWindow) -> None:
     person = open_window()
     tool = open_prices_tool(person)
@@ -378,6 +389,7 @@ def test_a_part_is_found_edited_undone_and_saved(open_window: OpenWindow) -> Non
     assert person.answers.asked == 0
 
 
+@pytest.mark.slow
 def test_an_edit_repaints_only_its_own_row(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     tool = open_prices_tool(person)
@@ -398,6 +410,7 @@ def test_an_edit_repaints_only_its_own_row(open_window: OpenWindow) -> None:
     assert set(changed_ranges) == {(row, row)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("column", "text", "reason"),
     [
@@ -430,6 +443,7 @@ def test_a_rejected_value_stays_in_its_cell_with_the_reason(
     assert part_cell_text(tool, PART_ID, column) != text
 
 
+@pytest.mark.slow
 def test_a_copy_is_added_renamed_and_removed(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     tool = open_prices_tool(person)
@@ -508,6 +522,7 @@ def test_a_corrupt_custom_catalogue_is_reported(open_window: OpenWindow, tmp_pat
     assert tool.editor.catalogue == bundled_catalogue()
 
 
+@pytest.mark.slow
 def test_an_added_part_is_offered_for_pinning(open_window: OpenWindow) -> None:
     person = open_window(app.build_services())
     person.session.open(sample.project(), None)

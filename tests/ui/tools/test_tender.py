@@ -26,6 +26,9 @@ from wizard.persistence.settings import read_settings
 from wizard.ui.tools.tender import TenderTool
 from wizard.ui.tools.tender_answers import answer_columns
 
+pytestmark = pytest.mark.slow
+
+
 OpenWindow = Callable[..., Person]
 EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"
 COLUMN_KEYS = [column.key for column in answer_columns()]

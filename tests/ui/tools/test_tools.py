@@ -55,6 +55,7 @@ def drop_file(tool: ToolDialog, path: Path) -> None:
     tool.dropEvent(QDropEvent(QPoint(9, 9).toPointF(), Qt.DropAction.CopyAction, data, buttons, modifiers))
 
 
+@pytest.mark.slow
 def test_keys_typed_while_a_tool_is_built_reach_its_first_field(open_window: OpenWindow) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     prices = cast("PricesTool", start_opening_tool(person, "P"))
@@ -81,6 +82,7 @@ def test_keys_typed_while_a_tool_is_built_reach_its_first_field(open_window: Ope
     assert person.focus() is branding.appearance.company
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("letter", TITLES_BY_SHORTCUT)
 @pytest.mark.parametrize("turns", [0, 1, 3, 6])
 def test_escape_closes_a_tool_that_is_being_built(open_window: OpenWindow, letter: str, turns: int) -> None:
@@ -113,6 +115,7 @@ def test_the_window_closes_while_a_tool_is_being_built(open_window: OpenWindow, 
     assert not person.answers.reports
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("letter", "title"), TITLES_BY_SHORTCUT.items())
 def test_a_screen_reader_gets_the_title_then_the_initial_control(
     open_window: OpenWindow, letter: str, title: str
@@ -127,6 +130,7 @@ def test_a_screen_reader_gets_the_title_then_the_initial_control(
     assert tool.initial_focus.isVisible()
 
 
+@pytest.mark.slow
 def test_a_list_dropped_while_the_prices_tool_is_built_is_read(open_window: OpenWindow, tmp_path: Path) -> None:
     person, path = open_window(), tmp_path / "list.csv"
     path.write_text(PRICE_LIST_CSV, encoding="utf-8")
@@ -141,6 +145,7 @@ def test_a_list_dropped_while_the_prices_tool_is_built_is_read(open_window: Open
     assert person.window.tools.current is None
 
 
+@pytest.mark.slow
 def test_a_list_dropped_while_the_tender_tool_is_built_is_read(open_window: OpenWindow, tmp_path: Path) -> None:
     person, path = open_window(build_services()), tmp_path / "criteria.csv"
     person.session.open(read_project(EXAMPLE), None)
@@ -154,6 +159,7 @@ def test_a_list_dropped_while_the_tender_tool_is_built_is_read(open_window: Open
     tool.cancel()
 
 
+@pytest.mark.slow
 def test_searching_parts_cancels_building_the_price_list_page(open_window: OpenWindow) -> None:
     person = open_window()
     tool = cast("PricesTool", start_opening_tool(person, "P"))

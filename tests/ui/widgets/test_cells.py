@@ -66,6 +66,7 @@ def press_enter() -> None:
     QApplication.processEvents()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("clicks", [1, 2, 3, 4])
 def test_typing_replaces_the_cell_after_any_number_of_clicks(guests: Person, clicks: int) -> None:
     view = guests.table(GROUPS_PATH).view
@@ -81,6 +82,7 @@ def test_typing_replaces_the_cell_after_any_number_of_clicks(guests: Person, cli
     assert vcpu_counts(guests) == [4, 2, 2, 2, 2, 2, 2, 48, 2, 2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", [Qt.Key.Key_F2, None])
 def test_the_editor_opens_with_the_whole_value_selected(guests: Person, key: Qt.Key | None) -> None:
     view = guests.table(GROUPS_PATH).view
@@ -108,6 +110,7 @@ def test_an_open_editor_follows_its_row_when_rows_are_sorted(guests: Person) -> 
     assert sorted(groups.values()) == [2] * 8 + [4, 48]
 
 
+@pytest.mark.slow
 def test_focus_follows_its_row_when_other_rows_move_or_are_removed(guests: Person) -> None:
     table, session = guests.table(GROUPS_PATH), guests.session
     click_cell(table.view, table.model.index(7, VCPU_COLUMN))
@@ -120,6 +123,7 @@ def test_focus_follows_its_row_when_other_rows_move_or_are_removed(guests: Perso
     assert groups == [("vm9", 2), *((f"vm{n}", 2) for n in range(2, 7)), ("vm7", 48)]
 
 
+@pytest.mark.slow
 def test_undo_in_an_open_editor_reverts_the_typed_text_first(guests: Person) -> None:
     table = guests.table(GROUPS_PATH)
     guests.cell(GROUPS_PATH, 1, VCPU_COLUMN, "6")

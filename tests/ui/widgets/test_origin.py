@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel
 
@@ -45,6 +46,7 @@ def test_a_source_without_a_url_is_translated_and_escaped(open_window: OpenWindo
     assert label.text() == "a &lt;b&gt; &amp; c"
 
 
+@pytest.mark.slow
 def test_findings_link_to_their_sources(open_window: OpenWindow, opened_pages: list[str]) -> None:
     person = open_window()
     person.session.open(sample.project(), None)

@@ -62,6 +62,7 @@ def row_texts(picker: PartPicker) -> list[list[str]]:
     ]
 
 
+@pytest.mark.slow
 def test_each_processor_shows_cores_clock_price_and_unfit_reason(person: Person) -> None:
     picker = open_picker(person, " ")
     person.qtbot.waitUntil(lambda: row_texts(picker)[0][-1] == UNFIT_REASON)
@@ -71,6 +72,7 @@ def test_each_processor_shows_cores_clock_price_and_unfit_reason(person: Person)
     assert person.window.screen().availableGeometry().contains(picker.geometry())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("typed", "found"),
     [("64", [LARGE, OTHER]), ("xeon", [OTHER]), ("85", [LARGE]), ("64 amd", [LARGE]), ("nothing", [])],

@@ -15,6 +15,9 @@ from wizard.model.units import GIB
 from wizard.ui.runtime.worker import MAX_SYNCHRONOUS_ROWS
 from wizard.ui.widgets.tables.table import RowsTable
 
+pytestmark = pytest.mark.slow
+
+
 OpenWindow = Callable[..., Person]
 GROUPS_PATH = "workload.groups"
 TIB = 1024 * GIB

@@ -82,6 +82,7 @@ def _visible_pages(preview: PdfPreview) -> list[QLabel]:
     return [page for page in preview.findChildren(QLabel, "preview-page") if page.isVisible()]
 
 
+@pytest.mark.slow
 def test_old_pages_are_removed_before_new_ones_are_rendered(qtbot: QtBot) -> None:
     preview = PdfPreview(Session(fakes.services()))
     qtbot.addWidget(preview)
@@ -95,6 +96,7 @@ def test_old_pages_are_removed_before_new_ones_are_rendered(qtbot: QtBot) -> Non
     qtbot.waitUntil(lambda: len(_visible_pages(preview)) == 2 and not preview.busy, timeout=10_000)
 
 
+@pytest.mark.slow
 def test_late_pages_of_a_previous_offer_are_discarded(qtbot: QtBot) -> None:
     preview = PdfPreview(Session(fakes.services()))
     qtbot.addWidget(preview)
@@ -115,6 +117,7 @@ def test_late_pages_of_a_previous_offer_are_discarded(qtbot: QtBot) -> None:
     assert not _visible_pages(preview), "they are those of the offer before"
 
 
+@pytest.mark.slow
 def test_opening_a_project_clears_the_state_of_the_previous_one(person: Person, tmp_path: Path) -> None:
     """Its pages, chosen topology, filter, export folder and tender are cleared immediately."""
     offer_page = current_offer_page(person)

@@ -43,6 +43,7 @@ def german(open_window: OpenWindow) -> Person:
     return person
 
 
+@pytest.mark.slow
 def test_a_country_is_completed_from_part_of_its_name(german: Person) -> None:
     field = search_field(german, "customer.country")
     field.edit.setFocus()
@@ -69,6 +70,7 @@ def test_a_country_is_completed_from_part_of_its_name(german: Person) -> None:
     assert field.edit.text() == ""
 
 
+@pytest.mark.slow
 def test_a_country_is_chosen_from_the_completer_popup(german: Person) -> None:
     field = search_field(german, "customer.country")
     field.edit.setFocus()
@@ -129,6 +131,7 @@ def test_countries_with_a_known_vat_rate_are_listed_first(german: Person) -> Non
     assert german.session.project.customer.country == "BE"
 
 
+@pytest.mark.slow
 def test_a_country_without_a_known_vat_rate_needs_an_explicit_one(person: Person) -> None:
     click_tab(person, "terms")
     person.fill("customer.country", "Norway")

@@ -48,6 +48,7 @@ def add_server(person: Person, name: str) -> None:
     person.press("Return")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("plain", [False, True])
 def test_details_stay_with_their_row(open_window: Callable[..., Person], plain: bool) -> None:
     person = open_window()

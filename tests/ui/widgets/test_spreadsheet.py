@@ -51,6 +51,7 @@ def select_cells(person: Person, top: int, bottom: int, left: int, right: int) -
     view.setFocus()
 
 
+@pytest.mark.slow
 def test_cells_are_filled_down(person: Person) -> None:
     person.cell(GROUPS_PATH, 0, 1, "12")
     select_cells(person, 0, 3, 1, 2)
@@ -67,6 +68,7 @@ def test_cells_are_filled_down(person: Person) -> None:
     assert person.session.project.workload.groups[4].count == 7
 
 
+@pytest.mark.slow
 def test_rows_are_sorted_with_unknown_values_last(person: Person) -> None:
     table = person.table(GROUPS_PATH)
     memory, iops = ([column.key for column in table.model.columns].index(key) for key in ("memory", "iops"))
@@ -90,6 +92,7 @@ def test_rows_are_sorted_with_unknown_values_last(person: Person) -> None:
     assert guest_names(person)[0] == "delta"
 
 
+@pytest.mark.slow
 def test_a_filter_hides_rows_and_protects_them_from_deletion(person: Person) -> None:
     table = person.table(GROUPS_PATH)
     table.filter_edit.setFocus()
@@ -108,12 +111,14 @@ def test_a_filter_hides_rows_and_protects_them_from_deletion(person: Person) -> 
     assert not any(table.view.isRowHidden(row) for row in range(5))
 
 
+@pytest.mark.slow
 def test_cells_are_copied_as_tab_separated_text(person: Person) -> None:
     select_cells(person, 0, 1, 0, 2)
     person.press("Ctrl+C")
     assert QApplication.clipboard().text() == "delta\t1\t1\nalpha\t1\t2"
 
 
+@pytest.mark.slow
 def test_ten_thousand_rows_are_pasted_scrolled_and_filtered(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.WORKLOAD)
@@ -142,6 +147,7 @@ def test_ten_thousand_rows_are_pasted_scrolled_and_filtered(open_window: OpenWin
     QApplication.processEvents(QEventLoop.ProcessEventsFlag.AllEvents)
 
 
+@pytest.mark.slow
 def test_large_tables_are_copied_filled_and_sorted_in_the_background(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(project_with_guests(*(f"vm{number}" for number in range(2_000))), None)
@@ -169,6 +175,7 @@ def test_large_tables_are_copied_filled_and_sorted_in_the_background(open_window
     assert table.model.index(guest_names(person).index("vm3"), 3).data() == "plenty"
 
 
+@pytest.mark.slow
 def test_import_options_can_be_changed_and_undone_after_an_import(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(importing=[tmp_path / "rv.xlsx"]))
     person.session.open(sample.project(), None)
@@ -198,6 +205,7 @@ def test_import_options_can_be_changed_and_undone_after_an_import(open_window: O
     assert person.session.project == sample.project()
 
 
+@pytest.mark.slow
 def test_totals_can_be_entered_when_there_is_no_guest_list(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.WORKLOAD)
@@ -214,6 +222,7 @@ def test_totals_can_be_entered_when_there_is_no_guest_list(open_window: OpenWind
     assert not totals_card.isVisible()
 
 
+@pytest.mark.slow
 def test_totals_stay_visible_and_are_applied_once(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.set_plain(plain=True)
@@ -234,6 +243,7 @@ def test_totals_stay_visible_and_are_applied_once(open_window: OpenWindow) -> No
     assert person.found(QLineEdit, "sum-disk").text() == "2 TiB"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answer", "says", "names"),
     [
@@ -267,6 +277,7 @@ def test_an_import_asks_whether_to_add_or_replace_guests(
         assert groups == [("a", 1), ("b", 1), ("imported", 9)], "counted in another way, the others stay"
 
 
+@pytest.mark.slow
 def test_typed_totals_replace_assumed_applications_without_a_button(open_window):
     person = open_window()
     person.session.set_plain(plain=True)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from PySide6.QtWidgets import QLabel
 
 from tests.ui.person import Person
@@ -13,6 +14,7 @@ from wizard.model.units import GIB, TIB
 from wizard.ui.widgets.inventory.measured_usage import MeasuredUsageCard
 
 
+@pytest.mark.slow
 def test_sizing_by_measured_usage_is_offered_when_measurements_exist(person: Person) -> None:
     person.go(StepId.WORKLOAD)
     (card,) = person.window.findChildren(MeasuredUsageCard)

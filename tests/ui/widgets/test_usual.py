@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from decimal import Decimal
 
+import pytest
+
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.answers import with_answer
@@ -38,6 +40,7 @@ def placeholder_text(person: Person, path: str) -> str:
     return person.found(LineField, path).edit.placeholderText()
 
 
+@pytest.mark.slow
 def test_every_field_shows_its_default(open_window: OpenWindow) -> None:
     person = open_window()
     for step, fields in DEFAULTS_BY_STEP.items():
@@ -47,6 +50,7 @@ def test_every_field_shows_its_default(open_window: OpenWindow) -> None:
         }
 
 
+@pytest.mark.slow
 def test_defaults_follow_other_answers_and_project_rules(open_window: OpenWindow) -> None:
     person = open_window()
     project = with_answer(with_answer(person.session.project, "availability.ha", False), "backup.keep.daily", 14)
