@@ -6,7 +6,7 @@ import openpyxl
 import pytest
 
 from tests.documents.helpers import pdf_text
-from tests.documents.workbook.test_template_book import build_template
+from tests.documents.workbook.test_partner_template import build_template
 from wizard import cli
 from wizard.flow.export.branding import BrandingService
 from wizard.model.brand import Brand

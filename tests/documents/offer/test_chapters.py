@@ -8,7 +8,7 @@ from functools import cache
 
 import pytest
 
-from tests.documents.offer.test_reading import PATHS
+from tests.documents.offer.test_wording import PATHS
 from wizard.documents.blocks import Document, Heading, NoteBlock, Paragraph
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition

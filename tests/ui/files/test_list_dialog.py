@@ -12,7 +12,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QComboBox, QLabel, QPushButton
 
 from tests.importers.books import Rows, write_workbook
-from tests.importers.inventory.test_habits import LIST_VARIANTS, write_list
+from tests.importers.inventory.test_input_variants import LIST_VARIANTS, write_list
 from tests.ui.pages.test_start import drop_files
 from tests.ui.person import Person
 from wizard.app import build_services

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from tests.documents.offer.test_reading import PATHS
+from tests.documents.offer.test_wording import PATHS
 from tests.documents.test_examples import DAY, assess_example
 from wizard.documents import fonts
 from wizard.documents.blocks import Figure, Paragraph
