@@ -59,7 +59,7 @@ def test_every_invalid_rule_override_is_reported(tmp_path: Path, capsys: pytest.
     path = write_project_file(tmp_path / "p.json", rules={"default.years": "4", "no.such": 1})
     size, unknown = cli_error_lines(capsys, "size", path)
     assert size.startswith(f'{path}: rules.default.years: "4" is not a valid size')
-    assert unknown == f"{path}: rules.no.such: there is no such rule"
+    assert unknown == f"{path}: rules.no.such: no such rule"
 
 
 def test_missing_file_is_reported_in_the_requested_language(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

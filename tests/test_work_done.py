@@ -126,6 +126,7 @@ def test_equal_guests_are_placed_together() -> None:
     assert many < 2.1 * medium
 
 
+@pytest.mark.slow
 def test_lines_are_broken_once_and_pages_drawn_once(monkeypatch: pytest.MonkeyPatch) -> None:
     calls: Counter[str] = Counter()
 

@@ -86,6 +86,7 @@ def test_every_example_has_a_recommendation(project):
     assert best["design"]["price"]["total_net"].count(".") == 1
 
 
+@pytest.mark.slow
 def test_the_assessment_has_the_fields_of_the_contract():
     assessment = size_as_json(PROJECT)
     assert [topology["id"] for topology in assessment["topologies"]] == [str(topology) for topology in Topology]
@@ -140,8 +141,8 @@ def test_quote_writes_both_files(tmp_path):
     assert not list((tmp_path / "offer").glob("*.part"))
 
 
-def test_capacity_example_from_the_readme_works():
-    readme = Path("README.md").read_text(encoding="utf-8")
+def test_capacity_example_from_the_manual_works():
+    readme = Path("docs/commands.md").read_text(encoding="utf-8")
     (command,) = re.findall(r"rackwright capacity examples/([\w-]+\.json)", readme)
     result = run_command("capacity", f"templates/layouts/{command}", "--json")
     assert result.returncode == 0, result.stderr
@@ -322,6 +323,7 @@ def test_quote_writes_the_bill_for_other_systems(tmp_path):
     assert run_command("quote", PROJECT, "--out", tmp_path, "--formats", "odt").returncode == 2
 
 
+@pytest.mark.slow
 def test_price_list_becomes_a_catalogue_usable_for_sizing(tmp_path):
     list_path = tmp_path / "list.csv"
     list_path.write_text("Part;Net price\nepyc-4245p;111,11\nno-such-part;5\n", encoding="utf-8")

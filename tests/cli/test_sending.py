@@ -83,6 +83,7 @@ def test_revision_without_archived_files_gives_an_error(
     assert "revision A: no files were kept when it was sent" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_no_revision_is_saved_if_writing_the_files_fails(project: Path, tmp_path: Path) -> None:
     (tmp_path / "file").write_text("no folder", encoding="utf-8")
     assert run_quote(project, tmp_path / "file" / "out", "--send") == 2

@@ -43,6 +43,7 @@ def test_an_installed_font_prints_the_name(tmp_path, font_folder, capsys):
     assert capsys.readouterr().err == ""
 
 
+@pytest.mark.slow
 def test_without_a_font_the_field_is_reported(tmp_path, font_folder, capsys):
     assert "□□ Łódź" in quote_first_page(tmp_path, "示例 Łódź")
     assert "Customer: no installed font contains the characters 示 例," in capsys.readouterr().err

@@ -375,6 +375,7 @@ def test_site_without_guests_is_reported(catalogue, rules):
     assert any("Lager has no VMs" in str(finding.text) for finding in assessment.best.design.findings)
 
 
+@pytest.mark.slow
 def test_site_without_guests_excludes_no_topology(catalogue, rules):
     """With all guests at one of two sites, any single-site topology serves the project."""
     sites = [{"name": "Zentrale"}, {"name": "Lager"}]

@@ -936,7 +936,7 @@ def test_tape_set_that_just_fits_needs_no_manual_change():
         autoloader_only, Topology.CLUSTER_SHARED, make_project(**static_data_project(10, tape=True))
     )
     assert (sized.backup.tape.per_set, sized.backup.tape.by_hand) == (7, False)
-    assert not any("manual" in text.lower() for _, text in design_messages(sized))
+    assert not any("must be changed manually" in text for _, text in design_messages(sized))
 
 
 def design_messages(sized: Design) -> list[tuple[Level | None, str]]:

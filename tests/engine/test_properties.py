@@ -74,6 +74,7 @@ def search_topology(topology, guest_groups, situation):
     return context, find_cheapest_design(list(spec.shapes(context)), SearchCache(context)).candidate
 
 
+@pytest.mark.slow
 @property_settings
 @given(chosen=st.lists(groups, min_size=1, max_size=4))
 def test_a_ceph_design_is_sufficient_and_minimal(chosen):

@@ -1,5 +1,7 @@
 """A two-site project that must survive a site loss gets a hint with the benefit and price of a witness."""
 
+import pytest
+
 from tests.engine.conftest import DAY, make_project
 from wizard.engine.assess import assess
 from wizard.model.assessment import Verdict
@@ -31,6 +33,7 @@ def test_fleet_that_does_not_survive_site_loss_is_excluded(catalogue, rules):
     assert judged.design is not None
 
 
+@pytest.mark.slow
 def test_no_witness_is_offered_where_it_would_not_help(catalogue, rules):
     far = [{"between": ["Wien", "Graz"], "rtt_ms": 20, "gbps": 25}]
     for parts in ({"site_links": far, **SURVIVE_SITE_LOSS}, {}):

@@ -88,6 +88,7 @@ def test_ifup_accepts_generated_interfaces_and_rejects_invalid_ones(tmp_path):
     assert (status, "802.3xx" in stderr, "interfaces: line" in stderr) == (1, True, True), stderr
 
 
+@pytest.mark.slow
 def test_corosync_accepts_generated_configs_and_rejects_invalid_ones(tmp_path):
     for text in files_ending_with("corosync.conf"):
         status, stderr = run_corosync(text, tmp_path)

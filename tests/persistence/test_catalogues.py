@@ -47,7 +47,7 @@ def test_each_error_is_reported_on_its_own_line(tmp_path: Path, raw: dict[str, A
     assert error_lines(tmp_path, raw) == [
         'platforms.0.bays.0.interfaces.0: "nvmee" is not one of "nvme", "sata", "sas"; did you mean "nvme"?',
         'cpus.0.price.net: an amount must be a string such as "1234.50", not a floating-point number',
-        'cpus.1.price.date: "soon" is not a date: write it as "2026-11-22"',
+        'cpus.1.price.date: "soon" is not a valid date: use the format "2026-11-22"',
         'cpus.2.coers: unknown; did you mean "cores"?',
         "memory.0.size: is missing",
     ]

@@ -93,6 +93,7 @@ def choose_from_menu():
 
 
 @pytest.mark.slow
+@pytest.mark.slow
 @pytest.mark.parametrize("mode", ["expert", "plain"])
 @pytest.mark.parametrize("example", ["small-company-ha", "server-check", "fleet"])
 def test_no_control_raises(person, caplog, example, mode):

@@ -86,6 +86,7 @@ def test_text_set_without_keystrokes_updates_the_project(open_window: OpenWindow
     assert person.session.project.title == "Dictated"
 
 
+@pytest.mark.slow
 def test_plain_mode_answer_can_be_selected_without_a_click(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.set_plain(plain=True)

@@ -32,6 +32,7 @@ def find_label(scene: Scene, text: str) -> Label:
     return next(shape for shape in scene.shapes if isinstance(shape, Label) and with_plain_spaces(shape.text) == text)
 
 
+@pytest.mark.slow
 def test_growth_curve_is_scaled_from_zero_to_full_capacity() -> None:
     """Demand starts at 50 % and doubles in two years; the planning horizon is year 1."""
     scene = growth_scene(

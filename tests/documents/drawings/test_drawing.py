@@ -37,6 +37,7 @@ def page() -> pypdfium2.PdfPage:
     return pypdfium2.PdfDocument(target.getvalue())[0]
 
 
+@pytest.mark.slow
 def test_shapes_have_their_position_and_colour(page: pypdfium2.PdfPage) -> None:
     picture = page.render(scale=1).to_pil().convert("RGB")
     colours = {

@@ -68,6 +68,7 @@ def test_parties_and_terms_are_printed_in_full() -> None:
     assert "last word" in " ".join(page_texts(binding_offer(warranty="and so on " * 300 + "last word")))
 
 
+@pytest.mark.slow
 def test_options_have_a_checkbox_and_the_discounted_price() -> None:
     second = page_texts(binding_offer())[1]
     assert second.count(CHECKBOX) == 2
@@ -119,6 +120,7 @@ def test_gap_shows_its_remedy_until_the_warning_is_dismissed() -> None:
     assert "Reason: Copied by hand" in " ".join(rest)
 
 
+@pytest.mark.slow
 def test_warnings_are_not_boxed_and_their_sources_are_in_the_annex() -> None:
     offer = example_offer("branch-shop")
     source = next(finding.source for finding in offer.findings if finding.rule == "backup.copies")

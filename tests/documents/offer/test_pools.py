@@ -34,6 +34,7 @@ def offer() -> Offer:
     return make_offer(project, bundled_sizer().size(project, DAY), on=DAY, view="customer")
 
 
+@pytest.mark.slow
 def test_an_offer_lists_the_pools(offer: Offer) -> None:
     blocks = offer_document(offer, ENGLISH, edition="complete").blocks
     rows = {str(row.cells[0]): row.cells for block in blocks if isinstance(block, Table) for row in block.rows}

@@ -26,6 +26,7 @@ def offer_for_country(country: str) -> Offer:
     return replace(offer, project=offer.project.model_copy(update={"customer": customer}))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("code", "country", "money", "words"),
     [

@@ -96,6 +96,7 @@ def test_duration_is_formatted_in_natural_units(minutes: int | Fraction, words: 
     assert Formatter(ENGLISH, "EUR").minutes(minutes).replace("\u00a0", " ") == words
 
 
+@pytest.mark.slow
 def test_count_of_one_uses_the_singular() -> None:
     plurals = {text.render().split("|")[1] for text in COUNT_UNITS.values()}
     one_with_plural = re.compile(

@@ -32,6 +32,7 @@ def test_every_total_and_line_amount_is_printed(code: str) -> None:
     assert [amount for amount in formatted_amounts(offer, code) if amount not in text] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", CODES)
 def test_the_same_offer_gives_the_same_bytes(code: str) -> None:
     assert uncached_pdf(sample.offer(), language(code)) == pdf(sample.offer(), language(code))
@@ -47,6 +48,7 @@ def test_hostile_name_is_printed_intact(key: str) -> None:
     assert " ".join(expected.split()) in actual
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", ["long", "words", "control"])
 def test_overlong_name_is_truncated_without_breaking_the_layout(key: str) -> None:
     content = pdf(sample.offer(sample.HOSTILE[key], groups=60), ENGLISH)

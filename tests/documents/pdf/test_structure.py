@@ -91,6 +91,7 @@ def test_marked_content_has_one_element_and_follows_page_order(name: str) -> Non
     assert len(numbers) // 2 == len(tagged.file.pages) + len(link_annotations(tagged))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_tables_have_header_cells(name: str) -> None:
     tagged = load_tagged_pdf(name, "en")
@@ -105,6 +106,7 @@ def test_tables_have_header_cells(name: str) -> None:
         assert all("/Scope" in cell.A for cell in headers)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", ["en", "de"])
 @pytest.mark.parametrize("name", NAMES)
 def test_figures_have_alt_text(name: str, code: str) -> None:

@@ -226,6 +226,7 @@ def _named_cell_address(book: openpyxl.Workbook, name: str) -> str:
     return str(book.defined_names[name].attr_text).split("!")[1].replace("$", "")
 
 
+@pytest.mark.slow
 def test_numbers_follow_the_country() -> None:
     def formats(country: str) -> set[str]:
         book = openpyxl.load_workbook(io.BytesIO(workbook(sample.offer(), language("de", country))))

@@ -377,6 +377,7 @@ def test_air_gap_mirror_is_priced_on_request(catalogue, rules):
     assert {level for level, _ in findings_for_rule(standard, "mirror.levels")} == {Level.ADVICE}
 
 
+@pytest.mark.slow
 def test_mail_gateways_are_billed_where_a_price_is_known(catalogue, rules):
     community = assess_project(catalogue, rules, mail_gateways=2, preferences={"subscription": "community"}).best.design
     line = next(line for line in community.bill if line.part == "pmg-community")

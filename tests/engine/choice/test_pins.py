@@ -25,6 +25,7 @@ def data_drive(nodes):
     return next(drives.part for drives in nodes.drives if drives.use != "boot")
 
 
+@pytest.mark.slow
 def test_pinning_the_search_result_keeps_the_price(catalogue, rules):
     unpinned = assess_with_pins(catalogue, rules, {})
     nodes = compute_nodes(unpinned, "hci-ceph")

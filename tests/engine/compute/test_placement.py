@@ -58,6 +58,7 @@ def test_fractional_guest_from_growth_is_placed():
     assert find_unplaced_guest([half], 1, 99, Fraction(10)) is not None
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.integers(1, 9), st.integers(1, 4)), min_size=1, max_size=5), st.integers(1, 3))
 def test_placement_agrees_with_brute_force(sizes, nodes):
     """Placement succeeds exactly when exhaustive search finds a valid assignment."""
@@ -83,7 +84,7 @@ def test_many_guests_on_many_nodes(number):
 
 def test_equal_guests_of_many_groups_are_merged():
     guest_set = GuestSet.from_classes([guest_class(1, 50, name=f"vm-{number}") for number in range(1000)])
-    assert [(number, size) for number, size, _, _ in guest_set.guests] == [(1000, 50)]
+    assert [(item.number, item.memory_bytes) for item in guest_set.guests] == [(1000, 50)]
 
 
 def test_cache_infers_results_from_smaller_and_larger_nodes():

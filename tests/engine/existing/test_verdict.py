@@ -145,7 +145,7 @@ def test_extension_is_offered_only_if_servers_are_kept():
         extension = assess_with_servers([existing_server()], vm_group(memory=12), there=existing).extension
         return extension and extension.way
 
-    assert (offered_way(), offered_way(keep_nodes=True), offered_way(keep_nodes=True, extension="nodes")) == (
+    assert (offered_way(), offered_way(keep_nodes=True), offered_way(keep_nodes=True, way="nodes")) == (
         None,
         "parts",
         "nodes",
@@ -171,6 +171,7 @@ def test_replicated_vm_disks_must_fit_on_one_node():
     assert new.storage.usable_bytes * 2 >= new.nodes[0].count * 14000 * GIB
 
 
+@pytest.mark.slow
 def test_a_pool_of_four_copies_holds_three_quarters():
     def storage_available(copies):
         result = existing_assessment([existing_server(6)], preferences={"copies": copies})

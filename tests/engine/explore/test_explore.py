@@ -66,6 +66,7 @@ def test_applying_an_alternative_gives_its_price(growing, catalogue, rules):
         assert best_price(project.model_copy(update=dict(changes)), catalogue, rules) == figures.total_net
 
 
+@pytest.mark.slow
 def test_every_amount_is_a_difference_of_two_assessed_prices(growing, catalogue, rules):
     project, assessment, exploration = growing
     base = assessment.best.design.price.total_net

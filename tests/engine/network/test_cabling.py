@@ -62,6 +62,7 @@ def test_every_cable_of_the_bill_has_one_row(designs, catalogue):
             assert [run.number for run in table] == list(range(1, len(table) + 1))
 
 
+@pytest.mark.slow
 def test_no_port_is_used_twice(designs):
     for design in designs:
         for table in cabling_tables(design):

@@ -45,6 +45,7 @@ def test_no_backup_network_without_a_backup():
     assert [network.name for network in design.networks] == ["production", "management"]
 
 
+@pytest.mark.slow
 def test_bandwidth_left_during_backup_and_migration():
     design = size_example("branch-office", SLOW_SWITCHES)
     rows = {row.causes: row for row in design.contention}

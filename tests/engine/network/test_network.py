@@ -379,6 +379,7 @@ def test_guests_are_kept_off_the_tie_breaker(catalogue, rules):
     assert any(f"affinity rule for the {nodes} nodes" in str(finding.text) for finding in design.findings)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["ceph", "nfs", "iscsi"])
 def test_insufficient_storage_uplinks_are_reported(catalogue, rules, kind):
     """Operations of 16 KiB are compared with the planned share of the storage ports' bandwidth."""

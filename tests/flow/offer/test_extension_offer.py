@@ -91,6 +91,7 @@ def test_offer_with_nothing_to_buy_is_a_server_check():
     assert chapter_anchors(offer) & {"servers", "bill", "sums", "scope"} == {"servers"}
 
 
+@pytest.mark.slow
 def test_kept_servers_are_not_sold_but_cost_energy_and_support():
     project = extension_project(offer={"costs": {"kept_support_net": "900.00"}})
     offer = build_offer_for(project)

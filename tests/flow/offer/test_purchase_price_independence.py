@@ -126,6 +126,7 @@ def test_variants_and_sensitivities_do_not_reveal_purchase_prices():
     assert without_fingerprint(high_cost) == without_fingerprint(low_cost)
 
 
+@pytest.mark.slow
 def test_customer_view_omits_designs_without_selling_prices():
     sizer = sizer_with_costs(8, COST_ONLY)
     project = price_each_position(PROJECT, sizer, markup_percent=D(25))

@@ -134,6 +134,7 @@ def test_runways_cover_the_planning_period_and_the_expansion_is_priced():
     assert expansion.until >= date(2029, 11, 1)
 
 
+@pytest.mark.slow
 def test_runway_ends_in_the_month_when_demand_reaches_capacity():
     for runway in build_offer_for(project_with_growth(20)).expansion.runways:
         if runway.months is not None:

@@ -69,6 +69,7 @@ def test_pseudonyms_preserve_roles_sizes_and_relations() -> None:
     assert restored.existing == project.existing
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_pseudonymised_project_gives_the_same_assessment(path: Path) -> None:
     project = read_project(path)

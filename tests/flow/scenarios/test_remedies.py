@@ -92,6 +92,7 @@ def test_remedy_keeps_a_manually_chosen_topology() -> None:
     )
 
 
+@pytest.mark.slow
 def test_remedy_shows_the_manually_set_price() -> None:
     project = with_remedy_option(remedies_by_key(example_with_answers())["offline"], ENGLISH)
     project = positions.change_position(project, size_and_build_offer(project).lines[-1], unit_net=Decimal(999))

@@ -503,6 +503,7 @@ def test_audit_entry_appears_only_when_its_condition_holds(level, sentence, conc
     assert not [text for _, text in audit_entries(other()) if fnmatchcase(text, pattern)]
 
 
+@pytest.mark.slow
 def test_every_audit_message_has_a_test_case() -> None:
     texts: list[str] = []
     for module in (merging, rvtools, checks, hosts, rows, storage):

@@ -19,6 +19,8 @@ from wizard.persistence.settings import read_settings
 from wizard.ui.help.bug_report import BugReportDialog
 from wizard.ui.shell.window import MainWindow
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def _hide_earlier_windows(qapp: QApplication) -> None:

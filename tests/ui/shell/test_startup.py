@@ -74,6 +74,7 @@ def test_a_project_opens_before_preloading_has_finished(begin: StartWindow, way:
     assert wait_while(lambda: title not in window.top_bar.title.text())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(_SHORTCUTS.keys() - {"menu"}))  # an open menu waits for a choice
 def test_each_action_works_immediately_after_startup(begin: StartWindow, name: str) -> None:
     window = begin()

@@ -83,6 +83,7 @@ def test_the_focus_stays_after_an_export(open_window: OpenWindow, tmp_path: Path
         person.qtbot.waitUntil(lambda widget=widget: person.window.focusWidget() is widget)
 
 
+@pytest.mark.slow
 def test_find_reports_matches_and_escape_restores_the_focus(open_window: OpenWindow) -> None:
     person = open_window()
     name_edit = person.line("customer.name")
@@ -100,6 +101,7 @@ def test_find_reports_matches_and_escape_restores_the_focus(open_window: OpenWin
     assert person.window.focusWidget() is name_edit
 
 
+@pytest.mark.slow
 def test_the_offer_is_printed(open_window: OpenWindow) -> None:
     person = open_window(replace(fakes.services(), write_pdf=lambda *args: b"%PDF-"))
     person.session.open(sample.project(), None)
@@ -109,6 +111,7 @@ def test_the_offer_is_printed(open_window: OpenWindow) -> None:
     assert person.answers.folders[0].read_bytes() == b"%PDF-"
 
 
+@pytest.mark.slow
 def test_full_screen_and_back(open_window: OpenWindow) -> None:
     person = open_window()
     person.press("F11")
@@ -117,6 +120,7 @@ def test_full_screen_and_back(open_window: OpenWindow) -> None:
     assert not person.window.isFullScreen()
 
 
+@pytest.mark.slow
 def test_enabled_and_disabled_icons_differ_in_both_themes(open_window: OpenWindow) -> None:
     person = open_window()
 

@@ -328,6 +328,7 @@ def test_the_branding_company_is_the_default_vendor() -> None:
     assert missing_fields() == ["offer.vendor"]
 
 
+@pytest.mark.slow
 def test_closing_right_after_an_edit_starts_no_further_job(open_window):
     person = open_window()
     dialog = open_branding_tool(person)

@@ -477,6 +477,7 @@ def test_a_part_is_marked_unavailable_by_keyboard(open_window: OpenWindow) -> No
     assert tool.parts.model.rowCount() == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", list(UnsavedChoice))
 def test_closing_asks_about_changes(open_window: OpenWindow, answer: UnsavedChoice) -> None:
     person = open_window(answers=fakes.Answers(leaving=answer))
@@ -490,6 +491,7 @@ def test_closing_asks_about_changes(open_window: OpenWindow, answer: UnsavedChoi
     person.answers.leaving = UnsavedChoice.DISCARD
 
 
+@pytest.mark.slow
 def test_saving_to_a_full_disk_keeps_the_edits(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     tool = open_prices_tool(person)

@@ -97,6 +97,7 @@ def test_the_editor_opens_with_the_whole_value_selected(guests: Person, key: Qt.
     assert editor.selectedText() == "64"
 
 
+@pytest.mark.slow
 def test_an_open_editor_follows_its_row_when_rows_are_sorted(guests: Person) -> None:
     table = guests.table(GROUPS_PATH)
     click_cell(table.view, table.model.index(7, VCPU_COLUMN))
@@ -137,6 +138,7 @@ def test_undo_in_an_open_editor_reverts_the_typed_text_first(guests: Person) -> 
     assert vcpu_counts(guests) == [4, 2, 2, 2, 2, 2, 2, 64, 2, 2]
 
 
+@pytest.mark.slow
 def test_an_edited_row_stays_visible_despite_the_filter(guests: Person) -> None:
     table = guests.table(GROUPS_PATH)
     table.filter_edit.setText("64")
@@ -152,6 +154,7 @@ def test_an_edited_row_stays_visible_despite_the_filter(guests: Person) -> None:
     assert vcpu_counts(guests) == [4, 2, 2, 2, 2, 2, 2, 32, 2, 2]
 
 
+@pytest.mark.slow
 def test_no_hidden_row_has_the_focus(guests: Person) -> None:
     table = guests.table(GROUPS_PATH)
     click_cell(table.view, table.model.index(0, VCPU_COLUMN))

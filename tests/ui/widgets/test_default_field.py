@@ -63,6 +63,7 @@ def test_defaults_follow_other_answers_and_project_rules(open_window: OpenWindow
     assert placeholder_text(person, "backup.keep.weekly") == "default: 0"
 
 
+@pytest.mark.slow
 def test_a_budget_is_reformatted_and_an_ambiguous_number_is_rejected(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.BUDGET)

@@ -84,6 +84,7 @@ def test_search_matches_name_substrings_and_numbers(person: Person, typed: str, 
     assert person.session.project.preferences.cpu is None, "typing chooses nothing"
 
 
+@pytest.mark.slow
 def test_a_part_is_chosen_by_keyboard_and_reset_to_automatic(person: Person) -> None:
     picker = open_picker(person, "6")
     QTest.keyClick(picker.search_edit, Qt.Key.Key_Down)

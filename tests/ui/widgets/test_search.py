@@ -120,6 +120,7 @@ def test_opening_a_project_preserves_its_country_and_currency_codes(open_window:
     assert not person.session.dirty
 
 
+@pytest.mark.slow
 def test_countries_with_a_known_vat_rate_are_listed_first(german: Person) -> None:
     combo = search_field(german, "customer.country").combo
     names = [combo.itemText(row) for row in range(combo.count())]

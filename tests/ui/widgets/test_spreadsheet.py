@@ -293,6 +293,7 @@ def test_typed_totals_replace_assumed_applications_without_a_button(open_window)
     assert not person.session.drafts
 
 
+@pytest.mark.slow
 def test_delete_after_a_paste_removes_only_the_pasted_rows(open_window):
     person = open_window()
     person.session.open(sample.project(), None)

@@ -12,6 +12,9 @@ from wizard.ui.theme import Theme, ThemeMode, load_fonts
 from wizard.ui.widgets.tables.records import RecordsTable
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter
 
+pytestmark = pytest.mark.slow
+
+
 LONG_NAME = "Samsung/Micron RI SATA 7.68TB (PM893/5400 PRO class)"
 
 
