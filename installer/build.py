@@ -25,7 +25,7 @@ sys.path.insert(0, str(ROOT))  # when run as a script, the repository root is no
 from installer import bootstrap  # noqa: E402
 
 # System commands that each target needs, each with its Debian package.
-WINDOWS_TOOLS = {"makensis": "nsis", "x86_64-w64-mingw32-gcc": "gcc-mingw-w64-x86-64-win32", "zstd": "zstd"}
+WINDOWS_TOOLS = {"makensis": "nsis", "x86_64-w64-mingw32-gcc": "gcc-mingw-w64-x86-64-win32"}
 TOOLS_BY_TARGET = {
     "windows": WINDOWS_TOOLS,
     "deb": {"dpkg-deb": "dpkg"},

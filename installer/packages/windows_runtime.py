@@ -2,26 +2,18 @@
 
 from __future__ import annotations
 
-import io
-import os
 import re
-import subprocess
-import tarfile
-import zipfile
-from collections.abc import Iterator
+import shutil
+from collections.abc import Iterator, Mapping
 from hashlib import sha256
 from pathlib import Path, PurePosixPath
 from typing import Final
-from urllib.request import urlopen
 
-from installer.bootstrap import SetupError
+from installer.bootstrap import SetupError, run_logged
 from installer.packages import contents
 
 LOCK: Final = contents.ROOT / "installer" / "packages" / "windows-runtime.lock"
 STANDARD_LIBRARY: Final = "stdlib"
-_CHANNEL: Final = ""
-"""The public channel; the variable ``CONDA_FORGE_URL`` names a mirror."""
-_TIMEOUT_SECONDS: Final = 180
 _UNUSED_FILES: Final = re.compile(
     r"^Lib/(test|idlelib|tkinter|turtledemo|ensurepip|venv|pydoc_data|sqlite3|site-packages)/"
     r"|^DLLs/(_test|_ctypes_test|xxlimited|_tkinter|_sqlite3)|(vcamp|vccorlib)140"
@@ -32,12 +24,20 @@ _UNUSED_FILES: Final = re.compile(
 
 def runtime_files() -> Iterator[tuple[str, bytes]]:
     """Yield the runtime's files by their paths in the program folder, with each package's licence."""
-    for line in LOCK.read_text(encoding="utf-8").splitlines():
-        if line and not line.startswith("#"):
-            digest, name = line.split()
-            for member, content in _package_members(_download_package(name, digest)):
-                if target := target_path(name.rsplit("-", 2)[0], member):
-                    yield target, content
+    lines = (line.split() for line in LOCK.read_text(encoding="utf-8").splitlines() if not line.startswith("#"))
+    digests = {name: digest for digest, name in lines}
+    cache, folder = contents.WORK_DIR / "files" / "conda", contents.WORK_DIR / "conda-package"
+    if len(_verified_packages(cache, digests)) < len(digests):
+        _download_packages(cache, digests)
+    packages = _verified_packages(cache, digests)
+    for name in digests:
+        if name not in packages:
+            raise SetupError(f"{name} does not have the hash in {LOCK.name}.")
+        shutil.rmtree(folder, ignore_errors=True)
+        run_logged(f"Unpacking {name}", ["micromamba", "package", "extract", str(packages[name]), str(folder)])
+        for path in sorted(folder.rglob("*")):
+            if path.is_file() and (target := target_path(name.rsplit("-", 2)[0], path.relative_to(folder).as_posix())):
+                yield target, path.read_bytes()
 
 
 def target_path(package: str, member: str) -> str | None:
@@ -53,25 +53,16 @@ def target_path(package: str, member: str) -> str | None:
     return path.name if is_binary else None
 
 
-def _download_package(name: str, digest: str) -> Path:
-    path = contents.WORK_DIR / "files" / "conda" / name
-    if not (path.is_file() and sha256(path.read_bytes()).hexdigest() == digest):
-        url = f"{os.environ.get('CONDA_FORGE_URL', _CHANNEL)}/win-64/{name}"
-        with urlopen(url, timeout=_TIMEOUT_SECONDS) as response:
-            content = response.read()
-        if sha256(content).hexdigest() != digest:
-            raise SetupError(f"{name} does not have the hash in {LOCK.name}.")
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_bytes(content)
-    return path
+def _verified_packages(cache: Path, digests: Mapping[str, str]) -> dict[str, Path]:
+    """Return the cached packages that have their pinned hash, by file name."""
+    cached = cache.rglob("*.conda")
+    return {path.name: path for path in cached if sha256(path.read_bytes()).hexdigest() == digests.get(path.name)}
 
 
-def _package_members(package: Path) -> Iterator[tuple[str, bytes]]:
-    """Yield the files of a ``.conda`` package: a zip archive of two zstd-compressed tar archives."""
-    with zipfile.ZipFile(package) as outer:
-        for name in (name for name in outer.namelist() if name.endswith(".tar.zst")):
-            tar = subprocess.run(["zstd", "-dc"], input=outer.read(name), capture_output=True, check=True).stdout
-            with tarfile.open(fileobj=io.BytesIO(tar)) as inner:
-                for member in inner:
-                    if file := inner.extractfile(member):
-                        yield member.name, file.read()
+def _download_packages(cache: Path, digests: Mapping[str, str]) -> None:
+    if shutil.which("micromamba") is None:
+        raise SetupError("The Windows packages need micromamba, which fetches their Python from conda-forge.")
+    specs = ("=".join(name.removesuffix(".conda").rsplit("-", 2)) for name in digests)
+    command = ["env", f"CONDA_PKGS_DIRS={cache}", "micromamba", "create", "--yes", "--download-only", "--no-deps"]
+    source = ["--platform=win-64", "--override-channels", "--channel=conda-forge"]
+    run_logged("Fetching the Windows runtime", [*command, *source, f"--prefix={cache / 'unused'}", *specs])

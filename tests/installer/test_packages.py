@@ -149,10 +149,12 @@ def test_the_windows_runtime_is_laid_out_beside_the_program(member, target):
 
 
 def test_a_runtime_package_with_another_hash_is_refused(tmp_path, monkeypatch):
-    (tmp_path / "win-64").mkdir()
-    (tmp_path / "win-64" / "python-3-0.conda").write_bytes(b"changed")
+    def download(cache, _digests):
+        cache.mkdir(parents=True)
+        (cache / "python-3-0.conda").write_bytes(b"changed")
+
     (tmp_path / "runtime.lock").write_text(f"{sha256(b'original').hexdigest()}  python-3-0.conda")
     monkeypatch.setattr(windows_runtime, "LOCK", tmp_path / "runtime.lock")
-    monkeypatch.setenv("CONDA_FORGE_URL", tmp_path.as_uri())
+    monkeypatch.setattr(windows_runtime, "_download_packages", download)
     with pytest.raises(SetupError, match="does not have the hash"):
         list(windows_runtime.runtime_files())
