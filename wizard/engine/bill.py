@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Literal
 
 from wizard.engine.backup.extras import BackupPlan, required_hosted_units
+from wizard.engine.bill_item import BillItem
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context
 from wizard.engine.network.cabling import Cabling, qdevice_cable
@@ -17,7 +16,7 @@ from wizard.engine.surplus import surplus_limits
 from wizard.engine.tie_breaker import AuxiliaryMachine
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import BillLine
-from wizard.model.catalogue import Part, QuorumHost
+from wizard.model.catalogue import QuorumHost
 from wizard.model.money import to_cents
 from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.text import Text
@@ -25,20 +24,6 @@ from wizard.model.units import MONTHS_PER_YEAR
 
 BILL_GROUP_ORDER = ("nodes", "network", "quorum", "backup", "subscriptions")
 """Bill headings in order; a position number starts with the number of its heading."""
-
-
-@dataclass(frozen=True, slots=True)
-class BillItem:
-    """A quantity of one part for one purpose."""
-
-    group: str
-    part: Part
-    quantity: int
-    purpose: Text
-    per: Literal["once", "year"] = "once"
-    installed: bool = True
-    surplus_limit: int | None = None
-    """Set for parts of existing servers; for new ones it follows from the chassis."""
 
 
 def node_items(candidate: Candidate, context: Context, site: Text) -> list[BillItem]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.engine.bill import BillItem
+from wizard.engine.bill_item import BillItem
 from wizard.engine.choice.search_cache import cheapest_subscription
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Finding, Level

@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
+from wizard.engine.bill_item import BillItem
 from wizard.model.catalogue import Adapter, Array, ArrayDrive, Controller, Cpu, Drive, MemoryModule, Platform
-
-if TYPE_CHECKING:
-    from wizard.engine.bill import BillItem
 
 
 def surplus_limit(free_slots: int, machines: int) -> int:

@@ -7,7 +7,8 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from wizard.engine.backup.extras import BackupPlan, separate_networks
-from wizard.engine.bill import BillItem, network_items
+from wizard.engine.bill import network_items
+from wizard.engine.bill_item import BillItem
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.existing.plan import ExtensionPlan

@@ -11,7 +11,8 @@ from typing import NamedTuple
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
 from wizard.engine.backup.extras import BackupPlan
 from wizard.engine.backup.findings import check_backup
-from wizard.engine.bill import BILL_GROUP_ORDER, BillItem, backup_items, build_bill
+from wizard.engine.bill import BILL_GROUP_ORDER, backup_items, build_bill
+from wizard.engine.bill_item import BillItem
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.search_cache import cheapest_subscription
 from wizard.engine.companion_products import companion_items

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
-from wizard.engine.bill import BillItem
+from wizard.engine.bill_item import BillItem
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS, PlatformVariant
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA
 from wizard.engine.compute.memory import MemorySet

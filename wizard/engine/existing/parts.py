@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from wizard.checkpoint import checkpoint
-from wizard.engine.bill import BillItem
+from wizard.engine.bill_item import BillItem
 from wizard.engine.compute.memory import MemorySet
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import Demand

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Literal, NamedTuple
 
-from wizard.engine.bill import BillItem
+from wizard.engine.bill_item import BillItem
 from wizard.engine.existing.cluster import ExistingCluster
 from wizard.engine.surplus import surplus_limit
 from wizard.model.assessment import NodeSet

@@ -7,7 +7,7 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import NamedTuple
 
-from wizard.engine.bill import BillItem
+from wizard.engine.bill_item import BillItem
 from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.topologies.spec import Fabric, NetworkNeed
 from wizard.model.catalogue import Adapter, Cable, Catalogue

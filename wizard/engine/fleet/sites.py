@@ -11,7 +11,8 @@ from wizard.engine.backup.design import backup_link_gbps, build_backup_design
 from wizard.engine.backup.extras import BackupPlan, choose_quorum_host
 from wizard.engine.backup.findings import check_backup
 from wizard.engine.backup.offsite import offsite_link_mbps
-from wizard.engine.bill import BillItem, backup_items, build_bill, quorum_host_items
+from wizard.engine.bill import backup_items, build_bill, quorum_host_items
+from wizard.engine.bill_item import BillItem
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.ranking import judge_topology, rank_by_price
 from wizard.engine.choice.search_cache import SearchCache

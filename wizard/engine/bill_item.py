@@ -1,0 +1,23 @@
+"""An entry of the bill before it is numbered and priced."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal
+
+from wizard.model.catalogue import Part
+from wizard.model.text import Text
+
+
+@dataclass(frozen=True, slots=True)
+class BillItem:
+    """A quantity of one part for one purpose."""
+
+    group: str
+    part: Part
+    quantity: int
+    purpose: Text
+    per: Literal["once", "year"] = "once"
+    installed: bool = True
+    surplus_limit: int | None = None
+    """Set for parts of existing servers; for new ones it follows from the chassis."""
