@@ -294,7 +294,7 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "VMs that need flash: 4 OSDs per node: with 6, losing one costs less capacity.",
+        "Flash: 4 OSDs per node: with 6, losing one costs less capacity.",
         ("hci-ceph", {**with_node_count(3), **with_groups(group(), {**ARCHIVE, "disk": "30 TiB"})}),
         ("hci-ceph", with_node_count(3)),
     ),

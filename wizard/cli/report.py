@@ -7,10 +7,12 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from wizard.flow.results import verdict
-from wizard.model.assessment import Assessment, Design, DesignPrice, Finding, JudgedTopology
+from wizard.model.assessment import Assessment, Design, DesignPrice, Finding, JudgedTopology, Storage
 from wizard.model.existing import ExistingAssessment
+from wizard.model.loads import used_share
 from wizard.model.measured import total_measured_use
-from wizard.model.names import LEVEL_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, VERDICT_LABELS
+from wizard.model.names import LEVEL_LABELS, POOL_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, VERDICT_LABELS
+from wizard.model.pools import stated_pools
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
 
@@ -63,9 +65,9 @@ def _existing_server_lines(assessment: Assessment, existing: ExistingAssessment,
     yield existing.because.render(language)
     if existing.lasting:
         yield f"{Text('Sufficient until').render(language)}:"
-    for runway in existing.lasting:
+    for runway in (pool for total in existing.lasting for pool in total.stated_pools):
         cells = (
-            verdict.RESOURCE_LABELS[runway.resource],
+            verdict.runway_label(runway),
             verdict.failure_case_label(runway.failures),
             verdict.describe_runway_end(runway),
         )
@@ -144,14 +146,7 @@ def _design_lines(design: Design, on: date, language: Language) -> Iterator[str]
             cpu=nodes.cpu_text or "–",
             memory=nodes.memory_bytes,
         ).render(language)
-    storage = design.storage
-    yield Text(
-        "Storage: {raw:size} raw, {usable:size} usable, {needed:size} required; {limit}",
-        raw=storage.raw_bytes,
-        usable=storage.usable_bytes,
-        needed=storage.needed_bytes,
-        limit=storage.limited_by,
-    ).render(language)
+    yield from (_storage_line(pool).render(language) for pool in stated_pools(design.storage))
     yield _price_line(design.price, language)
     yield Text(
         "Prices: {n:line|lines}, {estimated} estimated, {stale} no longer valid on {day}",
@@ -161,6 +156,19 @@ def _design_lines(design: Design, on: date, language: Language) -> Iterator[str]
         day=on,
     ).render(language)
     yield from (_finding_line(finding, language) for finding in design.findings)
+
+
+def _storage_line(pool: Storage) -> Text:
+    template = Text("Storage: {raw:size} raw, {usable:size} usable, {needed:size} required; {limit}")
+    if pool.medium:
+        template = Text(
+            "{pool}: {raw:size} raw, {usable:size} usable, {needed:size} required ({share:percent}); {limit}",
+            pool=POOL_LABELS[pool.medium],
+            share=used_share(pool.needed_bytes, pool.usable_bytes),
+        )
+    return template.filled(
+        raw=pool.raw_bytes, usable=pool.usable_bytes, needed=pool.needed_bytes, limit=pool.limited_by
+    )
 
 
 def _finding_line(finding: Finding, language: Language) -> str:

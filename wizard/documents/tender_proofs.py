@@ -7,13 +7,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
 from wizard.model.assessment import Design, Network, NodeSet, PortSet
 from wizard.model.backup import BackupDesign
-from wizard.model.names import STORAGE_LABELS
+from wizard.model.names import STORAGE_LABELS, join_texts
 from wizard.model.offer import Offer
+from wizard.model.pools import stated_pools, with_pool_name
 from wizard.model.project import Keep
 from wizard.model.selling import edited_lines, sold_quantity
 from wizard.model.tender import Amount, AmountBound, AmountScope, Proof
@@ -156,17 +158,13 @@ def _threads_per_node(design: Design) -> int:
 def _storage_proofs(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
     storage = design.storage
     kinds, medium = _drive_medium(design, nodes)
-    usable, raw = storage.usable_bytes, storage.raw_bytes
-    yield _size_proof(
-        "capacity",
-        "storage",
-        Text("Usable storage for VMs, after redundancy, reserve and fill limit"),
-        usable,
-        scopes=_CLUSTER_SCOPES,
-        kinds=kinds,
-    )
+    pools, flash_kinds = stated_pools(storage), _flash_pool_kinds(design, nodes)
+    label = Text("Usable storage for VMs, after redundancy, reserve and fill limit")
+    usable = _size_proof("capacity", "storage", label, storage.usable_bytes, scopes=_CLUSTER_SCOPES, kinds=kinds)
+    yield from _pool_proofs(usable, {pool.medium: pool.usable_bytes for pool in pools}, flash_kinds)
     if not storage.existing:
-        yield _size_proof("raw", "storage", Text("Raw storage: all VM drives"), raw, kinds=kinds)
+        raw = _size_proof("raw", "storage", Text("Raw storage: all VM drives"), storage.raw_bytes, kinds=kinds)
+        yield from _pool_proofs(raw, {pool.medium: pool.raw_bytes for pool in pools}, flash_kinds)
     if medium is not None:
         yield Proof("drives", "storage", Text("Drive type for VMs"), medium, kinds=kinds)
     if storage.existing and not design.per_site:
@@ -176,6 +174,34 @@ def _storage_proofs(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
         yield from (
             _storage_paths_proof(network, storage.layout) for network in design.networks if network.name == "storage"
         )
+
+
+def _pool_proofs(total: Proof, sizes: dict[str, int], flash_kinds: frozenset[str]) -> Iterator[Proof]:
+    """Yield the proof of a capacity. With several pools it names each, and only the flash pool proves flash."""
+    if len(sizes) <= 1:
+        yield total
+        return
+    values = {medium: Text("{size:size}", size=size) for medium, size in sizes.items()}
+    yield replace(total, value=join_texts((with_pool_name(medium, value) for medium, value in values.items()), "; "))
+    if "flash" in sizes:
+        label = Text("{figure} (flash only)", figure=total.label)
+        yield replace(
+            total, label=label, value=values["flash"], amount=Amount("bytes", sizes["flash"]), kinds=flash_kinds
+        )
+
+
+def _flash_pool_kinds(design: Design, nodes: list[NodeSet]) -> frozenset[str]:
+    """Return the attributes of the flash pool of a design that also has hard disks."""
+    kinds = frozenset(("flash", "ssd"))
+    if any(site.storage.kind == "external" for site in [site.design for site in design.per_site] or [design]):
+        return kinds
+    names = [name for name in _guest_drive_names(nodes) if "nvme" in name or "ssd" in name]
+    return kinds | ({"local", "nvme"} if names and all("nvme" in name for name in names) else {"local"})
+
+
+def _guest_drive_names(nodes: list[NodeSet]) -> list[str]:
+    drives = (drive for node_set in nodes for drive in node_set.drives if drive.use != "boot")
+    return [f"{drive.part} {drive.text}".casefold() for drive in drives]
 
 
 def _storage_paths_proof(network: Network, layout: str) -> Proof:
@@ -197,12 +223,8 @@ def _drive_medium(design: Design, nodes: list[NodeSet]) -> tuple[frozenset[str],
     """Return the drive type shared by all guest drives, judging by their names."""
     if design.storage.kind == "external":
         return frozenset(), None
-    names = [
-        f"{drive.part} {drive.text}".casefold()
-        for node_set in nodes
-        for drive in node_set.drives
-        if drive.use != "boot"
-    ]
+    has_hard_disks = any(pool.medium == "disk" for pool in stated_pools(design.storage))
+    names = [] if has_hard_disks else _guest_drive_names(nodes)
     if names and all("nvme" in name for name in names):
         return frozenset(("local", "flash", "ssd", "nvme")), Text("SSD, NVMe")
     if names and all("ssd" in name for name in names):

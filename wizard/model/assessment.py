@@ -28,6 +28,7 @@ from wizard.model.findings import Reason as Reason
 from wizard.model.judgement import Level as Level
 from wizard.model.judgement import Verdict as Verdict
 from wizard.model.money import Money
+from wizard.model.pools import Storage as Storage
 from wizard.model.project import Topology
 from wizard.model.text import Text
 from wizard.model.units import Exact
@@ -85,34 +86,6 @@ class Compute:
     def plans_failure(self) -> bool:
         """Whether a failure is planned for, meaning that some guests must keep running after it."""
         return self.cores_needed_after_failure > 0
-
-
-@dataclass(frozen=True, slots=True)
-class Storage:
-    """Storage capacity from raw to usable. ``kind``: ceph-replicated, zfs, lvm-thin, single-disk, external."""
-
-    kind: str
-    copies: int
-    min_size: int | None
-    layout: str
-    raw_bytes: int
-    nominal_bytes: int
-    usable_bytes: int
-    needed_bytes: int
-    limited_by: Text
-    iops: int | None = None
-    """Planned I/O operations per second, if the project requires IOPS and the drives are part of the design."""
-    medium: Literal["", "flash", "disk"] = ""
-    """The medium of a pool: ``flash`` for data that needs it, ``disk`` for data that hard disks can serve."""
-    pools: tuple[Storage, ...] = ()
-    """One record for each pool of a node's drives; the enclosing record holds the totals."""
-    array: str | None = None
-    """Name of the storage system, if external storage is purchased."""
-
-    @property
-    def existing(self) -> bool:
-        """Whether this is the customer's existing storage, of which only the specified size is known."""
-        return self.kind == "external" and self.array is None
 
 
 @dataclass(frozen=True, slots=True)

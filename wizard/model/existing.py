@@ -39,6 +39,15 @@ class ResourceRunway:
     months: int | None
     """Months from today; null if the resource is already short or does not run out."""
     until: date | None
+    medium: Literal["", "flash", "disk"] = ""
+    """The medium, if this is one of several storage pools."""
+    pools: tuple[ResourceRunway, ...] = ()
+    """One record for each pool, if the VMs use both flash and hard disks."""
+
+    @property
+    def stated_pools(self) -> tuple[ResourceRunway, ...]:
+        """The records to state capacity from: each of several pools, or this one."""
+        return self.pools or (self,)
 
     @property
     def short_today(self) -> bool:

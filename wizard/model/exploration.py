@@ -13,6 +13,7 @@ from pydantic import Field
 
 from wizard.model.calculation import Calculation
 from wizard.model.money import Money
+from wizard.model.pools import PoolSize
 from wizard.model.project import Topology
 from wizard.model.text import Text
 from wizard.model.units import Exact
@@ -33,6 +34,13 @@ class DesignSummary:
     total_net: Money
     spare: Exact
     """Share by which demand can grow before total cores, memory or storage run out."""
+    pools: tuple[PoolSize, ...] = ()
+    """The pools that ``usable_bytes`` is the total of."""
+
+    @property
+    def stated_pools(self) -> tuple[PoolSize, ...]:
+        """Each of several pools, or the total without a medium."""
+        return self.pools if len(self.pools) > 1 else (PoolSize("", self.usable_bytes, 0),)
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +52,13 @@ class Difference:
     memory_bytes: int
     usable_bytes: int
     total_net: Money
+    pools: tuple[PoolSize, ...] = ()
+    """The difference in each pool, if either design has several."""
+
+    @property
+    def stated_pools(self) -> tuple[PoolSize, ...]:
+        """The difference in each of several pools, or in the total without a medium."""
+        return self.pools or (PoolSize("", self.usable_bytes, 0),)
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,6 +8,7 @@ from typing import Literal
 
 from wizard.model.assessment import Assessment, Design
 from wizard.model.calculation import calculation_of, with_site_prefix
+from wizard.model.pools import pool_sizes, stated_pools
 
 Resource = Literal["cores", "memory", "storage"]
 
@@ -19,6 +20,8 @@ class Load:
     needed: int
     there: int
     after_failure: bool = False
+    medium: str = ""
+    """The medium, if this is one of several storage pools."""
 
 
 def resource_loads(design: Design) -> dict[Resource, Load]:
@@ -32,7 +35,22 @@ def resource_loads(design: Design) -> dict[Resource, Load]:
         _with_site_provenance(number, _cluster_loads(site.design))
         for number, site in enumerate(design.per_site, start=1)
     ]
-    return {key: max((site[key] for site in sites), key=_utilisation) for key in sites[0]}
+    loads = {key: max((site[key] for site in sites), key=_utilisation) for key in sites[0]}
+    return loads | {"storage": max(pool_loads(design), key=_utilisation)}
+
+
+def pool_loads(design: Design) -> tuple[Load, ...]:
+    """Return the load on each storage pool; for a fleet, at the site where that pool is fullest."""
+    if not design.per_site:
+        pools = stated_pools(design.storage)
+        return tuple(Load(pool.needed_bytes, pool.usable_bytes, medium=pool.medium) for pool in pools)
+    by_medium: dict[str, list[Load]] = {pool.medium: [] for pool in stated_pools(design.storage)}
+    for number, site in enumerate(design.per_site, start=1):
+        for pool in pool_sizes(site.design.storage):
+            medium = pool.medium if design.storage.pools else ""
+            needed, usable = (with_site_prefix(size, number) for size in (pool.needed_bytes, pool.usable_bytes))
+            by_medium[medium].append(Load(needed, usable, medium=medium))
+    return tuple(max(loads, key=_utilisation) for loads in by_medium.values())
 
 
 def _with_site_provenance(number: int, site_loads: dict[Resource, Load]) -> dict[Resource, Load]:
@@ -48,7 +66,7 @@ def _utilisation(load: Load) -> Fraction:
 
 
 def _cluster_loads(design: Design) -> dict[Resource, Load]:
-    compute, storage = design.compute, design.storage
+    compute = design.compute
     cores = Load(compute.cores_needed, compute.cores_available)
     memory = Load(compute.memory_needed_bytes, compute.memory_available_bytes)
     if compute.plans_failure:
@@ -59,8 +77,7 @@ def _cluster_loads(design: Design) -> dict[Resource, Load]:
         degraded_memory = Load(compute.memory_needed_after_failure_bytes, compute.memory_after_failure_bytes, True)
         memory = max(degraded_memory, memory, key=_utilisation)
     # Pools do not share capacity, so the most heavily used one counts.
-    pools = [Load(pool.needed_bytes, pool.usable_bytes) for pool in storage.pools or (storage,)]
-    return {"cores": cores, "memory": memory, "storage": max(pools, key=_utilisation)}
+    return {"cores": cores, "memory": memory, "storage": max(pool_loads(design), key=_utilisation)}
 
 
 def growth_parameters(assessment: Assessment) -> tuple[Fraction, int]:

@@ -56,10 +56,12 @@ DRIVE_USE_LABELS: Mapping[str, Text] = {
     "backup": Text("backup"),
 }
 POOL_LABELS: Mapping[str, Text] = {
-    "flash": Text("VMs that need flash"),
-    "disk": Text("Files, archives and video"),
+    "flash": Text("Flash"),
+    "disk": Text("Hard disks"),
+    "bulk": Text("Flash for files"),
+    "existing": Text("Existing storage"),
 }
-"""Labels of the guest data pools, named after the guests they serve."""
+"""Labels of the guest data pools, by medium."""
 BILL_GROUP_LABELS: Mapping[str, Text] = {
     "nodes": Text("Nodes"),
     "network": Text("Network"),

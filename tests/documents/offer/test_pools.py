@@ -38,9 +38,9 @@ def offer() -> Offer:
 def test_an_offer_lists_the_pools(offer: Offer) -> None:
     blocks = offer_document(offer, ENGLISH, edition="complete").blocks
     rows = {str(row.cells[0]): row.cells for block in blocks if isinstance(block, Table) for row in block.rows}
-    flash, disk = (rows[name] for name in ("VMs that need flash", "Files, archives and video"))
-    assert flash[-1] == 2000 * 2**30
-    assert disk[-1] == 60 * TIB
+    titles = [[column.title for column in block.columns] for block in blocks if isinstance(block, Table)]
+    assert ["Storage", "Flash", "Hard disks"] in titles
+    assert rows["Required at the end of the planning period"][1:] == (2000 * 2**30, 60 * TIB)
     assert any(
         "Hard disks are fast enough for the data of: plans." in block.text
         for block in blocks
@@ -51,9 +51,10 @@ def test_an_offer_lists_the_pools(offer: Offer) -> None:
 def test_a_workbook_calculates_how_full_each_pool_is(offer: Offer) -> None:
     content = workbook(offer, ENGLISH)
     cached, formulas = (workbook_cells(content, values=values)["Capacity"] for values in (True, False))
-    (row,) = (address[1:] for address, value in cached.items() if value == "Files, archives and video")
+    row, bar_row = (address[1:] for address, value in cached.items() if value == "Hard disks")
     available, needed, used = (cached[f"{column}{row}"] for column in "BCD")
     assert needed == 60
+    assert cached[f"E{bar_row}"] == pytest.approx(float(str(available)) - 60)
     assert used == pytest.approx(60 / float(str(available)))
     assert str(formulas[f"B{row}"]).startswith("='Calculations'!")
     assert str(formulas[f"D{row}"]).startswith("=IF(")

@@ -69,7 +69,7 @@ def test_flash_and_hard_disk_pools_add_up():
     assert disk.usable_bytes >= 60 * TIB
     for name in ("raw_bytes", "nominal_bytes", "usable_bytes", "needed_bytes"):
         assert getattr(sized.storage, name) == getattr(flash, name) + getattr(disk, name)
-    limits = ("VMs that need flash: the thin pool", "Files, archives and video: the thin pool")
+    limits = ("Flash: the thin pool", "Hard disks: the thin pool")
     assert str(sized.storage.limited_by).startswith(limits)
 
 

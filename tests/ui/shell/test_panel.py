@@ -13,6 +13,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QCheckBox, QLabel, QPushButton, QWidget
 
 from tests.documents import sample
+from tests.two_pools import summed_figures, two_pool_project
 from tests.ui import fakes
 from tests.ui.person import Person, has_pending_steps
 from wizard.app import build_services
@@ -20,6 +21,7 @@ from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
 from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project
 from wizard.ui.shell import change_summary
 from wizard.ui.widgets.results.explanation import ExplanationPopup
@@ -31,6 +33,10 @@ EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.j
 
 def visible_popup(person: Person) -> ExplanationPopup | None:
     return next((popup for popup in person.window.findChildren(ExplanationPopup) if popup.isVisible()), None)
+
+
+def visible_figures(person: Person) -> dict[str, FigureButton]:
+    return {key: figure for key, figure in person.window.view.panel.figures.items() if figure.isVisible()}
 
 
 def popup_text(person: Person) -> str:
@@ -59,6 +65,26 @@ def current_assessment(person: Person) -> Assessment:
 
 
 @pytest.mark.slow
+def test_each_pool_has_its_own_figure(open_window: OpenWindow) -> None:
+    person = open_with_real_engine(open_window)
+    person.session.open(two_pool_project(), None)
+    person.wait()
+    panel, storage = person.window.view.panel, current_assessment(person).best.design.storage
+    assert not panel.figures["storage"].isVisible()
+    text = " ".join(person.words(panel).split())
+    assert not [figure for figure in summed_figures(storage, ENGLISH) if figure in text]
+    for pool, name in zip(storage.pools, ("Flash", "Hard disks"), strict=True):
+        figure = panel.figures[f"storage-{pool.medium}"]
+        value = f"{ENGLISH.size(pool.needed_bytes)} of {ENGLISH.size(pool.usable_bytes)}"
+        assert figure.name.text() == name
+        assert value in text
+        person.click(figure)
+        assert "= " in popup_text(person)
+        assert ENGLISH.size(storage.usable_bytes) not in " ".join(popup_text(person).split())
+        person.click(figure)
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("key", ["nodes", "cores", "memory", "storage", "ports", "recovery", "power", "price"])
 def test_every_figure_opens_its_explanation(open_window: OpenWindow, key: str) -> None:
     person = open_with_real_engine(open_window)
@@ -73,7 +99,7 @@ def test_every_figure_opens_its_explanation(open_window: OpenWindow, key: str) -
 
 def test_each_figure_matches_the_design(open_window: OpenWindow) -> None:
     """Each node has four ports with 25 Gbit/s and three with 1 Gbit/s."""
-    figures = open_sample_project(open_window).window.view.panel.figures
+    figures = visible_figures(open_sample_project(open_window))
     texts = {
         key: f"{figure.value.text()} | {figure.remark.text()}".replace("\u00a0", " ") for key, figure in figures.items()
     }
@@ -107,7 +133,7 @@ def test_an_explanation_shows_formula_inputs_and_rule_sources(open_window: OpenW
 @pytest.mark.slow
 def test_an_explanation_opens_by_keyboard_and_escape_restores_focus(open_window: OpenWindow) -> None:
     person = open_sample_project(open_window)
-    figures = list(person.window.view.panel.figures.values())
+    figures = list(visible_figures(person).values())
     figures[0].setFocus(Qt.FocusReason.TabFocusReason)
     person.press("Down")
     assert person.focus() is figures[1]
@@ -223,7 +249,7 @@ def test_names_in_an_explanation_are_shown_as_plain_text(open_window: OpenWindow
     person = open_window(fakes.services())
     person.session.open(sample.project("<b>Müller</b>"), None)
     person.wait()
-    for figure in person.window.view.panel.figures.values():
+    for figure in visible_figures(person).values():
         person.click(figure)
         popup = visible_popup(person)
         assert popup is not None

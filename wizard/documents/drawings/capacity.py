@@ -8,6 +8,7 @@ from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene
 from wizard.documents.formatting import Formatter
 from wizard.model.assessment import Storage
 from wizard.model.names import POOL_LABELS
+from wizard.model.pools import stated_pools
 from wizard.model.text import Text
 
 _TITLE_HEIGHT, _BAR_TOP, _BAR_HEIGHT, _FONT_SIZE = 12.0, 18.0, 20.0, 7.0
@@ -18,7 +19,7 @@ def capacity_scene(storage: Storage, formatter: Formatter, measure: TextMeasurer
 
     The demand mark uses the same scale and counts one copy of the data. Each pool has its own bar.
     """
-    pools, shapes, bottom = _pools_to_draw(storage), list[Shape](), 0.0
+    pools, shapes, bottom = stated_pools(storage), list[Shape](), 0.0
     for pool in pools:
         if len(pools) > 1:
             shapes.append(
@@ -35,10 +36,6 @@ def capacity_scene(storage: Storage, formatter: Formatter, measure: TextMeasurer
         bar, bottom = _draw_bar(pool, bottom, formatter, measure, width)
         shapes += bar
     return Scene(width, bottom, tuple(shapes))
-
-
-def _pools_to_draw(storage: Storage) -> tuple[Storage, ...]:
-    return storage.pools if len(storage.pools) > 1 else (storage,)
 
 
 def _draw_bar(
@@ -99,7 +96,7 @@ def capacity_segments(storage: Storage, formatter: Formatter) -> list[CapacitySe
 
 def capacity_alt_text(storage: Storage, formatter: Formatter) -> str:
     """Return the alt text of the capacity bars."""
-    pools = _pools_to_draw(storage)
+    pools = stated_pools(storage)
     descriptions = [_describe_bar(pool, formatter) for pool in pools]
     if len(pools) == 1:
         return descriptions[0]

@@ -15,6 +15,7 @@ from wizard.documents.handover.steps import (
     select_drives_commands,
 )
 from wizard.model.handover import HandoverPlan, Installation, Machine, Pool
+from wizard.model.names import join_texts
 from wizard.model.text import Text
 from wizard.model.units import GIB
 
@@ -196,6 +197,17 @@ def _pools_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
         raw=storage.raw_bytes,
         usable=storage.usable_bytes,
     )
+    if len(storage.pools) > 1:
+        limits = (
+            Text(
+                "{name} has about {raw:size} raw; keep its VM data below {usable:size}.",
+                name=pool.name,
+                raw=pool.held.raw_bytes,
+                usable=pool.held.usable_bytes,
+            )
+            for pool in cluster.pools
+        )
+        expected = Text("HEALTH_OK. {limits} The rest is reserved for failures.", limits=join_texts(limits, " "))
     return RunbookStep(
         Text("Create the pools"), [run_on(first, *lines)], expected, [run_on(first, "ceph health", "ceph df")]
     )

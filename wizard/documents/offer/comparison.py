@@ -6,14 +6,18 @@ from collections.abc import Iterator
 
 from wizard.documents.blocks import Block, Heading, Paragraph
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.loads import Load, Resource, growth_parameters, resource_loads, used_share
+from wizard.model.loads import Load, growth_parameters, pool_loads, resource_loads, used_share
 from wizard.model.names import join_texts
 from wizard.model.text import Text
 
-_USAGE_TEXTS: dict[Resource, Text] = {
+_USAGE_TEXTS: dict[str, Text] = {
     "cores": Text("{share:percent} of the cores"),
     "memory": Text("{share:percent} of the memory"),
     "storage": Text("{share:percent} of the usable storage"),
+    "flash": Text("{share:percent} of the usable flash storage"),
+    "disk": Text("{share:percent} of the usable hard disk storage"),
+    "bulk": Text("{share:percent} of the usable flash storage for files"),
+    "existing": Text("{share:percent} of the existing storage"),
 }
 
 
@@ -33,12 +37,16 @@ def comparison_chapter(source: DocumentSource) -> Iterator[Block]:
         yield Paragraph(" ".join(map(source.format_sentence, sentences)))
 
 
-def _resource_loads(source: DocumentSource) -> dict[Resource, Load]:
+def _resource_loads(source: DocumentSource) -> dict[str, Load]:
+    """Return the highest load on each resource; several storage pools are listed by medium."""
     extension = source.offer.extension
     if extension is None:
-        return resource_loads(source.offer.design)
-    by_utilisation = sorted(extension.lasting, key=lambda runway: used_share(runway.needed, runway.available) or 0)
-    return {runway.resource: Load(runway.needed, runway.available) for runway in by_utilisation}
+        design = source.offer.design
+        loads = (*resource_loads(design).items(), *(("storage", load) for load in pool_loads(design)))
+        return {load.medium or resource: load for resource, load in loads}
+    runways = (pool for runway in extension.lasting for pool in runway.stated_pools)
+    by_utilisation = sorted(runways, key=lambda runway: used_share(runway.needed, runway.available) or 0)
+    return {runway.medium or runway.resource: Load(runway.needed, runway.available) for runway in by_utilisation}
 
 
 def _explain_headroom(source: DocumentSource) -> Iterator[Text]:

@@ -31,8 +31,10 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import eyebrow_text, format_contact, format_offer_number
 from wizard.model.assessment import Level
 from wizard.model.existing import Extension
-from wizard.model.names import LEVEL_LABELS, SHORT_POSITION_KIND_LABELS, TOPOLOGY_LABELS
+from wizard.model.loads import used_share
+from wizard.model.names import LEVEL_LABELS, POOL_LABELS, SHORT_POSITION_KIND_LABELS, TOPOLOGY_LABELS
 from wizard.model.offer import BillGroup
+from wizard.model.pools import describe_pools, stated_pools
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
@@ -119,8 +121,9 @@ def glance_chapter(source: DocumentSource) -> Iterable[Block]:
             yield from sizing_price_note(source)
         yield from _key_figures(source)
         if source.has_decision_pages:
-            size = offer.design.storage.usable_bytes
-            yield Paragraph(render(Text("{size:size} of storage is about {size:sold}.", size=size)), "small")
+            conversion = Text("{size:size} of storage is about {size:sold}.")
+            sentences = (describe_pools([pool], conversion) for pool in stated_pools(offer.design.storage))
+            yield Paragraph(" ".join(map(render, sentences)), "small")
         if not source.has_chapter("design"):
             yield from machine_blocks(source)
     else:
@@ -210,15 +213,25 @@ def _key_figures(source: DocumentSource) -> Iterable[Block]:
                 source.link_to(design.compute.cores_after_failure),
             ),
             *_compute_figures(source),
-            KeyFigure(
-                render(Text("Usable storage")),
-                formatter.size(design.storage.usable_bytes),
-                render(Text("{n:size} required at the end of the planning period", n=design.storage.needed_bytes)),
-                source.link_to(design.storage.usable_bytes),
-            ),
+            *_storage_figures(source),
         )
     )
     yield _service_figures(source)
+
+
+def _storage_figures(source: DocumentSource) -> Iterable[KeyFigure]:
+    """Yield the usable capacity of each pool."""
+    formatter, render = source.formatter, source.formatter.render
+    for pool in stated_pools(source.offer.design.storage):
+        label = Text("Usable storage")
+        note = Text("{n:size} required at the end of the planning period", n=pool.needed_bytes)
+        if pool.medium:
+            label = Text("{pool}, usable", pool=POOL_LABELS[pool.medium])
+            share = used_share(pool.needed_bytes, pool.usable_bytes)
+            note = Text("{n:size} required, fill level {share:percent}", n=pool.needed_bytes, share=share)
+        yield KeyFigure(
+            render(label), formatter.size(pool.usable_bytes), render(note), source.link_to(pool.usable_bytes)
+        )
 
 
 def _compute_figures(source: DocumentSource) -> Iterable[KeyFigure]:

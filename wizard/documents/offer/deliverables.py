@@ -13,6 +13,7 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.model.existing import Extension
 from wizard.model.loads import growth_parameters
 from wizard.model.offer import Offer
+from wizard.model.pools import describe_room
 from wizard.model.text import Text
 
 _MAX_NAMED_SITES = 2
@@ -70,16 +71,27 @@ def _describe_new_design(offer: Offer) -> Iterator[Text]:
         yield Text("Your applications run on {n:server|servers}.", n=count)
     if design.backup is not None:
         yield Text("Your data is backed up every day.")
-    (rate, years), size = growth_parameters(offer.assessment), design.storage.usable_bytes
+    yield _describe_capacity(offer)
+
+
+def _describe_capacity(offer: Offer) -> Text:
+    (rate, years), storage = growth_parameters(offer.assessment), offer.design.storage
+    if len(storage.pools) > 1:
+        template = (
+            Text("There is room for about {room}: enough for {n:year|years} at {rate:percent} annual growth.")
+            if rate and years
+            else Text("There is room for about {room}.")
+        )
+        return template.filled(room=describe_room(storage), n=years, rate=rate)
+    size = storage.usable_bytes
     if rate and years:
-        yield Text(
+        return Text(
             "There is room for about {size:sold} of data: enough for {n:year|years} at {rate:percent} annual growth.",
             size=size,
             n=years,
             rate=rate,
         )
-    else:
-        yield Text("There is room for about {size:sold} of data.", size=size)
+    return Text("There is room for about {size:sold} of data.", size=size)
 
 
 def _describe_extension(source: DocumentSource, extension: Extension) -> Iterator[str]:

@@ -32,7 +32,8 @@ from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.offer.backup import backup_chapter
 from wizard.documents.offer.network import network_chapter, recovery_chapter
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.assessment import DriveSet, NodeSet, StorageSystem
+from wizard.model.assessment import DriveSet, NodeSet, Storage, StorageSystem
+from wizard.model.loads import resource_loads
 from wizard.model.money import ZERO
 from wizard.model.names import (
     DRIVE_USE_LABELS,
@@ -43,6 +44,7 @@ from wizard.model.names import (
     TOPOLOGY_LABELS,
     abbreviate_names,
 )
+from wizard.model.pools import describe_pools, pool_sizes, stated_pools, with_pool_name
 from wizard.model.text import Text
 
 _MAX_NAME_LENGTH = 80
@@ -186,13 +188,13 @@ def _fleet_table(source: DocumentSource) -> Table:
             truncate_line(site.site, _MAX_NAME_LENGTH),
             formatter.label_for(TOPOLOGY_LABELS, site.topology),
             count,
-            site.design.storage.usable_bytes,
+            _usable_cell(site.design.storage, source),
             source.money_cell(site.design.price.total_net),
         )
         site_source, design = source.for_site(number), site.design
         figure_links = (
             site_source.link_to(design.compute.cores_after_failure),
-            site_source.link_to(design.storage.usable_bytes),
+            site_source.link_to(resource_loads(design)["storage"].there),
         )
         rows.append(Row(cells, links=(None, None, *figure_links, site_source.link_to(design.price.total_net))))
     rows += _fleet_total_rows(source)
@@ -200,10 +202,19 @@ def _fleet_table(source: DocumentSource) -> Table:
         Column(render(Text("Site")), weight=2),
         Column(render(Text("Topology")), weight=2),
         Column(render(Text("Nodes")), "number"),
-        Column(render(Text("Usable")), "size"),
+        Column(render(Text("Usable")), weight=2)
+        if source.offer.design.storage.pools
+        else Column(render(Text("Usable")), "size"),
         Column(render(Text("Total, net ({currency})", currency=formatter.currency)), "money"),
     )
     return Table(columns, tuple(rows))
+
+
+def _usable_cell(storage: Storage, source: DocumentSource) -> Cell:
+    """Return the usable capacity of a site or fleet, by pool if the fleet has several kinds."""
+    if not source.offer.design.storage.pools:
+        return storage.usable_bytes
+    return source.formatter.render(describe_pools(pool_sizes(storage), Text("{size:size}")))
 
 
 def _fleet_total_rows(source: DocumentSource) -> Iterable[Row]:
@@ -221,7 +232,7 @@ def _fleet_total_rows(source: DocumentSource) -> Iterable[Row]:
             links=(*[None] * 4, total_link),
         )
     nodes = sum(node_set.count for node_set in design.nodes if node_set.role == "compute")
-    usable = design.storage.usable_bytes
+    usable = _usable_cell(design.storage, source)
     cells = (render(Text("Machines and subscriptions")), "", nodes, usable, source.money_cell(total))
     yield Row(cells, "total")
 
@@ -234,18 +245,15 @@ def _storage_chapter(source: DocumentSource) -> Iterable[Block]:
         render(_storage_caption(source)),
         capacity_alt_text(storage, formatter),
     )
-    yield Table(
-        (Column(render(Text("Storage")), weight=2), Column(render(Text("Size")), "size")), tuple(_capacity_rows(source))
-    )
-    if len(storage.pools) > 1:
-        yield _pools_table(source)
+    sizes = (Column(render(POOL_LABELS.get(pool.medium, Text("Size"))), "size") for pool in stated_pools(storage))
+    yield Table((Column(render(Text("Storage")), weight=2), *sizes), tuple(_capacity_rows(source)))
     if source.offer.design.per_site:
         return  # Each site has its own storage kind, layout and copy count.
     facts = [
         Fact(render(Text("Kind")), formatter.label_for(STORAGE_LABELS, storage.kind)),
         Fact(
             render(Text("Layout")),
-            truncate_line(formatter.drive_layout(formatter.label_for(STORAGE_LABELS, storage.layout)), 200) or "–",
+            truncate_line(_describe_layout(storage, source), 200) or "–",
         ),
     ]
     if storage.array is not None:
@@ -261,28 +269,14 @@ def _storage_chapter(source: DocumentSource) -> Iterable[Block]:
     yield FactList(tuple(facts))
 
 
-def _pools_table(source: DocumentSource) -> Table:
-    """Return the table of storage pools, which do not share capacity."""
-    formatter, render = source.formatter, source.formatter.render
-    rows = [
-        Row(
-            (
-                formatter.label_for(POOL_LABELS, pool.medium),
-                formatter.drive_layout(pool.layout),
-                pool.usable_bytes,
-                pool.needed_bytes,
-            ),
-            links=(None, None, source.link_to(pool.usable_bytes), source.link_to(pool.needed_bytes)),
-        )
-        for pool in source.offer.design.storage.pools
-    ]
-    columns = (
-        Column(render(Text("Pool for")), weight=2),
-        Column(render(Text("Layout")), weight=2),
-        Column(render(Text("Usable")), "size"),
-        Column(render(Text("Required")), "size"),
-    )
-    return Table(columns, tuple(rows))
+def _describe_layout(storage: Storage, source: DocumentSource) -> str:
+    """Return the drive layout of each pool or, for a storage system, its protocol."""
+    formatter = source.formatter
+    texts = []
+    for pool in stated_pools(storage) if storage.array is None else (storage,):
+        layout = formatter.drive_layout(formatter.label_for(STORAGE_LABELS, pool.layout))
+        texts.append(formatter.render(with_pool_name(pool.medium, Text("{name}", name=layout))))
+    return "; ".join(texts)
 
 
 def _storage_caption(source: DocumentSource) -> Text:
@@ -294,21 +288,23 @@ def _storage_caption(source: DocumentSource) -> Text:
 
 
 def _capacity_rows(source: DocumentSource) -> Iterable[Row]:
+    """Yield the steps from raw to usable capacity, with a column for each pool."""
     storage, render = source.offer.design.storage, source.formatter.render
+    pools = stated_pools(storage)
+
+    def row(name: Text, sizes: list[int]) -> Row:
+        return Row((render(name), *sizes), links=(None, *map(source.link_to, sizes)))
+
+    nominal = [pool.nominal_bytes for pool in pools]
     drives = (
-        (Text("Raw: total of all drives"), storage.raw_bytes),
-        (Text("Nominal: raw divided by the redundancy factor"), storage.nominal_bytes),
+        (Text("Raw: total of all drives"), [pool.raw_bytes for pool in pools]),
+        (Text("Nominal: raw divided by the redundancy factor"), nominal),
     )
-    stated = ((Text("Usable capacity as specified"), storage.nominal_bytes),)
-    for name, size in stated if storage.existing else drives:
-        yield Row((render(name), size or None), links=(None, source.link_to(size)))
-    yield Row(
-        (render(_usable_capacity_label(source)), storage.usable_bytes),
-        "total",
-        links=(None, source.link_to(storage.usable_bytes)),
-    )
-    needed_label = render(Text("Required at the end of the planning period"))
-    yield Row((needed_label, storage.needed_bytes), links=(None, source.link_to(storage.needed_bytes)))
+    for name, sizes in ((Text("Usable capacity as specified"), nominal),) if storage.existing else drives:
+        yield replace(row(name, sizes), cells=(render(name), *(size or None for size in sizes)))
+    usable = row(_usable_capacity_label(source), [pool.usable_bytes for pool in pools])
+    yield Row(usable.cells, "total", links=usable.links)
+    yield row(Text("Required at the end of the planning period"), [pool.needed_bytes for pool in pools])
 
 
 def _usable_capacity_label(source: DocumentSource) -> Text:

@@ -9,6 +9,7 @@ from wizard.documents.drawings.extension import format_server_drives
 from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.existing import ResourceRunway
+from wizard.model.names import POOL_LABELS
 from wizard.model.project import Server
 from wizard.model.text import Text
 
@@ -79,6 +80,8 @@ def servers_table(servers: Sequence[Server], source: DocumentSource) -> Table:
 def runway_resource_label(runway: ResourceRunway, source: DocumentSource) -> str:
     """Return a resource's name with the number of server failures assumed."""
     name = _RESOURCE_LABELS[runway.resource]
+    if runway.medium:
+        name = Text("{pool}, usable", pool=POOL_LABELS[runway.medium])
     return source.formatter.render(
         Text("{name}, {n:server|servers} down", name=name, n=runway.failures) if runway.failures else name
     )
@@ -98,7 +101,7 @@ def format_runway_end(runway: ResourceRunway, source: DocumentSource) -> str:
 def existing_runway_table(runways: Iterable[ResourceRunway], source: DocumentSource) -> Table:
     """Return the table of demand against capacity, highlighting shortfalls within the planning period."""
     formatter, rows = source.formatter, []
-    for runway in runways:
+    for runway in (pool for total in runways for pool in total.stated_pools):
         figures = (int(runway.today), runway.needed, runway.available)
         formatted = (
             formatter.number(figure) if runway.resource == "cores" else formatter.size(figure) for figure in figures

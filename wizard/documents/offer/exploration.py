@@ -10,6 +10,7 @@ from wizard.documents.drawings.charts import PriceSwing, format_price_change, sw
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.exploration import Exploration, Relaxation, Sensitivity, Variant
 from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.pools import describe_pools
 from wizard.model.text import Text
 
 MAX_EXPLORATION_ROWS = 20
@@ -38,10 +39,8 @@ def _variant_blocks(variant: Variant, source: DocumentSource) -> Iterable[Block]
     formatter, render = source.formatter, source.formatter.render
     figures = variant.figures
     price_link = None if variant.difference is None else source.link_to(variant.difference.total_net)
-    sizes = (
-        f"{formatter.number(figures.cores)}, {formatter.size(figures.memory_bytes)}, "
-        f"{formatter.size(figures.usable_bytes)}"
-    )
+    usable = describe_pools(figures.stated_pools, Text("{size:size}"))
+    sizes = f"{formatter.number(figures.cores)}, {formatter.size(figures.memory_bytes)}, {render(usable)}"
     facts = [
         Fact(render(Text("Topology")), formatter.label_for(TOPOLOGY_LABELS, figures.topology)),
         Fact(render(Text("Nodes")), formatter.number(figures.nodes)),

@@ -9,6 +9,7 @@ from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, R
 from wizard.documents.drawings.charts import GrowthSeries, growth_alt_text, growth_scene, growth_title
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.loads import growth_parameters, resource_loads
+from wizard.model.names import POOL_LABELS
 from wizard.model.running import Expansion, Runway
 from wizard.model.text import Text
 
@@ -106,7 +107,7 @@ def growth_series(source: DocumentSource, rate: Fraction, horizon: int) -> list[
     for name, load in (
         (Text("Cores"), usage["cores"]),
         (Text("Memory"), usage["memory"]),
-        (Text("Storage"), usage["storage"]),
+        (POOL_LABELS.get(usage["storage"].medium, Text("Storage")), usage["storage"]),
     ):
         if load.there:
             share_at_horizon = Fraction(load.needed, load.there)

@@ -14,8 +14,9 @@ from functools import cache
 from typing import Final
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.model.assessment import Design
+from wizard.model.assessment import Design, Storage
 from wizard.model.backup import BackupDesign
+from wizard.model.pools import describe_room
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
@@ -123,12 +124,7 @@ def describe_consequences(design: Design) -> list[Text]:
         statements.append(Text("Even if a whole site is lost, work is only briefly interrupted."))
     else:
         statements.append(_describe_fire_outcome(design.backup))
-    statements.append(
-        Text(
-            "There is room for {size:sold} of data, enough for the whole planning period including growth.",
-            size=design.storage.usable_bytes,
-        )
-    )
+    statements.append(_describe_capacity(design.storage))
     statements.append(
         Text(
             "In total, the equipment uses about {watts:watt|watts} and takes up {units:rack unit|rack units} (4.45 cm "
@@ -138,6 +134,18 @@ def describe_consequences(design: Design) -> list[Text]:
         )
     )
     return statements
+
+
+def _describe_capacity(storage: Storage) -> Text:
+    if len(storage.pools) > 1:
+        return Text(
+            "There is room for {room}, enough for the whole planning period including growth.",
+            room=describe_room(storage),
+        )
+    return Text(
+        "There is room for {size:sold} of data, enough for the whole planning period including growth.",
+        size=storage.usable_bytes,
+    )
 
 
 def _describe_fire_outcome(backup: BackupDesign | None) -> Text:

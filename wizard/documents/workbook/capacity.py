@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from fractions import Fraction
+from typing import Any
 
 from wizard.documents.drawings.charts import growth_title
 from wizard.documents.drawings.scene import PALETTE
@@ -10,11 +11,13 @@ from wizard.documents.offer.growth import growth_series
 from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, Worksheet, cell_ref
 from wizard.model.loads import growth_parameters, resource_loads
 from wizard.model.names import POOL_LABELS, STORAGE_LABELS
+from wizard.model.pools import stated_pools
 from wizard.model.text import Text
 from wizard.model.units import GIB, TIB
 
 _WIDTHS = (52, 24, 18, 18, 18, 44)
 _PERCENT_FORMAT, _SIZE_FORMAT = "0.0 %", "#,##0.00"
+_COPIES_COLOUR = "#B9C2CE"
 _CHART_OFFSETS = {"x_offset": 6, "y_offset": 10}
 
 
@@ -35,7 +38,10 @@ def _write_storage(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
     raw, nominal = Text("Raw: total of all drives"), Text("Nominal: raw divided by the redundancy factor")
     if storage.existing:
         raw, nominal = Text("Usable capacity as specified"), Text("Nominal size: redundancy already deducted")
-    titles = (Text("Storage"), Text("Bytes"), Text("TiB"), Text("Share of raw"), Text("TB"), Text("Note"))
+    title, usable = Text("Storage"), Text("Usable: the capacity offered")
+    if len(storage.pools) > 1:
+        title, usable = Text("Total of all pools"), Text("Usable: see each pool below")
+    titles = (title, Text("Bytes"), Text("TiB"), Text("Share of raw"), Text("TB"), Text("Note"))
     book.write_header_row(sheet, row, [render(title) for title in titles], range(1, 5))
     steps = (
         (raw, storage.raw_bytes, "Raw_bytes", ""),
@@ -46,7 +52,7 @@ def _write_storage(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
             f"{formatter.label_for(STORAGE_LABELS, storage.kind)}; {layout}",
         ),
         (
-            Text("Usable: the capacity offered"),
+            usable,
             storage.usable_bytes,
             "Usable_bytes",
             book.source.format_sentence(storage.limited_by),
@@ -64,16 +70,15 @@ def _write_storage(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
         )
         book.write_formula(sheet, data_row, 4, f"={name}/10^12", Fraction(size, 10**12), num_format=_SIZE_FORMAT)
         book.write_text(sheet, data_row, 5, note)
-    return _write_capacity_bar(sheet, book, _write_pools(sheet, book, row + len(steps) + 2))
+    write_details = _write_pools if len(storage.pools) > 1 else _write_capacity_bar
+    return write_details(sheet, book, row + len(steps) + 2)
 
 
 def _write_pools(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
-    """Write the storage pools if there are several; they do not share capacity."""
-    pools, render = book.source.offer.design.storage.pools, book.render
-    if len(pools) < 2:
-        return row
+    """Write the storage pools, which do not share capacity, and their chart."""
+    pools, render = stated_pools(book.source.offer.design.storage), book.render
     titles = (
-        Text("Pool for"),
+        Text("Pool"),
         Text("Usable (TiB)"),
         Text("Required (TiB)"),
         Text("Used"),
@@ -96,7 +101,58 @@ def _write_pools(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
             5,
             f"{book.source.formatter.drive_layout(pool.layout)}; {book.source.format_sentence(pool.limited_by)}",
         )
-    return row + len(pools) + 2
+    return _write_pool_bars(sheet, book, row + len(pools) + 2, row + 1)
+
+
+def _write_pool_bars(sheet: Worksheet, book: WorkbookWriter, row: int, first_pool_row: int) -> int:
+    """Write the segments of each pool's capacity bar, its spare capacity and the chart."""
+    pools, render = stated_pools(book.source.offer.design.storage), book.render
+    titles = (Text("Pool"), Text("Nominal (TiB)"), Text("Reserve (TiB)"), Text("Redundancy (TiB)"), Text("Spare (TiB)"))
+    book.write_header_row(sheet, row, [render(title) for title in titles], range(1, 5))
+    for index, pool in enumerate(pools):
+        data_row = row + 1 + index
+        usable, needed, raw = (cell_ref(first_pool_row + index, column) for column in (1, 2, 4))
+        nominal = cell_ref(data_row, 1)
+        book.write_text(sheet, data_row, 0, render(POOL_LABELS[pool.medium]))
+        book.write_calculated(sheet, data_row, 1, pool.nominal_bytes, _SIZE_FORMAT, TIB)
+        differences = (
+            (f"=MAX({nominal}-{usable},0)", max(pool.nominal_bytes - pool.usable_bytes, 0)),
+            (f"=MAX({raw}-{nominal},0)", max(pool.raw_bytes - pool.nominal_bytes, 0)),
+            (f"={usable}-{needed}", pool.usable_bytes - pool.needed_bytes),
+        )
+        for column, (formula, size) in enumerate(differences, start=2):
+            book.write_formula(sheet, data_row, column, formula, Fraction(size, TIB), num_format=_SIZE_FORMAT)
+
+    def cells(first: int, column: int, count: int = len(pools)) -> str:
+        start, end = (cell_ref(number, column, True, True) for number in (first, first + count - 1))
+        return f"={book.quoted_sheet_name(sheet)}!{start}:{end}"
+
+    segments = ((first_pool_row, 1, PALETTE["accent"]), (row + 1, 2, PALETTE["reserve"]), (row + 1, 3, _COPIES_COLOUR))
+    series = [
+        {
+            "name": cells(first - 1, column, 1),
+            "categories": cells(first, 0),
+            "values": cells(first, column),
+            "fill": {"color": colour},
+        }
+        for first, column, colour in segments
+    ]
+    return _add_capacity_chart(sheet, book, row + len(pools) + 1, series, {})
+
+
+def _add_capacity_chart(
+    sheet: Worksheet, book: WorkbookWriter, row: int, series: list[dict[str, Any]], y_axis: dict[str, Any]
+) -> int:
+    chart = book.file.add_chart({"type": "bar", "subtype": "stacked"})
+    for segment in series:
+        chart.add_series({**segment, "gap": 60})
+    chart.set_title({"name": book.render(Text("Storage (TiB)")), "name_font": {"size": 10}})
+    chart.set_y_axis(y_axis)
+    chart.set_legend({"position": "bottom"})
+    chart.set_size({"width": 760, "height": 150})
+    alt_text = book.render(Text("Storage bar: usable, reserve, replicas"))
+    sheet.insert_chart(row, 0, chart, {**_CHART_OFFSETS, "description": alt_text})
+    return row + 9
 
 
 def _write_capacity_bar(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
@@ -112,19 +168,17 @@ def _write_capacity_bar(sheet: Worksheet, book: WorkbookWriter, row: int) -> int
             max(nominal - storage.usable_bytes, 0),
             PALETTE["reserve"],
         ),
-        (Text("replicas and parity"), "=MAX(Raw_bytes-Nominal_bytes,0)/2^40", max(raw - nominal, 0), "#B9C2CE"),
+        (Text("replicas and parity"), "=MAX(Raw_bytes-Nominal_bytes,0)/2^40", max(raw - nominal, 0), _COPIES_COLOUR),
     )
-    chart = book.file.add_chart({"type": "bar", "subtype": "stacked"})
-    name = book.quoted_sheet_name(sheet)
+    name, series = book.quoted_sheet_name(sheet), []
     for data_row, (text, formula, size, colour) in enumerate(parts, start=row):
         book.write_text(sheet, data_row, 0, render(text))
         book.write_formula(sheet, data_row, 2, formula, Fraction(size, TIB), num_format=_SIZE_FORMAT)
-        chart.add_series(
+        series.append(
             {
                 "name": f"={name}!{cell_ref(data_row, 0, True, True)}",
                 "values": f"={name}!{cell_ref(data_row, 2, True, True)}",
                 "fill": {"color": colour},
-                "gap": 60,
             }
         )
     spare_row = row + len(parts)
@@ -137,13 +191,7 @@ def _write_capacity_bar(sheet: Worksheet, book: WorkbookWriter, row: int) -> int
     book.write_formula(
         sheet, spare_row, 3, "=IF(Usable_bytes=0,0,1-Needed_bytes/Usable_bytes)", share, num_format=_PERCENT_FORMAT
     )
-    chart.set_title({"name": render(Text("Storage (TiB)")), "name_font": {"size": 10}})
-    chart.set_y_axis({"visible": False})
-    chart.set_legend({"position": "bottom"})
-    chart.set_size({"width": 760, "height": 150})
-    alt_text = render(Text("Storage bar: usable, reserve, replicas"))
-    sheet.insert_chart(spare_row + 1, 0, chart, {**_CHART_OFFSETS, "description": alt_text})
-    return spare_row + 10
+    return _add_capacity_chart(sheet, book, spare_row + 1, series, {"visible": False})
 
 
 def _write_compute(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:

@@ -35,7 +35,7 @@ def _write_capacity(book: WorkbookWriter, extension: Extension) -> None:
         if runways:
             row += 1
             book.write_text(sheet, row, 0, book.render(title), book.cell_format(bold=True, indent=1, align="left"))
-        for runway in runways:
+        for runway in (pool for total in runways for pool in total.stated_pools):
             row += 1
             _write_runway(sheet, book, row, runway)
     sheet.print_area(0, 0, row, len(RUNWAY_HEADINGS) - 1)

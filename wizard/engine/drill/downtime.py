@@ -21,7 +21,8 @@ from wizard.engine.drill.unavailability import (
 )
 from wizard.model.calculation import FormulaInputs
 from wizard.model.failures import Cause, Downtime, Minutes
-from wizard.model.names import ENDPOINT_LABELS, POOL_LABELS
+from wizard.model.names import ENDPOINT_LABELS
+from wizard.model.pools import stated_medium, with_pool_name
 from wizard.model.rulebook import RuleKind
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_MINUTE
@@ -158,7 +159,7 @@ class _DowntimeModel:
         for pool, drives in enumerate(model.design.drive_groups):
             name, title = storage.pools[pool].medium, Text("More drives than the pool tolerates")
             if len(storage.pools) > 1:
-                title = Text("{pool}: {limit}", pool=POOL_LABELS[name], limit=title)
+                title = with_pool_name(stated_medium(storage.pools[pool]), title)
             groups, share = drives.groups, excess_failures_formula(drives.tolerated, drives.width)
             minutes = model.design.recovery.rto_minutes if len(model.nodes) == 1 else None
             if model.uses_ceph:

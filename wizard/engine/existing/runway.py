@@ -24,6 +24,7 @@ from wizard.engine.existing.cluster import (
 from wizard.engine.existing.drives import PLACEHOLDER_DRIVES, existing_ceph_capacity
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.existing import Resource, ResourceRunway
+from wizard.model.pools import with_pool_name
 from wizard.model.project import Server
 from wizard.model.text import Text
 from wizard.model.units import MONTHS_PER_YEAR
@@ -112,7 +113,32 @@ def resource_runways(cluster: ExistingCluster, key: str, ledger: Ledger) -> Iter
                     None,
                 )
             )
-        yield from (_with_end_date(runway, key, cluster.context, ledger) for runway in runways)
+        for runway in runways:
+            dated = _with_end_date(runway, key, cluster.context, ledger)
+            yield _with_pools(dated, cluster, key, ledger) if runway.resource == "storage" else dated
+
+
+def _with_pools(total: ResourceRunway, cluster: ExistingCluster, key: str, ledger: Ledger) -> ResourceRunway:
+    """Add the runway of each pool if the VMs use both. Flash takes the data that the hard disks have no room for."""
+    sizes, context = cluster.pool_capacities, cluster.context
+    if sizes is None or not all(sizes) or context.demand.disk is None:
+        return total
+    today = cluster_after_months(cluster, 0).context.demand.disk
+    on_disk_today, on_disk = today.disk_bytes if today else 0, context.demand.disk.disk_bytes
+    flash_size, disk_size = sizes
+    overflows = not total.short_today and on_disk * flash_size > (total.needed - on_disk) * disk_size
+    if overflows:
+        on_disk_today, on_disk = min(on_disk_today, disk_size), min(on_disk, disk_size)
+    flash = replace(
+        total, medium="flash", today=total.today - on_disk_today, needed=total.needed - on_disk, available=flash_size
+    )
+    disk = replace(total, medium="disk", today=on_disk_today, needed=on_disk, available=disk_size)
+    if overflows:  # both pools are exhausted on the same day
+        return replace(total, pools=(flash, disk))
+    undated = (replace(pool, months=None, until=None) for pool in (flash, disk))
+    return replace(
+        total, pools=tuple(_with_end_date(pool, f"{key}.{pool.medium}", context, ledger) for pool in undated)
+    )
 
 
 def _resource_title(resource: Resource, failures: int) -> Text:
@@ -131,7 +157,8 @@ def _with_end_date(runway: ResourceRunway, key: str, context: Context, ledger: L
         "needed": (runway.needed, unit),
         "growth": (context.answers.growth, "share"),
     }
-    title = Text("Months until exhausted: {resource}", resource=_resource_title(runway.resource, runway.failures))
+    resource = with_pool_name(runway.medium, _resource_title(runway.resource, runway.failures))
+    title = Text("Months until exhausted: {resource}", resource=resource)
     months = ledger.record_figure(
         f"{key}.{runway.resource}_{runway.failures}_months", title, MONTHS_LEFT_FORMULA, "months", inputs
     )

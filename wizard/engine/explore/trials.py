@@ -16,6 +16,7 @@ from wizard.model.assessment import Design, JudgedTopology
 from wizard.model.calculation import with_provenance, without_provenance
 from wizard.model.catalogue import Catalogue
 from wizard.model.exploration import DesignSummary, Difference, ProjectChanges
+from wizard.model.pools import pool_changes, pool_sizes, stated_pools
 from wizard.model.project import Availability, Backup, Project, Topology
 from wizard.model.rulebook import Rulebook
 
@@ -88,6 +89,7 @@ class TrialRunner:
             summary.memory_bytes - baseline.memory_bytes,
             summary.usable_bytes - baseline.usable_bytes,
             with_provenance(summary.total_net - baseline.total_net, self.best.design.price.currency, key),
+            pool_changes(baseline.pools, summary.pools),
         )
 
     def budget_shortfall(self, total: Decimal) -> Decimal | None:
@@ -141,11 +143,12 @@ def summarise_design(
         usable_bytes=design.storage.usable_bytes,
         total_net=without_provenance(total(design)),  # without provenance: several designs share this calculation key
         spare=growth_headroom(design),
+        pools=pool_sizes(design.storage),
     )
 
 
 def growth_headroom(design: Design) -> Fraction:
-    """Return the share by which demand can grow before total cores, memory or storage run out.
+    """Return the share by which demand can grow before total cores, memory or a storage pool run out.
 
     For a fleet, this is the smallest headroom of any site.
     """
@@ -157,6 +160,6 @@ def growth_headroom(design: Design) -> Fraction:
         (compute.cores_after_failure, compute.cores_needed_after_failure),
         (compute.memory_available_bytes, compute.memory_needed_bytes),
         (compute.memory_after_failure_bytes, compute.memory_needed_after_failure_bytes),
-        (storage.usable_bytes, storage.needed_bytes),
+        *((pool.usable_bytes, pool.needed_bytes) for pool in stated_pools(storage)),
     )
     return min(Fraction(available, needed) for available, needed in pairs if needed) - 1

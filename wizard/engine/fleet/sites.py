@@ -48,6 +48,8 @@ from wizard.model.assessment import (
 )
 from wizard.model.calculation import with_site_prefix
 from wizard.model.catalogue import QuorumHost
+from wizard.model.names import POOL_LABELS
+from wizard.model.pools import PoolMedium, pool_sizes, with_pool_name
 from wizard.model.project import GuestGroup, Site, Topology
 from wizard.model.text import Text
 
@@ -360,23 +362,38 @@ def _sum_compute(designs: list[Design], ledger: Ledger) -> Compute:
 
 
 def _sum_storage(designs: list[Design], ledger: Ledger) -> Storage:
-    def record_total(name: str, title: Text) -> int:
-        values = [
-            with_site_prefix(getattr(design.storage, name), number) for number, design in enumerate(designs, start=1)
-        ]
-        return ledger.record_figure(f"storage.{name}", title, "sum(sites)", "bytes", {"sites": (values, "bytes")})
+    """Return the totals of all sites and, if hard disks are used beside other storage, the totals of each medium."""
+    sites = {number: design.storage for number, design in enumerate(designs, start=1)}
+    by_medium: dict[PoolMedium, dict[int, Storage]] = {}
+    for number, storage in sites.items():
+        for size, pool in zip(pool_sizes(storage), storage.pools or (storage,), strict=True):
+            by_medium.setdefault(size.medium, {})[number] = pool
+    total = _sum_site_storage(sites, "", ledger)
+    if "disk" not in by_medium or len(by_medium) == 1:
+        return total
+    media = sorted(by_medium, key=list(POOL_LABELS).index)
+    return replace(total, pools=tuple(_sum_site_storage(by_medium[medium], medium, ledger) for medium in media))
 
-    kinds = sorted({design.storage.kind for design in designs})
+
+def _sum_site_storage(sites: dict[int, Storage], medium: PoolMedium, ledger: Ledger) -> Storage:
+    def record_total(name: str, title: Text) -> int:
+        values = [with_site_prefix(getattr(storage, name), number) for number, storage in sites.items()]
+        key = f"storage.{medium}.{name}" if medium else f"storage.{name}"
+        inputs = {"sites": (values, "bytes")}
+        return ledger.record_figure(key, with_pool_name(medium, title), "sum(sites)", "bytes", inputs)
+
+    kinds = sorted({storage.kind for storage in sites.values()})
     return Storage(
         kind=kinds[0] if len(kinds) == 1 else "mixed",
-        copies=min(design.storage.copies for design in designs),
+        copies=min(storage.copies for storage in sites.values()),
         min_size=None,
-        layout=f"{len(designs)} ×",
+        layout=f"{len(sites)} ×",
         raw_bytes=record_total("raw_bytes", Text("Raw capacity of all nodes")),
         nominal_bytes=record_total("nominal_bytes", Text("Raw capacity divided by the replica count")),
         usable_bytes=record_total("usable_bytes", Text("Usable capacity for VM data")),
         needed_bytes=record_total("needed_bytes", Text("VM data to be stored")),
         limited_by=Text("each site has its own storage"),
+        medium=medium,
     )
 
 

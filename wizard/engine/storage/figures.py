@@ -24,7 +24,8 @@ from wizard.model.assessment import DriveSet, Finding, Storage, StorageSystem
 from wizard.model.calculation import Calculation, WholeFigure, rename_provenance
 from wizard.model.failures import DriveGroups
 from wizard.model.layout import CephHost, CephLayout, ReplicatedPool, ZfsLayout
-from wizard.model.names import POOL_LABELS, short_part_name
+from wizard.model.names import short_part_name
+from wizard.model.pools import stated_medium, with_pool_name
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
@@ -38,7 +39,9 @@ def build_storage_figures(
         return _existing_storage_figures(context, ledger, _record_needed_bytes(context, ledger)), ()
     if len(pools) == 1:
         record, findings = _pool_figures(pools[0], candidate, context, ledger)
-        return replace(record, medium="", pools=(record,), layout=_describe_layout((record,), candidate)), findings
+        return replace(
+            record, medium="", flash_instead=False, pools=(record,), layout=_describe_layout((record,), candidate)
+        ), findings
     records, all_findings = [], []
     for pool in pools:
         pool_ledger = Ledger(context.rules)
@@ -87,7 +90,7 @@ def _sum_pools(pools: list[Storage], layout: str, ledger: Ledger) -> Storage:
     fullest = max(pools, key=lambda pool: Fraction(pool.needed_bytes, pool.usable_bytes))
     return replace(
         fullest,
-        limited_by=Text("{pool}: {limit}", pool=POOL_LABELS[fullest.medium], limit=fullest.limited_by),
+        limited_by=with_pool_name(stated_medium(fullest), fullest.limited_by),
         raw_bytes=sums["raw_bytes"],
         nominal_bytes=sums["nominal_bytes"],
         usable_bytes=sums["usable_bytes"],
@@ -96,6 +99,7 @@ def _sum_pools(pools: list[Storage], layout: str, ledger: Ledger) -> Storage:
         layout=layout,
         iops=None,
         medium="",
+        flash_instead=False,
         pools=tuple(pools),
     )
 
@@ -127,7 +131,7 @@ def _pool_figures(
     if pool.medium == "disk":  # this data tolerates the IOPS cost of parity
         findings = tuple(finding for finding in findings if finding.rule != "zfs.mirror_ways")
     findings += tuple(check_hard_disk_pool(pool, shape.storage, iops, context, ledger))
-    return replace(record, iops=iops, medium=pool.medium), findings
+    return replace(record, iops=iops, medium=pool.medium, flash_instead=pool.flash_instead), findings
 
 
 def _record_iops(

@@ -11,7 +11,8 @@ from wizard.engine.demand.context import Context
 from wizard.engine.topologies.requirements import best_existing_storage, unused_storage_reason
 from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.model.assessment import Finding, Level
-from wizard.model.names import POOL_LABELS, abbreviate_names, short_part_name
+from wizard.model.names import abbreviate_names, short_part_name
+from wizard.model.pools import with_pool_name
 from wizard.model.project import ExternalStorage
 from wizard.model.text import Text
 from wizard.model.units import MILLISECONDS_PER_SECOND, floor_exact, percent_to_share
@@ -44,7 +45,7 @@ def check_osd_count(candidate: Candidate, extras: AuxiliaryMachines, context: Co
                 advised=advised,
             )
             if len(candidate.storage.pools) > 1:
-                text = Text("{pool}: {text}", pool=POOL_LABELS[pool.medium], text=text)
+                text = with_pool_name("bulk" if pool.flash_instead else pool.medium, text)
             yield context.finding(Level.ADVICE, "ceph.osds_advised_three_nodes", text)
 
 

@@ -24,8 +24,9 @@ from wizard.model.assessment import Assessment, Design
 from wizard.model.commercial import OfferTerms, SentPosition
 from wizard.model.existing import Extension
 from wizard.model.faults import InputFault
-from wizard.model.names import SOLUTION_LABELS, join_texts
+from wizard.model.names import POOL_LABELS, SOLUTION_LABELS, join_texts
 from wizard.model.offer import EXTENSION_SOLUTION, Offer, OfferChange, OfferView, default_solution
+from wizard.model.pools import pool_changes, pool_sizes
 from wizard.model.project import Project, Revision, Topology
 from wizard.model.text import Language, Text
 
@@ -179,7 +180,13 @@ def _describe_hardware_change(before: Design | Extension | None, solution: str |
         "memory": Text("memory {change}", change=deltas["memory"]),
         "usable": Text("usable storage {change}", change=deltas["usable"]),
     }
-    parts = [text for name, text in texts.items() if old[name] != new[name]]
+    pools = pool_changes(pool_sizes(before.storage), pool_sizes(offer.design.storage))
+    parts = [text for name, text in texts.items() if old[name] != new[name] and not (pools and name == "usable")]
+    parts += (
+        Text("usable storage ({pool}) {size:+size}", pool=POOL_LABELS[pool.medium], size=pool.usable_bytes)
+        for pool in pools
+        if pool.usable_bytes
+    )
     return join_texts(parts) if parts else None
 
 

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from decimal import ROUND_HALF_UP, Decimal
 
-from wizard.model.assessment import Assessment, Design, Verdict
+from wizard.model.assessment import Assessment, Design, Storage, Verdict
 from wizard.model.money import ZERO, to_cents
 from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS
+from wizard.model.pools import PoolSize, pool_changes, pool_sizes, stated_pools
 from wizard.model.text import Text
 
 
@@ -86,12 +87,12 @@ def _design_differences(old: Design, new: Design) -> dict[str, Text]:
     pairs: dict[str, tuple[tuple[int, int], tuple[int, int], Callable[[int], Text]]] = {
         "cores": (_core_demand_and_capacity(old), _core_demand_and_capacity(new), signed_number),
         "memory": (_memory_demand_and_capacity(old), _memory_demand_and_capacity(new), signed_size),
-        "storage": (_storage_demand_and_capacity(old), _storage_demand_and_capacity(new), signed_size),
     }
     for key, ((needed, available), (needed_now, available_now), formatter) in pairs.items():
         text = _capacity_change(needed_now - needed, available_now - available, formatter)
         if text is not None:
             differences[key] = text
+    differences |= _storage_differences(old.storage, new.storage)
     if old.ports_per_node != new.ports_per_node:
         differences["ports"] = signed_number(new.ports_per_node - old.ports_per_node)
     rto, rto_now = old.recovery.rto_minutes, new.recovery.rto_minutes
@@ -125,5 +126,17 @@ def _memory_demand_and_capacity(design: Design) -> tuple[int, int]:
     return compute.memory_needed_bytes, compute.memory_available_bytes
 
 
-def _storage_demand_and_capacity(design: Design) -> tuple[int, int]:
-    return design.storage.needed_bytes, design.storage.usable_bytes
+def _storage_differences(old: Storage, new: Storage) -> dict[str, Text]:
+    """Return the change in each storage figure that the panel shows for the new design."""
+    total = PoolSize("", new.usable_bytes - old.usable_bytes, new.needed_bytes - old.needed_bytes)
+    shown = {size.medium: pool.medium for size, pool in zip(pool_sizes(new), stated_pools(new), strict=True)} | {"": ""}
+    return {
+        storage_figure_key(shown[change.medium]): text
+        for change in pool_changes(pool_sizes(old), pool_sizes(new)) or (total,)
+        if change.medium in shown and (text := _capacity_change(change.needed_bytes, change.usable_bytes, signed_size))
+    }
+
+
+def storage_figure_key(medium: str) -> str:
+    """Return the key of the panel figure for a pool; the only pool of a design has no medium."""
+    return f"storage-{medium}" if medium else "storage"

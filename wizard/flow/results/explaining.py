@@ -5,10 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
+from wizard.flow.results.changes import storage_figure_key
 from wizard.flow.results.verdict import shortest_runway
 from wizard.model.assessment import Assessment, Design, JudgedTopology, Storage
 from wizard.model.calculation import Calculation, TracedNumber
 from wizard.model.existing import ExistingAssessment, Extension, ResourceRunway
+from wizard.model.names import POOL_LABELS
+from wizard.model.pools import stated_pools
 from wizard.model.text import Text
 
 
@@ -33,6 +36,11 @@ def explain_figure(assessment: Assessment, judged: JudgedTopology, figure: str) 
     design = judged.design
     if design is None:
         return FigureExplanation(None, ())
+    for pool in stated_pools(design.storage):
+        if figure == storage_figure_key(pool.medium):
+            sizes = pool.needed_bytes, pool.usable_bytes, pool.nominal_bytes
+            steps = _explanation_steps(assessment, design.calculations, sizes)
+            return FigureExplanation(describe_capacity_limit(pool), steps)
     return FigureExplanation(
         _summary_sentence(judged, figure),
         _explanation_steps(assessment, design.calculations, _values_for_figure(design, figure)),
@@ -49,7 +57,8 @@ def explain_runway(
 
 def explain_extension(assessment: Assessment, extension: Extension, figure: str) -> FigureExplanation:
     """Return the derivation of a panel figure for an extension of the existing servers."""
-    if (scarcest := shortest_runway(runway for runway in extension.lasting if runway.resource == figure)) is not None:
+    resource = "storage" if figure in map(storage_figure_key, POOL_LABELS) else figure
+    if (scarcest := shortest_runway(runway for runway in extension.lasting if runway.resource == resource)) is not None:
         return explain_runway(assessment, extension, scarcest)
     return FigureExplanation(
         None,
@@ -94,7 +103,7 @@ def explanation_step(calculation: Calculation, assessment: Assessment) -> Explan
 
 def _values_for_figure(design: Design, figure: str) -> tuple[object, ...]:
     """Return the values behind a named panel figure, and related ones."""
-    compute, storage, quorum = design.compute, design.storage, design.quorum
+    compute, quorum = design.compute, design.quorum
     recovery, power = design.recovery, design.power
     after_failure = compute.failures_tolerated > 0
     match figure:
@@ -108,8 +117,6 @@ def _values_for_figure(design: Design, figure: str) -> tuple[object, ...]:
             return compute.memory_needed_after_failure_bytes, compute.memory_after_failure_bytes
         case "memory":
             return compute.memory_needed_bytes, compute.memory_available_bytes
-        case "storage":
-            return storage.needed_bytes, storage.usable_bytes, storage.nominal_bytes
         case "ports":
             return (design.ports_per_node,)
         case "recovery":
@@ -136,6 +143,4 @@ def _summary_sentence(judged: JudgedTopology, figure: str) -> Text | None:
         return Text("The lowest-cost design that fits all VMs; candidates checked: {n}.", n=judged.candidates)
     if figure == "cores":
         return design.compute.placement_after_failure
-    if figure == "storage":
-        return describe_capacity_limit(design.storage)
     return design.recovery.text if figure == "recovery" else None

@@ -10,6 +10,7 @@ from wizard.engine.explore.trials import summarise_design
 from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
 from wizard.model.exploration import DesignSummary, Relaxation, Sensitivity, Variant
+from wizard.model.pools import describe_pools
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
 
@@ -52,11 +53,11 @@ def _variant_lines(variant: Variant, currency: str, language: Language) -> Itera
         difference = variant.difference
         yield "  " + Text(
             "compared with the recommendation: {nodes:node|nodes}, {cores:core|cores}, {memory:size} memory, "
-            "{usable:size} usable, {price}",
+            "{usable} usable, {price}",
             nodes=difference.nodes,
             cores=difference.cores,
             memory=difference.memory_bytes,
-            usable=difference.usable_bytes,
+            usable=describe_pools(difference.stated_pools, Text("{size:size}")),
             price=_format_price_change(difference.total_net, currency),
         ).render(language)
     yield from ("  " + Text("trade-off: {text}", text=text).render(language) for text in variant.given_up)

@@ -12,6 +12,7 @@ from wizard.flow.project.answers import with_answer
 from wizard.model.assessment import Assessment, BillLine, Design, DesignPrice, Finding, Level
 from wizard.model.existing import Extension, Resource, ResourceRunway
 from wizard.model.loads import growth_parameters
+from wizard.model.names import POOL_LABELS
 from wizard.model.project import ExtensionKind, Project
 from wizard.model.text import Text
 
@@ -55,6 +56,11 @@ def verdict_summary(assessment: Assessment) -> Text | None:
 def failure_case_label(failures: int) -> Text:
     """Return the label for the case in which ``failures`` servers are down."""
     return Text("{n:server|servers} down", n=failures) if failures else Text("No failure")
+
+
+def runway_label(runway: ResourceRunway) -> Text:
+    """Return the name of a runway's resource or storage pool."""
+    return POOL_LABELS.get(runway.medium, RESOURCE_LABELS[runway.resource])
 
 
 def describe_runway_end(runway: ResourceRunway) -> Text:

@@ -16,7 +16,7 @@ from wizard.engine.stages import EXPANSION_RULES, SECOND_YEARS, expansion_topolo
 from wizard.model.assessment import Assessment, BillLine, Design, JudgedTopology
 from wizard.model.calculation import Calculation
 from wizard.model.loads import Resource, growth_parameters, resource_loads
-from wizard.model.names import TOPOLOGY_LABELS, join_texts
+from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS, join_texts
 from wizard.model.offer import Offer
 from wizard.model.project import Project, Topology
 from wizard.model.rulebook import parse_rule_value
@@ -110,6 +110,8 @@ def _resource_runways(design: Design) -> Iterator[Runway]:
         "memory": Text("Memory after a failure") if usage["memory"].after_failure else Text("Memory for VMs"),
         "storage": Text("Usable storage"),
     }
+    if medium := usage["storage"].medium:
+        texts["storage"] = Text("Usable storage ({pool})", pool=POOL_LABELS[medium])
     for key, text in texts.items():
         if usage[key].needed and usage[key].there:
             yield Runway(key, text, usage[key].needed, usage[key].there, None)

@@ -14,6 +14,7 @@ from wizard.flow.results.changes import signed_nodes, signed_number, signed_size
 from wizard.model.assessment import Assessment, Verdict
 from wizard.model.exploration import DesignSummary, Difference, Exploration, Relaxation, Variant
 from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.pools import with_pool_name
 from wizard.model.text import Text
 from wizard.ui.state.explorer import TYPICAL_TRIAL_COUNT, WhatIfExplorer
 from wizard.ui.text import i18n
@@ -96,10 +97,7 @@ class VariantCard(Card):
                 tr("{size:size} memory", size=figures.memory_bytes),
                 difference and difference.memory_bytes and localise(signed_size(difference.memory_bytes)),
             ),
-            (
-                tr("{size:size} usable", size=figures.usable_bytes),
-                difference and difference.usable_bytes and localise(signed_size(difference.usable_bytes)),
-            ),
+            *_storage_parts(figures, difference),
         ]
         lines = [f"{text} ({change})" if change else text for text, change in parts]
         if difference is not None and difference.nodes:
@@ -111,6 +109,20 @@ class VariantCard(Card):
 
     def _update_accessible_name(self, *parts: str) -> None:
         self.setAccessibleName(f"{self._heading}: {'. '.join(part.removesuffix('.') for part in parts if part)}")
+
+
+def _storage_parts(figures: DesignSummary, difference: Difference | None) -> list[tuple[str, str]]:
+    """Return the usable capacity of each pool and its change; a pool that the variant lacks has a size of zero."""
+    changes = {pool.medium: pool.usable_bytes for pool in difference.stated_pools} if difference else {}
+    pools = figures.pools if difference and difference.pools else figures.stated_pools
+    sizes = dict.fromkeys(changes, 0) | {pool.medium: pool.usable_bytes for pool in pools}
+    return [
+        (
+            localise(with_pool_name(medium, Text("{size:size} usable", size=size))),
+            localise(signed_size(changes[medium])) if changes.get(medium) else "",
+        )
+        for medium, size in sizes.items()
+    ]
 
 
 class VariantsPanel(QWidget):

@@ -16,7 +16,7 @@ from wizard.documents.drawings.scene import Scene, TextMeasurer
 from wizard.documents.drawings.sketch import sketch_scene
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
-from wizard.flow.results.changes import count_compute_nodes, figure_changes
+from wizard.flow.results.changes import count_compute_nodes, figure_changes, storage_figure_key
 from wizard.flow.results.explaining import explain_extension, explain_figure
 from wizard.flow.results.outcome import offered_solution, offered_solution_name
 from wizard.flow.results.verdict import (
@@ -29,7 +29,8 @@ from wizard.flow.results.verdict import (
 from wizard.model.assessment import Assessment, Compute, Design, Finding, Level
 from wizard.model.existing import Extension
 from wizard.model.loads import used_share
-from wizard.model.names import LEVEL_LABELS
+from wizard.model.names import LEVEL_LABELS, POOL_LABELS
+from wizard.model.pools import stated_pools
 from wizard.model.text import Text
 from wizard.ui.shell.change_summary import ChangeMonitor
 from wizard.ui.state.session import Session
@@ -67,6 +68,8 @@ _FIGURE_LABELS: Final = {
     "recovery": Text("Recovery"),
     "power": Text("Typical power"),
 }
+_POOL_FIGURE_LABELS: Final = {storage_figure_key(medium): label for medium, label in POOL_LABELS.items()}
+"""With several pools, these figures take the place of the storage figure."""
 
 
 class SizingPanel(ScrollArea):
@@ -142,8 +145,11 @@ class SizingPanel(ScrollArea):
     def _build_figures(self, rows: QVBoxLayout) -> None:
         rows.setContentsMargins(0, 0, 0, 0)
         rows.setSpacing(0)
-        self.figures = {key: FigureButton(key, localise(name)) for key, name in _FIGURE_LABELS.items()}
-        self._separators = {key: create_separator() for key in _FIGURE_LABELS}
+        labels: dict[str, Text] = {}
+        for key, name in _FIGURE_LABELS.items():
+            labels |= {key: name, **(_POOL_FIGURE_LABELS if key == "storage" else {})}
+        self.figures = {key: FigureButton(key, localise(name)) for key, name in labels.items()}
+        self._separators = {key: create_separator() for key in labels}
         self.figures["price"] = self.price_figure = FigureButton("price", "", "price")
         for figure in self.figures.values():
             figure.clicked.connect(self._on_figure_clicked)
@@ -214,16 +220,19 @@ class SizingPanel(ScrollArea):
     def _show_extension(self, assessment: Assessment, extension: Extension) -> None:
         formatter = Formatter(i18n.current_language(), assessment.currency)
         kept, added = (sum(server.count for server in servers) for servers in (extension.kept, extension.added))
-        self._show_only_figures({"nodes", *(runway.resource for runway in extension.lasting)} if kept else ())
+        shown = {"nodes"}
         self.figures["nodes"].show_figure(str(kept + added), tr("{n:retained|retained}", n=kept))
         for key, name in RESOURCE_LABELS.items():
             if (
                 scarcest := shortest_runway(runway for runway in extension.lasting if runway.resource == key)
             ) is not None:
                 self.figures[key].name.setText(localise(_FIGURE_LABELS[key] if scarcest.failures else name))
-                self._show_utilisation(
-                    key, scarcest.needed, scarcest.available, formatter.number if key == "cores" else formatter.size
-                )
+                format_value = formatter.number if key == "cores" else formatter.size
+                for part in scarcest.stated_pools:
+                    figure = storage_figure_key(part.medium) if part.medium else key
+                    self._show_utilisation(figure, part.needed, part.available, format_value)
+                    shown.add(figure)
+        self._show_only_figures(shown if kept else ())
         self._show_findings(verdict_findings(assessment))
 
     def _show_time(self) -> None:
@@ -253,7 +262,8 @@ class SizingPanel(ScrollArea):
         def sketch(measure: TextMeasurer, width: float) -> Scene:
             return sketch_scene(design, formatter, measure, width)
 
-        self._show_only_figures(_FIGURE_LABELS)
+        pools = {storage_figure_key(pool.medium): pool for pool in stated_pools(design.storage)}
+        self._show_only_figures({*_FIGURE_LABELS.keys() - {"storage"}, *pools})
         self._show_findings(design.findings)
         # Most edits change figures but no machine or cable, so the picture is cached on those.
         self.picture.show_scene(sketch, (formatter, design.nodes, design.links, design.bill, design.per_site))
@@ -264,13 +274,14 @@ class SizingPanel(ScrollArea):
         self.figures["nodes"].show_figure(str(count), remark)
         self.figures["nodes"].setToolTip(escape_tooltip(", ".join(dict.fromkeys(node.platform_text for node in nodes))))
         self._show_compute(design.compute, formatter)
-        storage, power = design.storage, design.power
-        self._show_utilisation("storage", storage.needed_bytes, storage.usable_bytes, formatter.size)
+        for key, pool in pools.items():
+            self._show_utilisation(key, pool.needed_bytes, pool.usable_bytes, formatter.size)
         self.figures["ports"].show_figure(formatter.number(design.ports_per_node), _describe_ports(design))
         rpo = design.recovery.rpo_minutes
         data_loss = tr("no data loss") if rpo == 0 else tr("data loss: {rpo}", rpo=formatter.minutes(rpo))
         self.figures["recovery"].show_figure(formatter.minutes(design.recovery.rto_minutes), data_loss)
         self.figures["recovery"].setToolTip(escape_tooltip(localise(design.recovery.text)))
+        power = design.power
         heat = tr("{heat:number} BTU/h, {units} U", heat=power.heat_btu_per_hour, units=power.rack_units)
         self.figures["power"].show_figure(f"{formatter.number(power.typical_watts)} W", heat)
 

@@ -11,7 +11,13 @@ from PySide6.QtWidgets import QGridLayout, QPushButton
 from wizard.documents.drawings.runway_chart import RunwayChartData, runway_scene
 from wizard.documents.formatting import Formatter
 from wizard.flow.results.explaining import explain_runway
-from wizard.flow.results.verdict import RESOURCE_LABELS, describe_runway_end, failure_case_label, shortest_runway
+from wizard.flow.results.verdict import (
+    RESOURCE_LABELS,
+    describe_runway_end,
+    failure_case_label,
+    runway_label,
+    shortest_runway,
+)
 from wizard.model.assessment import Assessment
 from wizard.model.existing import ExistingAssessment, ResourceRunway
 from wizard.model.loads import growth_parameters
@@ -113,11 +119,14 @@ class RunwayChart(Card):
         shortest, extension = shortest_runway(existing.lasting), assessment.extension or existing.extension
         if shortest is None:
             return
+        shortest = shortest_runway(shortest.pools) or shortest
         extended_runways = () if extension is None else extension.lasting
         extended = shortest_runway(
             runway
-            for runway in extended_runways
-            if (runway.resource, runway.failures) == (shortest.resource, shortest.failures)
+            for total in extended_runways
+            for runway in (total, *total.pools)
+            if (runway.resource, runway.medium, runway.failures)
+            == (shortest.resource, shortest.medium, shortest.failures)
         )
         chart = RunwayChartData(shortest, extended, *growth_parameters(assessment), assessment.priced_on)
         self._title.setText(_runway_title(shortest))
@@ -129,4 +138,4 @@ class RunwayChart(Card):
 
 
 def _runway_title(runway: ResourceRunway) -> str:
-    return f"{localise(RESOURCE_LABELS[runway.resource])} · {localise(failure_case_label(runway.failures))}"
+    return f"{localise(runway_label(runway))} · {localise(failure_case_label(runway.failures))}"
