@@ -112,6 +112,7 @@ def _load_sizer() -> Sizer:
 
 
 def _make_offer(
+    sizer: Callable[[], Sizer],
     load_vendor_details: Callable[[str], Particulars],
     load_notes: Callable[[str], tuple[str, ...]],
     project: Project,
@@ -119,11 +120,14 @@ def _make_offer(
     *,
     on: date,
     view: OfferView,
+    renew: bool = False,
 ) -> Offer:
     from wizard.flow.offers import make_offer
 
     defaults, notes = load_vendor_details(project.customer.language), load_notes(project.customer.language)
-    return make_offer(project, assessment, on=on, view=view, usual=defaults, words=notes)
+    return make_offer(
+        project, assessment, on=on, view=view, usual=defaults, words=notes, size=sizer().size, renew=renew
+    )
 
 
 def _complete_offer(sizer: Callable[[], Sizer], offer: Offer, record: Project) -> Offer:
@@ -226,7 +230,7 @@ def build_services(store: _SettingsStore | None = None) -> Services:
         currency=lambda: sizer().catalogue.currency,
         explore=lambda *args: sizer().explore(*args),
         vendor_details=vendor_details,
-        make_offer=partial(_make_offer, vendor_details, notes),
+        make_offer=partial(_make_offer, sizer, vendor_details, notes),
         complete_offer=partial(_complete_offer, sizer),
         changes_since_revision=partial(_changes_since_revision, sizer),
         warm_up=partial(worker_process.warm_up, "wizard.flow.quoting"),

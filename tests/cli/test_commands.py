@@ -360,9 +360,8 @@ def test_sent_revision_is_frozen_and_the_next_lists_the_changes(tmp_path):
     saved = json.loads(project.read_text(encoding="utf-8"))
     (revision,) = saved["revisions"]
     assert (revision["label"], revision["date"]) == ("A", "2026-11-22")
-    assert run_command("quote", project, "--out", tmp_path, "--formats", "json", "--send").returncode == 2, (
-        "nothing has changed"
-    )
+    refused = run_command("quote", project, "--out", tmp_path, "--formats", "json", "--send", "--on", "2026-11-23")
+    assert (refused.returncode, "nothing has changed" in refused.stderr) == (2, True)
     saved["workload"]["groups"][0]["count"] = 400
     project.write_text(json.dumps(saved), encoding="utf-8")
     result = run_command("quote", project, "--out", tmp_path, "--formats", "json,pdf", "--on", "2026-11-22")

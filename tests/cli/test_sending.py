@@ -127,3 +127,14 @@ def test_project_opened_from_a_sent_pdf_includes_its_revision(project: Path, tmp
     assert is_unchanged_since_sent(opened)
     assert opened.offer.number == read_project(project).offer.number
     assert opened.revisions[0].files == (), "they are kept where it was sent"
+
+
+@pytest.mark.slow
+def test_expired_revision_keeps_its_dates_until_it_is_renewed(project: Path, tmp_path: Path) -> None:
+    assert run_quote(project, tmp_path / "sent", "--send") == 0
+    assert run_quote(project, tmp_path / "later", "--on", "2029-03-01") == 0
+    assert list(folder_contents(tmp_path / "later").values()) == list(folder_contents(tmp_path / "sent").values())
+    assert run_quote(project, tmp_path / "renewed", "--on", "2029-03-01", "--send") == 0
+    revisions = [(revision.label, str(revision.date)) for revision in read_project(project).revisions]
+    assert revisions == [("A", "2026-11-22"), ("B", "2029-03-01")]
+    assert run_quote(project, tmp_path / "refused", "--on", "2029-03-02", "--send") == 2

@@ -82,7 +82,7 @@ def explore(project: Project, assessment: Assessment, tell: Callable[[], None] =
     return assessment
 
 
-def make_offer(project: Project, assessment: Assessment, *, on: date, view: str) -> Offer:
+def make_offer(project: Project, assessment: Assessment, *, on: date, view: str, renew: bool = False) -> Offer:
     offer = replace(sample.offer(), project=project, assessment=assessment, view=view)
     return replace(offer, costs=calculate_yearly_costs(offer, project.offer.costs, running_defaults()))
 

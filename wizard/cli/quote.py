@@ -34,7 +34,9 @@ def _add_quote_parser(commands: Any, add_common: AddCommonArguments) -> None:
     _add_output_arguments(quote)
     revision_group = quote.add_mutually_exclusive_group()
     revision_group.add_argument(
-        "--send", action="store_true", help="freeze the offer as a sent revision in the project file"
+        "--send",
+        action="store_true",
+        help="freeze the offer as a sent revision in the project file, or renew an expired one",
     )
     revision_group.add_argument(
         "--revision",
@@ -158,6 +160,7 @@ def _run_quote(options: argparse.Namespace) -> int:
         topology=options.topology,
         defaults=EMPTY_PARTICULARS if brand is None else brand.particulars(locale.code),
         brand_texts=() if brand is None else brand.words(locale.code),
+        renew=options.send,
     )
     if options.send:
         frozen = _freeze_for_sending(project, offer, options, locale)

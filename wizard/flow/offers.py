@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import tomllib
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -35,7 +35,13 @@ from wizard.flow.offer.remarks import (
     redact_cost_blockers,
 )
 from wizard.flow.offer.remedy_options import check_remedy_options
-from wizard.flow.offer.revision_labels import is_last_sent_offer, offer_revision_letter
+from wizard.flow.offer.revision_labels import (
+    is_last_sent_offer,
+    is_renewable,
+    is_unchanged_since_sent,
+    offer_revision_letter,
+    revision_letter,
+)
 from wizard.flow.offer.sums import (
     NetSums,
     build_bill_groups,
@@ -76,6 +82,8 @@ def make_offer(
     topology: Topology | None = None,
     usual: Particulars = EMPTY_PARTICULARS,
     words: tuple[str, ...] = (),
+    size: Callable[[Project, date], Assessment] | None = None,
+    renew: bool = False,
 ) -> Offer:
     """Build an offer for the chosen extension, else the recommended topology, or for another sized topology.
 
@@ -84,7 +92,7 @@ def make_offer(
     project, assessment
         The requirements and their assessment.
     on
-        Date of the offer.
+        Date of a new offer. The unchanged last sent revision keeps its own date and validity.
     view
         ``customer`` or ``internal``. The customer view contains no purchase prices, margins or price sources.
     topology
@@ -93,21 +101,36 @@ def make_offer(
         The branding's vendor details and conditions, used where the project specifies none.
     words
         The branding texts printed in this offer's documents.
+    size
+        Assesses a project as of a date, so that a sent revision shows prices and findings as of its own date.
+    renew
+        If the last revision has expired without an outcome, build the next one even though nothing has changed.
 
     Raises
     ------
     InputFault
         If there is nothing to offer, or a tender bid is requested for an extension.
     """
+    renew = renew and is_renewable(project, on)
+
+    def build() -> Offer:
+        if is_unchanged_since_sent(project) and not renew:
+            sent_on = project.revisions[-1].date
+            as_sent = assessment
+            if size is not None and assessment.priced_on != sent_on:
+                as_sent = replace(size(project, sent_on), exploration=assessment.exploration)
+            offer = _build_offer(project, as_sent, sent_on, view, topology, usual, words, may_be_sent=True)
+            if is_last_sent_offer(project, offer):
+                return offer
+        return _build_offer(project, assessment, on, view, topology, usual, words, may_be_sent=False)
+
     # Cached, because every tab and view requests the offer again.
-    return _OFFER_CACHE.get_or_compute(
-        (project, assessment, on, view, topology, usual, words),
-        lambda: _build_offer(project, assessment, on, view, topology, usual, words),
-    )
+    key = (project, assessment, on, view, topology, usual, words, size is None, renew)
+    return _OFFER_CACHE.get_or_compute(key, build)
 
 
 _OFFER_CACHE = EqualityCache[
-    tuple[Project, Assessment, date, OfferView, Topology | None, Particulars, tuple[str, ...]], Offer
+    tuple[Project, Assessment, date, OfferView, Topology | None, Particulars, tuple[str, ...], bool, bool], Offer
 ](maxsize=16)
 
 
@@ -119,6 +142,8 @@ def _build_offer(
     topology: Topology | None,
     defaults: Particulars,
     brand_texts: tuple[str, ...],
+    *,
+    may_be_sent: bool,
 ) -> Offer:
     assessment = at_offer_prices(assessment, project.offer)
     skeleton = _offer_skeleton(project, assessment, topology, on)
@@ -126,13 +151,15 @@ def _build_offer(
     pricing = PricingContext(project.offer, vat, on)
     lines = price_lines(project, skeleton.sized.bill, pricing)
     offer = _with_totals(skeleton, lines, country, pricing)
-    offer = replace(offer, revision=offer_revision_letter(project, offer))
-    sent = project.revisions[-1].particulars if is_last_sent_offer(project, offer) else None
-    offer = made_by(offer, sent or defaults)
+    if may_be_sent:
+        offer = replace(offer, revision=offer_revision_letter(project, offer))
+    sent = project.revisions[-1] if is_last_sent_offer(project, offer) else None
+    offer = made_by(offer, (sent.particulars if sent else None) or defaults)
     offer = replace(offer, number=offer.number or automatic_offer_number(offer))
     terms = project.offer.model_copy(update=dict(offer.particulars))
     offer = replace(offer, costs=calculate_yearly_costs(offer, terms.costs, running_defaults()))
     valid = offer_validity(terms, lines, _requested_valid_until(terms, on))
+    valid_until = valid.until if sent is None else sent.valid_until
     costs = calculate_costing(lines, offer.total_net, offer.years, terms)
     internal_remarks = (
         *check_costs(terms, lines, costs, valid),
@@ -152,8 +179,8 @@ def _build_offer(
     )
     offer = replace(
         offer,
-        valid_until=valid.until,
-        validity_limited_by=_limiting_part(valid),
+        valid_until=valid_until,
+        validity_limited_by=_limiting_part(valid) if valid_until == valid.until else None,
         remarks=(*public_remarks, *internal_remarks),
         sendable=all(remark.level != "blocker" for remark in (*public_remarks, *internal_remarks)),
         at_cost=at_cost,
@@ -246,7 +273,7 @@ def _offer_skeleton(project: Project, assessment: Assessment, topology: Topology
         currency=assessment.currency,
         exchange=terms.currency,
         mode=terms.mode,
-        revision="",
+        revision=revision_letter(len(project.revisions)),
         self_assessment=terms.self_assessment,
         reverse_charge=terms.reverse_charge,
         accepted=accepted_warnings(terms, sized.findings),

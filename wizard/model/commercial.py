@@ -409,6 +409,10 @@ class SentOffer(_FrozenModel):
     outcome: OfferOutcome | None = None
     """The customer's decision. This is the only field that changes after sending."""
 
+    def has_expired(self, on: datetime.date) -> bool:
+        """Return whether the validity ended before a date without a decision by the customer."""
+        return self.outcome is None and on > self.valid_until
+
 
 PricedFor = RemedyPriceBasis  # the name in 0.1.0
 

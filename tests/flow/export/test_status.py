@@ -29,7 +29,7 @@ def test_offer_state_follows_sending_outcome_and_expiry() -> None:
     sent = freeze_revision(DRAFT, size_and_build_offer(DRAFT), ENGLISH)
     won = Project.model_validate_json(project_text(with_revision_outcome(sent, "A", "accepted")))
     projects = (DRAFT, sent, won, with_revision_outcome(won, "A", None), with_answer(won, "title", "More"))
-    assert [offer_state(size_and_build_offer(project)) for project in projects] == [
+    assert [offer_state(size_and_build_offer(project), DAY) for project in projects] == [
         "draft",
         "sent",
         "accepted",

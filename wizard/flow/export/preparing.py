@@ -27,17 +27,30 @@ def build_full_offer(
     topology: Topology | None = None,
     defaults: Particulars = EMPTY_PARTICULARS,
     brand_texts: tuple[str, ...] = (),
+    renew: bool = False,
 ) -> Offer:
     """Build an offer including its changes since the last revision and its next expansion.
 
-    Runs several more assessments than a basic offer needs.
+    Runs several more assessments than a basic offer needs. ``on`` and ``renew`` are as for :func:`make_offer`.
 
     Raises
     ------
     InputFault
         If there is no design to offer.
     """
-    offer = make_offer(project, assessment, on=on, view=view, topology=topology, usual=defaults, words=brand_texts)
+    offer = make_offer(
+        project,
+        assessment,
+        on=on,
+        view=view,
+        topology=topology,
+        usual=defaults,
+        words=brand_texts,
+        size=size,
+        renew=renew,
+    )
+    if offer.date != on:
+        assessment = size(project, offer.date)
     return _add_changes_and_expansion(offer, project, assessment, size, topology)
 
 

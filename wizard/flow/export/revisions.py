@@ -16,7 +16,7 @@ from pydantic import BaseModel
 
 from wizard.flow.offer.customer_view import VENDOR_FIELDS
 from wizard.flow.offer.remarks import group_remarks_by_reason
-from wizard.flow.offer.revision_labels import is_last_sent_offer, without_revisions
+from wizard.flow.offer.revision_labels import is_last_sent_offer, is_renewable, without_revisions
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answer_names import ANSWER_NAMES
 from wizard.flow.project.answers import validated_copy
@@ -24,6 +24,7 @@ from wizard.model.assessment import Assessment, Design
 from wizard.model.commercial import OfferTerms, SentPosition
 from wizard.model.existing import Extension
 from wizard.model.faults import InputFault
+from wizard.model.money import ZERO
 from wizard.model.names import POOL_LABELS, SOLUTION_LABELS, join_texts
 from wizard.model.offer import EXTENSION_SOLUTION, Offer, OfferChange, OfferView, default_solution
 from wizard.model.pools import pool_changes, pool_sizes
@@ -125,6 +126,8 @@ def changes_since_last_revision(
         changes.append(tracker.advance(current, pinned, cause))
     last_cause = Text("other changes") if topology is None else Text("offered topology")
     changes.append(tracker.advance(project, topology, last_cause))
+    if not any(changes) and is_renewable(project, on):
+        return (OfferChange(Text("renewal"), Text("only the validity was renewed"), ZERO),)
     return tuple(change for change in changes if change is not None)
 
 

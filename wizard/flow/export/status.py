@@ -39,13 +39,13 @@ _MAX_TITLE_LENGTH: Final = 10_000
 
 def revision_state(revision: Revision, on: date) -> OfferState:
     """Return the state of a sent revision on a date; the customer's decision takes precedence over expiry."""
-    return revision.outcome or ("expired" if on > revision.valid_until else "sent")
+    return revision.outcome or ("expired" if revision.has_expired(on) else "sent")
 
 
-def offer_state(offer: Offer) -> OfferState:
-    """Return the state of an offer on its own date."""
+def offer_state(offer: Offer, on: date) -> OfferState:
+    """Return the state of an offer on a date."""
     project = offer.project
-    return revision_state(project.revisions[-1], offer.date) if is_last_sent_offer(project, offer) else "draft"
+    return revision_state(project.revisions[-1], on) if is_last_sent_offer(project, offer) else "draft"
 
 
 def with_revision_outcome(project: Project, label: str, outcome: OfferOutcome | None) -> Project:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 
@@ -25,6 +27,11 @@ def revision_letter(number: int) -> str:
 def is_unchanged_since_sent(project: Project) -> bool:
     """Return whether the project is unchanged since it was last sent."""
     return bool(project.revisions) and without_revisions(project) == project.revisions[-1].asked
+
+
+def is_renewable(project: Project, on: date) -> bool:
+    """Return whether the project is unchanged and its last revision has expired without an outcome."""
+    return is_unchanged_since_sent(project) and project.revisions[-1].has_expired(on)
 
 
 def offer_revision_letter(project: Project, offer: Offer) -> str:

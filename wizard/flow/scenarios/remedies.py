@@ -46,7 +46,7 @@ def find_remedies(project: Project, solution: Solution, size: SizeFunction, on: 
     """
     assessment = size(project, on)
     topology = None if solution in (EXTENSION_SOLUTION, default_solution(assessment)) else Topology(solution)
-    offer = make_offer(project, assessment, on=on, view="internal", topology=topology)
+    offer = make_offer(project, assessment, on=on, view="internal", topology=topology, renew=True)
     base_answers: AnswerChanges = (
         {} if topology is None else {"preferences.topology": topology, "existing.keep_nodes": None}
     )

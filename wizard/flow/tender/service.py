@@ -124,7 +124,7 @@ class TenderService:
         from wizard.flow.tender.answers import propose_answers
 
         bid = change_terms(project, mode="tender")
-        offer = offer_with_drill_results(make_offer(bid, self._size(bid, on), on=on))
+        offer = offer_with_drill_results(make_offer(bid, self._size(bid, on), on=on, size=self._size))
         return BidDraft(offer, propose_answers(requirement_list, offer))
 
     def refresh_answers(self, project: Project, draft: BidDraft) -> tuple[Answer, ...]:

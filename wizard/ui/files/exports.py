@@ -99,7 +99,7 @@ class ExportController(QObject):
         self._write_in_background("customer" if plain else session.view, order, write, self._dialogs.show_file)
 
     def send(self) -> None:
-        """Freeze the offer as a revision: confirm once, then write its files and the project."""
+        """Freeze the offer or renew an expired revision: confirm once, then write its files and the project."""
         from wizard.flow.export.revisions import freeze_revision
 
         session = self._session
@@ -110,7 +110,7 @@ class ExportController(QObject):
             self._dialogs.show_errors(self._window, tr("The offer cannot be sent yet."), lines)
             return
         try:
-            offer = self._build_offer(session.project, "customer")
+            offer = self._build_offer_to_send(session.project)
             language = session.services.language(session.project.customer.language)
             frozen = freeze_revision(session.project, offer, language)
         except session.services.faults as fault:
@@ -128,7 +128,9 @@ class ExportController(QObject):
         def write(full_offer: Offer, progress: PercentCallback) -> tuple[Project, WrittenFiles]:
             return send_order(frozen, full_offer, path, folder, language, order, progress, expected_version)
 
-        self._write_in_background("customer", order, write, lambda result: self._on_sent(path, base, *result))
+        self._write_in_background(
+            "customer", order, write, lambda result: self._on_sent(path, base, *result), renew=True
+        )
 
     def export_revision(self, revision: Revision) -> None:
         """Write the files of a sent revision again, exactly as they were sent."""
@@ -270,12 +272,12 @@ class ExportController(QObject):
             return False
         return True
 
-    def _build_offer(self, project: Project, view: OfferView) -> Offer:
+    def _build_offer_to_send(self, project: Project) -> Offer:
         services = self._session.services
         assessment = self._session.assessment
         if assessment is None or self._session.assessed_project is not project:
             assessment = services.size(project, services.today())
-        return services.make_offer(project, assessment, on=services.today(), view=view)
+        return services.make_offer(project, assessment, on=services.today(), view="customer", renew=True)
 
     def _start_export(
         self,
@@ -306,6 +308,8 @@ class ExportController(QObject):
         order: Order,
         write: Callable[[Offer, PercentCallback], T],
         on_success: Callable[[T], None],
+        *,
+        renew: bool = False,
     ) -> None:
         """Build the complete offer and pass it to ``write``, on the worker thread."""
         session = self._session
@@ -324,7 +328,7 @@ class ExportController(QObject):
                 assessment = replace(assessment, exploration=None)
             elif assessment.exploration is None:
                 assessment = services.explore(project, assessment)
-            offer = services.make_offer(project, assessment, on=today, view=view)
+            offer = services.make_offer(project, assessment, on=today, view=view, renew=renew)
             return offer.number, write(services.complete_offer(offer, project), report_progress)
 
         def on_written(result: tuple[str, T]) -> None:

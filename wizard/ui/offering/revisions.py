@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.export.status import OFFER_STATE_LABELS, revision_state, with_revision_outcome
-from wizard.flow.offer.revision_labels import is_last_sent_offer
+from wizard.flow.offer.revision_labels import is_last_sent_offer, is_renewable
 from wizard.model.commercial import OfferOutcome, SentPosition
 from wizard.model.money import ZERO
 from wizard.model.names import OFFER_MODE_LABELS, POSITION_KIND_LABELS
@@ -126,16 +126,11 @@ class RevisionsCard(Card):
     def show_offer(self, displayed: DisplayedOffer) -> None:
         """Show the offer's status and its earlier revisions."""
         project, offer = self._session.project, displayed.offer
-        self._offer = offer
+        expired = is_last_sent_offer(project, offer) and is_renewable(project, self._session.services.today())
+        renewal = self._session.make_offer(renew=True) if expired else None
+        self._offer = renewal or offer
         self._update_blockers()
-        is_sent = is_last_sent_offer(project, offer)
-        self.send_button.setText(tr("Freeze revision {label} …", label=offer.revision))
-        if is_sent:
-            self.state_label.setText(
-                tr("Revision {label} has been sent; nothing has changed since.", label=offer.revision)
-            )
-        else:
-            self.state_label.setText(tr("Revision {label} is in progress.", label=offer.revision))
+        self._show_state(offer, renewal)
         revisions = tuple(reversed(project.revisions))
         self.revisions.setVisible(bool(revisions))
         self.sent_section.setVisible(bool(revisions))
@@ -144,7 +139,19 @@ class RevisionsCard(Card):
         if revisions != tuple(self.revisions.records.all_records()):
             self.revisions.show_records(revisions)
         self._show_selected_revision()
-        self._request_changes(project, is_sent=is_sent)
+        self._request_changes(project, is_sent=is_last_sent_offer(project, self._offer))
+
+    def _show_state(self, offer: Offer, renewal: Offer | None) -> None:
+        action = tr("Freeze revision {label} …", label=offer.revision)
+        if renewal is not None:
+            action = tr("Renew as revision {label} …", label=renewal.revision)
+            state = tr("Revision {label} was valid until {day}.", label=offer.revision, day=offer.valid_until)
+        elif is_last_sent_offer(self._session.project, offer):
+            state = tr("Revision {label} has been sent; nothing has changed since.", label=offer.revision)
+        else:
+            state = tr("Revision {label} is in progress.", label=offer.revision)
+        self.send_button.setText(action)
+        self.state_label.setText(state)
 
     def _update_blockers(self) -> None:
         """Show the blockers for sending, which include invalid input on any page."""

@@ -185,7 +185,7 @@ class OfferPage(Page):
                 "{kind}, revision {label} ({state}): {topology}. Valid until {date}.",
                 kind=OFFER_MODE_LABELS[offer.mode],
                 label=offer.revision,
-                state=OFFER_STATE_LABELS[offer_state(offer)],
+                state=OFFER_STATE_LABELS[offer_state(offer, self.session.services.today())],
                 topology=offer.title,
                 date=i18n.format_date(offer.valid_until),
             )

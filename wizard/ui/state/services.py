@@ -35,8 +35,10 @@ if TYPE_CHECKING:
 class OfferBuilder(Protocol):
     """Builds the offer for an assessment."""
 
-    def __call__(self, project: Project, assessment: Assessment, *, on: date, view: OfferView) -> Offer:
-        """Return the offer of the recommended topology."""
+    def __call__(
+        self, project: Project, assessment: Assessment, *, on: date, view: OfferView, renew: bool = False
+    ) -> Offer:
+        """Return the offer of the recommended topology; ``renew`` replaces an expired revision with the next."""
 
 
 class OrderWriter(Protocol):

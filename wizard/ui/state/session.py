@@ -293,10 +293,11 @@ class Session(Undoable[Project, str], QObject):
         self.assessment = assessment
         self.explored.emit()
 
-    def make_offer(self) -> Offer | None:
+    def make_offer(self, *, renew: bool = False) -> Offer | None:
         """Return the offer for the current assessment, or None if there is no design.
 
-        Every displayed total comes from here, so that the bill, panel, steps and budget agree.
+        Every displayed total comes from here, so that the bill, panel, steps and budget agree. With ``renew``, an
+        expired revision is replaced with its renewal.
 
         Raises
         ------
@@ -306,13 +307,13 @@ class Session(Undoable[Project, str], QObject):
         assessment = self.assessment
         if assessment is None or offered_solution(assessment) is None:
             return None
-        return self._build_offer(self.assessed_project or self.project, assessment)
+        return self._build_offer(self.assessed_project or self.project, assessment, renew=renew)
 
-    def _build_offer(self, project: Project, assessment: Assessment) -> Offer:
+    def _build_offer(self, project: Project, assessment: Assessment, *, renew: bool = False) -> Offer:
         if not self.order.explore and assessment.exploration is not None:
             assessment = replace(assessment, exploration=None)
         services = self.services
-        return services.make_offer(project, assessment, on=services.today(), view=self.view)
+        return services.make_offer(project, assessment, on=services.today(), view=self.view, renew=renew)
 
     def offer_total(self) -> Decimal | None:
         """Return the offer's net total over its term, or the design's price if no offer can be built yet."""

@@ -1,0 +1,74 @@
+"""A sent revision keeps its dates; renewing an expired one makes the next revision."""
+
+from datetime import date, timedelta
+from decimal import Decimal
+
+import pytest
+
+from tests.flow.export.test_revisions import DAY, PROJECT, SIZER
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export.status import offer_state, with_revision_outcome
+from wizard.flow.offer.positions import change_terms
+from wizard.flow.offers import make_offer
+from wizard.model.faults import InputFault
+from wizard.model.project import Topology
+from wizard.model.text import ENGLISH
+
+pytestmark = pytest.mark.slow
+PRICES_EXPIRED = date(2029, 3, 1)
+
+
+def offer_on(project, on, **options):
+    return build_full_offer(project, SIZER.size(project, on), SIZER.size, on=on, **options)
+
+
+def all_prices_expired(offer):
+    return all(line.price_stale for line in offer.lines if line.priced)
+
+
+@pytest.fixture(scope="module")
+def sent():
+    return freeze_revision(PROJECT, offer_on(PROJECT, DAY), ENGLISH)
+
+
+@pytest.mark.parametrize(("on", "state"), [(DAY + timedelta(3), "sent"), (PRICES_EXPIRED, "expired")])
+def test_unchanged_revision_is_the_same_offer_on_any_day(sent, on, state):
+    offer = offer_on(sent, on)
+    assert (offer.revision, offer.date, offer.valid_until) == ("A", DAY, sent.revisions[0].valid_until)
+    assert not all_prices_expired(offer)
+    assert offer == offer_on(sent, DAY)
+    assert offer_state(offer, on) == state
+
+
+def test_recorded_validity_applies_even_if_it_would_be_calculated_differently(sent):
+    until = DAY + timedelta(2)
+    project = sent.model_copy(update={"revisions": (sent.revisions[0].model_copy(update={"valid_until": until}),)})
+    offer = make_offer(project, SIZER.size(project, PRICES_EXPIRED), on=PRICES_EXPIRED)
+    assert (offer.date, offer.valid_until) == (DAY, until)
+
+
+def test_changed_offer_is_dated_today(sent):
+    discounted = offer_on(change_terms(sent, discount_percent=Decimal(2)), PRICES_EXPIRED, renew=True)
+    other_topology = offer_on(sent, PRICES_EXPIRED, topology=Topology.HCI_CEPH)
+    for offer in (discounted, other_topology):
+        assert (offer.revision, offer.date, all_prices_expired(offer)) == ("B", PRICES_EXPIRED, True)
+        assert "renewal" not in [str(change.cause) for change in offer.changes]
+
+
+def test_renewal_is_the_next_revision_at_todays_price_validity(sent):
+    renewal = offer_on(sent, PRICES_EXPIRED, renew=True)
+    assert (renewal.revision, renewal.date, all_prices_expired(renewal)) == ("B", PRICES_EXPIRED, True)
+    assert (renewal.number, renewal.total_net) == (sent.revisions[0].number, sent.revisions[0].total_net)
+    assert [(str(change.effect), change.net) for change in renewal.changes] == [("only the validity was renewed", 0)]
+    renewed = freeze_revision(sent, renewal, ENGLISH)
+    again = offer_on(renewed, PRICES_EXPIRED + timedelta(5))
+    assert (again.revision, again.date, again.valid_until) == ("B", PRICES_EXPIRED, renewal.valid_until)
+
+
+@pytest.mark.parametrize(("days_late", "outcome"), [(0, None), (1, "accepted"), (1, "declined")])
+def test_valid_or_answered_revision_is_not_renewed(sent, days_late, outcome):
+    project = with_revision_outcome(sent, "A", outcome)
+    offer = offer_on(project, sent.revisions[0].valid_until + timedelta(days_late), renew=True)
+    with pytest.raises(InputFault, match="nothing has changed"):
+        freeze_revision(project, offer, ENGLISH)
