@@ -10,14 +10,22 @@ import gc
 import io
 import sys
 from collections.abc import Callable, Sequence
-from datetime import date, datetime
+from datetime import date
 from operator import attrgetter
 from pathlib import Path
 from typing import Any
 
 from wizard import __version__
 from wizard.cli import handover, inventory, pseudonyms, quote, trade
-from wizard.cli.terminal import AddCommonArguments, CliCommand, print_json, print_lines, print_warnings, report_backup
+from wizard.cli.terminal import (
+    AddCommonArguments,
+    CliCommand,
+    print_json,
+    print_lines,
+    print_warnings,
+    report_backup,
+    today,
+)
 from wizard.model.text import Text
 from wizard.persistence.languages import LANGUAGES, language
 from wizard.process import WORKBOOK_READER_FLAG, infrequent_gc
@@ -275,10 +283,6 @@ def _add_capacity_parser(commands: Any, _add_common: AddCommonArguments) -> None
     capacity.add_argument("--language", choices=LANGUAGES, default="en", help="output language (default: en)")
 
 
-def _today() -> date:
-    return datetime.now().astimezone().date()
-
-
 def _add_common_arguments(command: Any, default_language: str | None, *, branded: bool = False) -> None:
     if branded:
         command.add_argument(
@@ -305,7 +309,7 @@ def _add_common_arguments(command: Any, default_language: str | None, *, branded
     command.add_argument(
         "--on",
         type=date.fromisoformat,
-        default=_today(),
+        default=today(),
         metavar="YYYY-MM-DD",
         help="date on which prices must be valid, and the date of new documents (default: today)",
     )

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import argparse
+from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from wizard.cli import trade
-from wizard.cli.terminal import AddCommonArguments, CliCommand, print_json, print_lines, report_backup
+from wizard.cli.terminal import AddCommonArguments, CliCommand, print_json, print_lines, report_backup, today
 from wizard.model.text import Language, Text
 from wizard.persistence.languages import LANGUAGES, language
 
@@ -67,7 +68,7 @@ def _write_imported_project(
         assumed=GuestAssumptions(options.assume_vcpus, options.assume_memory, options.assume_disk),
         language=locale,
     )
-    sizing = {"size_by": options.size_by, "reserve_percent": options.reserve}
+    sizing = {"size_by": options.size_by, "reserve_percent": options.reserve, "as_of": options.as_of}
     project = validated_copy(imported.project, workload=validated_copy(imported.project.workload, **sizing))
     backup = write_with_backup(options.out, lambda: write_project(project, options.out))
     report_backup(options.out, backup, locale)
@@ -127,6 +128,13 @@ def _add_import_parser(commands: Any, _add_common: AddCommonArguments) -> None:
     parser.add_argument(
         "--reserve", type=_parse_percent_argument, metavar="PERCENT", help="headroom on top of measured usage"
     )
+    parser.add_argument(
+        "--as-of",
+        type=_parse_workload_date,
+        default=today(),
+        metavar="YYYY-MM-DD",
+        help="date of the inventory, from which growth is counted (default: today)",
+    )
     parser.add_argument("--memory-in-gib", action="store_true", help="read the memory column as GiB instead of MiB")
     parser.add_argument("--json", action="store_true", help="print the totals and the audit as JSON")
     parser.add_argument("--language", choices=LANGUAGES, default="en", help="output language (default: en)")
@@ -140,6 +148,17 @@ def _parse_size_argument(argument: str) -> int:
         expected = " or ".join(f"{size / GIB:g} GiB" for size in candidates) or 'a size, such as "16 GiB"'
         raise argparse.ArgumentTypeError(f'"{argument[:40]}" {"could mean" if candidates else "is not"} {expected}')
     return candidates[0]
+
+
+def _parse_workload_date(argument: str) -> date:
+    from wizard.model.project import Workload
+
+    try:
+        day = date.fromisoformat(argument)
+        Workload(groups=(), as_of=day)
+    except ValueError:
+        raise argparse.ArgumentTypeError(f'"{argument[:40]}" is not a plausible date in the form YYYY-MM-DD') from None
+    return day
 
 
 def _parse_percent_argument(argument: str) -> int:

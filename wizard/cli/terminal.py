@@ -8,6 +8,7 @@ import re
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
+from datetime import date, datetime
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -22,6 +23,11 @@ class CliCommand(NamedTuple):
 
     add_parser: Callable[[Any, AddCommonArguments], None]
     run: Callable[[argparse.Namespace], int]
+
+
+def today() -> date:
+    """Return the local date."""
+    return datetime.now().astimezone().date()
 
 
 def print_lines(lines: Iterable[str]) -> None:

@@ -69,7 +69,7 @@ def assess(
     rulebook
         Thresholds and factors; the project may override those of kind ``practice``.
     on
-        Date on which the validity of prices is checked; nothing else depends on it.
+        Date on which the validity of prices is checked. Growth counts from it unless the project dates its figures.
     total
         Returns the amount of a design that counts against the budget: its parts alone, or a complete offer.
     hardware
@@ -117,7 +117,7 @@ def assess(
         choice=choice,
         assumptions=(
             *annotate_savings(answers.assumptions, sized.relaxed_defaults, best, prices, rules),
-            *_general_assumptions(answers),
+            *_general_assumptions(answers, on),
         ),
         demand=sized.demand,
         topologies=judged,
@@ -125,6 +125,7 @@ def assess(
         currency=prices.offer_currency,
         budget_net=answers.budget_net,
         priced_on=on,
+        workload_as_of=answers.as_of or on,
         catalogue_label=catalogue.label,
         catalogue_indicative=catalogue.indicative,
         rule_sources=_collect_rule_sources(judged, (*sized.calculations, *_existing_calculations(existing)), rules),
@@ -239,7 +240,7 @@ def _existing_calculations(existing: ExistingAssessment | None) -> list[Calculat
     )
 
 
-def _general_assumptions(answers: Answers) -> Iterable[Assumption]:
+def _general_assumptions(answers: Answers, on: date) -> Iterable[Assumption]:
     """Yield the assumptions that apply however complete the project's input is."""
     yield Assumption(
         "existing.switch_gbps",
@@ -261,6 +262,9 @@ def _general_assumptions(answers: Answers) -> Iterable[Assumption]:
             "",
             Text("Growth adds no VMs that must be kept apart; new VMs can run on any node."),
         )
+    if answers.as_of not in (None, on):
+        text = Text("The workload figures date from {day}; growth is counted from that date.", day=answers.as_of)
+        yield Assumption("workload.as_of", str(answers.as_of), text)
     yield Assumption(
         "workload.memory", "1:1", Text("Memory is not overcommitted; ballooning and KSM do not count as capacity.")
     )
@@ -302,7 +306,7 @@ _GROUP_JSON_CACHE = EqualityCache[tuple[GuestGroup, ...], bytes](maxsize=64)
 
 
 def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
-    """Return a digest of the customer-visible inputs of an assessment, excluding the date.
+    """Return a digest of the customer-visible inputs of an assessment, excluding the dates.
 
     Offer terms and purchase prices are left out, because guesses could be tested against the digest.
     """
@@ -311,7 +315,7 @@ def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
     without_groups = project.model_copy(update={"workload": workload.model_copy(update={"groups": ()})})
     # User text cannot match this marker, because JSON escapes its quotation marks.
     before, marker, after = without_groups.model_dump_json(
-        exclude={"offer", "revisions", "tender", "handover"}
+        exclude={"offer": True, "revisions": True, "tender": True, "handover": True, "workload": {"as_of"}}
     ).partition('"groups":[]')
     digest = hashlib.sha256(f'{{"catalogue":{parts},"project":{before}{marker[:-1]}'.encode())
     for index, chunk in enumerate(batches_with_checkpoints(workload.groups)):

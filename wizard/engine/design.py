@@ -21,6 +21,7 @@ from wizard.engine.compute.figures import build_compute_figures
 from wizard.engine.compute.licences import record_licence_cores
 from wizard.engine.compute.migration import check_migration_obstacles
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.findings import check_workload_age
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.network.cabling import describe_redundancy
 from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
@@ -108,6 +109,7 @@ def build_design(candidate: Candidate, extras: AuxiliaryMachines, cache: SearchC
                 *check_backup(plan, backup, shape.nodes, context),
                 *check_companion_products(context),
                 *check_migration_obstacles(context),
+                *check_workload_age(context),
             )
         ),
         links=diagram_links(runs, qdevice=candidate.shape.qdevice),

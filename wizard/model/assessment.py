@@ -268,7 +268,14 @@ class Assessment:
     """Reason for the recommended topology, without reference to the budget."""
     existing: ExistingAssessment | None = None
     """Assessment of the existing servers; null if the project neither lists nor keeps any."""
+    workload_as_of: date | None = None
+    """Date of the workload figures; null means ``priced_on``."""
     format: Literal["rackwright-assessment/1"] = field(default="rackwright-assessment/1")
+
+    @property
+    def growth_start(self) -> date:
+        """The date from which growth and runways are counted."""
+        return self.workload_as_of or self.priced_on
 
     def judged(self, topology: Topology) -> JudgedTopology:
         """Return the result for one topology."""

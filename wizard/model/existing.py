@@ -26,6 +26,11 @@ class Shortfall:
     usable_bytes: int = 0
 
 
+def has_ended(until: date | None, on: date) -> bool:
+    """Return whether a runway's last month is before the month of ``on``."""
+    return until is not None and (until.year, until.month) < (on.year, on.month)
+
+
 @dataclass(frozen=True, slots=True)
 class ResourceRunway:
     """How long one resource suffices while ``failures`` nodes are down. Amounts are in cores or bytes."""
@@ -37,7 +42,7 @@ class ResourceRunway:
     """Amount needed at the end of the planning period."""
     available: int
     months: int | None
-    """Months from today; null if the resource is already short or does not run out."""
+    """Months from the date of the workload figures; null if the resource is already short or does not run out."""
     until: date | None
     medium: Literal["", "flash", "disk"] = ""
     """The medium, if this is one of several storage pools."""

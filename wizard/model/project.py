@@ -7,7 +7,7 @@ from decimal import Decimal
 from enum import StrEnum
 from typing import Annotated, Literal
 
-from pydantic import Field, model_validator
+from pydantic import Field, field_validator, model_validator
 
 from wizard.model.commercial import OfferTerms, SentOffer
 from wizard.model.input_model import InputModel
@@ -16,6 +16,7 @@ from wizard.model.tender import TenderAnswer
 from wizard.model.units import CapacitySize, Exact
 
 PROJECT_FORMAT = "rackwright-project/1"
+_FIRST_YEAR, _LAST_YEAR = 2000, 2999
 
 Name = Annotated[str, Field(max_length=10_000)]
 Percent = Annotated[Exact, Field(ge=0, le=1000)]
@@ -150,10 +151,22 @@ class Workload(InputModel):
     """Yearly growth of the workload, in percent. Default: rule ``default.growth_percent``."""
     years: Annotated[int, Field(ge=0, le=30)] | None = None
     """Planning period in years. Default: rule ``default.years``."""
+    as_of: date | None = None
+    """Date of the figures, from which growth is counted. It affects neither the sizing nor the prices.
+
+    Default: the date of the first sent revision, else today.
+    """
     size_by: Literal["allocated", "measured"] = "allocated"
     """Whether VMs are sized by their allocated resources, or by measured usage plus ``reserve_percent``."""
     reserve_percent: Percent | None = None
     """Headroom on top of measured usage, in percent. Default: rule ``default.reserve_percent``."""
+
+    @field_validator("as_of")
+    @classmethod
+    def _validate_as_of(cls, day: date | None) -> date | None:
+        if day is not None and not _FIRST_YEAR <= day.year <= _LAST_YEAR:
+            raise ValueError(f"the year must be from {_FIRST_YEAR} to {_LAST_YEAR}")
+        return day
 
 
 class Site(InputModel):
@@ -482,6 +495,15 @@ class Project(InputModel):
     """
     revisions: tuple[Revision, ...] = Field(default=(), max_length=1000)
     """The sent revisions, oldest first. Only their outcome changes after sending."""
+
+    @property
+    def workload_date(self) -> date | None:
+        """The date of the workload figures: as specified, else that of the first sent revision; None means today."""
+        return self.workload.as_of or (self.revisions[0].date if self.revisions else None)
+
+    def with_workload_date(self, day: date | None) -> Project:
+        """Return the project with this date for its workload figures."""
+        return self.model_copy(update={"workload": self.workload.model_copy(update={"as_of": day})})
 
     @model_validator(mode="after")
     def _validate_site_names(self) -> Project:

@@ -7,6 +7,7 @@ floats can give one too many when a demand fits exactly.
 
 import re
 from collections.abc import Callable
+from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 from typing import Annotated, Any
@@ -219,3 +220,8 @@ Exact = Annotated[
     WithJsonSchema({"type": "number"}),
 ]
 """A number stored as the exact fraction that was entered: 1.1 stays eleven tenths."""
+
+
+def months_between(start: date, end: date) -> int:
+    """Return the number of calendar months from one date to another, ignoring the days."""
+    return (end.year - start.year) * MONTHS_PER_YEAR + end.month - start.month

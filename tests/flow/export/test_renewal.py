@@ -12,7 +12,6 @@ from wizard.flow.export.status import offer_state, with_revision_outcome
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
 from wizard.model.faults import InputFault
-from wizard.model.project import Topology
 from wizard.model.text import ENGLISH
 
 pytestmark = pytest.mark.slow
@@ -50,7 +49,9 @@ def test_recorded_validity_applies_even_if_it_would_be_calculated_differently(se
 
 def test_changed_offer_is_dated_today(sent):
     discounted = offer_on(change_terms(sent, discount_percent=Decimal(2)), PRICES_EXPIRED, renew=True)
-    other_topology = offer_on(sent, PRICES_EXPIRED, topology=Topology.HCI_CEPH)
+    assessment = SIZER.size(sent, DAY)
+    other = next(judged.id for judged in assessment.topologies if judged.design and judged is not assessment.best)
+    other_topology = offer_on(sent, PRICES_EXPIRED, topology=other)
     for offer in (discounted, other_topology):
         assert (offer.revision, offer.date, all_prices_expired(offer)) == ("B", PRICES_EXPIRED, True)
         assert "renewal" not in [str(change.cause) for change in offer.changes]

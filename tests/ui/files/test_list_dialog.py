@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from datetime import date
 from itertools import pairwise
 from pathlib import Path
 
@@ -17,6 +18,7 @@ from tests.ui.pages.test_start import drop_files
 from tests.ui.person import Person
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId, new_project
+from wizard.model.text import Text
 from wizard.model.units import GIB
 from wizard.persistence.settings import read_settings
 from wizard.ui.files.list_dialog import ImportReviewDialog
@@ -162,3 +164,23 @@ def test_lists_in_various_styles_import_by_drop(person: Person, tmp_path: Path) 
         assert sum(group.count * (group.disk or 0) for group in groups) == 300 * GIB, style
         person.session.undo()
         assert guest_sizes(person) == []
+
+
+def test_import_dates_the_figures_and_a_review_keeps_the_date(person: Person, tmp_path: Path) -> None:
+    session, earlier = person.session, date(2026, 3, 1)
+    drop_files(person, write_workbook(tmp_path / "servers.xlsx", {"Servers": UNAMBIGUOUS_ROWS}))
+    assert session.project.workload.as_of == session.services.today()
+    session.apply_change(session.project.with_workload_date(earlier), Text("Figures as of"))
+    click_named_button(person, "show-columns")
+    select_column_meaning(person, "Backup (GB)", "Disk, GB")
+    click_named_button(person, "list-take")
+    assert guest_sizes(person) != [("a", 8, 100), ("b", 16, 200)]
+    assert session.project.workload.as_of == earlier
+
+
+def test_import_into_a_dated_project_renews_the_date(person: Person, tmp_path: Path) -> None:
+    session = person.session
+    session.apply_change(session.project.with_workload_date(date(2026, 3, 1)), Text("Figures as of"))
+    person.window.files.read_inventory([write_workbook(tmp_path / "servers.xlsx", {"Servers": UNAMBIGUOUS_ROWS})])
+    person.wait()
+    assert session.project.workload.as_of == session.services.today()

@@ -105,7 +105,7 @@ def test_deleted_file_marks_the_project_as_unsaved(open_window: OpenWindow, path
     assert "mill.rackwright no longer exists" in person.window.view.status.text()
     assert not person.window.close(), "it asks"
     assert person.window.files.save()
-    assert read_project(path) == sample.project()
+    assert read_project(path) == sample.project().with_workload_date(person.session.services.today())
 
 
 def test_saving_to_a_deleted_folder_prompts_for_a_new_path(open_window: OpenWindow, path: Path, tmp_path: Path) -> None:
@@ -116,7 +116,9 @@ def test_saving_to_a_deleted_folder_prompts_for_a_new_path(open_window: OpenWind
     assert person.window.files.save()
     ((_, lines),) = person.answers.shown_faults
     assert "no file with this name exists now" in lines[0]
-    assert read_project(tmp_path / "rescued.json") == sample.project()
+    assert read_project(tmp_path / "rescued.json") == sample.project().with_workload_date(
+        person.session.services.today()
+    )
 
 
 def test_recovery_file_from_a_newer_version_is_reported(open_window: OpenWindow) -> None:

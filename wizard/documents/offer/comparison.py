@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from wizard.documents.blocks import Block, Heading, Paragraph
 from wizard.documents.offer.source import DocumentSource
+from wizard.model.existing import has_ended
 from wizard.model.loads import Load, growth_parameters, pool_loads, resource_loads, used_share
 from wizard.model.names import join_texts
 from wizard.model.text import Text
@@ -72,8 +73,10 @@ def _explain_headroom(source: DocumentSource) -> Iterator[Text]:
         compute = offer.design.compute
         if compute.memory_needed_after_failure_bytes < compute.memory_needed_bytes:
             yield Text("It covers only the VMs that must restart automatically (HA).")
-    until = extension.lasts_until if extension else offer.expansion and offer.expansion.until
-    if until:
+    until = extension.lasts_until if extension else offer.expansion.until if offer.expansion else None
+    if has_ended(until, offer.date):
+        yield Text("At this rate the capacity was exhausted after {day:month}.", day=until)
+    elif until:
         yield Text("At this rate the capacity lasts until {day:month}.", day=until)
     yield Text("Compare usable storage, not raw drive capacity.")
 

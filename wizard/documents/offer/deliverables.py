@@ -10,7 +10,7 @@ from wizard.documents.drawings.overview import MachineGroup, overview_scene
 from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.documents.offer.existing_servers import describe_existing_verdict
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.existing import Extension
+from wizard.model.existing import Extension, has_ended
 from wizard.model.loads import growth_parameters
 from wizard.model.offer import Offer
 from wizard.model.pools import describe_room
@@ -103,7 +103,11 @@ def _describe_extension(source: DocumentSource, extension: Extension) -> Iterato
         yield from describe_existing_verdict(source)
     if extension.bill:
         yield render(Text("Our recommendation: {what}.", what=source.format_sentence(extension.title).rstrip(".")))
-    if extension.lasts_until is not None:
+    if has_ended(extension.lasts_until, source.offer.date):
+        yield render(
+            Text("At the planned growth, this was sufficient only until {day:month}.", day=extension.lasts_until)
+        )
+    elif extension.lasts_until is not None:
         yield render(Text("This is sufficient until {day:month}.", day=extension.lasts_until))
     if extension.backup is not None:
         yield render(Text("Your data is backed up every day."))

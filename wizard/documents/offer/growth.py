@@ -8,6 +8,7 @@ from fractions import Fraction
 from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, Row, Table
 from wizard.documents.drawings.charts import GrowthSeries, growth_alt_text, growth_scene, growth_title
 from wizard.documents.offer.source import DocumentSource
+from wizard.model.existing import has_ended
 from wizard.model.loads import growth_parameters, resource_loads
 from wizard.model.names import POOL_LABELS
 from wizard.model.running import Expansion, Runway
@@ -51,12 +52,10 @@ def _describe_runway(source: DocumentSource) -> Iterable[str]:
     if expansion is None:
         return
     if expansion.first is not None and expansion.until is not None:
-        text = Text(
-            "First to run out: {what}, in {month}.",
-            what=expansion.first.text,
-            month=source.formatter.month(expansion.until),
-        )
-        yield render(text)
+        text = Text("First to run out: {what}, in {month}.")
+        if has_ended(expansion.until, source.offer.date):
+            text = Text("Already exhausted at the planned growth: {what}, in {month}.")
+        yield render(text.filled(what=expansion.first.text, month=source.formatter.month(expansion.until)))
     if not expansion.parts:
         yield render(expansion.text)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 
@@ -29,6 +30,8 @@ class Answers:
     growth: Fraction
     """Annual growth as a share."""
     years: int
+    as_of: date | None
+    """Date of the workload figures; None if they are from the assessment date."""
     vcpus_per_core: Fraction
     reserve_percent: Fraction | None
     """Reserve on top of measured usage, if guests are sized by usage; their memory then includes it."""

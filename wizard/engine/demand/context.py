@@ -23,6 +23,11 @@ class Context:
     rules: Rulebook
     on: date
 
+    @property
+    def growth_start(self) -> date:
+        """The date from which growth is counted."""
+        return self.answers.as_of or self.on
+
     def reason(self, rule_id: str, text: Text) -> Reason:
         """Build a reason for excluding a topology, with the source of the violated rule."""
         return Reason(rule_id, text, self.rules[rule_id].source)

@@ -79,6 +79,7 @@ def resolve_answers(project: Project, rules: Rulebook) -> Answers:
         groups=workload.groups if reserve is None else size_by_usage(workload.groups, percent_to_share(reserve)),
         reserve_percent=reserve,
         obstacles=workload.obstacles,
+        as_of=project.workload_date,
         growth=percent_to_share(
             defaults.value_or_rule(
                 "workload.growth_percent_per_year", stated_growth, "default.growth_percent", growth_text

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.findings import check_workload_age
 from wizard.model.findings import Finding
 from wizard.model.hardware import CPU_TYPE_PREFIX, Hardware
 from wizard.model.judgement import Level
@@ -35,6 +36,7 @@ def check_compatibility(
     yield from _check_versions(existing, added, context)
     yield from _check_age(existing.servers, hardware, context)
     yield from _check_support(existing.servers, context)
+    yield from check_workload_age(context)
 
 
 def _join_server_names(servers: Iterable[Server]) -> Text:

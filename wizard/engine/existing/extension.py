@@ -130,7 +130,7 @@ def _shortest_runway(plans: Sequence[ExtensionPlan], ledger: Ledger) -> tuple[da
         return None, ()
     runways = (_ClusterRunway(runway_months(plan.cluster), plan.cluster) for plan in plans)
     months, cluster = min(runways, key=lambda runway: (runway.months is None, runway.months or 0))
-    return runway_end_date(cluster.context.on, months), tuple(resource_runways(cluster, "extension", ledger))
+    return runway_end_date(cluster.context.growth_start, months), tuple(resource_runways(cluster, "extension", ledger))
 
 
 def _with_site(site: str, server: Server) -> Server:

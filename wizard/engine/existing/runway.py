@@ -37,7 +37,7 @@ _RESOURCE_LABELS: dict[Resource, Text] = {
 
 
 def cluster_after_months(cluster: ExistingCluster, months: int) -> ExistingCluster:
-    """Return the cluster with the demand projected ``months`` from today."""
+    """Return the cluster with the demand projected ``months`` from the date of the workload figures."""
     context = cluster.context
     factor = Fraction((1 + context.answers.growth) ** Fraction(months, MONTHS_PER_YEAR))
     grown = project_demand(replace(context.answers, growth=factor - 1, years=1), Ledger(context.rules))
@@ -165,7 +165,7 @@ def _with_end_date(runway: ResourceRunway, key: str, context: Context, ledger: L
     return (
         runway
         if months > _max_runway_months(context)
-        else replace(runway, months=months, until=runway_end_date(context.on, months))
+        else replace(runway, months=months, until=runway_end_date(context.growth_start, months))
     )
 
 

@@ -28,7 +28,7 @@ from wizard.engine.fleet.sites import build_site_context, guests_by_site
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.catalogue import Catalogue
-from wizard.model.existing import ExistingAssessment, Extension, Shortfall, TopologyTrial
+from wizard.model.existing import ExistingAssessment, Extension, Shortfall, TopologyTrial, has_ended
 from wizard.model.hardware import Hardware
 from wizard.model.names import join_texts
 from wizard.model.project import Existing, ExtensionKind, Server, Topology
@@ -199,7 +199,7 @@ def _build_assessment(
     best = [(*_best_unextended_cluster(search, cheapest.topology if cheapest else None), search) for search in searches]
     months, cluster, search = min(best, key=lambda entry: entry[0])
     sufficient = cluster is not None and cluster.is_sufficient and not cluster.needs_rebuild
-    until = runway_end_date(context.on, None if months == INFEASIBLE_CENTS else months)
+    until = runway_end_date(context.growth_start, None if months == INFEASIBLE_CENTS else months)
     tried = tuple(search.topology_results())
     answer, explanation = (
         _verdict_texts(cluster, months, until) if cluster is not None else _explain_no_topology(search, tried)
@@ -209,7 +209,7 @@ def _build_assessment(
     findings = [finding for site_cluster in clusters for finding in check_server_assumptions(site_cluster)]
     return ExistingAssessment(
         verdict="enough" if sufficient else "extend",
-        answer=qualify_answer(answer, clusters) if months >= 0 else answer,
+        answer=qualify_answer(answer, clusters) if months >= 0 and not has_ended(until, context.on) else answer,
         because=Text("{site}: {reason}", site=search.name, reason=explanation)
         if search.name and not sufficient
         else explanation,
@@ -241,7 +241,9 @@ def _verdict_texts(cluster: ExistingCluster, months: int, until: date | None) ->
     reasons = [*_verdict_reasons(cluster), *_explain_storage_shortfall(cluster)]
     if cluster.needs_rebuild:
         reasons.insert(0, rebuild_reason(cluster.existing, cluster.shape.topology))
-    if months >= 0:
+    if has_ended(until, cluster.context.on):
+        answer = Text("No longer: at the planned growth, only until {day:month}", day=until)
+    elif months >= 0:
         answer = Text("Yes") if until is None else Text("Yes, until {day:month}", day=until)
     elif short_today := [amount for _, amount in describe_shortfall(cluster_after_months(cluster, 0).total_shortfall)]:
         answer = Text("No, short of {what}", what=join_texts(short_today))

@@ -112,13 +112,14 @@ class TrialRunner:
         return years
 
     def date_after_years(self, years: int | None) -> date | None:
-        """Return the date ``years`` from now; 29 February becomes 28 February where necessary."""
+        """Return the date ``years`` after that of the workload figures; 29 February may become 28 February."""
         if years is None:
             return None
+        start = self.answers.as_of or self.on
         try:
-            return self.on.replace(year=self.on.year + years)
+            return start.replace(year=start.year + years)
         except ValueError:
-            return self.on.replace(year=self.on.year + years, day=self.on.day - 1)
+            return start.replace(year=start.year + years, day=start.day - 1)
 
 
 def with_section_changes(project: Project, section: str, **values: Any) -> Project:

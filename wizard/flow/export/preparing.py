@@ -15,6 +15,7 @@ from wizard.model.assessment import Assessment
 from wizard.model.commercial import EMPTY_PARTICULARS, Particulars
 from wizard.model.offer import Offer, OfferView, default_solution
 from wizard.model.project import Project, Topology
+from wizard.model.units import months_between
 
 
 def build_full_offer(
@@ -83,7 +84,9 @@ def _add_changes_and_expansion(
     # In a tender, pricing an unrequested item would count as a variant bid.
     if offer.extension is None and offer.mode != "tender":
         next_step = plan_expansion(project, offer, size, assessment)
-        costs = None if offer.costs is None else with_expansion_costs(offer.costs, next_step, offer.currency)
+        costs, elapsed = offer.costs, months_between(assessment.growth_start, offer.date)
+        if costs is not None:
+            costs = with_expansion_costs(costs, next_step, offer.currency, elapsed_months=elapsed)
         offer = replace(offer, expansion=next_step, costs=costs)
     if not project.revisions or offer.revision == project.revisions[-1].label:
         return offer

@@ -266,6 +266,6 @@ def _format_value(value: Any, percent: bool) -> Text:
         return Text("the default")
     if isinstance(value, bool):
         return Text("yes") if value else Text("no")
-    if isinstance(value, str):
+    if isinstance(value, str | date):
         return Text("{value}", value=value)
     return Text("{value:number} %", value=value) if percent else Text("{value:number}", value=value)

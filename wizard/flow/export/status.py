@@ -25,6 +25,7 @@ _CUSTOMER_SPECIFIC_PATHS: Final = (
     "tender",
     "handover",
     "survey",
+    "workload.as_of",
     "budget.net",
     "offer.binding_until",
     "offer.validity_reason",
@@ -60,6 +61,7 @@ def with_revision_outcome(project: Project, label: str, outcome: OfferOutcome | 
 def copy_as_variant(project: Project, language: Language) -> Project:
     """Return a draft variant for the same customer, which gets its own offer number."""
     number = project.offer.number
+    project = project.with_workload_date(project.workload_date)
     return _reset_to_draft(
         project, (Text("variant of {number}", number=number) if number else Text("variant")).render(language)
     )

@@ -27,7 +27,8 @@ def requirements_only(project: Project) -> Project:
     """Return the project's requirements only, without pricing terms, tender answers or sent revisions."""
     original = project.offer
     terms = OfferTerms(vendor=original.vendor, contact=original.contact, self_assessment=original.self_assessment)
-    return project.model_copy(update={"offer": terms, "tender": (), "handover": {}, "revisions": ()})
+    dated = project.with_workload_date(project.workload_date)
+    return dated.model_copy(update={"offer": terms, "tender": (), "handover": {}, "revisions": ()})
 
 
 def customer_project(project: Project, lines: Sequence[PricedLine] = ()) -> Project:

@@ -90,12 +90,16 @@ def _cost_rows(offer: Offer, factors: list[Decimal], energy: Decimal, life: int)
     yield CostRow("replacement", Text("Hardware replacement"), replacements)
 
 
-def with_expansion_costs(costs: YearlyCosts, expansion: Expansion, currency: str) -> YearlyCosts:
+def with_expansion_costs(
+    costs: YearlyCosts, expansion: Expansion, currency: str, *, elapsed_months: int = 0
+) -> YearlyCosts:
     """Add the cost of an expansion that falls within the period; omitting it would overstate the savings.
 
-    The expansion is paid for in the year in which the first resource runs out.
+    The expansion is paid for in the year in which the first resource runs out. ``elapsed_months`` is the age of the
+    workload figures on the offer date.
     """
     months = None if expansion.first is None else expansion.first.months
+    months = None if months is None else max(months - elapsed_months, 0)
     if months is None or expansion.until is None or months >= costs.years * _MONTHS_PER_YEAR:
         return costs
     if not expansion.parts:

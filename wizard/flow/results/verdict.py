@@ -125,9 +125,9 @@ def upgrade_options(assessment: Assessment) -> list[UpgradeOption]:
     ]
     design = None if assessment.best is None else assessment.best.design
     if design is not None and options:
-        today = assessment.priced_on
+        start = assessment.growth_start
         _, years = growth_parameters(assessment)
-        end = Text("at least {day:month}", day=date(today.year + years, today.month, 1))
+        end = Text("at least {day:month}", day=date(start.year + years, start.month, 1))
         lines = _comparison_rows(end, Text("starts afresh"), design, Text("All VMs migrate to new servers"))
         chosen = assessment.extension is None
         options.append(UpgradeOption(None, Text("Buy all new hardware"), design.price, design.bill, lines, chosen))

@@ -58,7 +58,7 @@ def plan_expansion(
         return replace(
             forecast, text=Text("The capacity is sufficient for at least {n:year|years}.", n=_MAX_FORECAST_YEARS)
         )
-    forecast = replace(forecast, until=_add_months(offer.date, months))
+    forecast = replace(forecast, until=_add_months(assessment.growth_start, months))
     # If the cost comparison outlasts the capacity, size the step to the end of the comparison.
     comparison_years = project.offer.costs.years
     nearest = max(months // _MONTHS_PER_YEAR, years) + 1
@@ -118,7 +118,7 @@ def _resource_runways(design: Design) -> Iterator[Runway]:
 
 
 def _calculate_months(runway: Runway, growth: Fraction, years: int) -> Calculation:
-    """Calculate the whole months from today that a resource lasts; ``needed`` is the demand at the horizon."""
+    """Calculate the whole months that a resource lasts; ``needed`` is the demand at the horizon."""
     unit = "cores" if runway.key == "cores" else "bytes"
     inputs = {
         "months": (_MONTHS_PER_YEAR, "months"),

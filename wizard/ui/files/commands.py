@@ -294,7 +294,12 @@ class FileCommands(QObject):
     def _reimport(self, imported: InventoryImport, machines: MachineList, options: ImportOptions) -> None:
         title = tr("The inventory cannot be evaluated with these settings.")
         self._import_guests(
-            machines, options, title, None, lambda: imported.non_imported_groups(self._session.project.workload.groups)
+            machines,
+            options,
+            title,
+            None,
+            lambda: imported.non_imported_groups(self._session.project.workload.groups),
+            is_reimport=True,
         )
 
     def _import_guests(
@@ -304,6 +309,8 @@ class FileCommands(QObject):
         error_title: str,
         start_project: Callable[[], None] | None,
         kept_groups: Callable[[], tuple[GuestGroup, ...]],
+        *,
+        is_reimport: bool = False,
     ) -> None:
         """Convert an inventory to guest groups, asking the user for any figure that no guest specifies."""
         from wizard.flow.inventory.importing import MissingFigureFault
@@ -324,12 +331,17 @@ class FileCommands(QObject):
                 if answer is not None:
                     assumed = replace(options.assumed, **{draft.field: answer})
                     self._import_guests(
-                        machines, replace(options, assumed=assumed), error_title, start_project, kept_groups
+                        machines,
+                        replace(options, assumed=assumed),
+                        error_title,
+                        start_project,
+                        kept_groups,
+                        is_reimport=is_reimport,
                     )
                 return
             if start_project is not None:
                 start_project()
-            self._apply_import(machines, inventory, draft, options, kept_groups())
+            self._apply_import(machines, inventory, draft, options, kept_groups(), is_reimport=is_reimport)
             if start_project is not None:
                 self.opened.emit(StepId.WORKLOAD)
 
@@ -355,6 +367,8 @@ class FileCommands(QObject):
         draft: Any,
         options: ImportOptions,
         kept_groups: tuple[GuestGroup, ...],
+        *,
+        is_reimport: bool,
     ) -> None:
         from wizard.flow.inventory.importing import merge_existing_servers
         from wizard.flow.inventory.migration_obstacles import merge_obstacles
@@ -362,8 +376,11 @@ class FileCommands(QObject):
         session, imported = self._session, draft.project
         project = session.project
         earlier_obstacles = project.workload.obstacles if kept_groups else ()
+        # Added rows, and the same files read with other settings, keep the date of the figures.
+        is_update = bool(kept_groups) or is_reimport
         workload = validated_copy(
             project.workload,
+            as_of=(project.workload_date if is_update else None) or session.services.today(),
             groups=(*kept_groups, *imported.workload.groups),
             obstacles=merge_obstacles(earlier_obstacles, imported.workload.obstacles),
         )

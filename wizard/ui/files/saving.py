@@ -96,6 +96,7 @@ class ProjectSaver(QObject):
     # --- writing -----------------------------------------------------------------------------------------------------
 
     def _write_project(self, path: Path, expected_version: str | None) -> bool:
+        self._session.store_workload_date()
         services, project = self._session.services, self._session.project
         old_path = self._session.path
 

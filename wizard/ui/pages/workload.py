@@ -22,10 +22,10 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
-from wizard.ui.text.parsers import GUEST_SIZE_CODEC, NumberCodec, TextCodec
+from wizard.ui.text.parsers import GUEST_SIZE_CODEC, DateCodec, NumberCodec, TextCodec
 from wizard.ui.widgets.base import Card, create_button, create_label
 from wizard.ui.widgets.fields.default_field import DefaultValueField
-from wizard.ui.widgets.fields.form import FieldGrid
+from wizard.ui.widgets.fields.form import FieldGrid, LineField
 from wizard.ui.widgets.inventory.import_report import ImportReport
 from wizard.ui.widgets.inventory.measured_usage import MeasuredUsageCard
 from wizard.ui.widgets.inventory.totals import TOTALS_PATH, TotalsEditor
@@ -226,7 +226,14 @@ class WorkloadPage(Page):
             NumberCodec(),
             hint=Text("How many vCPUs share a physical core."),
         )
-        for field in (growth, years, density):
+        as_of = LineField(
+            session,
+            "workload.as_of",
+            Text("Figures as of"),
+            DateCodec(),
+            hint=Text("Growth is counted from this date."),
+        )
+        for field in (growth, years, as_of, density):
             self.add_field(grid, field)
         card.add(grid)
         return card

@@ -140,6 +140,13 @@ class Session(Undoable[Project, str], QObject):
             self._history.rewrite(lambda project: with_offer_number(project, number))
             self._after_change()
 
+    def store_workload_date(self) -> None:
+        """Date the workload figures today, unless they or a sent revision have a date; undo does not remove it."""
+        if self.project.workload_date is None:
+            today = self.services.today()
+            self._history.rewrite(lambda project: project.with_workload_date(project.workload_date or today))
+            self._after_change()
+
     def freeze_revision(self, project: Project) -> None:
         """Continue from a project with a sent revision, and clear the history so that sending cannot be undone."""
         self._history = UndoHistory(project)

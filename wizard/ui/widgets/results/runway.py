@@ -128,7 +128,7 @@ class RunwayChart(Card):
             if (runway.resource, runway.medium, runway.failures)
             == (shortest.resource, shortest.medium, shortest.failures)
         )
-        chart = RunwayChartData(shortest, extended, *growth_parameters(assessment), assessment.priced_on)
+        chart = RunwayChartData(shortest, extended, *growth_parameters(assessment), assessment.growth_start)
         self._title.setText(_runway_title(shortest))
         self.drawing.show_scene(partial(runway_scene, chart, formatter))
         descriptions = (
