@@ -38,3 +38,8 @@ def _own_settings(request: pytest.FixtureRequest, _shared_settings: None) -> Ite
 def pytest_runtest_setup(item: pytest.Item) -> None:
     if item.get_closest_marker("posix") and os.name != "posix":
         pytest.skip("needs POSIX: file modes, links, signals, fork or shell scripts")
+
+
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Start the longest file first, so that the other process is not idle at the end."""
+    items.sort(key=lambda item: item.path.name != "test_every_control.py")

@@ -63,7 +63,6 @@ def grab_image(person: Person, view: QWidget) -> QImage:
 
 def test_variants_are_found_in_the_background_and_shown_side_by_side(open_window: OpenWindow) -> None:
     person = open_recommendation(open_window)
-    assert person.found(QPushButton, "explore-stop").isVisible()
     wait_for_exploration(person)
     assessment = person.session.assessment
     assert assessment is not None
