@@ -341,6 +341,12 @@ CASES = [
         {"air_gapped": True},
         {},
     ),
+    (
+        "workload.as_of",
+        "The workload figures date from 1 June 2026; growth is counted from that date.",
+        with_workload(as_of="2026-06-01"),
+        with_workload(as_of=DAY.isoformat()),
+    ),
 ]
 MEMORY_ASSUMPTION = "Memory is not overcommitted; ballooning and KSM do not count as capacity."
 
