@@ -130,6 +130,12 @@ NVME = {"preferences": {"drive": "ssd-nvme-ri-3.84tb"}}
 ARCHIVE = group(name="archive", count=1, disk="40 TiB", storage="disk")
 
 FINDING_PAIRS = [
+    (
+        WARNING,
+        "The workload figures date from 21 November 2025 and are more than 12 months old. Check them before ordering.",
+        ("hci-ceph", with_groups(group(), as_of="2025-11-21")),
+        ("hci-ceph", with_groups(group(), as_of="2025-11-22")),
+    ),
     # --- hard disks: six of 20 TB in one group have the IOPS of a single disk, 35 % of 168 reads and 550 writes
     (
         ADVICE,

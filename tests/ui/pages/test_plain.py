@@ -243,7 +243,8 @@ def test_the_partner_file_contains_no_prices_of_a_sent_offer(customer: Person, t
     content = (tmp_path / "partner.json").read_text(encoding="utf-8")
     assert not re.search(r"_net|percent.*7\.77|revisions", content)
     partner_project = read_project(tmp_path / "partner.json")
-    assert partner_project.workload == session.project.workload
+    sent_on = session.project.revisions[0].date
+    assert partner_project.workload == session.project.workload.model_copy(update={"as_of": sent_on})
     assert session.path == project_path
     assert read_project(project_path).revisions
 
