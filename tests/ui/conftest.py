@@ -35,6 +35,8 @@ def _window_settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterato
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "settings"))
     yield
     i18n.set_language(ENGLISH)
+    # The shared worker process keeps the settings folder of the test that started it.
+    (tmp_path / "settings" / "settings.json").unlink(missing_ok=True)
 
 
 @pytest.fixture(autouse=True)
