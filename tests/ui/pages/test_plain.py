@@ -143,10 +143,11 @@ def test_an_insufficient_budget_suggests_concessions(customer: Person) -> None:
     choose_answer(customer, "budget", "up to 25,000")
     customer.wait()
     customer.go(StepId.RECOMMENDATION)
-    customer.qtbot.waitUntil(lambda: "It could be enough" in customer.words(), timeout=60_000)
+    # Qt shows the added rows one pass of the event loop after the summary.
+    customer.qtbot.waitUntil(lambda: "“one or two days”: " in customer.words(), timeout=60_000)
     text = customer.words()
     assert "You set a limit of 25,000 EUR" in text
-    assert "“one or two days”: " in text
+    assert "It could be enough" in text
     buttons = [button for button in customer.window.findChildren(QPushButton) if button.isVisible()]
     (change_button,) = [
         button for button in buttons if button.accessibleName().startswith("Change answer: If a server fails")
