@@ -117,6 +117,7 @@ def build_design(candidate: Candidate, extras: AuxiliaryMachines, cache: SearchC
         contention=link_contention,
         cabling=runs,
         racks=shape.racks,
+        topology=shape.topology,
         calculations=tuple(ledger.calculations),
     )
 
@@ -231,6 +232,9 @@ def _compute_node_set(candidate: Candidate, count: int, site: str | None) -> Nod
         ports=tuple(
             PortSet(need.name, need.links, kind.gbps, kind.connector) for need, kind in candidate.network.ports
         ),
+        guest_cores=candidate.guest_cores,
+        guest_memory_bytes=candidate.guest_memory,
+        drive_groups=redundancy_groups(candidate) if option.pools else (),
     )
 
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import ClassVar, Literal
 
-from pydantic import ConfigDict, TypeAdapter
+from pydantic import ConfigDict, TypeAdapter, computed_field
 
 from wizard.model.backup import BackupDesign
 from wizard.model.bought import BillLine as BillLine
@@ -211,6 +211,10 @@ class Design:
     failures: tuple[Failure, ...] = ()
     """Failure scenarios, least severe first. Like ``downtime``, they are calculated only on request."""
     downtime: Downtime | None = None
+    topology: Topology | None = None
+    """Null if the design has no nodes, but only a backup server."""
+    assumed_cabling: tuple[CableRun, ...] = ()
+    """The cables that existing servers are assumed to have. They have no part and are numbered after ``cabling``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -286,6 +290,12 @@ class Assessment:
         """The extension offered instead of a new design, if the project keeps its servers."""
         options = () if self.existing is None else self.existing.ways
         return next((option for option in options if option.chosen), None)
+
+    @computed_field  # type: ignore[prop-decorator]
+    @property
+    def chosen(self) -> Design | None:
+        """The design that is offered; null if there is none."""
+        return None if self.best is None or self.extension is not None else self.best.design
 
     @property
     def best(self) -> JudgedTopology | None:

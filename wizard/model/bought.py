@@ -10,6 +10,7 @@ from pydantic import Field
 
 from wizard.model.article import NO_ARTICLE, Article
 from wizard.model.catalogue import Confidence
+from wizard.model.failures import DriveGroups
 from wizard.model.money import Money
 from wizard.model.text import Text
 
@@ -54,6 +55,14 @@ class NodeSet:
     memory_modules: str
     drives: tuple[DriveSet, ...]
     ports: tuple[PortSet, ...]
+    guest_cores: int = 0
+    """Cores of one node that are available to VMs."""
+    guest_memory_bytes: int = 0
+    """Memory of one node that is available to VMs."""
+    drive_groups: tuple[DriveGroups, ...] = ()
+    """The node's drives in each pool of ``storage.pools``; a pool that it takes no part in has no groups."""
+    owned: bool = False
+    """Whether the customer already has these machines."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -281,6 +281,7 @@ def _combine_site_designs(sized_sites: list[_SizedSite], context: Context, backu
         ),
         links=diagram_links(runs),
         per_site=per_site,
+        topology=Topology.FLEET,
     )
 
 
