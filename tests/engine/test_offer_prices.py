@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from decimal import Decimal
+from functools import partial
 
 import pytest
 
@@ -11,8 +12,7 @@ from tests.engine.handful import minimal_catalogue
 from tests.purchases import with_purchase_prices
 from wizard.engine import assess as assessing
 from wizard.engine.assess import assess
-from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.explore.trials import TrialRunner
+from wizard.engine.explore.exploration import explore_alternatives
 from wizard.model.money import to_cents
 from wizard.model.project import Topology
 
@@ -118,13 +118,12 @@ def test_a_budget_is_compared_in_the_currency_of_the_offer(catalogue, rules, net
     assert (calculation.unit, calculation.result) == ("CHF", assessment.best.design.price.total_net)
 
 
-def test_trial_records_topologies_priced_at_cost(catalogue, rules):
-    cheap = with_purchase_prices(catalogue, 5)
-    for offer, expected in (({}, 1), ({"markup_percent": "10"}, 0)):
-        project = project_with_offer(**offer)
-        trials = TrialRunner(project, resolve_answers(project, rules), cheap, rules, rules, DAY, None)
-        trials.recommend_for(project)
-        assert len(trials.topologies_at_cost) == expected
+@pytest.mark.slow
+def test_exploration_records_designs_priced_at_cost(rules):
+    size = partial(assess, catalogue=with_purchase_prices(minimal_catalogue(), 5), rulebook=rules, on=DAY)
+    for offer, expected in (({}, True), ({"markup_percent": "10"}, False)):
+        project = make_project(offer=offer)
+        assert explore_alternatives(project, rules, size(project), size).at_cost is expected
 
 
 def test_a_fleet_in_another_currency_adds_up_at_every_site(rules):

@@ -19,7 +19,7 @@ from tests.engine.handful import minimal_catalogue
 from wizard.engine.backup.extras import plan_backup
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.explore.trials import growth_headroom
+from wizard.engine.explore.baseline import growth_headroom
 from wizard.engine.sizing import possible_shapes
 from wizard.engine.tie_breaker import cheapest_tie_breaker
 from wizard.model.assessment import Design

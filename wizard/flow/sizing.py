@@ -74,8 +74,13 @@ class Sizer:
         from wizard.engine.explore.exploration import explore_alternatives
 
         on = assessment.priced_on
+
+        def size(changed: Project) -> Assessment:
+            tell()
+            return self.size(changed, on)
+
         exploration = explore_alternatives(
-            project, self.catalogue, self.rulebook, on, assessment, tell, partial(offered_total, project, on)
+            project, self.rulebook, assessment, size, partial(offered_total, project, on)
         )
         return replace(assessment, exploration=exploration)
 

@@ -13,6 +13,7 @@ from pydantic import Field
 
 from wizard.model.calculation import Calculation
 from wizard.model.money import Money
+from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.pools import PoolSize
 from wizard.model.project import Topology
 from wizard.model.text import Text
@@ -26,7 +27,8 @@ ProjectChanges = Annotated[tuple[tuple[str, Any], ...], Field(exclude=True)]
 class DesignSummary:
     """Key figures of a recommended design: its compute nodes, their cores and memory, and the price."""
 
-    topology: Topology
+    topology: Topology | None
+    """Null if the design has only a backup server."""
     nodes: int
     cores: int
     memory_bytes: int
@@ -36,6 +38,11 @@ class DesignSummary:
     """Share by which demand can grow before total cores, memory or storage run out."""
     pools: tuple[PoolSize, ...] = ()
     """The pools that ``usable_bytes`` is the total of."""
+
+    @property
+    def label(self) -> Text:
+        """The display name of the topology."""
+        return Text("Backup server") if self.topology is None else TOPOLOGY_LABELS[self.topology]
 
     @property
     def stated_pools(self) -> tuple[PoolSize, ...]:

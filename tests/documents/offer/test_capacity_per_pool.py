@@ -15,7 +15,7 @@ from wizard.documents.offer.plain_language import describe_consequences
 from wizard.documents.pdf.document import render_pdf
 from wizard.documents.tender_proofs import collect_proofs
 from wizard.documents.workbook.document import workbook
-from wizard.engine.explore.trials import growth_headroom
+from wizard.engine.explore.baseline import growth_headroom
 from wizard.flow.offers import make_offer
 from wizard.flow.results.changes import figure_changes
 from wizard.flow.sizing import bundled_sizer

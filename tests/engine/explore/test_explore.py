@@ -9,9 +9,9 @@ import pytest
 from tests.engine.conftest import DAY, group, make_project, small_catalogue
 from tests.engine.test_assess import SAN, TWO_SITES
 from wizard.engine.assess import assess
+from wizard.engine.explore.baseline import growth_headroom
 from wizard.engine.explore.exploration import explore_alternatives
 from wizard.engine.explore.sensitivity import scale_guest_counts, scale_retention, scale_vcpus
-from wizard.engine.explore.trials import growth_headroom
 from wizard.model.exploration import Exploration
 from wizard.model.project import GuestGroup, Keep, Topology
 from wizard.persistence.catalogues import bundled_catalogue
@@ -32,10 +32,16 @@ def catalogue():
     return small_catalogue()
 
 
+def explore(project, catalogue, rules, assessment):
+    return explore_alternatives(
+        project, rules, assessment, lambda changed: assess(changed, catalogue, rules, assessment.priced_on)
+    )
+
+
 def assess_and_explore(catalogue, rules, **parts):
     project = make_project(**parts)
     assessment = assess(project, catalogue, rules, DAY)
-    return project, assessment, explore_alternatives(project, catalogue, rules, DAY, assessment)
+    return project, assessment, explore(project, catalogue, rules, assessment)
 
 
 def best_price(project, catalogue, rules):
@@ -322,7 +328,7 @@ def test_exploring_a_fleet_and_existing_storage(catalogue, rules):
 @pytest.mark.slow
 def test_exploration_is_deterministic(growing, catalogue, rules):
     project, assessment, exploration = growing
-    assert explore_alternatives(project, catalogue, rules, DAY, assessment) == exploration
+    assert explore(project, catalogue, rules, assessment) == exploration
     assert isinstance(exploration.recommended.total_net, Decimal)
 
 
@@ -331,4 +337,4 @@ def test_runway_date_from_a_leap_day(catalogue, rules):
     project = make_project(**GROWING)
     leap = date(2028, 2, 29)
     assessment = assess(project, catalogue, rules, leap)
-    assert explore_alternatives(project, catalogue, rules, leap, assessment).lasts_until.day in (28, 29)
+    assert explore(project, catalogue, rules, assessment).lasts_until.day in (28, 29)

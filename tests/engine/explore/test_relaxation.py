@@ -16,27 +16,34 @@ from tests.engine.conftest import DAY, group, make_project
 from tests.engine.handful import minimal_catalogue
 from wizard.engine.assess import assess
 from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.explore.baseline import Baseline, summarise_design
 from wizard.engine.explore.exploration import explore_alternatives
 from wizard.engine.explore.relaxation import find_relaxations
-from wizard.engine.explore.trials import TrialRunner
 from wizard.engine.explore.variants import economy_variant
+from wizard.model.assessment import Assessment
 from wizard.model.exploration import DesignSummary, Difference
 from wizard.model.project import Project, Topology
+from wizard.model.scenario import ScenarioRunner
 from wizard.model.units import GIB
 from wizard.persistence.rulebook import bundled_rulebook
 
 RULES = bundled_rulebook()
 
 
-def make_trial_runner(project: Project) -> TrialRunner:
-    best = assess(project, minimal_catalogue(), RULES, DAY).best
-    return TrialRunner(project, resolve_answers(project, RULES), minimal_catalogue(), RULES, RULES, DAY, best)
+def size(project: Project) -> Assessment:
+    return assess(project, minimal_catalogue(), RULES, DAY)
+
+
+def make_baseline(project: Project) -> Baseline:
+    design = size(project).chosen
+    runner = ScenarioRunner(project, size, design)
+    return Baseline(runner, resolve_answers(project, RULES), RULES, DAY, summarise_design(design))
 
 
 def relaxation_texts(**parts) -> dict[str, str]:
     return {
         relaxation.requirement: str(relaxation.text)
-        for relaxation in find_relaxations(make_trial_runner(make_project(**parts)))
+        for relaxation in find_relaxations(make_baseline(make_project(**parts)))
     }
 
 
@@ -139,51 +146,49 @@ def test_relaxation_steps_at_their_boundaries(requirement, asked, step):
     ],
 )
 def test_economy_title_reflects_the_budget(budget, title):
-    price = make_trial_runner(make_project()).baseline_price
+    price = make_baseline(make_project()).summary.total_net
     cent = Decimal("0.01")
     money = {None: None, "all of it": price, "a cent less": price - cent, "a cent": cent}[budget]
-    runner = make_trial_runner(make_project(budget={"net": None if money is None else str(money)}))
-    assert str(economy_variant(find_relaxations(runner), runner).title) == title
+    baseline = make_baseline(make_project(budget={"net": None if money is None else str(money)}))
+    assert str(economy_variant(find_relaxations(baseline), baseline).title) == title
 
 
 def test_economy_makes_a_design_possible():
     """Nothing restarts within a minute."""
-    runner = make_trial_runner(make_project(**with_availability(rto_minutes=1)))
-    assert str(economy_variant(find_relaxations(runner), runner).title) == (
+    baseline = make_baseline(make_project(**with_availability(rto_minutes=1)))
+    assert str(economy_variant(find_relaxations(baseline), baseline).title) == (
         "Economy: a design is possible if one requirement is relaxed"
     )
 
 
 def test_runway_years_and_date():
     """21 % headroom lasts two more years at 10 % growth; servers are replaced after ten years."""
-    runner = make_trial_runner(make_project())
+    baseline = make_baseline(make_project())
 
     def runway(spare, sized=3, growth=10):
         figures = DesignSummary(Topology.HCI_CEPH, 3, 48, GIB, GIB, Decimal(1), Fraction(spare) / 100)
-        return runner.runway_years(figures, Fraction(growth, 100), sized)
+        return baseline.runway_years(figures, Fraction(growth, 100), sized)
 
     assert [runway(spare) for spare in ("20.99", 21, 22, "33.1")] == [4, 5, 5, 6]
     assert (runway(900), runway(900, sized=12), runway(900, growth=0)) == (10, 12, None)
-    assert (runner.date_after_years(5), runner.date_after_years(None)) == (date(2031, 11, 22), None)
+    assert (baseline.date_after_years(5), baseline.date_after_years(None)) == (date(2031, 11, 22), None)
 
 
 def test_difference_from_the_recommended_design():
     """The recommended design has three nodes of 16 cores and 192 GiB."""
-    runner = make_trial_runner(make_project(preferences={"array": "none"}))
-    usable = runner.best.design.storage.usable_bytes
+    baseline = make_baseline(make_project(preferences={"array": "none"}))
+    usable = baseline.summary.usable_bytes
     other = DesignSummary(
-        Topology.HCI_CEPH, 5, 40, 600 * GIB, usable + 7, runner.baseline_price + Decimal("4.50"), Fraction(0)
+        Topology.HCI_CEPH, 5, 40, 600 * GIB, usable + 7, baseline.summary.total_net + Decimal("4.50"), Fraction(0)
     )
-    assert runner.difference_from_baseline(other, "key") == Difference(2, -8, 24 * GIB, 7, Decimal("4.50"))
+    assert baseline.difference(other, "key") == Difference(2, -8, 24 * GIB, 7, Decimal("4.50"))
 
 
 @pytest.mark.slow
 def test_every_price_difference_has_a_calculation():
     """Each variant and feasible relaxation records its price less the recommended design's."""
     project = make_project(**with_availability(ha=False))
-    exploration = explore_alternatives(
-        project, minimal_catalogue(), RULES, DAY, assess(project, minimal_catalogue(), RULES, DAY)
-    )
+    exploration = explore_alternatives(project, RULES, size(project), size)
     prices = [relaxation.difference_net for relaxation in exploration.relaxations if relaxation.figures is not None]
     prices += [variant.difference.total_net for variant in exploration.variants]
     expected = {price.key: price for price in prices}

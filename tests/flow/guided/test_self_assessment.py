@@ -10,6 +10,7 @@ import pytest
 
 from tests.documents import sample
 from wizard.documents.offer.plain_language import PriceRange, approximate_duration, describe_consequences, price_range
+from wizard.engine.choice.ranking import apply_budget
 from wizard.flow.guided.applications import with_default_applications
 from wizard.flow.guided.questions import (
     SurveyQuestion,
@@ -22,7 +23,7 @@ from wizard.flow.guided.self_assessment import find_concessions, is_over_budget,
 from wizard.flow.guided.steps import new_project
 from wizard.flow.project.answers import with_answer
 from wizard.flow.sizing import bundled_sizer
-from wizard.model.assessment import Assessment, Verdict
+from wizard.model.assessment import Assessment
 from wizard.model.project import Project
 from wizard.model.text import ENGLISH
 from wizard.model.units import TB
@@ -96,9 +97,8 @@ def fake_size(project: Project) -> Assessment:
     if selected_option(question_by_id("years"), project) == question_by_id("years").option_by_id("3"):
         price -= 10_000
     assessment = assessment_with_total(str(price))
-    verdict = Verdict.OVER_BUDGET if project.budget.net is not None and price > project.budget.net else Verdict.FITS
     return replace(
-        assessment, topologies=tuple(replace(topology, verdict=verdict) for topology in assessment.topologies)
+        assessment, topologies=tuple(apply_budget(judged, project.budget.net) for judged in assessment.topologies)
     )
 
 

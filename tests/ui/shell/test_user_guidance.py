@@ -17,7 +17,7 @@ from tests.ui import fakes
 from tests.ui.person import Person
 from tests.ui.waiting import wait_while
 from wizard.documents.formatting import Formatter
-from wizard.engine.explore.trials import summarise_design
+from wizard.engine.explore.baseline import summarise_design
 from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
 from wizard.model.exploration import Exploration, Relaxation, Sensitivity, Variant
@@ -144,7 +144,7 @@ def test_arriving_variants_do_not_shift_the_layout(open_window: OpenWindow) -> N
     def explore(project: Project, assessment: Assessment, on_progress: Callable[[], None] = lambda: None) -> Assessment:
         on_progress()
         release.wait(20)
-        summary = summarise_design(assessment.best)
+        summary = summarise_design(assessment.chosen)
         assert summary is not None
         variants = tuple(
             Variant(kind, Text("other"), (Text("a little"),), (), summary, None, None, None, None)
@@ -180,7 +180,7 @@ def test_the_sensitivity_chart_is_hidden_when_no_design_fits(open_window: OpenWi
     assert isinstance(page, RecommendationPage)
     empty_sensitivity = Sensitivity("workload.groups.count", Text("Number of VMs"), None, None, None, None)
     assert person.session.assessment is not None
-    summary = summarise_design(person.session.assessment.best)
+    summary = summarise_design(person.session.assessment.chosen)
     relaxation = Relaxation("availability.ha", Text("no HA"), summary, None, None, None)
     page.sensitivity_card.show_exploration(
         Exploration(None, None, None, (), relaxation, (relaxation,), Fraction(1, 10), (empty_sensitivity,)),

@@ -42,7 +42,7 @@ def _variant_blocks(variant: Variant, source: DocumentSource) -> Iterable[Block]
     usable = describe_pools(figures.stated_pools, Text("{size:size}"))
     sizes = f"{formatter.number(figures.cores)}, {formatter.size(figures.memory_bytes)}, {render(usable)}"
     facts = [
-        Fact(render(Text("Topology")), formatter.label_for(TOPOLOGY_LABELS, figures.topology)),
+        Fact(render(Text("Topology")), render(figures.label)),
         Fact(render(Text("Nodes")), formatter.number(figures.nodes)),
         Fact(render(Text("Cores, memory, usable storage")), sizes),
         Fact(
@@ -97,9 +97,7 @@ def _relaxations_section(exploration: Exploration, source: DocumentSource) -> It
 def _relaxation_row(relaxation: Relaxation, source: DocumentSource) -> Row:
     drawbacks = "; ".join(source.format_sentence(text) for text in relaxation.consequences)
     description = source.format_sentence(relaxation.text)
-    name = (
-        "–" if relaxation.figures is None else source.formatter.label_for(TOPOLOGY_LABELS, relaxation.figures.topology)
-    )
+    name = "–" if relaxation.figures is None else source.formatter.render(relaxation.figures.label)
     cells = (
         f"{description} ({drawbacks})" if drawbacks else description,
         name,

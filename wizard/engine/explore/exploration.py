@@ -1,44 +1,41 @@
-"""Entry point of the what-if analysis; every trial is a full assessment of a modified project."""
+"""Entry point of the what-if analysis; every scenario is a full assessment of a modified project."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from datetime import date
 
 from wizard.engine.choice.ranking import TotalPriceFunction, design_net_total
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.ledger import build_calculation
+from wizard.engine.explore.baseline import Baseline, summarise_design
 from wizard.engine.explore.relaxation import find_relaxations, first_affordable_relaxation
 from wizard.engine.explore.sensitivity import compute_sensitivities
-from wizard.engine.explore.trials import TrialRunner, summarise_design
 from wizard.engine.explore.variants import economy_variant, growth_variant
 from wizard.model.assessment import Assessment
 from wizard.model.calculation import Calculation, DecimalFigure
-from wizard.model.catalogue import Catalogue
 from wizard.model.exploration import DesignSummary, Exploration, Relaxation, Variant
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
+from wizard.model.scenario import ScenarioRunner, feasible_design, without_extension
 
 
 def explore_alternatives(
     project: Project,
-    catalogue: Catalogue,
     rulebook: Rulebook,
-    on: date,
     assessment: Assessment,
-    on_trial: Callable[[], None] = lambda: None,
+    size: Callable[[Project], Assessment],
     total: TotalPriceFunction = design_net_total,
 ) -> Exploration:
     """Explore alternatives to a project: variants, relaxed requirements and price sensitivities.
 
     Parameters
     ----------
-    project, catalogue, rulebook, on
+    project, rulebook
         The inputs of ``assessment``.
     assessment
-        Its recommended design is the baseline of all comparisons.
-    on_trial
-        Progress callback, called before every trial.
+        Its chosen design is the baseline of all comparisons.
+    size
+        Assesses a changed project with the same catalogue, rulebook and date.
     total
         Returns the offer price of a design, including discounts and custom items.
 
@@ -51,25 +48,33 @@ def explore_alternatives(
     -----
     This takes about thirty assessments, so it runs only on request.
     """
-    rules = rulebook.with_changes(project.rules)
-    trials = TrialRunner(
-        project, resolve_answers(project, rules), catalogue, rules, rulebook, on, assessment.best, on_trial, total
-    )
-    relaxed = find_relaxations(trials)
-    baseline = summarise_design(trials.best, total)
-    runway = None if baseline is None else trials.runway_years(baseline, trials.answers.growth, trials.answers.years)
-    variants = (economy_variant(relaxed, trials), growth_variant(trials))
+    at_cost = False
+
+    def size_scenario(changed: Project) -> Assessment:
+        nonlocal at_cost
+        result = without_extension(size(changed))
+        at_cost |= result.chosen is not None and any(line.at_cost for line in result.chosen.bill)
+        return result
+
+    rules, design = rulebook.with_changes(project.rules), feasible_design(without_extension(assessment))
+    answers, summary = resolve_answers(project, rules), summarise_design(design, total)
+    runner = ScenarioRunner(project, size_scenario, design, total)
+    baseline = Baseline(runner, answers, rules, assessment.priced_on, summary)
+    relaxed = find_relaxations(baseline)
+    runway = None if summary is None else baseline.runway_years(summary, answers.growth, answers.years)
+    variants = (economy_variant(relaxed, baseline), growth_variant(baseline))
+    sensitivities = compute_sensitivities(baseline)
     return Exploration(
-        recommended=baseline,
+        recommended=summary,
         lasts_years=runway,
-        lasts_until=trials.date_after_years(runway),
+        lasts_until=baseline.date_after_years(runway),
         variants=tuple(variant for variant in variants if variant is not None),
-        relaxation=first_affordable_relaxation(relaxed, trials),
+        relaxation=first_affordable_relaxation(relaxed, baseline),
         relaxations=relaxed,
         share=rules("choice.sensitivity_share"),
-        sensitivities=compute_sensitivities(trials),
-        at_cost=bool(trials.topologies_at_cost),
-        calculations=tuple(_price_difference_calculations(baseline, variants, relaxed, assessment.currency)),
+        sensitivities=sensitivities,
+        at_cost=at_cost,
+        calculations=tuple(_price_difference_calculations(summary, variants, relaxed, assessment.currency)),
     )
 
 

@@ -10,102 +10,90 @@ step that fits is used.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
 from fractions import Fraction
 
 from wizard.engine.companion_products import OFFLINE_LEVELS
-from wizard.engine.explore.trials import TrialRunner, summarise_design, with_section_changes
-from wizard.model.assessment import Design, JudgedTopology, Verdict
+from wizard.engine.explore.baseline import Baseline, summarise_design
+from wizard.model.assessment import Design
 from wizard.model.exploration import Relaxation
 from wizard.model.names import join_labels
 from wizard.model.project import Project, Site
+from wizard.model.scenario import Scenario
 from wizard.model.text import Text
 from wizard.model.units import ceil_exact
 
 
-@dataclass(frozen=True, slots=True)
-class RelaxationStep:
-    """One requirement, relaxed by one step."""
-
-    requirement: str
-    text: Text
-    project: Project
-
-
-def find_relaxations(trials: TrialRunner) -> tuple[Relaxation, ...]:
+def find_relaxations(baseline: Baseline) -> tuple[Relaxation, ...]:
     """Return each requirement relaxed on its own, smallest loss first.
 
     Each is relaxed by its smallest step. If the budget is not met, the smallest step that meets it is used, or the
     largest if none does.
     """
-    step_lists = (list(generate_steps(trials)) for generate_steps in _STEP_GENERATORS)
-    return tuple(_smallest_sufficient_step(steps, trials) for steps in step_lists if steps)
+    step_lists = (list(generate_steps(baseline)) for generate_steps in _STEP_GENERATORS)
+    return tuple(_smallest_sufficient_step(steps, baseline) for steps in step_lists if steps)
 
 
-def first_affordable_relaxation(candidates: Sequence[Relaxation], trials: TrialRunner) -> Relaxation | None:
+def first_affordable_relaxation(candidates: Sequence[Relaxation], baseline: Baseline) -> Relaxation | None:
     """Return the first relaxation that fits the budget, or None if none does or none is needed."""
-    if not needs_relaxation(trials):
+    if not needs_relaxation(baseline):
         return None
     return next((relaxation for relaxation in candidates if _is_affordable(relaxation)), None)
 
 
-def needs_relaxation(trials: TrialRunner) -> bool:
+def needs_relaxation(baseline: Baseline) -> bool:
     """Return whether the requirements cannot be met, either within the budget or at all."""
-    best, price = trials.best, trials.baseline_price
-    return (
-        best is None or price is None or best.verdict is Verdict.EXCLUDED or trials.budget_shortfall(price) is not None
-    )
+    return baseline.summary is None or baseline.budget_shortfall(baseline.summary.total_net) is not None
 
 
 def _is_affordable(relaxation: Relaxation) -> bool:
     return relaxation.figures is not None and relaxation.missing_net is None
 
 
-def _smallest_sufficient_step(steps: list[RelaxationStep], trials: TrialRunner) -> Relaxation:
+def _smallest_sufficient_step(steps: list[Scenario], baseline: Baseline) -> Relaxation:
     """Try the smallest step; if it is not enough, bisect the steps up to the largest."""
-    first = _evaluate_step(steps[0], trials)
-    if _is_affordable(first) or not needs_relaxation(trials) or len(steps) == 1:
+    first = _evaluate_step(steps[0], baseline)
+    if _is_affordable(first) or not needs_relaxation(baseline) or len(steps) == 1:
         return first
-    best = _evaluate_step(steps[-1], trials)
+    best = _evaluate_step(steps[-1], baseline)
     low, high = 1, len(steps) - 1
     while _is_affordable(best) and low < high:
         middle = (low + high) // 2
-        result = _evaluate_step(steps[middle], trials)
+        result = _evaluate_step(steps[middle], baseline)
         low, high, best = (low, middle, result) if _is_affordable(result) else (middle + 1, high, best)
     return best
 
 
-def _evaluate_step(step: RelaxationStep, trials: TrialRunner) -> Relaxation:
-    judged = trials.recommend_for(step.project)
-    summary = summarise_design(judged, trials.total)
-    if summary is None or judged is None or judged.design is None or judged.verdict is Verdict.EXCLUDED:
-        return Relaxation(step.requirement, step.text, None, None, None, None)
-    difference = trials.difference_from_baseline(summary, f"exploration.relaxation.{step.requirement}")
-    years = step.project.workload.years
-    sized_years = trials.answers.years if years is None else years
+def _evaluate_step(step: Scenario, baseline: Baseline) -> Relaxation:
+    comparison = baseline.runner.run(step)
+    design, summary = comparison.design, summarise_design(comparison.design, baseline.runner.total)
+    if design is None or summary is None:
+        return Relaxation(step.key, step.title, None, None, None, None)
+    difference = baseline.difference(summary, f"exploration.relaxation.{step.key}")
+    years = comparison.project.workload.years
+    sized_years = baseline.answers.years if years is None else years
     return Relaxation(
-        step.requirement,
-        _describe_step(step, judged.design, trials),
+        step.key,
+        _describe_step(step, design, baseline),
         summary,
         None if difference is None else difference.total_net,
-        trials.budget_shortfall(summary.total_net),
-        trials.runway_years(summary, trials.answers.growth, sized_years),
-        tuple(_describe_side_effects(step, judged, trials)),
-        trials.changed_sections(step.project),
+        baseline.budget_shortfall(summary.total_net),
+        baseline.runway_years(summary, baseline.answers.growth, sized_years),
+        tuple(_describe_side_effects(step, design, baseline)),
+        baseline.changed_sections(comparison.project),
     )
 
 
-def _describe_step(step: RelaxationStep, design: Design, trials: TrialRunner) -> Text:
+def _describe_step(step: Scenario, design: Design, baseline: Baseline) -> Text:
     """Describe a step using the design's actual values, which may be better than the step allows."""
-    answers, achieved = trials.answers, design.recovery
+    answers, achieved = baseline.answers, design.recovery
     minutes: Fraction | int | None
-    if step.requirement == "availability.rpo_minutes":
+    if step.key == "availability.rpo_minutes":
         describe, minutes, required = _describe_rpo, achieved.rpo_minutes, answers.rpo_minutes
-    elif step.requirement == "availability.rto_minutes":
+    elif step.key == "availability.rto_minutes":
         describe, minutes, required = _describe_rto, achieved.rto_minutes, answers.rto_minutes
     else:
-        return step.text
-    return step.text if minutes is None or required is None or minutes <= required else describe(minutes, required)
+        return step.title
+    return step.title if minutes is None or required is None or minutes <= required else describe(minutes, required)
 
 
 def _describe_rpo(minutes: Fraction | int, required: Fraction | int) -> Text:
@@ -120,24 +108,24 @@ def _describe_rto(minutes: Fraction | int, required: Fraction | int) -> Text:
     return Text("VM recovery time of {minutes:minutes} instead of {asked:minutes}", minutes=minutes, asked=required)
 
 
-def _describe_side_effects(step: RelaxationStep, judged: JudgedTopology | None, trials: TrialRunner) -> Iterator[Text]:
+def _describe_side_effects(step: Scenario, design: Design, baseline: Baseline) -> Iterator[Text]:
     """Yield the properties that get worse in addition to the relaxed requirement."""
-    if judged is None or judged.design is None or trials.best is None or trials.best.design is None:
+    if baseline.runner.baseline is None:
         return
-    after, before = judged.design.recovery, trials.best.design.recovery
-    if step.requirement != "availability.rpo_minutes" and _is_worse(after.rpo_minutes, before.rpo_minutes):
+    after, before = design.recovery, baseline.runner.baseline.recovery
+    if step.key != "availability.rpo_minutes" and _is_worse(after.rpo_minutes, before.rpo_minutes):
         yield Text(
             "possible data loss of {minutes:minutes} instead of {before:minutes}",
             minutes=after.rpo_minutes,
             before=before.rpo_minutes,
         )
-    if step.requirement != "availability.rto_minutes" and _is_worse(after.rto_minutes, before.rto_minutes):
+    if step.key != "availability.rto_minutes" and _is_worse(after.rto_minutes, before.rto_minutes):
         yield Text(
             "VM recovery time of {minutes:minutes} instead of {asked:minutes}",
             minutes=after.rto_minutes,
             asked=before.rto_minutes,
         )
-    if step.requirement != "availability.survive_site_loss" and before.site_loss_survived > after.site_loss_survived:
+    if step.key != "availability.survive_site_loss" and before.site_loss_survived > after.site_loss_survived:
         yield Text("the loss of a site is no longer tolerated")
 
 
@@ -159,27 +147,31 @@ _PIN_LABELS = {
 }
 
 
-def _relax_pins(trials: TrialRunner) -> Iterator[RelaxationStep]:
+def _set_answer(path: str, value: object, title: Text) -> Scenario:
+    return Scenario(path, title, {path: value})
+
+
+def _relax_pins(baseline: Baseline) -> Iterator[Scenario]:
     """Yield a step that clears all pins; this affects neither the workload nor its protection."""
-    preferences = trials.project.preferences
+    preferences = baseline.project.preferences
     pinned = [name for name in _PIN_LABELS if getattr(preferences, name) is not None]
     if pinned:
-        yield RelaxationStep(
+        yield Scenario(
             "preferences",
             Text("no longer pinned: {names}", names=join_labels(_PIN_LABELS, *pinned)),
-            with_section_changes(trials.project, "preferences", **dict.fromkeys(pinned)),
+            {f"preferences.{name}": None for name in pinned},
         )
 
 
-def _add_witness_site(trials: TrialRunner) -> Iterator[RelaxationStep]:
+def _add_witness_site(baseline: Baseline) -> Iterator[Scenario]:
     """Yield a step that adds a witness site, since two sites alone have no majority for automatic failover."""
-    answers, project = trials.answers, trials.project
+    answers, project = baseline.answers, baseline.project
     if answers.survive_site_loss and len(answers.sites) > 1 and not answers.witnesses:
         witness = Site(name=_unused_witness_name(project), role="witness")
-        yield RelaxationStep(
+        yield Scenario(
             "sites",
             Text("a third location with one small machine as the witness: failover to the other site is automatic"),
-            project.model_copy(update={"sites": (*project.sites, witness)}),
+            {"sites": (*project.sites, witness)},
         )
 
 
@@ -190,66 +182,60 @@ def _unused_witness_name(project: Project) -> str:
     return name
 
 
-def _relax_rto(trials: TrialRunner) -> Iterator[RelaxationStep]:
+def _relax_rto(baseline: Baseline) -> Iterator[Scenario]:
     """Yield steps that extend the recovery time, first to the repair time and then without limit."""
-    project, required, rules = trials.project, trials.answers.rto_minutes, trials.rules
+    required, rules = baseline.answers.rto_minutes, baseline.rules
     if required is None:
         return
     minutes = rules("recovery.repair_minutes")
     if minutes > required:
-        yield RelaxationStep(
-            "availability.rto_minutes",
-            _describe_rto(minutes, required),
-            with_section_changes(project, "availability", rto_minutes=minutes),
-        )
-    yield RelaxationStep(
-        "availability.rto_minutes",
-        Text("no recovery time limit instead of {asked:minutes}", asked=required),
-        with_section_changes(project, "availability", rto_minutes=None),
+        yield _set_answer("availability.rto_minutes", minutes, _describe_rto(minutes, required))
+    yield _set_answer(
+        "availability.rto_minutes", None, Text("no recovery time limit instead of {asked:minutes}", asked=required)
     )
 
 
-def _relax_planning_years(trials: TrialRunner) -> Iterator[RelaxationStep]:
-    required = trials.answers.years
-    if not trials.answers.growth:
+def _relax_planning_years(baseline: Baseline) -> Iterator[Scenario]:
+    required = baseline.answers.years
+    if not baseline.answers.growth:
         return
     for years in range(required - 1, -1, -1):
-        yield RelaxationStep(
+        yield _set_answer(
             "workload.years",
+            years,
             Text("growth over {years:year|years} instead of {asked}", years=years, asked=required),
-            with_section_changes(trials.project, "workload", years=years),
         )
 
 
-def _relax_retention(trials: TrialRunner) -> Iterator[RelaxationStep]:
-    keep = trials.answers.keep
+def _relax_retention(baseline: Baseline) -> Iterator[Scenario]:
+    keep = baseline.answers.keep
     kept = sum(keep.model_dump().values())
-    if not trials.answers.backup_wanted or kept <= 1:
+    if not baseline.answers.backup_wanted or kept <= 1:
         return
     halved = keep.model_copy(update={period: ceil_exact(Fraction(n, 2)) for period, n in keep.model_dump().items()})
     remaining = sum(halved.model_dump().values())
     if remaining < kept:
-        yield RelaxationStep(
+        yield _set_answer(
             "backup.keep",
+            halved,
             Text("{left:backup|backups} kept per VM instead of {kept}", left=remaining, kept=kept),
-            trials.with_backup_changes(keep=halved),
         )
 
 
-def _relax_support_level(trials: TrialRunner) -> Iterator[RelaxationStep]:
-    required = trials.answers.subscription
+def _relax_support_level(baseline: Baseline) -> Iterator[Scenario]:
+    required = baseline.answers.subscription
     for level in reversed(_SUPPORT_LEVELS[: _SUPPORT_LEVELS.index(required)]):
-        if trials.answers.air_gapped and level not in OFFLINE_LEVELS:
+        if baseline.answers.air_gapped and level not in OFFLINE_LEVELS:
             return
-        yield RelaxationStep(
+        yield _set_answer(
             "preferences.subscription",
+            level,
             Text("subscription level {level} instead of {asked}", level=level.title(), asked=required.title()),
-            with_section_changes(trials.project, "preferences", subscription=level),
         )
 
 
-def _relax_rpo(trials: TrialRunner) -> Iterator[RelaxationStep]:
-    answers, rules = trials.answers, trials.rules
+def _relax_rpo(baseline: Baseline) -> Iterator[Scenario]:
+    answers, rules = baseline.answers, baseline.rules
     required = answers.rpo_minutes
     if required is None:
         return
@@ -260,69 +246,54 @@ def _relax_rpo(trials: TrialRunner) -> Iterator[RelaxationStep]:
     }
     for minutes in sorted(steps):
         if minutes > required:
-            yield RelaxationStep(
-                "availability.rpo_minutes",
-                _describe_rpo(minutes, required),
-                with_section_changes(trials.project, "availability", rpo_minutes=minutes),
-            )
+            yield _set_answer("availability.rpo_minutes", minutes, _describe_rpo(minutes, required))
 
 
-def _relax_offsite_copy(trials: TrialRunner) -> Iterator[RelaxationStep]:
-    if trials.answers.backup_wanted and trials.answers.offsite != "none":
-        yield RelaxationStep(
-            "backup.offsite", Text("no off-site backup copy"), trials.with_backup_changes(offsite="none")
-        )
+def _relax_offsite_copy(baseline: Baseline) -> Iterator[Scenario]:
+    if baseline.answers.backup_wanted and baseline.answers.offsite != "none":
+        yield _set_answer("backup.offsite", "none", Text("no off-site backup copy"))
 
 
-def _relax_drive_failures(trials: TrialRunner) -> Iterator[RelaxationStep]:
-    required = trials.answers.disk_failures
+def _relax_drive_failures(baseline: Baseline) -> Iterator[Scenario]:
+    required = baseline.answers.disk_failures
     for drives in range(required - 1, -1, -1):
-        yield RelaxationStep(
+        yield _set_answer(
             "availability.disk_failures",
+            drives,
             Text("drive failures tolerated per node: {drives} instead of {asked}", drives=drives, asked=required),
-            with_section_changes(trials.project, "availability", disk_failures=drives),
         )
 
 
-def _relax_node_failures(trials: TrialRunner) -> Iterator[RelaxationStep]:
-    required = trials.answers.node_failures
+def _relax_node_failures(baseline: Baseline) -> Iterator[Scenario]:
+    required = baseline.answers.node_failures
     for nodes in range(required - 1, 0, -1):
-        yield RelaxationStep(
+        yield _set_answer(
             "availability.node_failures",
+            nodes,
             Text("node failures tolerated: {nodes} instead of {asked}", nodes=nodes, asked=required),
-            with_section_changes(trials.project, "availability", node_failures=nodes),
         )
 
 
-def _relax_site_loss(trials: TrialRunner) -> Iterator[RelaxationStep]:
-    if trials.answers.survive_site_loss:
-        yield RelaxationStep(
-            "availability.survive_site_loss",
-            Text("the loss of a site is not tolerated"),
-            with_section_changes(trials.project, "availability", survive_site_loss=False),
+def _relax_site_loss(baseline: Baseline) -> Iterator[Scenario]:
+    if baseline.answers.survive_site_loss:
+        yield _set_answer("availability.survive_site_loss", False, Text("the loss of a site is not tolerated"))
+
+
+def _relax_ha(baseline: Baseline) -> Iterator[Scenario]:
+    """Yield a step that drops HA, also for groups that request it; the default RPO becomes that of a restore."""
+    if baseline.answers.ha:
+        groups = baseline.project.workload.groups
+        changes: dict[str, object] = {"availability.ha": False}
+        if any(group.ha for group in groups):
+            changes["workload.groups"] = tuple(
+                group.model_copy(update={"ha": None}) if group.ha else group for group in groups
+            )
+        yield Scenario(
+            "availability.ha", Text("no HA: after a failure, the VMs stay down until the repair is complete"), changes
         )
 
 
-def _relax_ha(trials: TrialRunner) -> Iterator[RelaxationStep]:
-    """Yield a step that drops HA; an unspecified recovery point then becomes that of a restore."""
-    if trials.answers.ha:
-        yield RelaxationStep(
-            "availability.ha",
-            Text("no HA: after a failure, the VMs stay down until the repair is complete"),
-            _without_ha(trials.project),
-        )
-
-
-def _without_ha(project: Project) -> Project:
-    """Return the project without HA, also for guest groups that request it explicitly."""
-    workload = project.workload
-    if any(group.ha for group in workload.groups):
-        groups = tuple(group.model_copy(update={"ha": None}) if group.ha else group for group in workload.groups)
-        project = project.model_copy(update={"workload": workload.model_copy(update={"groups": groups})})
-    return with_section_changes(project, "availability", ha=False)
-
-
-_STEP_GENERATORS: tuple[Callable[[TrialRunner], Iterator[RelaxationStep]], ...] = (
+_STEP_GENERATORS: tuple[Callable[[Baseline], Iterator[Scenario]], ...] = (
     _relax_pins,
     _add_witness_site,
     _relax_rto,

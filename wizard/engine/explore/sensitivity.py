@@ -6,35 +6,42 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
+from functools import partial
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.explore.trials import TrialRunner, with_section_changes
-from wizard.model.assessment import JudgedTopology
+from wizard.engine.explore.baseline import Baseline
 from wizard.model.exploration import Sensitivity
-from wizard.model.project import GuestGroup, Keep, Project
+from wizard.model.project import GuestGroup, Keep
+from wizard.model.scenario import Scenario
 from wizard.model.text import Text
 from wizard.model.units import ceil_exact, floor_exact, percent_to_share
 
 HALF = Fraction(1, 2)
 PERCENT_PER_UNIT = 1 / percent_to_share(1)
+_GROUPS = "workload.groups"
 
 
 @dataclass(frozen=True, slots=True)
 class _ScalableInput:
     field: str
     title: Text
-    scaled: Callable[[Fraction], Project]
-    """Returns the project with this input multiplied by a factor."""
+    scaled: Callable[[Fraction], object]
+    """Returns the new answer at ``path`` with this input multiplied by a factor."""
+
+    @property
+    def path(self) -> str:
+        """The answer that changes; a field of the groups changes all groups."""
+        return _GROUPS if self.field.startswith(_GROUPS) else self.field
 
 
-def compute_sensitivities(trials: TrialRunner) -> tuple[Sensitivity, ...]:
+def compute_sensitivities(baseline: Baseline) -> tuple[Sensitivity, ...]:
     """Return the price change for each input, largest first.
 
     Whole-number inputs (guests, vCPUs, backups kept) change by the integers whose total comes closest to the share. The
     recommended topology may change with the input.
     """
-    variation = trials.rules("choice.sensitivity_share")
-    results = [_measure_sensitivity(scalable, variation, trials) for scalable in _scalable_inputs(trials)]
+    variation = baseline.rules("choice.sensitivity_share")
+    results = [_measure_sensitivity(scalable, variation, baseline) for scalable in _scalable_inputs(baseline)]
     order = {result.input: index for index, result in enumerate(results)}
     return tuple(sorted(results, key=lambda result: (*_impact_sort_key(result), order[result.input])))
 
@@ -45,77 +52,59 @@ def _impact_sort_key(sensitivity: Sensitivity) -> tuple[bool, Decimal]:
     return len(changes) == 2, -max(changes, default=Decimal(0))
 
 
-def _measure_sensitivity(scalable: _ScalableInput, variation: Fraction, trials: TrialRunner) -> Sensitivity:
+def _measure_sensitivity(scalable: _ScalableInput, variation: Fraction, baseline: Baseline) -> Sensitivity:
     lower, higher = (
-        trials.recommend_for(scalable.scaled(1 - variation)),
-        trials.recommend_for(scalable.scaled(1 + variation)),
+        baseline.runner.run(Scenario(scalable.field, scalable.title, {scalable.path: scalable.scaled(factor)}))
+        for factor in (1 - variation, 1 + variation)
     )
     return Sensitivity(
         scalable.field,
         scalable.title,
-        _price_change(lower, trials),
-        _price_change(higher, trials),
-        None if lower is None else lower.id,
-        None if higher is None else higher.id,
+        lower.price_difference,
+        higher.price_difference,
+        None if lower.design is None else lower.design.topology,
+        None if higher.design is None else higher.design.topology,
     )
 
 
-def _price_change(topology: JudgedTopology | None, trials: TrialRunner) -> Decimal | None:
-    if topology is None or topology.design is None or trials.baseline_price is None:
-        return None
-    return trials.total(topology.design) - trials.baseline_price
-
-
-def _scalable_inputs(trials: TrialRunner) -> Iterator[_ScalableInput]:
+def _scalable_inputs(baseline: Baseline) -> Iterator[_ScalableInput]:
     """Yield the project's inputs, skipping those that are zero or not requested."""
-    project, answers = trials.project, trials.answers
-    yield from _guest_inputs(project)
-
-    def workload_input(field: str, title: Text, value: Fraction) -> _ScalableInput:
-        return _ScalableInput(
-            f"workload.{field}",
-            title,
-            lambda factor: with_section_changes(project, "workload", **{field: value * factor}),
-        )
-
-    yield workload_input("vcpus_per_core", Text("vCPUs per core"), answers.vcpus_per_core)
+    answers = baseline.answers
+    yield from _guest_inputs(baseline.project.workload.groups)
+    yield _ScalableInput(
+        "workload.vcpus_per_core", Text("vCPUs per core"), lambda factor: answers.vcpus_per_core * factor
+    )
     if answers.growth and answers.years:
-        yield workload_input("growth_percent_per_year", Text("Growth per year"), answers.growth * PERCENT_PER_UNIT)
+        yield _ScalableInput(
+            "workload.growth_percent_per_year",
+            Text("Growth per year"),
+            lambda factor: answers.growth * factor * PERCENT_PER_UNIT,
+        )
     if not answers.backup_wanted:
         return
-    backup = trials.with_backup_changes
-    yield _ScalableInput(
-        "backup.keep", Text("Backup retention"), lambda factor: backup(keep=scale_retention(answers.keep, factor))
-    )
+    yield _ScalableInput("backup.keep", Text("Backup retention"), partial(scale_retention, answers.keep))
     if answers.daily_change:
         yield _ScalableInput(
             "backup.daily_change_percent",
             Text("Daily change"),
-            lambda factor: backup(daily_change_percent=answers.daily_change * PERCENT_PER_UNIT * factor),
+            lambda factor: min(answers.daily_change * factor, Fraction(1)) * PERCENT_PER_UNIT,
         )
 
 
-def _guest_inputs(project: Project) -> Iterator[_ScalableInput]:
-    groups = project.workload.groups
+def _guest_inputs(groups: tuple[GuestGroup, ...]) -> Iterator[_ScalableInput]:
+    def group_input(field: str, title: Text, scale: Callable[[Fraction], Iterable[GuestGroup]]) -> _ScalableInput:
+        return _ScalableInput(f"{_GROUPS}.{field}", title, lambda factor: tuple(with_checkpoints(scale(factor))))
 
-    def group_input(
-        field: str, title: Text, scale_groups: Callable[[Fraction], Iterable[GuestGroup]]
-    ) -> _ScalableInput:
-        def scale_project(factor: Fraction) -> Project:
-            return with_section_changes(project, "workload", groups=tuple(with_checkpoints(scale_groups(factor))))
+    def field_input(field: str, title: Text) -> _ScalableInput:
+        return group_input(field, title, lambda factor: (_scale_field(group, field, factor) for group in groups))
 
-        return _ScalableInput(f"workload.groups.{field}", title, scale_project)
-
-    def field_scaler(field: str) -> Callable[[Fraction], Iterable[GuestGroup]]:
-        return lambda factor: (_scale_field(group, field, factor) for group in groups)
-
-    yield group_input("memory", Text("Memory per VM"), field_scaler("memory"))
+    yield field_input("memory", Text("Memory per VM"))
     if any(group.disk for group in groups):
-        yield group_input("disk", Text("Disk per VM"), field_scaler("disk"))
-    yield group_input("vcpus", Text("vCPUs per VM"), lambda factor: scale_vcpus(groups, factor))
-    yield group_input("count", Text("Number of VMs"), lambda factor: scale_guest_counts(groups, factor))
+        yield field_input("disk", Text("Disk per VM"))
+    yield group_input("vcpus", Text("vCPUs per VM"), partial(scale_vcpus, groups))
+    yield group_input("count", Text("Number of VMs"), partial(scale_guest_counts, groups))
     if any(group.iops for group in groups):
-        yield group_input("iops", Text("I/O operations per VM"), field_scaler("iops"))
+        yield field_input("iops", Text("I/O operations per VM"))
 
 
 def _scale_field(group: GuestGroup, field: str, factor: Fraction) -> GuestGroup:

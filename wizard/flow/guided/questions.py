@@ -16,7 +16,7 @@ from typing import Any
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.steps import StepId, StepProblem, step_for_field
-from wizard.flow.project.answers import get_answer, is_answered, validated_copy, with_answer
+from wizard.model.answers import AnswerChanges, get_answer, is_answered, validated_copy, with_answers
 from wizard.model.names import join_texts
 from wizard.model.project import Project
 from wizard.model.text import ENGLISH, Language, Text
@@ -218,14 +218,22 @@ def answer_question(
     if question.key.startswith(_SURVEY_PREFIX):
         result = validated_copy(project, survey={**project.survey, question.id: option.id})
     else:
-        result = project
-        for path, value in option.assignments.items():
-            if not path.endswith("?"):
-                result = with_answer(result, path, None if value == _UNSET or not known else value)
-            elif not is_answered(result, path[:-1]):
-                result = with_answer(result, path[:-1], _translate_rows(value, language))
+        result = with_answers(project, option_changes(project, option, known=known, language=language))
     others = tuple(path for path in result.unknown if path != question.key)
     return validated_copy(result, unknown=others if known else (*others, question.key))
+
+
+def option_changes(
+    project: Project, option: AnswerOption, *, known: bool = True, language: Language = ENGLISH
+) -> AnswerChanges:
+    """Return the answers that an option writes; a path ending in "?" is written only if it is unanswered."""
+    changes = {}
+    for path, value in option.assignments.items():
+        if not path.endswith("?"):
+            changes[path] = None if value == _UNSET or not known else value
+        elif not is_answered(project, path[:-1]):
+            changes[path[:-1]] = _translate_rows(value, language)
+    return changes
 
 
 def toggle_option(project: Project, question: SurveyQuestion, option: AnswerOption, *, selected: bool) -> Project:

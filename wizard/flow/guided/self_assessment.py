@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from wizard.checkpoint import with_checkpoints
@@ -11,14 +11,15 @@ from wizard.documents.offer.plain_language import PriceRange, price_range
 from wizard.flow.guided.questions import (
     AnswerOption,
     SurveyQuestion,
-    answer_question,
     is_applicable,
     load_questionnaire,
+    option_changes,
 )
 from wizard.flow.results.changes import count_compute_nodes
 from wizard.flow.results.outcome import budget_shortfall, offered_solution
-from wizard.model.assessment import Assessment, Design, DesignPrice, Verdict
+from wizard.model.assessment import Assessment, Design
 from wizard.model.project import Project
+from wizard.model.scenario import Scenario, ScenarioRunner, feasible_design
 from wizard.model.text import Text
 
 
@@ -77,10 +78,7 @@ class ConcessionProposal:
 
 def is_over_budget(assessment: Assessment | None) -> bool:
     """Return whether the recommendation costs more than the budget."""
-    if assessment is not None and assessment.extension is not None:
-        return budget_shortfall(assessment) is not None
-    best = None if assessment is None else assessment.best
-    return best is not None and best.verdict is Verdict.OVER_BUDGET
+    return assessment is not None and budget_shortfall(assessment) is not None
 
 
 def find_concessions(project: Project, size: Callable[[Project], Assessment]) -> ConcessionProposal:
@@ -89,8 +87,9 @@ def find_concessions(project: Project, size: Callable[[Project], Assessment]) ->
     For each negotiable question, propose the answer that concedes least. If no single answer is enough, combine those
     that save most.
     """
+    runner = ScenarioRunner(project, size)
     per_question = [
-        _try_options(question, project, size)
+        _try_options(question, runner)
         for question in load_questionnaire().questions
         if question.negotiable and is_applicable(question, project)
     ]
@@ -99,54 +98,50 @@ def find_concessions(project: Project, size: Callable[[Project], Assessment]) ->
     single = tuple(max(trials, key=_trial_total).concession for trials in affordable if trials)
     if single:
         return ConcessionProposal(single)
-    current = offered_solution(size(project))
+    current = feasible_design(size(project))
     cheapest = sorted((min(trials, key=_trial_total) for trials in per_question if trials), key=_trial_total)
-    saving = [trial for trial in cheapest if current is not None and _trial_total(trial) < current.price.total_net]
-    return _combine_concessions(project, saving, size)
+    saving = [trial for trial in cheapest if current is not None and trial.total_net < current.price.total_net]
+    return _combine_concessions(saving, runner)
 
 
 @dataclass(frozen=True, slots=True)
 class _ConcessionTrial:
     concession: Concession
-    price: DesignPrice
+    scenario: Scenario
+    total_net: Decimal
     within_budget: bool
 
 
 def _trial_total(trial: _ConcessionTrial) -> Decimal:
-    return trial.price.total_net
+    return trial.total_net
 
 
-def _try_options(
-    question: SurveyQuestion, project: Project, size: Callable[[Project], Assessment]
-) -> list[_ConcessionTrial]:
+def _try_options(question: SurveyQuestion, runner: ScenarioRunner) -> list[_ConcessionTrial]:
     """Price every option of a question, skipping those that yield no design."""
     trials = []
     for option in with_checkpoints(question.visible_options):
-        assessment = size(answer_question(project, question, option))
-        design = offered_solution(assessment)
-        if design is not None:
-            price = design.price
+        scenario = Scenario(question.key, option.text, option_changes(runner.project, option))
+        result = runner.run(scenario)
+        if result.design is not None:
+            price = result.design.price
             concession = Concession(question, option, price_range(price.total_net), price.currency)
-            trials.append(_ConcessionTrial(concession, price, not is_over_budget(assessment)))
+            trials.append(
+                _ConcessionTrial(concession, scenario, price.total_net, not is_over_budget(result.assessment))
+            )
     return trials
 
 
-def _combine_concessions(
-    project: Project, saving: list[_ConcessionTrial], size: Callable[[Project], Assessment]
-) -> ConcessionProposal:
+def _combine_concessions(saving: list[_ConcessionTrial], runner: ScenarioRunner) -> ConcessionProposal:
     """Apply concessions one at a time, largest saving first, until the budget is met."""
-    lowest, applied = None, []
+    applied = []
     for trial in with_checkpoints(saving):
-        relaxed = answer_question(project, trial.concession.question, trial.concession.option)
-        assessment = size(relaxed)
-        design = offered_solution(assessment)
-        if design is None or (lowest is not None and design.price.total_net >= lowest):
+        result = runner.run(trial.scenario)
+        if result.design is None or (result.price_difference is not None and result.price_difference >= 0):
             # No further saving in combination with the earlier concessions.
             continue
-        project, lowest = relaxed, design.price.total_net
+        runner = replace(runner, project=result.project, baseline=result.design)
         applied.append(trial.concession)
-        if not is_over_budget(assessment):
+        if not is_over_budget(result.assessment):
             return ConcessionProposal(tuple(applied), together=True)
-    return ConcessionProposal(
-        tuple(applied), together=True, lowest_band=None if lowest is None else price_range(lowest)
-    )
+    lowest = None if runner.baseline is None else price_range(runner.baseline.price.total_net)
+    return ConcessionProposal(tuple(applied), together=True, lowest_band=lowest)

@@ -6,12 +6,13 @@ from collections.abc import Iterator
 from decimal import Decimal
 from functools import partial
 
-from wizard.engine.explore.trials import summarise_design
+from wizard.engine.explore.baseline import summarise_design
 from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
 from wizard.model.exploration import DesignSummary, Relaxation, Sensitivity, Variant
 from wizard.model.pools import describe_pools
 from wizard.model.project import Project
+from wizard.model.scenario import without_extension
 from wizard.model.text import Language, Text
 
 
@@ -44,7 +45,7 @@ def exploration_lines(assessment: Assessment, language: Language) -> Iterator[st
 
 def recommended_key_figures(project: Project, assessment: Assessment) -> DesignSummary | None:
     """Return the key figures of the recommended design, priced at the offer's total."""
-    return summarise_design(assessment.best, partial(offered_total, project, assessment.priced_on))
+    return summarise_design(without_extension(assessment).chosen, partial(offered_total, project, assessment.priced_on))
 
 
 def _variant_lines(variant: Variant, currency: str, language: Language) -> Iterator[str]:
@@ -90,7 +91,7 @@ def _format_price(figures: DesignSummary | None, currency: str) -> Text:
         return Text("no design")
     return Text(
         "{topology}, {total:money} {currency}",
-        topology=str(figures.topology),
+        topology=figures.label if figures.topology is None else str(figures.topology),
         total=figures.total_net,
         currency=currency,
     )

@@ -10,8 +10,8 @@ from decimal import Decimal
 
 from wizard.flow.offer.remedy_options import RemedyTrial, added_lines, remedy_option_lines, without_remedy_option
 from wizard.flow.offers import make_offer
-from wizard.flow.project.answers import with_answer
-from wizard.flow.scenarios.remedy_table import REMEDY_RULES, AnswerChanges, RemedyRule
+from wizard.flow.scenarios.remedy_table import REMEDY_RULES, RemedyRule, is_extension
+from wizard.model.answers import AnswerChanges
 from wizard.model.assessment import Assessment
 from wizard.model.faults import InputFault
 from wizard.model.judgement import Level
@@ -20,6 +20,7 @@ from wizard.model.names import join_texts
 from wizard.model.offer import EXTENSION_SOLUTION, Offer, Solution, default_solution
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import Remedy
+from wizard.model.scenario import Comparison, ScenarioRunner
 from wizard.model.selling import line_keys
 from wizard.model.text import Text
 from wizard.model.units import ceil_exact
@@ -72,25 +73,29 @@ def _try_remedy(
     cause = next((finding for rule in remedy_rule.rules for finding in relevant if finding.rule == rule), None)
     if cause is None:
         return
-    for changes in remedy_rule.candidates(offer):
-        project = without_remedy_option(offer.project, remedy_rule.key)
-        for path, value in {**base_answers, **changes}.items():
-            project = with_answer(project, path, value)
-        after = _binding_offer(project, size, offer.date)
+    project = without_remedy_option(offer.project, remedy_rule.key)
+    runner = ScenarioRunner(project, lambda changed: size(_as_binding(changed), offer.date))
+    for comparison in map(runner.run, remedy_rule.scenarios(offer, base_answers)):
+        after = _binding_offer(comparison, offer.date)
         if after is None or not _is_comparable(offer, after):
             continue
         remaining = {(finding.rule, finding.level) for finding in after.sized.findings}
         resolved = [finding for finding in relevant if (finding.rule, finding.level) not in remaining]
-        if cause in resolved and after.topology == (changes.get("preferences.topology") or after.topology):
+        if cause in resolved and comparison.scenario.changes.get("preferences.topology") in (None, after.topology):
             remedy = replace(_build_remedy(remedy_rule, offer, after), mends=tuple(resolved))
-            yield RemedyTrial(_at_option_price(remedy, offer), offer, after, project)
+            yield RemedyTrial(_at_option_price(remedy, offer), offer, after, comparison.project)
 
 
-def _binding_offer(project: Project, size: SizeFunction, on: date) -> Offer | None:
+def _as_binding(project: Project) -> Project:
+    return project.model_copy(update={"offer": project.offer.model_copy(update={"mode": "binding"})})
+
+
+def _binding_offer(comparison: Comparison, on: date) -> Offer | None:
     """Build a binding offer, so that its remarks show which lines cannot be ordered."""
-    binding = project.model_copy(update={"offer": project.offer.model_copy(update={"mode": "binding"})})
+    if comparison.assessment is None or comparison.design is None:
+        return None
     try:
-        return make_offer(binding, size(binding, on), on=on, view="internal")
+        return make_offer(_as_binding(comparison.project), comparison.assessment, on=on, view="internal")
     except InputFault:
         return None
 
@@ -105,7 +110,7 @@ def _is_comparable(before: Offer, after: Offer) -> bool:
     auto_sized = counted - {edit.key for edit in after.project.offer.edits if edit.quantity is not None}
     return (
         not after.at_cost
-        and (before.extension is None) == (after.extension is None)
+        and is_extension(before) == is_extension(after)
         and all(key in auto_sized for key, quantity in new.items() if quantity > old.get(key, 0))
     )
 
@@ -136,7 +141,7 @@ def _describe_effect(rule: RemedyRule, after: Offer) -> Text:
     if rule.key == "restore" and backup is not None:
         text = Text("{effect} A full restore then takes {time:minutes}.")
         return text.filled(effect=rule.effect, time=backup.restore_all_minutes)
-    if rule.key == "failover" and after.extension is None and (lost := after.design.recovery.rpo_minutes):
+    if rule.key == "failover" and not is_extension(after) and (lost := after.design.recovery.rpo_minutes):
         return Text("{effect} Up to {n:minute|minutes} of work may be lost.", effect=rule.effect, n=ceil_exact(lost))
     return rule.effect
 

@@ -2,22 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from datetime import timedelta
 
 from wizard.engine.demand.defaults import resolve_answers
-from wizard.flow.project.answers import validated_copy
+from wizard.model.answers import AnswerChanges, validated_copy
 from wizard.model.offer import Offer
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import RemedyKey
 from wizard.model.rulebook import Rulebook
+from wizard.model.scenario import Scenario
 from wizard.model.text import Text
 from wizard.model.units import ceil_exact
 from wizard.persistence.rulebook import bundled_rulebook
-
-AnswerChanges = Mapping[str, object]
-"""New answers by field path; None clears an answer."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,6 +27,15 @@ class RemedyRule:
     effect: Text
     rules: tuple[str, ...]
     candidates: Callable[[Offer], Iterator[AnswerChanges]]
+
+    def scenarios(self, offer: Offer, base: AnswerChanges) -> Iterator[Scenario]:
+        """Yield the ways to apply this remedy to an offer, each on top of the changes in ``base``."""
+        return (Scenario(self.key, self.title, {**base, **changes}) for changes in self.candidates(offer))
+
+
+def is_extension(offer: Offer) -> bool:
+    """Return whether an offer extends existing servers."""
+    return offer.extension is not None
 
 
 def _project_rules(project: Project) -> Rulebook:
@@ -55,7 +62,7 @@ def _add_drive_redundancy(offer: Offer) -> Iterator[AnswerChanges]:
 
 
 def _add_failover(offer: Offer) -> Iterator[AnswerChanges]:
-    if offer.extension is None and offer.design.compute.failures_tolerated:
+    if not is_extension(offer) and offer.design.compute.failures_tolerated:
         return
     project = offer.project
     rpo_minutes = project.availability and project.availability.rpo_minutes
@@ -94,7 +101,7 @@ def _extend_retention(offer: Offer) -> Iterator[AnswerChanges]:
 
 def _add_backup_network(offer: Offer) -> Iterator[AnswerChanges]:
     # An extra NIC can make fewer, larger nodes cheaper; a faster restore must not cost the cluster a node.
-    pin_nodes = offer.extension is None and not offer.design.per_site and _compute_node_count(offer) > 2
+    pin_nodes = not is_extension(offer) and not offer.design.per_site and _compute_node_count(offer) > 2
     yield {
         "backup.own_network": True,
         **({"preferences.nodes_per_site": _compute_node_count(offer)} if pin_nodes else {}),
@@ -102,7 +109,7 @@ def _add_backup_network(offer: Offer) -> Iterator[AnswerChanges]:
 
 
 def _add_spare_node(offer: Offer) -> Iterator[AnswerChanges]:
-    if offer.extension is not None:
+    if is_extension(offer):
         yield {"existing.way": "nodes"}
         return
     more = {"preferences.nodes_per_site": _compute_node_count(offer) + 1, **_lift_node_limit(offer)}

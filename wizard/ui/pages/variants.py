@@ -13,7 +13,6 @@ from wizard.documents.formatting import Formatter
 from wizard.flow.results.changes import signed_nodes, signed_number, signed_size
 from wizard.model.assessment import Assessment, Verdict
 from wizard.model.exploration import DesignSummary, Difference, Exploration, Relaxation, Variant
-from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.pools import with_pool_name
 from wizard.model.text import Text
 from wizard.ui.state.explorer import TYPICAL_TRIAL_COUNT, WhatIfExplorer
@@ -79,9 +78,9 @@ class VariantCard(Card):
         glossary_texts: Sequence[Text] = (),
     ) -> None:
         """Show a design and its difference from the recommended one; ``glossary_texts`` are searched for terms."""
-        self.glossary_button.set_texts(TOPOLOGY_LABELS[figures.topology], *glossary_texts)
+        self.glossary_button.set_texts(figures.label, *glossary_texts)
         self.select_button.setVisible(not self._chosen)
-        name = localise(TOPOLOGY_LABELS[figures.topology])
+        name = localise(figures.label)
         self.title.setText(
             tr("{topology}, 1 node", topology=name)
             if figures.nodes == 1

@@ -1,0 +1,68 @@
+"""The scenario runner applies changed answers, sizes the project and compares the result."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from tests.documents import sample
+from tests.engine.conftest import DAY, make_project
+from tests.engine.handful import minimal_catalogue
+from wizard.engine.assess import assess
+from wizard.engine.explore.baseline import summarise_design
+from wizard.engine.explore.exploration import explore_alternatives
+from wizard.model.assessment import Assessment, Finding, Level
+from wizard.model.project import Project
+from wizard.model.scenario import Comparison, Scenario, ScenarioRunner
+from wizard.model.text import Text
+from wizard.persistence.rulebook import bundled_rulebook
+
+
+def size(project: Project) -> Assessment:
+    return assess(project, minimal_catalogue(), bundled_rulebook(), DAY)
+
+
+def run(changes: dict[str, object]) -> Comparison:
+    project = make_project()
+    return ScenarioRunner(project, size, size(project).chosen).run(Scenario("test", Text("test"), changes))
+
+
+def test_comparison_has_the_changed_project_and_its_price_difference():
+    comparison = run({"preferences.subscription": "premium"})
+    expected = make_project(preferences={"subscription": "premium"})
+    assert (comparison.project, comparison.design, comparison.fault) == (expected, size(expected).chosen, None)
+    difference = size(expected).chosen.price.total_net - size(make_project()).chosen.price.total_net
+    assert comparison.price_difference == difference > 0
+
+
+@pytest.mark.parametrize("changes", [{"workload.years": -1}, {"workload.groups": ()}, {"preferences.cpu": "unknown"}])
+def test_invalid_input_is_a_result(changes):
+    comparison = run(changes)
+    assert comparison.fault.lines
+    assert (comparison.assessment, comparison.design, comparison.price_difference) == (None, None, None)
+
+
+def test_infeasible_requirements_give_an_assessment_without_a_design():
+    comparison = run({"availability.rto_minutes": 1})
+    assert comparison.assessment is not None
+    assert (comparison.design, comparison.price_difference, comparison.fault) == (None, None, None)
+
+
+@pytest.mark.parametrize("level", Level)
+def test_only_a_blocker_rules_out_the_chosen_design(level):
+    design = replace(sample.design(), findings=(Finding(level, "rule", Text("test"), ""),))
+    runner = ScenarioRunner(make_project(), lambda _: sample.assessment(design))
+    assert (runner.run(Scenario("test", Text("test"), {})).design is None) == (level is Level.BLOCKER)
+
+
+def test_design_without_a_topology_is_summarised_as_a_backup_server():
+    summary = summarise_design(replace(sample.design(), topology=None, nodes=()))
+    assert (str(summary.label), summary.nodes) == ("Backup server", 0)
+
+
+@pytest.mark.slow
+def test_daily_change_is_not_raised_above_all_data():
+    project = make_project(backup={"wanted": True, "daily_change_percent": 100})
+    sensitivities = explore_alternatives(project, bundled_rulebook(), size(project), size).sensitivities
+    assert {entry.input: entry.more_net for entry in sensitivities}["backup.daily_change_percent"] == 0

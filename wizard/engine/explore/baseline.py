@@ -1,0 +1,120 @@
+"""The design that an exploration starts from, and the key figures by which designs are compared."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from fractions import Fraction
+
+from wizard.engine.choice.ranking import TotalPriceFunction, design_net_total
+from wizard.engine.demand.answers import Answers
+from wizard.model.assessment import Design
+from wizard.model.calculation import with_provenance, without_provenance
+from wizard.model.exploration import DesignSummary, Difference, ProjectChanges
+from wizard.model.pools import pool_changes, pool_sizes, stated_pools
+from wizard.model.project import Project
+from wizard.model.rulebook import Rulebook
+from wizard.model.scenario import ScenarioRunner
+
+COMPUTE_ROLE = "compute"
+
+
+@dataclass(frozen=True, slots=True)
+class Baseline:
+    """The unchanged project and its design, with which scenarios are compared."""
+
+    runner: ScenarioRunner
+    answers: Answers
+    """The project's answers with defaults applied."""
+    rules: Rulebook
+    """The rulebook with the project's overrides."""
+    on: date
+    summary: DesignSummary | None
+    """Key figures of the chosen design."""
+
+    @property
+    def project(self) -> Project:
+        """The unchanged project."""
+        return self.runner.project
+
+    def changed_sections(self, project: Project) -> ProjectChanges:
+        """Return the top-level sections in which a project differs from the original."""
+        return tuple((name, section) for name, section in project if section != getattr(self.project, name))
+
+    def difference(self, summary: DesignSummary, key: str) -> Difference | None:
+        """Return how a design differs from the baseline; ``key`` identifies the price's calculation."""
+        if self.summary is None or self.runner.baseline is None:
+            return None
+        return Difference(
+            summary.nodes - self.summary.nodes,
+            summary.cores - self.summary.cores,
+            summary.memory_bytes - self.summary.memory_bytes,
+            summary.usable_bytes - self.summary.usable_bytes,
+            with_provenance(summary.total_net - self.summary.total_net, self.runner.baseline.price.currency, key),
+            pool_changes(self.summary.pools, summary.pools),
+        )
+
+    def budget_shortfall(self, total: Decimal) -> Decimal | None:
+        """Return the amount by which a price exceeds the budget, or None if the budget suffices."""
+        budget = self.answers.budget_net
+        return None if budget is None or total <= budget else total - budget
+
+    def runway_years(self, summary: DesignSummary, growth: Fraction, sized_years: int) -> int | None:
+        """Return the years until growing demand reaches a design's capacity, at least ``sized_years``.
+
+        Only totals are compared, so placement of the individual guests is not checked. The result is capped at the age
+        at which servers are replaced anyway.
+        """
+        if not growth:
+            return None
+        years, factor = sized_years, Fraction(1)
+        max_years = max(sized_years, self.rules.whole("choice.life_years"))
+        while years < max_years and factor * (1 + growth) <= 1 + summary.spare:
+            years, factor = years + 1, factor * (1 + growth)
+        return years
+
+    def date_after_years(self, years: int | None) -> date | None:
+        """Return the date ``years`` after that of the workload figures; 29 February may become 28 February."""
+        if years is None:
+            return None
+        start = self.answers.as_of or self.on
+        try:
+            return start.replace(year=start.year + years)
+        except ValueError:
+            return start.replace(year=start.year + years, day=start.day - 1)
+
+
+def summarise_design(design: Design | None, total: TotalPriceFunction = design_net_total) -> DesignSummary | None:
+    """Return the key figures of a design, if there is one."""
+    if design is None:
+        return None
+    nodes = [node_set for node_set in design.nodes if node_set.role == COMPUTE_ROLE]
+    return DesignSummary(
+        topology=design.topology,
+        nodes=sum(node_set.count for node_set in nodes),
+        cores=sum(node_set.count * node_set.cores for node_set in nodes),
+        memory_bytes=sum(node_set.count * node_set.memory_bytes for node_set in nodes),
+        usable_bytes=design.storage.usable_bytes,
+        total_net=without_provenance(total(design)),  # without provenance: several designs share this calculation key
+        spare=growth_headroom(design),
+        pools=pool_sizes(design.storage),
+    )
+
+
+def growth_headroom(design: Design) -> Fraction:
+    """Return the share by which demand can grow before total cores, memory or a storage pool run out.
+
+    For a fleet, this is the smallest headroom of any site.
+    """
+    if design.per_site:
+        return min(growth_headroom(site.design) for site in design.per_site)
+    compute, storage = design.compute, design.storage
+    pairs = (
+        (compute.cores_available, compute.cores_needed),
+        (compute.cores_after_failure, compute.cores_needed_after_failure),
+        (compute.memory_available_bytes, compute.memory_needed_bytes),
+        (compute.memory_after_failure_bytes, compute.memory_needed_after_failure_bytes),
+        *((pool.usable_bytes, pool.needed_bytes) for pool in stated_pools(storage)),
+    )
+    return min((Fraction(available, needed) - 1 for available, needed in pairs if needed), default=Fraction(0))

@@ -1,0 +1,95 @@
+"""What-if scenarios: change some answers, size the project again and compare the result with a baseline."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from typing import cast
+
+from pydantic import ValidationError
+
+from wizard.model.answers import AnswerChanges, with_answers
+from wizard.model.assessment import Assessment, Design, Level
+from wizard.model.faults import InputFault
+from wizard.model.project import Project
+from wizard.model.text import Text
+
+
+@dataclass(frozen=True, slots=True)
+class Scenario:
+    """A named set of changed answers."""
+
+    key: str
+    title: Text
+    changes: AnswerChanges
+
+
+@dataclass(frozen=True, slots=True)
+class Comparison:
+    """The result of a scenario."""
+
+    scenario: Scenario
+    project: Project
+    """The changed project, or the original one if a new answer is invalid."""
+    assessment: Assessment | None = None
+    """None if the project cannot be sized; see ``fault``."""
+    design: Design | None = None
+    """The chosen design; None if there is none or it has a blocker."""
+    price_difference: Decimal | None = None
+    """The design's price less that of the baseline; None unless both exist."""
+    fault: InputFault | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ScenarioRunner:
+    """Runs scenarios on one project."""
+
+    project: Project
+    size: Callable[[Project], Assessment]
+    baseline: Design | None = None
+    """The design that prices are compared with."""
+    total: Callable[[Design], Decimal] = lambda design: design.price.total_net
+    """Returns the price of a design."""
+
+    def run(self, scenario: Scenario) -> Comparison:
+        """Apply a scenario and size the project. Invalid input is reported in the result, not raised."""
+        project = self.project
+        try:
+            project = apply_scenario(project, scenario)
+            assessment = self.size(project)
+        except InputFault as fault:
+            return Comparison(scenario, project, fault=fault)
+        design = feasible_design(assessment)
+        difference = None if design is None or self.baseline is None else self.total(design) - self.total(self.baseline)
+        return Comparison(scenario, project, assessment, design, difference)
+
+
+def apply_scenario(project: Project, scenario: Scenario) -> Project:
+    """Return the project to size for a scenario.
+
+    Raises
+    ------
+    InputFault
+        If a new answer is invalid.
+    """
+    try:
+        return with_answers(project, scenario.changes)
+    except ValidationError as error:
+        raise InputFault(Text("{words}", words=error.errors()[0]["msg"]), source=scenario.key) from error
+
+
+def feasible_design(assessment: Assessment) -> Design | None:
+    """Return the chosen design, unless it has a blocker."""
+    design = _chosen_or_extension(assessment)
+    return None if design is None or any(finding.level is Level.BLOCKER for finding in design.findings) else design
+
+
+def _chosen_or_extension(assessment: Assessment) -> Design | None:
+    """Let an extension stand in for a design; it has the same ``price``, ``bill``, ``findings`` and ``topology``."""
+    return assessment.chosen or cast("Design | None", assessment.extension)
+
+
+def without_extension(assessment: Assessment) -> Assessment:
+    """Return the assessment with its new design chosen, for comparisons of capacity, which an extension lacks."""
+    return replace(assessment, existing=None)
