@@ -1,5 +1,6 @@
 """Guest placement never overfills a node, and names a guest that does not fit."""
 
+import random
 from fractions import Fraction
 from itertools import product
 
@@ -7,7 +8,16 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from wizard.engine.compute.placement import GuestSet, PlacementCache, place_on_equal_nodes
+from wizard.engine.compute.packing import NodeRoom, find_packing
+from wizard.engine.compute.placement import (
+    GuestSet,
+    NodeSize,
+    Placement,
+    PlacementCache,
+    UnplacedGuest,
+    place,
+    place_on_equal_nodes,
+)
 from wizard.engine.demand.horizon import GuestClass
 from wizard.persistence.rulebook import bundled_rulebook
 
@@ -99,3 +109,43 @@ def test_cache_infers_results_from_smaller_and_larger_nodes():
     assert cache_only.find_unplaced(2, 98, Fraction(9)).name == "guest"
     with pytest.raises(AttributeError):
         cache_only.find_unplaced(3, 99, Fraction(9))
+
+
+def assert_valid_assignment(allocations, guest_set, nodes):
+    assert sorted(item[:3] for item, _ in allocations) == sorted(
+        item[:3] for item in guest_set.guests + guest_set.anti_affinity
+    )
+    assert all(sum(per_node) == item.number and min(per_node) >= 0 for item, per_node in allocations)
+    for node, (memory, vcpus) in enumerate(nodes):
+        assert sum(item.memory_bytes * per_node[node] for item, per_node in allocations) <= memory
+        assert sum(item.vcpus * per_node[node] for item, per_node in allocations) <= vcpus
+        assert sum(per_node[node] for item, per_node in allocations if item.label) <= 1
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("spread", [0, 40])
+def test_the_assignment_holds_every_guest_and_overfills_no_node(spread):
+    rng, placed = random.Random(spread), 0
+    for _ in range(400):
+        classes = [
+            guest_class(rng.randint(1, 25), rng.randint(5, 60), rng.randint(0, 8)) for _ in range(rng.randint(1, 4))
+        ]
+        classes += [GuestClass("pair", 1, 9, Fraction(2), True, False, "pair", 2)] * (rng.random() < 0.2)
+        guest_set, count = GuestSet.from_classes(classes), rng.randint(2, 5)
+        memory = sum(guest.grown_count * guest.memory_bytes for guest in classes) // count + rng.randint(0, 20)
+        vcpus = sum(guest.grown_count * guest.vcpus for guest in classes) // count + rng.randint(1, 5)
+        nodes = [NodeSize(max(1, memory + rng.randint(-spread, spread)), Fraction(vcpus)) for _ in range(count)]
+        if isinstance(result := place(guest_set, nodes, STEPS), Placement):
+            assert_valid_assignment(result.allocations, guest_set, nodes)
+            placed += 1
+    assert 100 < placed < 400
+
+
+def test_the_exhaustive_search_fills_unequal_nodes_exactly():
+    guest_set = GuestSet.from_classes([guest_class(3, 5), guest_class(4, 4), guest_class(3, 3)])
+    nodes = [NodeRoom(9, 9), NodeRoom(18, 9), NodeRoom(13, 9)]
+    assert_valid_assignment(find_packing(guest_set.guests, nodes, STEPS), guest_set, nodes)
+
+
+def test_no_guest_is_placed_without_nodes():
+    assert isinstance(place(GuestSet.from_classes([guest_class(1, 1)]), (), STEPS), UnplacedGuest)

@@ -1,4 +1,4 @@
-"""Exhaustive bin packing of guests on identical nodes, for cases where the heuristics fail.
+"""Exhaustive bin packing of guests, for cases where the heuristics fail.
 
 The heuristics fail on few distinct sizes and tight nodes, which suits this search: the space left on one node cannot
 exceed the total slack, so there are few ways to fill it.
@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 from typing import NamedTuple
 
 from wizard.checkpoint import checkpoint
@@ -25,8 +26,22 @@ class PlacementItem(NamedTuple):
     """vCPUs of one guest, scaled to a whole number."""
     name: str = ""
     """The name of one of the guests."""
-    label: int | None = None
+    label: str | None = None
     """Guests with the same anti-affinity label must not share a node."""
+
+
+class NodeRoom(NamedTuple):
+    """The memory and the scaled vCPUs that a node provides to guests."""
+
+    memory: int
+    vcpus: int
+
+
+class Allocation(NamedTuple):
+    """The number of guests of one item on each node."""
+
+    item: PlacementItem
+    per_node: Sequence[int]
 
 
 @dataclass(slots=True)
@@ -40,8 +55,8 @@ class _StepBudget:
         return self.remaining >= 0
 
 
-def can_pack(guests: Sequence[PlacementItem], nodes: int, memory: int, vcpus: int, steps: int) -> bool:
-    """Return whether a packing of all guests was found.
+def find_packing(guests: Sequence[PlacementItem], nodes: Sequence[NodeRoom], steps: int) -> list[Allocation] | None:
+    """Return a packing of all guests, if one is found.
 
     Half of the steps go to filling each node like the average node, and half to filling it with the dominant size
     first. One strategy tends to find quickly the packings that the other misses.
@@ -50,33 +65,35 @@ def can_pack(guests: Sequence[PlacementItem], nodes: int, memory: int, vcpus: in
     ----------
     guests
         Guests by size; each size appears once. Anti-affinity labels are ignored.
-    nodes, memory, vcpus
-        Number of identical nodes, and the memory and vCPUs that each provides to guests.
+    nodes
+        At least one node.
     steps
         Maximum number of node fillings to try before giving up.
 
     Returns
     -------
-    bool
-        True is a proof. False is a proof unless the steps ran out.
+    list of Allocation or None
+        None proves that there is no packing, unless the steps ran out.
 
     Examples
     --------
     Six nodes of 686: ten of 52 and four of 38 in each leave no room for two of 21, but other packings do.
 
-    >>> can_pack([PlacementItem(60, 52, 0), PlacementItem(24, 38, 0), PlacementItem(2, 21, 0)], 6, 686, 1, 10_000)
+    >>> guests = [PlacementItem(60, 52, 0), PlacementItem(24, 38, 0), PlacementItem(2, 21, 0)]
+    >>> [sum(allocation.per_node) for allocation in find_packing(guests, [NodeRoom(686, 1)] * 6, 10_000)]
+    [60, 24, 2]
+    >>> find_packing([PlacementItem(3, 60, 0)], [NodeRoom(100, 1)] * 2, 10_000) is None
     True
-    >>> can_pack([PlacementItem(3, 60, 0)], 2, 100, 1, 10_000)
-    False
     """
-    return any(
-        _search_packing(guests, nodes, memory, vcpus, _StepBudget(steps // 2), evenly) for evenly in (True, False)
-    )
+    packings = (_search_packing(guests, nodes, _StepBudget(steps // 2), evenly) for evenly in (True, False))
+    return next((packing for packing in packings if packing is not None), None)
 
 
 def _search_packing(
-    guests: Sequence[PlacementItem], nodes: int, memory: int, vcpus: int, budget: _StepBudget, evenly: bool
-) -> bool:
+    guests: Sequence[PlacementItem], nodes: Sequence[NodeRoom], budget: _StepBudget, evenly: bool
+) -> list[Allocation] | None:
+    memory, vcpus = max(nodes)
+
     def node_share(guest: PlacementItem) -> tuple[int, int]:
         """Return the share of a node used by one guest, or by all guests of its size."""
         share = guest.memory_bytes * vcpus + guest.vcpus * memory
@@ -85,7 +102,7 @@ def _search_packing(
     ordered = sorted(guests, key=node_share, reverse=True)
     sizes = [(guest.memory_bytes, guest.vcpus) for guest in ordered]
     all_counts = tuple(guest.number for guest in ordered)
-    stack = [(all_counts, _node_fillings(all_counts, sizes, nodes, memory, vcpus, budget, evenly))]
+    stack = [(all_counts, _node_fillings(all_counts, sizes, nodes, budget, evenly))]
     dead_ends: set[tuple[int, GuestCountsBySize]] = set()
     while stack and budget.remaining > 0:
         checkpoint()
@@ -97,29 +114,32 @@ def _search_packing(
             continue
         rest = tuple(number - taken for number, taken in zip(remaining, filling, strict=True))
         if not any(rest):
-            return True
-        if len(stack) < nodes and (len(stack) + 1, rest) not in dead_ends:
-            stack.append((rest, _node_fillings(rest, sizes, nodes - len(stack), memory, vcpus, budget, evenly)))
-    return False
+            left = [*(counts for counts, _ in stack), *[rest] * (len(nodes) - len(stack) + 1)]
+            return [
+                Allocation(guest, [before[index] - after[index] for before, after in pairwise(left)])
+                for index, guest in enumerate(ordered)
+            ]
+        if len(stack) < len(nodes) and (len(stack) + 1, rest) not in dead_ends:
+            stack.append((rest, _node_fillings(rest, sizes, nodes[len(stack) :], budget, evenly)))
+    return None
 
 
 def _node_fillings(
     remaining: GuestCountsBySize,
     sizes: Sequence[tuple[int, int]],
-    nodes: int,
-    memory: int,
-    vcpus: int,
+    nodes: Sequence[NodeRoom],
     budget: _StepBudget,
     evenly: bool,
 ) -> Iterator[GuestCountsBySize]:
-    """Yield the ways to fill one of ``nodes`` nodes: nearest the average first, or most of the first size."""
+    """Yield the ways to fill the first node: nearest its share of the guests first, or most of the first size."""
     memory_from, vcpus_from = [0], [0]  # totals of the guests from each size on
     for number, (size, width) in zip(reversed(remaining), reversed(sizes), strict=True):
         memory_from.append(memory_from[-1] + number * size)
         vcpus_from.append(vcpus_from[-1] + number * width)
     memory_from.reverse()
     vcpus_from.reverse()
-    memory_slack, vcpu_slack = nodes * memory - memory_from[0], nodes * vcpus - vcpus_from[0]
+    (memory, vcpus), (total_memory, total_vcpus) = nodes[0], map(sum, zip(*nodes, strict=True))
+    memory_slack, vcpu_slack = total_memory - memory_from[0], total_vcpus - vcpus_from[0]
     if memory_slack < 0 or vcpu_slack < 0:
         return
     # The space left on this node, even with all smaller guests added, must not exceed the total slack.
@@ -142,6 +162,6 @@ def _node_fillings(
         )
         numbers: Iterable[int] = range(max_count + 1)
         if evenly:  # the last entry is popped first
-            mean = remaining[index]
-            numbers = sorted(numbers, key=lambda number: -abs(number * nodes - mean))
+            share = remaining[index] * memory
+            numbers = sorted(numbers, key=lambda number: -abs(number * total_memory - share))
         pending += [((*taken, number), free_memory - number * size, free_vcpus - number * width) for number in numbers]

@@ -1,16 +1,17 @@
-"""Guest placement: proves that the individual guests fit on the nodes, not just their totals."""
+"""Guest placement: assigns each guest to a node, which proves that more than the totals fit."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache
+from itertools import chain
 from math import lcm
 from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.compute.packing import PlacementItem, can_pack
+from wizard.engine.compute.packing import Allocation, NodeRoom, PlacementItem, find_packing
 from wizard.engine.demand.horizon import GuestClass
 
 
@@ -28,6 +29,13 @@ class UnplacedGuest:
     name: str
     memory_bytes: int
     vcpus: Fraction
+
+
+@dataclass(frozen=True, slots=True)
+class Placement:
+    """An assignment of all guests to nodes; each allocation lists the nodes in the order given."""
+
+    allocations: Sequence[Allocation]
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,14 +63,9 @@ class GuestSet:
             key = (piece.memory_bytes, int(piece.vcpus * scale))
             counts[key] = counts.get(key, 0) + piece.number
             names.setdefault(key, name)
-        labels = {label: index for index, label in enumerate(dict.fromkeys(guest.apart for guest in classes))}
         anti_affinity = tuple(
             PlacementItem(
-                guest.apart_count,
-                guest.memory_bytes,
-                int(guest.weighted_vcpus * scale),
-                guest.name,
-                labels[guest.apart],
+                guest.apart_count, guest.memory_bytes, int(guest.weighted_vcpus * scale), guest.name, guest.apart
             )
             for guest in classes
             if guest.apart_count
@@ -72,11 +75,8 @@ class GuestSet:
         )
 
 
-@lru_cache(maxsize=512)
-def place_on_equal_nodes(
-    guest_set: GuestSet, nodes: int, memory: int, vcpus: Fraction, steps: int
-) -> UnplacedGuest | None:
-    """Place guests on identical nodes by first-fit decreasing, then evenly, then by exhaustive search.
+def place(guest_set: GuestSet, nodes: Sequence[NodeSize], steps: int) -> Placement | UnplacedGuest:
+    """Place guests by first-fit decreasing, then evenly, then by exhaustive search.
 
     If all three fail, return the first guest that does not fit.
 
@@ -85,19 +85,15 @@ def place_on_equal_nodes(
     guest_set
         Guests to place.
     nodes
-        Number of identical nodes.
-    memory
-        Memory that each node provides to guests [bytes].
-    vcpus
-        vCPUs that each node provides to guests.
+        The nodes, which may be unequal.
     steps
         Step limit of the exhaustive search, which is skipped if there are anti-affinity guests.
 
     Returns
     -------
-    UnplacedGuest or None
-        None proves that every guest has a node. An unplaced guest proves the opposite only if the steps sufficed, so a
-        rejection errs on the safe side.
+    Placement or UnplacedGuest
+        An unplaced guest proves that there is no placement only if the steps sufficed, so a rejection errs on the safe
+        side.
 
     Notes
     -----
@@ -109,52 +105,85 @@ def place_on_equal_nodes(
     ----------
     Johnson (1973), Near-optimal bin packing algorithms: first-fit decreasing.
     """
-    scaled_vcpus = int(vcpus * guest_set.scale)
-    orders = _sort_orders(guest_set, memory, scaled_vcpus)
-    rejected = _first_fit(orders[0], [memory] * nodes, [scaled_vcpus] * nodes)
-    if rejected is None:
-        return None
+    are_equal = not nodes or nodes.count(nodes[0]) == len(nodes)
+    rooms = [
+        NodeRoom(max(0, node.memory_bytes), max(0, int(node.vcpus * guest_set.scale)))
+        for node in (nodes[:1] if are_equal else nodes)
+    ]
+    smallest = NodeRoom(min((room.memory for room in rooms), default=0), min((room.vcpus for room in rooms), default=0))
+    # What fits on copies of the smallest node also fits on the real ones, so a larger node never causes a rejection.
+    orders = _sort_orders(guest_set, *smallest)
+    first_fit = _first_fit(orders[0], [smallest] * len(nodes))
+    if isinstance(first_fit, list):
+        return Placement(first_fit)
+    attempts = chain(
+        _equal_node_attempts(guest_set, orders, [smallest] * len(nodes), steps) if nodes else (),
+        () if are_equal else _unequal_node_attempts(guest_set, rooms, steps),
+    )
+    for attempt in attempts:
+        if isinstance(attempt, list):
+            return Placement(attempt)
+    return UnplacedGuest(first_fit.name, first_fit.memory_bytes, Fraction(first_fit.vcpus, guest_set.scale))
+
+
+_Attempt = list[Allocation] | PlacementItem | None
+"""The result of one strategy: the allocations if it succeeds."""
+
+
+def _equal_node_attempts(
+    guest_set: GuestSet, orders: list[list[PlacementItem]], rooms: list[NodeRoom], steps: int
+) -> Iterator[_Attempt]:
     # Largest-first can put all CPU-heavy guests on one node and all memory-heavy ones on another, so try other orders.
-    if any(_first_fit(order, [memory] * nodes, [scaled_vcpus] * nodes) is None for order in orders[1:]):
-        return None
-    if not guest_set.anti_affinity and any(_fits_evenly(order, nodes, memory, scaled_vcpus) for order in orders):
-        return None
-    if not guest_set.anti_affinity and can_pack(guest_set.guests, nodes, memory, scaled_vcpus, steps):
-        return None
-    return UnplacedGuest(rejected.name, rejected.memory_bytes, Fraction(rejected.vcpus, guest_set.scale))
+    yield from (_first_fit(order, rooms) for order in orders[1:])
+    if not guest_set.anti_affinity:
+        yield from (_spread_evenly(order, len(rooms), *rooms[0]) for order in orders)
+        yield find_packing(guest_set.guests, rooms, steps)
+
+
+def _unequal_node_attempts(guest_set: GuestSet, rooms: list[NodeRoom], steps: int) -> Iterator[_Attempt]:
+    for order in _sort_orders(guest_set, sum(room.memory for room in rooms), sum(room.vcpus for room in rooms)):
+        yield _first_fit(order, rooms)
+        yield _first_fit(order, rooms, backwards=True)
+        if not guest_set.anti_affinity:
+            yield _spread_proportionally(order, rooms)
+    if not guest_set.anti_affinity:
+        yield find_packing(guest_set.guests, rooms, steps)
+
+
+@lru_cache(maxsize=512)
+def place_on_equal_nodes(
+    guest_set: GuestSet, nodes: int, memory: int, vcpus: Fraction, steps: int
+) -> UnplacedGuest | None:
+    """Return the guest that :func:`place` rejects, if any. The search caches only this, as assignments are large."""
+    result = place(guest_set, (NodeSize(memory, vcpus),) * nodes, steps)
+    return result if isinstance(result, UnplacedGuest) else None
 
 
 def place_on_unequal_nodes(guest_set: GuestSet, nodes: tuple[NodeSize, ...], steps: int) -> UnplacedGuest | None:
-    """Like :func:`place_on_equal_nodes`, but for unequal nodes."""
-    memory, scaled_vcpus = [node.memory_bytes for node in nodes], [int(node.vcpus * guest_set.scale) for node in nodes]
-    unplaced_guest = place_on_equal_nodes(guest_set, len(nodes), min(memory), min(node.vcpus for node in nodes), steps)
-    if unplaced_guest is None or len(set(nodes)) == 1:
-        return unplaced_guest
-    for order in _sort_orders(guest_set, sum(memory), sum(scaled_vcpus)):
-        if any(_first_fit(order, memory[::direction], scaled_vcpus[::direction]) is None for direction in (1, -1)):
-            return None
-        if not guest_set.anti_affinity and _fits_proportionally(order, list(memory), list(scaled_vcpus)):
-            return None
-    return unplaced_guest
+    """Return the guest that :func:`place` rejects, if any."""
+    result = place(guest_set, nodes, steps)
+    return result if isinstance(result, UnplacedGuest) else None
 
 
-def _fits_proportionally(order: list[PlacementItem], memory: list[int], free_vcpus: list[int]) -> bool:
-    """Return whether all guests fit if identical ones are distributed in proportion to each node's room."""
+def _spread_proportionally(order: list[PlacementItem], rooms: list[NodeRoom]) -> list[Allocation] | None:
+    """Distribute identical guests in proportion to each node's room; return None if some do not fit."""
+    memory, free_vcpus, allocations = [room.memory for room in rooms], [room.vcpus for room in rooms], []
     for item in with_checkpoints(order):
         number, size, width = item.number, item.memory_bytes, item.vcpus
         capacities = [
             min(free // size, vcpus // width if width else number)
             for free, vcpus in zip(memory, free_vcpus, strict=True)
         ]
-        remaining, total_capacity = number, sum(capacities)
+        remaining, total_capacity, per_node = number, sum(capacities), [0] * len(rooms)
         if total_capacity < number:
-            return False
+            return None
         for node in sorted(range(len(capacities)), key=capacities.__getitem__):
-            taken = remaining * capacities[node] // total_capacity
+            per_node[node] = taken = remaining * capacities[node] // total_capacity
             remaining, total_capacity = remaining - taken, total_capacity - capacities[node]
             memory[node] -= taken * size
             free_vcpus[node] -= taken * width
-    return True
+        allocations.append(Allocation(item, per_node))
+    return allocations
 
 
 class PlacementCache:
@@ -203,39 +232,48 @@ def _sort_orders(guest_set: GuestSet, memory: int, vcpus: int) -> list[list[Plac
     return orders
 
 
-def _first_fit(order: list[PlacementItem], memory: list[int], vcpus: list[int]) -> PlacementItem | None:
-    """Place guests in order, each on the first node with room; return the first that does not fit."""
+def _first_fit(
+    order: list[PlacementItem], rooms: list[NodeRoom], *, backwards: bool = False
+) -> list[Allocation] | PlacementItem:
+    """Place guests in order, each on the first node with room, or return the first that does not fit."""
     min_memory = min((item.memory_bytes for item in order), default=0)
     min_vcpus = min((item.vcpus for item in order), default=0)
-    free = _FreeCapacity(memory, vcpus, list(range(len(memory))), min_memory, min_vcpus)
-    nodes_by_label: dict[int, set[int]] = {}
+    nodes = sorted(range(len(rooms)), reverse=backwards)
+    free = _FreeCapacity([room.memory for room in rooms], [room.vcpus for room in rooms], nodes, min_memory, min_vcpus)
+    nodes_by_label: dict[str, set[int]] = {}
+    allocations = []
     for item in with_checkpoints(order):
+        per_node = [0] * len(rooms)
         if item.label is None:
-            remaining = _fill_nodes(item.number, item.memory_bytes, item.vcpus, free)
+            remaining = _fill_nodes(item.number, item.memory_bytes, item.vcpus, free, per_node)
         else:
-            remaining = _place_one_per_node(item, free, nodes_by_label.setdefault(item.label, set()))
+            remaining = _place_one_per_node(item, free, nodes_by_label.setdefault(item.label, set()), per_node)
         if remaining:
             return item
-    return None
+        allocations.append(Allocation(item, per_node))
+    return allocations
 
 
-def _fits_evenly(order: list[PlacementItem], nodes: int, memory: int, vcpus: int) -> bool:
-    """Return whether all guests fit if identical ones are spread evenly, the rest on the emptiest nodes."""
+def _spread_evenly(order: list[PlacementItem], nodes: int, memory: int, vcpus: int) -> list[Allocation] | None:
+    """Spread identical guests evenly, the rest on the emptiest nodes; return None if some do not fit."""
     free = _FreeCapacity([memory] * nodes, [vcpus] * nodes, list(range(nodes)))
-    free_memory, free_vcpus = free.memory, free.vcpus
+    free_memory, free_vcpus, allocations = free.memory, free.vcpus, []
     for item in with_checkpoints(order):
         number, size, width = item.number, item.memory_bytes, item.vcpus
-        per_node, rest = divmod(number, nodes)
-        added_memory, added_vcpus = per_node * size, per_node * width
+        each, rest = divmod(number, nodes)
+        added_memory, added_vcpus, per_node = each * size, each * width, [each] * nodes
+        allocations.append(Allocation(item, per_node))
         if min(free_memory) >= added_memory and min(free_vcpus) >= added_vcpus:
             free_memory[:] = [available - added_memory for available in free_memory]
             free_vcpus[:] = [available - added_vcpus for available in free_vcpus]
         else:
             for node in range(nodes):
-                taken = min(per_node, free_memory[node] // size, free_vcpus[node] // width if width else per_node)
+                per_node[node] = taken = min(
+                    each, free_memory[node] // size, free_vcpus[node] // width if width else each
+                )
                 free_memory[node] -= taken * size
                 free_vcpus[node] -= taken * width
-                rest += per_node - taken
+                rest += each - taken
         if not rest:
             continue
         emptiness = [
@@ -245,12 +283,13 @@ def _fits_evenly(order: list[PlacementItem], nodes: int, memory: int, vcpus: int
             if free_memory[node] >= size and free_vcpus[node] >= width:
                 free_memory[node] -= size
                 free_vcpus[node] -= width
+                per_node[node] += 1
                 rest -= 1
                 if not rest:
                     break
-        if rest and _fill_nodes(rest, size, width, free):
-            return False
-    return True
+        if rest and _fill_nodes(rest, size, width, free, per_node):
+            return None
+    return allocations
 
 
 @dataclass(slots=True)
@@ -268,7 +307,7 @@ class _FreeCapacity:
         self.open_nodes = [node for node in self.open_nodes if self.memory[node] >= size and self.vcpus[node] >= width]
 
 
-def _fill_nodes(number: int, size: int, width: int, free: _FreeCapacity) -> int:
+def _fill_nodes(number: int, size: int, width: int, free: _FreeCapacity, per_node: list[int]) -> int:
     """Put as many identical guests as fit on each node in turn; return how many are left over."""
     memory, vcpus, any_full = free.memory, free.vcpus, False
     for node in free.open_nodes:
@@ -282,6 +321,7 @@ def _fill_nodes(number: int, size: int, width: int, free: _FreeCapacity) -> int:
         taken = min(capacity, number)
         memory[node] -= taken * size
         vcpus[node] -= taken * width
+        per_node[node] += taken
         number -= taken
         any_full = any_full or memory[node] < free.min_guest_memory or vcpus[node] < free.min_guest_vcpus
     if any_full:
@@ -289,7 +329,7 @@ def _fill_nodes(number: int, size: int, width: int, free: _FreeCapacity) -> int:
     return number
 
 
-def _place_one_per_node(item: PlacementItem, free: _FreeCapacity, used_nodes: set[int]) -> int:
+def _place_one_per_node(item: PlacementItem, free: _FreeCapacity, used_nodes: set[int], per_node: list[int]) -> int:
     """Put one guest on each node that has none with the same label; return how many are left over."""
     number, size, width = item.number, item.memory_bytes, item.vcpus
     for node in free.open_nodes:
@@ -299,5 +339,6 @@ def _place_one_per_node(item: PlacementItem, free: _FreeCapacity, used_nodes: se
             used_nodes.add(node)
             free.memory[node] -= size
             free.vcpus[node] -= width
+            per_node[node] = 1
             number -= 1
     return number
