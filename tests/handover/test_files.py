@@ -24,7 +24,7 @@ from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.handover.runbook import wrap_command
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.drill.simulation import FailureDrill
-from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.handover.plan import build_handover_plan, handover_warnings
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.project import Project, Topology
 from wizard.model.text import ENGLISH
@@ -303,3 +303,14 @@ def test_the_last_tape_job_exports_the_set(domains):
     jobs = [line for line in runbook.replace("\\\n", " ").splitlines() if "backup-job create" in line]
     assert ["--export-media-set true" in line for line in jobs] == [False] * (domains - 1) + [True]
     assert "Remove the whole set every week" in " ".join(runbook.split())
+
+
+def test_guests_without_room_are_reported_instead_of_overfilling_a_node(tmp_path):
+    offer = cached_plan("replicas").offer
+    nodes = tuple(replace(node_set, guest_memory_bytes=20 * 2**30) for node_set in offer.design.nodes)
+    plan = build_handover_plan(replace(offer, sized=replace(offer.design, nodes=nodes)), {}, bundled_sizer())
+    (cluster,) = plan.installations
+    assert len(cluster.guests) == 2 * len(cluster.nodes)
+    assert len(cluster.guests) + len(cluster.unplaced) == len(cached_plan("replicas").installations[0].guests)
+    assert str(next(handover_warnings(plan, tmp_path))).startswith("No node has capacity for")
+    assert handover_text_files(plan, language("en"))

@@ -160,6 +160,8 @@ class Installation:
     pools: tuple[Pool, ...] = ()
     targets: tuple[Target, ...] = ()
     guests: tuple[Guest, ...] = ()
+    unplaced: tuple[str, ...] = ()
+    """Names of the guests for which no node has room; they are not in ``guests``."""
 
     @property
     def hosts(self) -> tuple[Machine, ...]:

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
+from wizard.engine.compute.placement import NodeSize
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.horizon import Demand
-from wizard.model.assessment import Design
+from wizard.model.assessment import Design, NodeSet
 from wizard.model.cabling import CableRun, PortEnd
-from wizard.model.failures import Device
+from wizard.model.failures import Device, DriveGroups
 from wizard.model.names import ENDPOINT_LABELS, NETWORK_LABELS, ROLE_LABELS, join_labels
 from wizard.model.project import GuestGroup
 from wizard.model.rulebook import Rulebook
@@ -69,16 +70,72 @@ class ClusterModel:
     rules: Rulebook
 
     @cached_property
+    def node_sets(self) -> dict[str, NodeSet]:
+        """The node set of each compute node, by node key."""
+        sets = (node_set for node_set in self.design.nodes if node_set.role == "compute" for _ in range(node_set.count))
+        return {f"node-{number}": node_set for number, node_set in enumerate(sets, start=1)}
+
+    @cached_property
     def sites(self) -> list[str | None]:
         """Names of the sites with nodes."""
-        return [node_set.site for node_set in self.design.nodes if node_set.role == "compute"]
+        names = list(dict.fromkeys(node_set.site for node_set in self.node_sets.values()))
+        return names if self.design.quorum.tie_breaker else [name for name in names if name] or names[:1]
 
     @cached_property
     def nodes(self) -> dict[str, int]:
         """The index (from 0) of each compute node's site, by node key."""
-        node_sets = (node_set for node_set in self.design.nodes if node_set.role == "compute")
-        sites = [site for site, node_set in enumerate(node_sets) for _ in range(node_set.count)]
-        return {f"node-{number}": site for number, site in enumerate(sites, start=1)}
+        indices = {name: index for index, name in enumerate(self.sites)}
+        return {node: indices.get(node_set.site, 0) for node, node_set in self.node_sets.items()}
+
+    @cached_property
+    def node_sizes(self) -> dict[str, NodeSize]:
+        """The memory and vCPUs that each node provides to guests."""
+        return {
+            node: NodeSize(node_set.guest_memory_bytes, node_set.guest_cores * self.demand.vcpus_per_core)
+            for node, node_set in self.node_sets.items()
+        }
+
+    @cached_property
+    def hardware_classes(self) -> dict[str, int]:
+        """A number for each node, shared by the nodes with the same cores, memory and drives."""
+        numbers: dict[object, int] = {}
+        return {
+            node: numbers.setdefault((self.node_sizes[node], node_set.drive_groups), len(numbers))
+            for node, node_set in self.node_sets.items()
+        }
+
+    @cached_property
+    def has_equal_nodes(self) -> bool:
+        return not any(self.hardware_classes.values())
+
+    @cached_property
+    def pool_drives(self) -> list[dict[str, DriveGroups]]:
+        """For each pool, the drives of the nodes or storage system that hold it; empty if no drive is known."""
+        by_host = (
+            {self.external_storage: self.design.drive_groups}
+            if self.external_storage
+            else {node: node_set.drive_groups for node, node_set in self.node_sets.items()}
+        )
+        return [
+            {host: pools[pool] for host, pools in by_host.items() if pool < len(pools) and pools[pool].groups}
+            for pool in range(max(map(len, by_host.values())))
+        ]
+
+    @cached_property
+    def pool_nodes(self) -> list[DeviceKeys]:
+        """For each pool, the nodes that can run its guests: all if it is shared, otherwise those with its drives."""
+        if self.uses_ceph or self.external_storage or not self.pool_drives:
+            return [frozenset(self.nodes)] * max(1, len(self.pool_drives))
+        return [frozenset(hosts) for hosts in self.pool_drives]
+
+    @property
+    def storage_is_unspecified(self) -> bool:
+        return not self.design.storage.pools and not self.design.storage.usable_bytes
+
+    @property
+    def copies(self) -> int:
+        """The number of copies of the data; unspecified storage has at least one."""
+        return max(1, self.design.storage.copies)
 
     @cached_property
     def failure_domains(self) -> list[list[str]]:
@@ -91,11 +148,9 @@ class ClusterModel:
     @cached_property
     def monitor_nodes(self) -> DeviceKeys:
         """Nodes with a Ceph monitor: the first ones of each site. The tie-breaker has an additional one."""
-        monitors_per_site, nodes_per_site = (
-            (self.design.quorum.monitors or 0) // len(self.sites),
-            len(self.nodes) // len(self.sites),
-        )
-        return frozenset(node for number, node in enumerate(self.nodes) if number % nodes_per_site < monitors_per_site)
+        per_site = (self.design.quorum.monitors or 0) // len(self.sites)
+        by_site = ([node for node in self.nodes if self.nodes[node] == site] for site in range(len(self.sites)))
+        return frozenset(node for nodes in by_site for node in nodes[:per_site])
 
     @property
     def uses_ceph(self) -> bool:
@@ -116,17 +171,27 @@ class ClusterModel:
         """The key of the external storage, if there is any."""
         if self.design.storage.kind != "external":
             return None
-        return "pool" if any(run.end.device == "pool" for run in self.design.cabling) else "array"
+        runs = (*self.design.cabling, *self.design.assumed_cabling)
+        return "pool" if any(run.end.device == "pool" for run in runs) else "array"
 
     @cached_property
     def cables(self) -> list[CableLink]:
-        """All cables; the customer's switches at a site without nodes have the key ``far``."""
-        return [
-            CableLink(
-                f"cable-{run.number}", run.network, self._endpoint_key(run.start, run), self._endpoint_key(run.end, run)
-            )
-            for run in self.design.cabling
-        ]
+        """The known cables; the customer's switches at a site without nodes have the key ``far``."""
+        return [self._cable_link(run) for run in self.design.cabling]
+
+    @cached_property
+    def assumed_cables(self) -> list[CableLink]:
+        """The assumed cables, which never fail. One that names no side of a redundant pair reaches both."""
+        runs = (
+            replace(run, end=replace(run.end, path=path))
+            for run in self.design.assumed_cabling
+            for path in ((run.end.path,) if run.end.path else SIDES)
+        )
+        return list(dict.fromkeys(map(self._cable_link, runs)))
+
+    def _cable_link(self, run: CableRun) -> CableLink:
+        start, end = self._endpoint_key(run.start, run), self._endpoint_key(run.end, run)
+        return CableLink(f"cable-{run.number}", run.network, start, end)
 
     @cached_property
     def cables_by_card(self) -> dict[tuple[str, int], tuple[str, ...]]:
@@ -144,9 +209,12 @@ class ClusterModel:
             return pair_keys(f"{end.device}/")[(path // len(SIDES) if end is run.start else path) % len(SIDES)]
         if end.device not in ("lan", "site"):
             return end.device
-        if len(self.sites) > 1 and run.site not in self.sites:
-            return "far"
-        return pair_keys(f"{end.device}/", self.sites.index(run.site) if len(self.sites) > 1 else 0)[path % len(SIDES)]
+        site = self.nodes.get(run.start.device, 0)
+        if len(self.sites) > 1 and run.start.device not in self.nodes:
+            if run.site not in self.sites:
+                return "far"
+            site = self.sites.index(run.site)
+        return pair_keys(f"{end.device}/", site)[path % len(SIDES)]
 
     @cached_property
     def switches(self) -> dict[str, tuple[int, int]]:
@@ -155,11 +223,22 @@ class ClusterModel:
             key: (site, side) for site in range(len(self.sites)) for side, key in enumerate(pair_keys("lan/", site))
         }
         links: Counter[tuple[str, str]] = Counter()
-        for _, network, start, end in self.cables:
+        for _, network, start, end in (*self.cables, *self.assumed_cables):
             if start in self.nodes and end not in self.nodes and end.partition("/")[0] not in EXTERNAL_STORAGE_KEYS:
                 locations.setdefault(end, (self.nodes[start], links[start, network] % len(SIDES)))
                 links[start, network] += 1
         return locations
+
+    @cached_property
+    def known_switches(self) -> list[str]:
+        """The switches whose failure can be simulated, because it does not rest on assumed cables alone."""
+        unknown = {cable.end for cable in self.assumed_cables}
+        unknown -= {cable.end for cable in self.cables if cable.start in self.nodes}
+        return [key for key in self.switches if key not in unknown]
+
+    @property
+    def knows_lan_switches(self) -> bool:
+        return set(pair_keys("lan/")).issubset(self.known_switches)
 
     def switch_networks(self, switch: str) -> Text:
         """Return the names of the node networks that a switch carries."""
@@ -169,19 +248,18 @@ class ClusterModel:
     @cached_property
     def drives(self) -> dict[str, DriveLocation]:
         """The location of each guest data drive."""
-        system, slots = self.design.storage_system, list[tuple[int, int]]()
-        for pool, drive_group in enumerate(self.design.drive_groups):
-            count = (
-                drive_group.groups * drive_group.width + drive_group.specials
-                if system is None
-                else system.drives[pool].count
-            )
-            slots += [(pool, slot) for slot in range(count)]
-        return {
-            f"{host}/drive-{number}": DriveLocation(host, *slot)
-            for host in ([self.external_storage] if self.external_storage else self.nodes)
-            for number, slot in enumerate(slots, start=1)
-        }
+        system, locations = self.design.storage_system, dict[str, DriveLocation]()
+        for host in [self.external_storage] if self.external_storage else self.nodes:
+            slots = [
+                DriveLocation(host, pool, slot)
+                for pool, hosts in enumerate(self.pool_drives)
+                if (drives := hosts.get(host))
+                for slot in range(
+                    system.drives[pool].count if system else drives.groups * drives.width + drives.specials
+                )
+            ]
+            locations |= {f"{host}/drive-{number}": slot for number, slot in enumerate(slots, start=1)}
+        return locations
 
     @cached_property
     def devices(self) -> dict[str, Device]:
@@ -206,8 +284,9 @@ class ClusterModel:
                 yield Device(f"{self.external_storage}/{side}", "link", Text("Storage controller or path {n}", n=side))
 
     def _network_devices(self) -> Iterator[Device]:
-        yield Device("lan", "switch", ENDPOINT_LABELS["lan"])
-        for key in self.switches:
+        if self.knows_lan_switches:
+            yield Device("lan", "switch", ENDPOINT_LABELS["lan"])
+        for key in self.known_switches:
             if key.startswith("lan/"):
                 yield Device(key, "switch", Text("Existing switch {n}", n=key.removeprefix("lan/")))
             else:

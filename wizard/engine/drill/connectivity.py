@@ -32,7 +32,10 @@ class _NetworkGraph:
     """The graph of one network. Switches forward traffic; machines do so only in a routed mesh."""
 
     def __init__(self, name: str, model: ClusterModel, uplinks: tuple[str, ...]) -> None:
-        network_cables = [cable for cable in model.cables if cable.network == name]
+        cables = (*model.cables, *model.assumed_cables)
+        if any(cable.network == name and cable.end.startswith("lan/") for cable in model.assumed_cables):
+            uplinks = (*uplinks, "lan/")  # nodes on new switches reach the existing nodes through the uplinks
+        network_cables = [cable for cable in cables if cable.network == name]
         ends = {*model.nodes, *pair_keys(f"{model.external_storage}/")}
         self._name = name
         self._endpoints = (
@@ -40,11 +43,11 @@ class _NetworkGraph:
         )
         shared = (
             cable
-            for cable in model.cables
+            for cable in cables
             if cable.network == PEER_NETWORK or (cable.network == UPLINK_NETWORK and cable.end.startswith(uplinks))
         )
         self._cables = (
-            [cable for cable in (*network_cables, *shared, *_assumed_cables(model)) if cable.end != "far"]
+            [cable for cable in (*network_cables, *shared, *_customer_links(model)) if cable.end != "far"]
             if network_cables
             else []
         )
@@ -73,7 +76,7 @@ class _NetworkGraph:
         return {key: frozenset([self._name + names.get(via, via) for via in vias]) for key, vias in attachments.items()}
 
 
-def _assumed_cables(model: ClusterModel) -> list[CableLink]:
+def _customer_links(model: ClusterModel) -> list[CableLink]:
     """Return the assumed links: the customer's switches form a pair, and each reaches the other site."""
     cables = [CableLink("", PEER_NETWORK, *pair_keys("lan/", site)) for site in range(len(model.sites))]
     for name in ("lan/", "site/") if len(model.sites) > 1 else ():
@@ -125,9 +128,8 @@ class ClusterNetworks:
         self._lan_switches = [key for key in model.switches if key.startswith("lan/")]
         self._witness_cables = [cable for cable in model.cables if cable.start == model.witness]
         sides = pair_keys(f"{model.external_storage}/")
-        self._storage_targets = (
-            sides if any(cable.start in sides or cable.end in sides for cable in model.cables) else self._lan_switches
-        )
+        ends = {end for cable in (*model.cables, *model.assumed_cables) for end in (cable.start, cable.end)}
+        self._storage_targets = self._lan_switches if ends.isdisjoint(sides) else sides
 
     def connectivity(self, off: DeviceKeys) -> Connectivity:
         """Return the connectivity that remains while the given devices are down."""

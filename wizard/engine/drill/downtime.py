@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 from dataclasses import replace
 from fractions import Fraction
-from itertools import combinations
+from itertools import combinations, zip_longest
 from typing import Any
 
 from wizard.engine.demand.ledger import Ledger
@@ -20,7 +21,7 @@ from wizard.engine.drill.unavailability import (
     excess_failures_formula,
 )
 from wizard.model.calculation import FormulaInputs
-from wizard.model.failures import Cause, Downtime, Minutes
+from wizard.model.failures import Cause, Downtime, DriveGroups, Minutes
 from wizard.model.names import ENDPOINT_LABELS
 from wizard.model.pools import stated_medium, with_pool_name
 from wizard.model.rulebook import RuleKind
@@ -37,6 +38,11 @@ _EXCLUDED_CAUSES = (
     Text("Internet connection and inter-site links"),
     Text("Power cuts without a UPS, cooling, fire and water"),
 )
+
+
+def _drive_resilience(drives: DriveGroups) -> tuple[int, ...]:
+    """Return a sort key that is lowest for the drives most likely to fail together."""
+    return drives.tolerated, drives.kind != "hdd", -drives.groups * drives.width, -drives.bytes
 
 
 class _DowntimeModel:
@@ -65,9 +71,9 @@ class _DowntimeModel:
         self.causes[name] = Cause(title, minutes)
 
     def stopped_share(self, *keys: str) -> Fraction:
-        """Return the share of guests that a failure stops; if the cluster has HA, only HA guests count."""
+        """Return the share of placed guests that a failure stops; if the cluster has HA, only HA guests count."""
         down, by_node = self.simulator.simulate(frozenset(keys)).failover.down, self.simulator.placement.batches_by_node
-        stopped = sum(len(batch.names) for _, batch in down if batch.ha == self.model.has_ha)
+        stopped = sum(len(batch.names) for _, batch in down if batch.home and batch.ha == self.model.has_ha)
         if not stopped:
             return Fraction(0)
         total = sum(
@@ -109,7 +115,8 @@ class _DowntimeModel:
 
     def _add_multi_node_failures(self, down: Any) -> None:
         model, traffic = self.model, self.model.design.traffic
-        nodes = [node for one_per_domain in zip(*model.failure_domains, strict=True) for node in one_per_domain]
+        domains = [sorted(nodes, key=model.node_sizes.__getitem__, reverse=True) for nodes in model.failure_domains]
+        nodes = [node for one_per_domain in zip_longest(*domains) for node in one_per_domain if node]
         if model.witness and self.stopped_share(nodes[0], model.witness):
             share = f"down * {excess_failures_formula(0, len(nodes))}"
             self.add_cause("witness", Text("One node while the witness is down"), share, {"down": down})
@@ -138,14 +145,16 @@ class _DowntimeModel:
     def _add_same_site_failures(self, down: Any) -> None:
         """Add the stretch-mode outage in which the nodes with a site's copies fail, but not the whole site."""
         model = self.model
-        site, copies = model.failure_domains[0], model.design.storage.copies // len(model.sites)
+        site, copies = max(model.failure_domains, key=len), model.copies // len(model.sites)
         if stopped := self.stopped_share(*site[:copies]):
             inputs = {"down": down, "hit": (stopped, "share"), "sites": (len(model.sites), "")}
             share = f"min(1, sites * hit * {excess_failures_formula(copies - 1, len(site))})"
             self.add_cause("site_nodes", Text("Several nodes at one site at once"), share, inputs)
 
     def add_switch_failures(self) -> None:
-        single_impact = {key: self.stopped_share(key) for key in self.model.switches}
+        if not self.model.known_switches:
+            return
+        single_impact = {key: self.stopped_share(key) for key in self.model.known_switches}
         pair_impact = sum(
             self.stopped_share(*keys)
             for keys in combinations((key for key in single_impact if not single_impact[key]), 2)
@@ -156,19 +165,25 @@ class _DowntimeModel:
 
     def add_drive_failures(self) -> None:
         model, storage = self.model, self.model.design.storage
-        for pool, drives in enumerate(model.design.drive_groups):
+        for pool, hosts in enumerate(model.pool_drives):
+            if not hosts:
+                continue
+            host, drives = min(hosts.items(), key=lambda item: _drive_resilience(item[1]))
             name, title = storage.pools[pool].medium, Text("More drives than the pool tolerates")
             if len(storage.pools) > 1:
                 title = with_pool_name(stated_medium(storage.pools[pool]), title)
             groups, share = drives.groups, excess_failures_formula(drives.tolerated, drives.width)
             minutes = model.design.recovery.rto_minutes if len(model.nodes) == 1 else None
             if model.uses_ceph:
-                first_drive = next(key for key, location in model.drives.items() if location.pool == pool)
+                first_drive = next(key for key, location in model.drives.items() if location[:2] == (host, pool))
                 time = recovery_time(model, self.simulator.simulate(frozenset([first_drive])).pools[pool])
                 minutes = None if time is None else time.value(model.rules)
                 groups = len(model.sites)  # in stretch mode each site has to keep a copy
                 spare = min(storage.copies - (storage.min_size or 1), storage.copies // groups - 1)
-                share = excess_failures_formula(spare, len(model.nodes) // groups * drives.groups * drives.width)
+                osds_per_site = Counter[int]()
+                for node, osds in hosts.items():
+                    osds_per_site[model.nodes[node]] += osds.groups * osds.width
+                share = excess_failures_formula(spare, max(osds_per_site.values()))
             rate_rule = "downtime.disk_failures" if drives.kind == "hdd" else "downtime.flash_failures"
             inputs = {"down": self.unavailability(name, Text("Drive"), rate_rule, minutes), "groups": (groups, "")}
             self.add_cause(name, title, f"min(1, groups * {share})", inputs)
@@ -226,7 +241,11 @@ def estimate_downtime(simulator: ClusterSimulator) -> Downtime:
         minutes_per_year=minutes,
         text=join_sentences(texts),
         causes=tuple(sorted(estimate.causes.values(), key=lambda cause: cause.minutes, reverse=True)),
-        left_out=_EXCLUDED_CAUSES,
+        left_out=(
+            *_EXCLUDED_CAUSES,
+            *([Text("Switches with unknown cabling")] if len(model.known_switches) < len(model.switches) else ()),
+            *([Text("Unspecified storage")] if model.storage_is_unspecified else ()),
+        ),
         parameters=tuple(
             rule
             for rule in {**used_rules, "recovery.repair_minutes": None}

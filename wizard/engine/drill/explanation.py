@@ -12,7 +12,7 @@ from wizard.engine.drill.figures import FailureFigures
 from wizard.engine.drill.guests import DownReason
 from wizard.engine.drill.outcome import FailureOutcome
 from wizard.engine.drill.pool_state import placeable_copies, pool_states
-from wizard.model.failures import Answer, DeviceKind, GuestCounts
+from wizard.model.failures import Answer, Device, DeviceKind, Failure, GuestCounts
 from wizard.model.names import abbreviate_names, join_texts
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_MINUTE, ceil_exact, percent_to_share
@@ -45,10 +45,52 @@ _REPAIR_TEXTS: dict[DeviceKind, Text] = {
     "backup-server": Text("Repair it before the next backup"),
 }
 """Repair instructions, most urgent first."""
+_BACKUP_UNREACHABLE = Text("A backup server is unreachable: it cannot run backups or restores.")
 
 
 def join_sentences(texts: Iterable[Text]) -> Text:
     return join_texts(texts, " ")
+
+
+def failure_title(devices: Sequence[Device]) -> Text:
+    return join_texts((device.title for device in devices), " + ") if devices else Text("Nothing has failed")
+
+
+def explain_backup_failure(servers: Sequence[Device], guests: int) -> Failure:
+    """Return the failure of backup servers in a design without nodes, whose ``guests`` run elsewhere."""
+    keys, unaffected = tuple(server.key for server in servers), Text("No VM has to restart.")
+    data = Answer(Text("Yes"), Text("No written data is lost."))
+    further = Answer(Text("Unknown"), Text("The servers that run the VMs are not part of this design."))
+    if servers:
+        data = Answer(Text("Yes, but backups are affected"), _BACKUP_UNREACHABLE)
+    return Failure(
+        what="+".join(server.what for server in servers),
+        count=len(servers),
+        devices=keys,
+        title=failure_title(servers),
+        state="runs",
+        quorum=True,
+        storage="writes",
+        guests=GuestCounts(guests, 0, 0),
+        down_names=(),
+        seconds=0,
+        seconds_at_most=0,
+        cores_left=0,
+        memory_left_bytes=0,
+        copies_left=0,
+        fill_percent=None,
+        next_may_fail=False,
+        works=Answer(Text("Yes"), unaffected),
+        pause=Answer(Text("No interruption"), unaffected),
+        data=data,
+        further=further,
+        remedy=_REPAIR_TEXTS["backup-server"] if servers else Text("No action required"),
+        text=join_sentences([unaffected, data.evidence]),
+        data_lost=False,
+        dark=tuple(sorted(keys)),
+        nodes=(),
+        calculations=(),
+    )
 
 
 @dataclass(frozen=True)
@@ -121,6 +163,8 @@ class FailureExplainer:
                 "Corosync and Ceph each choose the surviving site. If they disagree, all VMs stop until one site is "
                 "powered off: test this before going live."
             )
+        if self.model.assumed_cables and not {"link", "switch", "power-feed"}.isdisjoint(self.kinds):
+            yield Text("The cabling of the existing servers is assumed.")
         if any(key.startswith("feed") for key in outcome.failed) and not outcome.causes_outage:
             yield Text(
                 "This requires two feeds: each server connected to both, and the switches of a pair to different ones."
@@ -157,10 +201,16 @@ class FailureExplainer:
             if not self.backups_survive:
                 return Answer(Text("Until everything is reinstalled"), Text("There is no backup to restore from."))
             return Answer(Text("Until restored"), Text("The hardware is replaced, then the VMs are restored."))
+        if self._only_unplaced_are_down:
+            return Answer(Text("Until capacity is added"), Text("Some VMs have no room even without a failure."))
         if list(self.kinds) == ["node"] and not model.has_ha and recovery.rto_minutes is not None:
             return Answer(Text("About {time:minutes}", time=recovery.rto_minutes), recovery.text)
         evidence = Text("The planned repair time is {time:minutes}.", time=model.rules("recovery.repair_minutes"))
         return Answer(Text("Until repaired"), evidence)
+
+    @property
+    def _only_unplaced_are_down(self) -> bool:
+        return not any(batch.home for _, batch in self.outcome.failover.down)
 
     def _surviving_copies(self, failed: DeviceKeys) -> int:
         model = self.model
@@ -179,6 +229,8 @@ class FailureExplainer:
     def data_safety_answer(self) -> Answer:
         """Answer “Is our data safe?”."""
         design, outcome, copies_left = self.model.design, self.outcome, self._surviving_copies(self.outcome.failed)
+        if self.model.storage_is_unspecified and not self.data_lost:
+            return Answer(Text("Unknown"), Text("The storage is not specified."))
         if not copies_left:
             return self._data_loss_answer()
         details = [Text("No written data is lost.")]
@@ -194,7 +246,7 @@ class FailureExplainer:
         if copies_left < design.storage.copies:
             details.append(Text("Remaining replicas: {left} of {n}.", left=copies_left, n=design.storage.copies))
         if self.backups_unreachable:
-            details.append(Text("A backup server is unreachable: it cannot run backups or restores."))
+            details.append(_BACKUP_UNREACHABLE)
         return Answer(summary, join_sentences(details))
 
     def _data_loss_answer(self) -> Answer:
@@ -214,6 +266,8 @@ class FailureExplainer:
         """Answer “May something else fail?”."""
         if self.outcome.causes_outage:
             return Answer(Text("No"), Text("Some VMs are already out of service."))
+        if not critical_kinds and (self.model.assumed_cables or self.model.storage_is_unspecified):
+            return Answer(Text("Yes"), Text("One more failure is tolerated, as far as drives and cabling are known."))
         if not critical_kinds:
             return Answer(Text("Yes"), Text("One more node, drive, switch or cable failure is tolerated."))
         details = [
@@ -237,12 +291,14 @@ class FailureExplainer:
             yield Text(
                 "After about {time:minutes}, Ceph is back to {n:replica|replicas}.", time=minutes, n=restored_copies
             )
-        elif model.uses_ceph and 0 < self.figures.copies < copies:
+        elif model.uses_ceph and 0 < self.figures.copies < copies and not model.storage_is_unspecified:
             yield Text("Ceph does not rebuild all replicas automatically before the repair.")
 
     def remedy(self) -> Text:
         """Return the manual steps needed for the guests, and the first repair to make."""
-        steps = [*self._manual_steps(), self._first_repair()]
+        steps = list(self._manual_steps())
+        if self.kinds or not steps:
+            steps.append(self._first_repair())
         if self.outcome.state != "stops" and self.outcome.failover.count_down("planned"):
             steps.append(Text("VMs without HA stay down until then"))
         return join_texts(steps, ". ")
@@ -255,6 +311,8 @@ class FailureExplainer:
             yield Text("Manually shut down {n:VM|VMs} without HA to free memory", n=affected)
         if affected := sum(len(batch.names) for batch in outcome.failover.needs_migration):
             yield Text("Migrate VMs manually to make room for {n:VM|VMs}", n=affected)
+        if affected := sum(len(batch.names) for _, batch in outcome.failover.down if not batch.home):
+            yield Text("Add capacity for {n:VM|VMs}", n=affected)
 
     def _first_repair(self) -> Text:
         model, outcome = self.model, self.outcome

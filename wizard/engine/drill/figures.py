@@ -41,13 +41,9 @@ def compute_failure_figures(model: ClusterModel, outcome: FailureOutcome, ledger
 
     design, copies = model.design, min(pool.copies for pool in outcome.pools)
     votes = record_remaining("votes", Text("Remaining votes"), design.quorum.votes, outcome.connectivity.votes)
-    copies = record_remaining(
-        "copies", Text("Remaining replicas of the worst-affected data"), design.storage.copies, copies
-    )
+    copies = record_remaining("copies", Text("Remaining replicas of the worst-affected data"), model.copies, copies)
     title = Text("Fill level at the end of the planning period, after any rebuild")
-    max_fill = record_maximum(
-        "failure.fill", title, [pool_fill(model, pool) for pool in outcome.pools if pool.copies], "share"
-    )
+    max_fill = record_maximum("failure.fill", title, [pool_fill(model, pool) for pool in outcome.pools], "share")
     if max_fill is not None:
         inputs = {"fill": (max_fill, "share"), "percent": (percent_to_share(Fraction(1)), "share")}
         max_fill = ledger.record_figure("failure.fill_percent", title, "ceil(fill / percent)", "percent", inputs)
@@ -93,17 +89,11 @@ def remaining_compute(outcomes: Sequence[tuple[ClusterModel, FailureOutcome]], l
     """Return the cores and memory [bytes] still available to guests across all clusters."""
 
     def record_remaining(key: str, title: Text, unit: str, attribute: str) -> int:
-        sizes = [getattr(model.design.compute, attribute) for model, _ in outcomes]
-        lost = sum(
-            size // len(model.nodes) * len(outcome.lost) for size, (model, outcome) in zip(sizes, outcomes, strict=True)
-        )
-        return ledger.record_figure(
-            key, title, "before - lost", unit, {"before": (sum(sizes), unit), "lost": (lost, unit)}
-        )
+        before = sum(getattr(node_set, attribute) for model, _ in outcomes for node_set in model.node_sets.values())
+        lost = sum(getattr(model.node_sets[node], attribute) for model, outcome in outcomes for node in outcome.lost)
+        return ledger.record_figure(key, title, "before - lost", unit, {"before": (before, unit), "lost": (lost, unit)})
 
     return (
-        record_remaining("failure.cores_left", Text("Remaining cores for VMs"), "cores", "cores_available"),
-        record_remaining(
-            "failure.memory_left_bytes", Text("Remaining memory for VMs"), "bytes", "memory_available_bytes"
-        ),
+        record_remaining("failure.cores_left", Text("Remaining cores for VMs"), "cores", "guest_cores"),
+        record_remaining("failure.memory_left_bytes", Text("Remaining memory for VMs"), "bytes", "guest_memory_bytes"),
     )

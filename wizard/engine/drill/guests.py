@@ -1,22 +1,27 @@
 """Placement of the current guests on nodes, and HA failover of the guests of lost nodes.
 
-Guests are spread evenly, largest first, and at their own site if they have one. Memory and anti-affinity determine
-whether a guest can start; a shortage of cores only slows it down.
+Guests are spread evenly, largest first, and at their own site if they have one. If that leaves some without room, the
+assignment that sizing proves is used instead. Memory and anti-affinity determine whether a guest can start; a shortage
+of cores only slows it down.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from fractions import Fraction
+from functools import lru_cache
 from typing import Literal, NamedTuple
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.demand.horizon import is_restarted_by_ha
+from wizard.engine.compute.placement import GuestSet, NodeSize, Placement, place
+from wizard.engine.demand.horizon import GuestClass, is_restarted_by_ha
 from wizard.engine.demand.media import classify_by_medium
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys
 
 DownReason = Literal["planned", "gives-way", "no-room", "no-replica", "stuck"]
+_place_cached = lru_cache(maxsize=16)(place)
 
 
 class GuestBatch(NamedTuple):
@@ -29,6 +34,7 @@ class GuestBatch(NamedTuple):
     site: str | None
     names: tuple[str, ...]
     home: str = ""
+    """The node in normal operation; empty if no node has room."""
 
     def split(self, count: int) -> tuple[GuestBatch, GuestBatch]:
         """Split the batch into the first ``count`` guests and the rest."""
@@ -52,43 +58,85 @@ class FailoverResult:
 
 @dataclass
 class _MemoryAllocator:
+    capacity: Mapping[str, int]
     free: dict[str, int]
-    labels: set[tuple[str, str | None]]
+    labels: set[tuple[str, str | None]] = field(default_factory=set)
     placed: list[tuple[str, GuestBatch]] = field(default_factory=list)
 
-    def place(self, batch: GuestBatch, nodes: Sequence[str], reclaimable: dict[str, int]) -> GuestBatch:
-        """Spread guests over the emptiest nodes, using free and ``reclaimable`` memory; return the rest."""
-        while batch.names:
+    def add(self, node: str, batch: GuestBatch) -> None:
+        if batch.names:
+            self.free[node] -= batch.memory * len(batch.names)
+            self.labels.add((node, batch.apart))
+            self.placed.append((node, batch))
+
+    def spread(self, batch: GuestBatch, nodes: Sequence[str], reclaimable: Mapping[str, int]) -> GuestBatch:
+        """Spread guests in proportion to node size, using free and ``reclaimable`` memory; return the rest."""
+        while count := len(batch.names):
             eligible = [node for node in nodes if self.free[node] + reclaimable.get(node, 0) >= batch.memory]
             if batch.apart:
                 eligible = [node for node in eligible if (node, batch.apart) not in self.labels]
             if not eligible:
                 break
-            per_node = 1 if batch.apart else max(1, len(batch.names) // len(eligible))
-            for node in sorted(eligible, key=self.free.__getitem__, reverse=True)[: len(batch.names)]:
-                assigned, batch = batch.split(
-                    min(per_node, (self.free[node] + reclaimable.get(node, 0)) // batch.memory)
-                )
-                self.free[node] -= batch.memory * len(assigned.names)
-                self.labels.add((node, batch.apart))
-                self.placed.append((node, assigned))
+            total = sum(self.capacity[node] for node in eligible)
+            for node in sorted(eligible, key=lambda node: self.free[node] / self.capacity[node], reverse=True)[:count]:
+                share = 1 if batch.apart else max(1, count * self.capacity[node] // total)
+                assigned, batch = batch.split(min(share, (self.free[node] + reclaimable.get(node, 0)) // batch.memory))
+                self.add(node, assigned)
         return batch
 
-    def force_place(self, batch: GuestBatch, nodes: Sequence[str]) -> None:
-        """Place guests on the emptiest nodes, even if that overcommits their memory."""
-        while batch.names:
-            node = max(
-                nodes, key=lambda node: (not batch.apart or (node, batch.apart) not in self.labels, self.free[node])
-            )
-            assigned, batch = batch.split(1)
-            self.free[node] -= batch.memory
-            self.labels.add((node, batch.apart))
-            self.placed.append((node, assigned))
+
+def _follow_placement(
+    placement: Placement, batches: Iterable[GuestBatch], nodes: Sequence[str]
+) -> list[tuple[str, GuestBatch]] | None:
+    """Give each guest a slot of its size and label, on its home node if possible; None if there are too few."""
+    slots: dict[tuple[int, str | None], Counter[str]] = {}
+    for item, per_node in placement.allocations:
+        slots.setdefault((item.memory_bytes, item.label), Counter()).update(dict(zip(nodes, per_node, strict=True)))
+    assigned, waiting = [], list(batches)
+    for home_only in (True, False):
+        for index, batch in enumerate(waiting):
+            free = slots.get((batch.memory, batch.apart), Counter())
+            for node in [batch.home] if home_only else nodes:
+                taken, waiting[index] = waiting[index].split(free[node])
+                if taken.names:
+                    free[node] -= len(taken.names)
+                    assigned.append((node, taken))
+    return None if any(batch.names for batch in waiting) else assigned
+
+
+def _find_proven_assignment(
+    model: ClusterModel, batches: Sequence[GuestBatch], usable: Sequence[DeviceKeys]
+) -> list[tuple[str, GuestBatch]] | None:
+    """Return a node for every guest, or None; ``usable`` has the nodes that can run the guests of each pool.
+
+    The first attempt repeats the placement of the sizing, so a design that was accepted there has room here. Hardware
+    that is too small for the planned load may still have the memory for today's guests.
+    """
+    pools, only_ha = {batch.pool for batch in batches}, all(batch.ha for batch in batches)
+    nodes = [node for node in model.nodes if all(node in usable[pool] for pool in pools)]
+    sizes = tuple(model.node_sizes[node] for node in nodes)
+    if sum(batch.memory * len(batch.names) for batch in batches) > sum(size.memory_bytes for size in sizes):
+        return None
+
+    def attempts() -> Iterator[tuple[Iterable[GuestClass], tuple[NodeSize, ...]]]:
+        yield (guest for guest in model.demand.classes if guest.ha or not only_ha), sizes
+        yield map(_memory_only_class, batches), tuple(NodeSize(size.memory_bytes, Fraction(1)) for size in sizes)
+
+    for classes, node_sizes in attempts():
+        placement = _place_cached(GuestSet.from_classes(classes), node_sizes, model.rules.whole("placement.steps"))
+        if isinstance(placement, Placement) and (assigned := _follow_placement(placement, batches, nodes)):
+            return assigned
+    return None
+
+
+def _memory_only_class(batch: GuestBatch) -> GuestClass:
+    count = len(batch.names)
+    return GuestClass("", 0, batch.memory, Fraction(count), batch.ha, False, batch.apart, count if batch.apart else 0)
 
 
 def _batch_guests(model: ClusterModel) -> list[GuestBatch]:
     """Group identical guests into batches, numbering guests that share a name."""
-    pools = [pool.medium for pool in model.design.storage.pools]
+    pools = [pool.medium for pool in model.design.storage.pools][: len(model.pool_nodes)]
     hdd_groups = set(classify_by_medium(model.groups, model.rules).disk) if len(pools) > 1 and model.groups else set()
     name_counts, seen = Counter[str](), Counter[str]()
     for group in model.groups:
@@ -109,20 +157,13 @@ def _sort_for_placement(batches: Iterable[GuestBatch]) -> list[GuestBatch]:
 
 
 class GuestPlacement:
-    """The placement of a cluster's guests on its nodes."""
+    """The placement of a cluster's guests on its nodes; ``unplaced`` are those for which no node has room."""
 
     def __init__(self, model: ClusterModel) -> None:
         self._model = model
-        nodes = list(model.nodes)
-        self._allocator = _MemoryAllocator(
-            dict.fromkeys(nodes, model.design.compute.memory_available_bytes // len(nodes)), set()
-        )
-        for batch in with_checkpoints(_batch_guests(model)):
-            site_nodes = [node for node in nodes if model.sites[model.nodes[node]] == batch.site] if batch.site else []
-            self._allocator.force_place(
-                self._allocator.place(self._allocator.place(batch, site_nodes, {}), nodes, {}), nodes
-            )
-        self.batches_by_node: dict[str, list[GuestBatch]] = {node: [] for node in nodes}
+        self._capacity = {node: size.memory_bytes for node, size in model.node_sizes.items()}
+        self._allocator, self.unplaced = self._place_all(_batch_guests(model))
+        self.batches_by_node: dict[str, list[GuestBatch]] = {node: [] for node in model.nodes}
         for node, batch in self._allocator.placed:
             self.batches_by_node[node].append(batch._replace(home=node))
         self.guest_counts = {
@@ -133,9 +174,29 @@ class GuestPlacement:
             for node, batches in self.batches_by_node.items()
         }
 
+    def _allocate(self, assignment: Iterable[tuple[str, GuestBatch]]) -> _MemoryAllocator:
+        allocator = _MemoryAllocator(self._capacity, dict(self._capacity))
+        for node, batch in assignment:
+            allocator.add(node, batch)
+        return allocator
+
+    def _place_all(self, batches: list[GuestBatch]) -> tuple[_MemoryAllocator, list[GuestBatch]]:
+        """Return the placed guests and the rest."""
+        model, allocator, unplaced = self._model, self._allocate(()), []
+        hosts = [[node for node in model.nodes if node in nodes] for nodes in model.pool_nodes]
+        for batch in with_checkpoints(batches):
+            nodes = hosts[batch.pool]
+            site_nodes = [node for node in nodes if model.sites[model.nodes[node]] == batch.site] if batch.site else []
+            if (rest := allocator.spread(allocator.spread(batch, site_nodes, {}), nodes, {})).names:
+                unplaced.append(rest)
+        if unplaced and (proven := _find_proven_assignment(model, batches, model.pool_nodes)):
+            return self._allocate(proven), []
+        return allocator, unplaced
+
     def simulate_failover(self, lost: DeviceKeys, serving: tuple[DeviceKeys, ...]) -> FailoverResult:
         """Simulate failover from ``lost`` (off or fenced) nodes; ``serving`` has the working nodes per pool."""
-        failover, displaced = FailoverResult(), []
+        failover, displaced = FailoverResult(down=[("no-room", batch) for batch in self.unplaced]), []
+        serving = tuple(nodes & hosts for nodes, hosts in zip(serving, self._model.pool_nodes, strict=True))
         for node, batches in self.batches_by_node.items():
             for batch in batches if any(node not in nodes for nodes in serving) else ():
                 if node in lost and serving[batch.pool] and batch.ha:
@@ -149,39 +210,55 @@ class GuestPlacement:
     def _restart_guests(
         self, displaced: list[GuestBatch], serving: tuple[DeviceKeys, ...], failover: FailoverResult
     ) -> None:
-        design, allocator = (
-            self._model.design,
-            _MemoryAllocator(dict(self._allocator.free), set(self._allocator.labels)),
-        )
-        missing = len(self.batches_by_node) - min(map(len, serving))
+        model = self._model
+        allocator = _MemoryAllocator(self._capacity, dict(self._allocator.free), set(self._allocator.labels))
+        missing = max(len(hosts - nodes) for hosts, nodes in zip(model.pool_nodes, serving, strict=True))
         targets = [[node for node in self.batches_by_node if node in nodes] for nodes in serving]
         requests = [(batch, targets[batch.pool]) for batch in _sort_for_placement(displaced)]
-        if design.storage.kind == "zfs" and missing >= design.storage.copies:
+        is_replicated = model.design.storage.kind == "zfs" and not model.storage_is_unspecified
+        if lacks_replicas := is_replicated and missing >= model.copies:
             requests = self._replica_targets(displaced, serving)
+        unplaced: list[tuple[DownReason, GuestBatch]] = []
         for batch, nodes in with_checkpoints(requests):
-            unplaced = allocator.place(allocator.place(batch, nodes, {}), nodes, self._non_ha_memory)
-            if unplaced.names and missing <= design.compute.failures_tolerated:
-                failover.needs_migration.append(unplaced)
-                allocator.force_place(unplaced, nodes)
-            elif unplaced.names:
-                failover.down.append(("no-room" if nodes else "no-replica", unplaced))
-        failover.moved = allocator.placed
-        for node in dict.fromkeys(node for node, _ in allocator.placed):
-            for batch in self.batches_by_node[node] if allocator.free[node] < 0 else ():
+            if (rest := allocator.spread(allocator.spread(batch, nodes, {}), nodes, self._non_ha_memory)).names:
+                unplaced.append(("no-room" if nodes else "no-replica", rest))
+        may_rearrange = unplaced and not lacks_replicas and missing <= model.design.compute.failures_tolerated
+        if may_rearrange and (rearranged := self._rearrange(displaced, serving)):
+            allocator, failover.needs_migration = rearranged, [batch for _, batch in unplaced]
+        else:
+            failover.down += unplaced
+        failover.moved = [(node, batch) for node, batch in allocator.placed if batch.home not in serving[batch.pool]]
+        for node in [node for node, free in allocator.free.items() if free < 0]:
+            for batch in self.batches_by_node[node]:
                 if not batch.ha and allocator.free[node] < 0 and node in serving[batch.pool]:
                     stopped, _ = batch.split(-(allocator.free[node] // batch.memory))
                     allocator.free[node] += stopped.memory * len(stopped.names)
                     failover.down.append(("gives-way", stopped))
 
+    def _rearrange(self, displaced: list[GuestBatch], serving: tuple[DeviceKeys, ...]) -> _MemoryAllocator | None:
+        """Place all HA guests anew, migrating running ones; the others stay and may overcommit their node."""
+        running = [batch for node, own in self.batches_by_node.items() for batch in own if node in serving[batch.pool]]
+        proven = _find_proven_assignment(self._model, [*(batch for batch in running if batch.ha), *displaced], serving)
+        if proven is None:
+            return None
+        return self._allocate([*proven, *((batch.home, batch) for batch in running if not batch.ha)])
+
+    def failover_nodes(self, node: str) -> list[tuple[str, GuestBatch]]:
+        """Return where the guests of a node restart if only that node fails."""
+        lost = frozenset([node])
+        return self.simulate_failover(lost, tuple(nodes - lost for nodes in self._model.pool_nodes)).moved
+
     def _replica_targets(
         self, displaced: list[GuestBatch], serving: tuple[DeviceKeys, ...]
     ) -> list[tuple[GuestBatch, list[str]]]:
         """Pair guests with the node certain to hold their replica: their target after a single node failure."""
-        return [
+        homes = dict.fromkeys(batch.home for batch in displaced) if self._model.copies > 1 else ()
+        requests = [
             (batch, [node] if node in serving[batch.pool] else [])
-            for home in dict.fromkeys(batch.home for batch in displaced)
-            for node, batch in self.simulate_failover(
-                frozenset([home]), (frozenset(self.batches_by_node) - {home},) * len(serving)
-            ).moved
+            for home in homes
+            for node, batch in self.failover_nodes(home)
             if serving[batch.pool]
         ]
+        covered = {name for batch, _ in requests for name in batch.names}
+        rest = (batch._replace(names=tuple(name for name in batch.names if name not in covered)) for batch in displaced)
+        return [*requests, *((batch, []) for batch in rest if batch.names)]

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property, lru_cache
 
 from wizard.checkpoint import checkpoint
-from wizard.engine.compute.placement import GuestSet, PlacementCache
+from wizard.engine.compute.placement import GuestSet, NodeSize, UnplacedGuest, place
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys, pair_keys
 from wizard.engine.drill.connectivity import ClusterNetworks, Connectivity
 from wizard.engine.drill.guests import FailoverResult, GuestPlacement
@@ -73,6 +73,7 @@ class ClusterSimulator:
         self.placement = GuestPlacement(model)
         self._networks = ClusterNetworks(model)
         self._simulate_failover = lru_cache(maxsize=128)(self.placement.simulate_failover)
+        self._lacks_capacity = lru_cache(maxsize=128)(self._find_capacity_shortage)
         self.simulate = lru_cache(maxsize=256)(self._simulate)
 
     def _simulate(self, failed: DeviceKeys) -> FailureOutcome:
@@ -106,7 +107,9 @@ class ClusterSimulator:
         )
         may_split = "site-link" in failed and len(model.sites) > 1 and writable and off.isdisjoint(nodes)
         state = _classify_state(failover, awaits_recovery=awaits_recovery, may_split=may_split)
-        lacks_capacity = bool(failover.moved) and self._lacks_capacity(len(lost))
+        lacks_capacity = bool(failover.moved) and self._lacks_capacity(
+            tuple(size for node, size in model.node_sizes.items() if node not in lost)
+        )
         return FailureOutcome(
             failed,
             off,
@@ -123,20 +126,18 @@ class ClusterSimulator:
         )
 
     @cached_property
-    def _placement_search(self) -> PlacementCache:
-        guests = GuestSet.from_classes(guest_class for guest_class in self.model.demand.classes if guest_class.ha)
-        return PlacementCache(guests, self.model.rules.whole("placement.steps"))
+    def _ha_guests(self) -> GuestSet:
+        return GuestSet.from_classes(guest_class for guest_class in self.model.demand.classes if guest_class.ha)
 
-    def _lacks_capacity(self, lost: int) -> bool:
-        """Return whether HA guests no longer fit when more nodes are lost than the design tolerates."""
-        compute, demand, nodes = self.model.design.compute, self.model.demand, len(self.model.nodes)
-        if lost <= compute.failures_tolerated:
-            return False
-        memory, cores = compute.memory_available_bytes // nodes, compute.cores_available // nodes
-        survivors, vcpus = nodes - lost, cores * demand.vcpus_per_core
-        if survivors * memory < demand.surviving_memory_bytes or survivors * vcpus < demand.surviving_vcpus:
+    def _find_capacity_shortage(self, survivors: tuple[NodeSize, ...]) -> bool:
+        """Return whether the surviving nodes lack room for the HA guests at the planning horizon."""
+        model, demand = self.model, self.model.demand
+        memory, vcpus = sum(node.memory_bytes for node in survivors), sum(node.vcpus for node in survivors)
+        if memory < demand.surviving_memory_bytes or vcpus < demand.surviving_vcpus:
             return True
-        return self._placement_search.find_unplaced(survivors, memory, vcpus) is not None
+        if len(model.nodes) - len(survivors) <= model.design.compute.failures_tolerated:
+            return False
+        return isinstance(place(self._ha_guests, survivors, model.rules.whole("placement.steps")), UnplacedGuest)
 
     def critical_device_kinds(self, outcome: FailureOutcome) -> list[DeviceKind]:
         """Return the device kinds for which one more failure would be harmful."""
@@ -156,18 +157,20 @@ class ClusterSimulator:
 
     def _next_failure_candidates(self, outcome: FailureOutcome) -> Iterator[tuple[DeviceKind, list[str]]]:
         model, nodes = self.model, self.representative_nodes(outcome)
-        yield "node", list(model.nodes) if outcome.lost or not self._all_nodes_have_ha_guests else nodes
-        groups, degraded_hosts = (
-            model.design.drive_groups,
-            {model.drives[key].host for key in outcome.failed if key in model.drives},
-        )
+        interchangeable = model.has_equal_nodes and self._all_nodes_have_ha_guests and not outcome.lost
+        yield "node", nodes if interchangeable else list(model.nodes)
+        degraded_hosts = {model.drives[key].host for key in outcome.failed if key in model.drives}
         drives = {
-            (host, pool, slot if host in degraded_hosts and not model.uses_ceph else slot < groups[pool].width): key
+            (
+                host,
+                pool,
+                slot if host in degraded_hosts and not model.uses_ceph else slot < model.pool_drives[pool][host].width,
+            ): key
             for key, (host, pool, slot) in model.drives.items()
             if key not in outcome.off and (host in nodes or model.external_storage)
         }
         yield "drive", list(drives.values())
-        yield "switch", list(model.switches)
+        yield "switch", model.known_switches
         ends = {*nodes, *model.switches, *pair_keys(f"{model.external_storage}/"), model.witness}
         yield "link", [cable.key for cable in model.cables if cable.start in ends or cable.end in nodes]
         for kind in ("witness", "power-feed", "site-link"):
@@ -191,7 +194,9 @@ class ClusterSimulator:
             if cable.key in outcome.failed:
                 degraded |= {cable.start, cable.end}
         representatives = {
-            node if node in degraded else (domain_index, node in model.monitor_nodes, *peers[node]): node
+            node
+            if node in degraded
+            else (domain_index, node in model.monitor_nodes, model.hardware_classes[node], *peers.get(node, ())): node
             for domain_index, domain in enumerate(model.failure_domains)
             for node in sorted(domain, key=self.placement.guest_counts.__getitem__, reverse=True)[::-1]
             if node not in outcome.off

@@ -20,6 +20,7 @@ from wizard.engine.capacity.ceph_terms import osd_recovery_rule_id
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys
 from wizard.engine.storage.rebuild import CEPH_NETWORK, DRIVE_RATE_FORMULA, LINK_RATE_FORMULA
+from wizard.model.failures import DriveGroups
 from wizard.model.units import BITS_PER_BYTE, GB, SECONDS_PER_MINUTE, floor_exact
 
 _FILL_AFTER_RECOVERY = Formula("data / ((1 - reserve) * balance * space)")
@@ -27,6 +28,22 @@ _FILL_UNCHANGED = Formula("data / space")
 _RECOVERY_MINUTES = Formula(
     f"ceil((waits + lost * max(data / ({DRIVE_RATE_FORMULA.text}), everything / ({LINK_RATE_FORMULA.text}))) / minute)"
 )
+
+
+class OsdHost(NamedTuple):
+    """The OSDs of one host in a pool."""
+
+    installed: int
+    surviving: int
+    osd_bytes: int
+
+    @property
+    def installed_bytes(self) -> int:
+        return self.installed * self.osd_bytes
+
+    @property
+    def lost_bytes(self) -> int:
+        return (self.installed - self.surviving) * self.osd_bytes
 
 
 class PoolState(NamedTuple):
@@ -37,8 +54,8 @@ class PoolState(NamedTuple):
     min_size: int
     failed_hosts: DeviceKeys
     """Nodes, or the storage system, whose local pool has lost too many drives."""
-    osds: tuple[tuple[int, ...], ...] = ()
-    """Number of surviving OSDs, by failure domain (site or rack) and host."""
+    domains: tuple[tuple[OsdHost, ...], ...] = ()
+    """The hosts with OSDs, by failure domain (site or rack)."""
     site_missing: bool = False
     """Whether stretch mode requires a copy at each site and some data have none at one of them."""
 
@@ -47,12 +64,20 @@ class PoolState(NamedTuple):
         """Whether all data can be read and written."""
         return self.copies >= self.min_size and not self.site_missing
 
+    @property
+    def hosts(self) -> list[OsdHost]:
+        return [host for domain in self.domains for host in domain]
+
+    @property
+    def surviving_domains(self) -> list[tuple[OsdHost, ...]]:
+        return [domain for domain in self.domains if any(host.surviving for host in domain)]
+
 
 def pool_states(model: ClusterModel, failed: DeviceKeys, available: DeviceKeys) -> list[PoolState]:
     """Return the state of each pool, given the failed drives and the available nodes or storage system."""
-    if not model.design.drive_groups:
+    if model.external_storage and not model.pool_drives:
         return [PoolState(0, len(available), 1, frozenset())]
-    lost: list[dict[str, set[int]]] = [{} for _ in model.design.drive_groups]
+    lost: list[dict[str, set[int]]] = [{} for _ in model.pool_nodes]
     for host, pool, slot in (model.drives[key] for key in failed if key in model.drives):
         lost[pool].setdefault(host, set()).add(slot)
     return [
@@ -62,32 +87,33 @@ def pool_states(model: ClusterModel, failed: DeviceKeys, available: DeviceKeys) 
 
 
 def _local_pool_state(model: ClusterModel, pool: int, lost: dict[str, set[int]], available: DeviceKeys) -> PoolState:
-    drives = model.design.drive_groups[pool]
-
-    def pool_fails(slots: set[int]) -> bool:
+    def pool_fails(drives: DriveGroups, slots: set[int]) -> bool:
         lost_per_group = Counter(min(slot // drives.width, drives.groups) for slot in slots)
         lost_specials = lost_per_group.pop(drives.groups, 0)
         return 0 < drives.specials == lost_specials or max(lost_per_group.values(), default=0) > drives.tolerated
 
-    failed_hosts = frozenset(host for host, slots in lost.items() if pool_fails(slots))
-    missing = (1 if model.external_storage else len(model.nodes)) - len(available - failed_hosts)
-    return PoolState(pool, max(0, model.design.storage.copies - missing), 1, failed_hosts)
+    failed_hosts = frozenset(host for host, slots in lost.items() if pool_fails(model.pool_drives[pool][host], slots))
+    hosts = {model.external_storage} if model.external_storage else model.pool_nodes[pool]
+    missing = len(hosts - (available - failed_hosts))
+    return PoolState(pool, max(0, min(model.copies, len(hosts)) - missing), 1, failed_hosts)
 
 
 def _ceph_pool_state(model: ClusterModel, pool: int, lost: dict[str, set[int]], available: DeviceKeys) -> PoolState:
-    drives, domain_copies = model.design.drive_groups[pool], _copies_per_domain(model)
-    osds_per_node = drives.groups * drives.width
+    def osd_host(node: str) -> OsdHost:
+        if not model.pool_drives:  # the drives are unknown, so each node counts as one OSD
+            return OsdHost(1, int(node in available), 0)
+        drives = model.pool_drives[pool][node]
+        surviving = installed = drives.groups * drives.width
+        if node in lost:  # an OSD also fails when the flash drive that holds its database fails
+            surviving = sum(not {slot, installed + slot // drives.width} & lost[node] for slot in range(installed))
+        return OsdHost(installed, surviving if node in available else 0, drives.bytes)
 
-    def surviving_osds(node: str) -> int:
-        if node not in lost:
-            return osds_per_node
-        # An OSD also fails when the flash drive that holds its database fails.
-        return sum(not {slot, osds_per_node + slot // drives.width} & lost[node] for slot in range(osds_per_node))
-
-    osds = tuple(
-        tuple(surviving_osds(node) if node in available else 0 for node in domain) for domain in model.failure_domains
-    )
-    copies = [max(0, domain_copies - sum(host_osds < osds_per_node for host_osds in domain)) for domain in osds]
+    hosts = model.pool_drives[pool] if model.pool_drives else model.nodes
+    osds = tuple(tuple(osd_host(node) for node in domain if node in hosts) for domain in model.failure_domains)
+    copies = [
+        max(0, min(_copies_per_domain(model), len(domain)) - sum(host.surviving < host.installed for host in domain))
+        for domain in osds
+    ]
     stretched = len(model.sites) > 1
     if stretched and any(available.isdisjoint(domain) for domain in model.failure_domains):  # degraded stretch mode
         return PoolState(pool, sum(copies), 1, frozenset(), osds)
@@ -97,75 +123,93 @@ def _ceph_pool_state(model: ClusterModel, pool: int, lost: dict[str, set[int]], 
 
 
 def _copies_per_domain(model: ClusterModel) -> int:
-    return model.design.storage.copies // len(model.failure_domains)
-
-
-def _osds_per_node(model: ClusterModel, state: PoolState) -> int:
-    drives = model.design.drive_groups[state.pool]
-    return drives.groups * drives.width
+    return model.copies // len(model.failure_domains)
 
 
 def placeable_copies(model: ClusterModel, state: PoolState) -> int:
     """Return the number of copies that the surviving hosts can hold."""
-    return sum(min(_copies_per_domain(model), sum(map(bool, domain))) for domain in state.osds)
+    surviving = (sum(host.surviving > 0 for host in domain) for domain in state.domains)
+    return sum(min(_copies_per_domain(model), hosts) for hosts in surviving)
 
 
 def recovers_automatically(model: ClusterModel, state: PoolState) -> bool:
     """Return whether Ceph rebuilds enough copies by itself for an inactive pool to become active."""
-    if state.site_missing and not all(map(any, state.osds)):
+    if state.site_missing and len(state.surviving_domains) < len(state.domains):
         return False
     return placeable_copies(model, state) >= state.min_size and recovery_time(model, state) is not None
 
 
-def pool_fill(model: ClusterModel, state: PoolState) -> BoundFormula:
-    """Return a surviving pool's fill at the planning horizon; for Ceph, the fullest OSD's after recovery."""
+def pool_fill(model: ClusterModel, state: PoolState) -> BoundFormula | None:
+    """Return a pool's fill at the planning horizon; for Ceph, the fullest OSD's after recovery.
+
+    The result is None if the pool is lost or its size is unknown.
+    """
     storage = (model.design.storage.pools or (model.design.storage,))[state.pool]
     data = {"data": (int(storage.needed_bytes), "bytes")}
+    if not state.copies or model.storage_is_unspecified:
+        return None
     if not model.uses_ceph:
-        return BoundFormula(_FILL_UNCHANGED, data | {"space": (int(storage.nominal_bytes), "bytes")})
-    domain_copies, osd_bytes = _copies_per_domain(model), model.design.drive_groups[state.pool].bytes
-    hosts = [[host * osd_bytes for host in domain if host] for domain in state.osds if any(domain)]
-    bound = min(exact_capacity_bound(domain, min(domain_copies, len(domain))) for domain in hosts)
-    balance_rules = []
-    if any(0 < host < _osds_per_node(model, state) for domain in state.osds for host in domain):
-        balance_rules.append(osd_recovery_rule_id(len(state.osds[0]) == domain_copies, True))
-    if any(any(domain) and not all(domain) and len(domain) > domain_copies for domain in state.osds):
-        balance_rules.append("ceph.heal.host_equal")
-    balance = min(balance_rules, key=model.rules, default="ceph.balance.equal")
-    inputs = data | {"space": (floor_exact(bound), "bytes")}
-    return BoundFormula(_FILL_AFTER_RECOVERY, inputs, reserve="ceph.capacity.bluestore_reserve", balance=balance)
+        space = int(storage.nominal_bytes)
+        return BoundFormula(_FILL_UNCHANGED, data | {"space": (space, "bytes")}) if space else None
+    sizes = [[host.surviving * host.osd_bytes for host in hosts if host.surviving] for hosts in state.surviving_domains]
+    space = floor_exact(min(exact_capacity_bound(hosts, min(_copies_per_domain(model), len(hosts))) for hosts in sizes))
+    if not space:
+        return None
+    return BoundFormula(
+        _FILL_AFTER_RECOVERY,
+        data | {"space": (space, "bytes")},
+        reserve="ceph.capacity.bluestore_reserve",
+        balance=_balance_rule_id(model, state),
+    )
+
+
+def _balance_rule_id(model: ClusterModel, state: PoolState) -> str:
+    """Return the rule for the share of the upper bound that Ceph reaches after recovery."""
+    hosts, domain_copies = state.hosts, _copies_per_domain(model)
+    sizes = [host.installed_bytes for host in hosts]
+    equal_hosts = max(sizes) <= min(sizes) * model.rules("ceph.balance.unequal_hosts")
+    rule_ids = [] if equal_hosts else ["ceph.balance.unequal"]
+    if any(0 < host.surviving < host.installed for host in hosts):
+        equal_osds = len({host.osd_bytes for host in hosts}) == 1
+        rule_ids.append(osd_recovery_rule_id(len(state.domains[0]) == domain_copies, equal_osds))
+    if any(
+        len(domain) > domain_copies and not all(host.surviving for host in domain) for domain in state.surviving_domains
+    ):
+        rule_ids.append("ceph.heal.host_equal" if equal_hosts else "ceph.heal.host_unequal")
+    return min(rule_ids, key=model.rules, default="ceph.balance.equal")
 
 
 def recovery_time(model: ClusterModel, state: PoolState) -> BoundFormula | None:
-    """Return Ceph's automatic recovery time [minutes], or None if it cannot rebuild any copy."""
-    rules = model.rules
-    if not 0 < state.copies < placeable_copies(model, state):
+    """Return Ceph's automatic recovery time [minutes], or None if it cannot rebuild any copy or the size is unknown."""
+    rules, hosts = model.rules, state.hosts
+    if not 0 < state.copies < placeable_copies(model, state) or (fill := pool_fill(model, state)) is None:
         return None
     # Ceph checks the ratio before marking each OSD out, so the last OSD may take it below the limit.
-    in_ratio = Fraction(sum(map(sum, state.osds)) + 1, _osds_per_node(model, state) * len(model.nodes))
-    if in_ratio < rules("ceph.heal.min_in_ratio") or pool_fill(model, state).value(rules) > rules(
-        "ceph.full.backfillfull"
-    ):
+    in_ratio = Fraction(sum(host.surviving for host in hosts) + 1, sum(host.installed for host in hosts))
+    if in_ratio < rules("ceph.heal.min_in_ratio") or fill.value(rules) > rules("ceph.full.backfillfull"):
         return None
     return max(
-        (_domain_recovery_time(model, state, domain) for domain in state.osds if any(domain)),
+        (_domain_recovery_time(model, state, domain) for domain in state.surviving_domains),
         key=lambda time: time.value(rules),
     )
 
 
-def _domain_recovery_time(model: ClusterModel, state: PoolState, domain: tuple[int, ...]) -> BoundFormula:
-    design, osds_per_node = model.design, _osds_per_node(model, state)
-    hosts = [host for host in domain if host]
-    lost, receivers, osds = osds_per_node * len(domain) - sum(hosts), len(hosts), max(hosts)
-    if len(domain) == _copies_per_domain(model):  # without a spare host, a drive's copies are rebuilt on the same host
-        lost, receivers, osds = osds_per_node - min(hosts), 1, min(hosts)
+def _domain_recovery_time(model: ClusterModel, state: PoolState, domain: tuple[OsdHost, ...]) -> BoundFormula:
+    design, hosts = model.design, [host for host in domain if host.surviving]
+    lost, receivers = sum(host.lost_bytes for host in domain), len(hosts)
+    osds = min(max(host.surviving for host in hosts), sum(host.installed for host in hosts) // receivers)
+    if len(domain) <= _copies_per_domain(model):  # without a spare host, a drive's copies are rebuilt on the same host
+        slowest = max(hosts, key=lambda host: Fraction(host.lost_bytes, host.surviving))
+        lost, receivers, osds = slowest.lost_bytes, 1, slowest.surviving
+    speeds = (network.gbps for network in design.networks if network.name == CEPH_NETWORK and network.gbps)
+    rate_rules = (f"ceph.recovery_rate_{drives.kind}" for drives in model.pool_drives[state.pool].values())
     inputs = {
-        "lost": (Fraction(lost * design.storage.copies, osds_per_node * len(model.nodes)), "share"),
+        "lost": (Fraction(lost * model.copies, sum(host.installed_bytes for host in state.hosts)), "share"),
         "data": (int(design.storage.pools[state.pool].needed_bytes), "bytes"),
         "everything": (int(design.storage.needed_bytes), "bytes"),
         "receivers": (receivers, "nodes"),
         "osds": (osds, "drives"),
-        "gbps": (next(network.gbps for network in design.networks if network.name == CEPH_NETWORK), "gbps"),
+        "gbps": (next(speeds, model.rules.whole("network.ceph_gbps_minimum")), "gbps"),
         "gb": (GB, ""),
         "bits": (BITS_PER_BYTE, ""),
         "minute": (SECONDS_PER_MINUTE, "s"),
@@ -174,7 +218,7 @@ def _domain_recovery_time(model: ClusterModel, state: PoolState, domain: tuple[i
         _RECOVERY_MINUTES,
         inputs,
         waits="ceph.recovery_out_s",
-        rate=f"ceph.recovery_rate_{design.drive_groups[state.pool].kind}",
+        rate=min(rate_rules, key=model.rules),
         link_share="ceph.recovery_link_share",
         client_share="ceph.recovery_client_share",
     )

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from fractions import Fraction
 from itertools import combinations
 
-from wizard.engine.drill.cluster_model import ClusterModel, pair_keys
+from wizard.engine.drill.cluster_model import ClusterModel, DriveLocation, pair_keys
 from wizard.engine.drill.outcome import ClusterSimulator
+from wizard.engine.drill.pool_state import pool_fill
 from wizard.model.names import NETWORK_LABELS, ROLE_LABELS, join_labels
 from wizard.model.text import Text
 
@@ -18,23 +20,40 @@ def worst_case_scenarios(simulator: ClusterSimulator) -> Iterator[FailureScenari
     """Yield each scenario of a cluster with the devices whose failure is worst."""
     model, nodes = simulator.model, simulator.representative_nodes(simulator.simulate(frozenset()))
     keys_by_title: dict[Text, list[tuple[str, ...]]] = {}
-    for title, keys in (*_drive_scenarios(model), *_network_scenarios(model, nodes), *_machine_scenarios(model, nodes)):
+    machines = _machine_scenarios(model, nodes if model.has_equal_nodes else list(model.nodes))
+    for title, keys in (*_drive_scenarios(model), *_network_scenarios(model, nodes), *machines):
         keys_by_title.setdefault(title, []).append(keys)
     for title, cases in keys_by_title.items():
-        yield title, max(cases, key=lambda keys: simulator.simulate(frozenset(keys)).severity)
+        yield title, max(cases, key=lambda keys: _rank_case(simulator, keys))
+
+
+def _rank_case(simulator: ClusterSimulator, keys: tuple[str, ...]) -> tuple[int | Fraction, ...]:
+    """Return a sort key that is higher for worse cases; among unequal nodes, the capacity lost counts too."""
+    model, outcome = simulator.model, simulator.simulate(frozenset(keys))
+    if model.has_equal_nodes:
+        return outcome.severity
+    state, lost_copies, *rest = outcome.severity
+    down = sum(len(batch.names) for _, batch in outcome.failover.down)
+    memory = sum(model.node_sizes[node].memory_bytes for node in outcome.lost)
+    fills = (Fraction(fill.value(model.rules)) for pool in outcome.pools if (fill := pool_fill(model, pool)))
+    is_lost = not all(pool.copies for pool in outcome.pools)
+    return state, is_lost, down, outcome.lacks_capacity, lost_copies, memory, max(fills, default=0), *rest
 
 
 def _drive_scenarios(model: ClusterModel) -> Iterator[FailureScenario]:
-    for pool in range(len(model.design.drive_groups)):
-        first, second = (
-            [key for key, location in model.drives.items() if (location.pool, location.slot) == (pool, slot)]
-            for slot in (0, 1)
-        )
-        yield Text("One drive"), (first[0],)
-        if len(first) > 1:
-            yield Text("Two drives in two nodes"), (first[0], first[1])
-        if second and not model.uses_ceph:
-            yield Text("Two drives in one mirror or RAID set"), (first[0], second[0])
+    keys = {location: key for key, location in model.drives.items()}
+    for pool, hosts in enumerate(model.pool_drives):
+        alike: dict[object, list[str]] = {}
+        for host, drives in hosts.items():
+            alike.setdefault((model.nodes.get(host), drives), []).append(host)
+        first = {host: keys[DriveLocation(host, pool, 0)] for similar in alike.values() for host in similar[:2]}
+        for key in first.values():
+            yield Text("One drive"), (key,)
+        for pair in combinations(first.values(), 2):
+            yield Text("Two drives in two nodes"), pair
+        for host, key in first.items():
+            if (second := keys.get(DriveLocation(host, pool, 1))) and not model.uses_ceph:
+                yield Text("Two drives in one mirror or RAID set"), (key, second)
 
 
 def _network_scenarios(model: ClusterModel, nodes: list[str]) -> Iterator[FailureScenario]:
@@ -49,19 +68,21 @@ def _network_scenarios(model: ClusterModel, nodes: list[str]) -> Iterator[Failur
     for (node, _), cables in model.cables_by_card.items():
         if node in nodes:
             yield Text("One network card"), cables
-    for key in model.switches:
+    for key in model.known_switches:
         new_switch_title = Text("One switch ({networks})", networks=model.switch_networks(key))
         yield Text("One existing switch") if key.startswith("lan/") else new_switch_title, (key,)
-    yield Text("Both existing switches"), pair_keys("lan/")
+    if model.knows_lan_switches:
+        yield Text("Both existing switches"), pair_keys("lan/")
     if model.external_storage:
-        yield Text("One storage controller or path"), pair_keys(f"{model.external_storage}/")[:1]
+        if any(cable.network == "storage" for cable in model.cables) or not model.assumed_cables:
+            yield Text("One storage controller or path"), pair_keys(f"{model.external_storage}/")[:1]
         yield Text("Both storage controllers or paths"), pair_keys(f"{model.external_storage}/")
     if len(model.sites) > 1:
         yield Text("Inter-site link"), ("site-link",)
 
 
 def _machine_scenarios(model: ClusterModel, nodes: list[str]) -> Iterator[FailureScenario]:
-    for feed in pair_keys("feed-"):
+    for feed in pair_keys("feed-") if model.known_switches else ():  # a feed takes a switch down with it
         yield Text("One power feed"), (feed,)
     for node in nodes:
         yield Text("One node"), (node,)
@@ -69,7 +90,8 @@ def _machine_scenarios(model: ClusterModel, nodes: list[str]) -> Iterator[Failur
         yield Text("Another node during the repair"), node_pair
     if model.witness:
         yield ROLE_LABELS[model.witness], (model.witness,)
-        yield Text("One node while the witness is down"), (nodes[0], model.witness)
+        for node in nodes[:1] if model.has_equal_nodes else nodes:
+            yield Text("One node while the witness is down"), (node, model.witness)
     for key, device in model.devices.items():
         if key.startswith("rack"):
             yield Text("One rack"), (key,)

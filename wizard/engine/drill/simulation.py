@@ -13,22 +13,24 @@ from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys, cable_device, pair_keys
 from wizard.engine.drill.downtime import estimate_downtime, fleet_downtime
-from wizard.engine.drill.explanation import FailureExplainer, join_sentences
+from wizard.engine.drill.explanation import FailureExplainer, explain_backup_failure, failure_title, join_sentences
 from wizard.engine.drill.figures import compute_failure_figures, remaining_compute
 from wizard.engine.drill.outcome import ClusterSimulator, FailureOutcome
 from wizard.engine.drill.scenarios import FailureScenario, worst_case_scenarios
 from wizard.engine.fleet.sites import guests_by_site
 from wizard.model.assessment import Design
 from wizard.model.failures import SERVICE_STATE_LABELS, Device, Downtime, Failure, GuestCounts, NodeGuests
-from wizard.model.names import ROLE_LABELS, join_texts
+from wizard.model.names import ROLE_LABELS
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
 _WAN_LINK = Device("site-link", "site-link", Text("Link to the other sites"))
 
 
-def _build_cluster_models(design: Design, answers: Answers, rules: Rulebook) -> Iterator[tuple[str, ClusterModel]]:
+def build_cluster_models(design: Design, answers: Answers, rules: Rulebook) -> Iterator[tuple[str, ClusterModel]]:
     """Yield the device key prefix and the model of each cluster."""
+    if not any(node_set.role == "compute" for node_set in design.nodes):
+        return
     if not design.per_site:
         yield "", ClusterModel(design, answers, project_demand(answers, Ledger(rules)), answers.groups, rules)
         return
@@ -65,7 +67,7 @@ class FailureDrill:
     def _simulators(self) -> dict[str, ClusterSimulator]:
         return {
             prefix: ClusterSimulator(model)
-            for prefix, model in _build_cluster_models(self._design, self._answers, self._rules)
+            for prefix, model in build_cluster_models(self._design, self._answers, self._rules)
         }
 
     @cached_property
@@ -92,7 +94,7 @@ class FailureDrill:
     @cached_property
     def devices(self) -> dict[str, Device]:
         """All devices that can fail, by key."""
-        devices = list(map(cable_device, self._design.cabling))
+        devices = list(map(cable_device, self._design.cabling)) if self._simulators else []
         for prefix, simulator in self._simulators.items():
             for device in (*simulator.model.devices.values(), *([_WAN_LINK] if prefix else [])):
                 needs_prefix = prefix and device.what != "witness"
@@ -187,6 +189,8 @@ class FailureDrill:
             If the design has no such device.
         """
         devices = [self.devices[key] for key in dict.fromkeys(keys)]
+        if not self._simulators:
+            return explain_backup_failure(devices, sum(group.count for group in self._answers.groups))
         failed, ledger = frozenset(device.key for device in devices), Ledger(self._rules)
         outcomes = {prefix: self._simulate_cluster(prefix, failed) for prefix in self._simulators}
         affected = [prefix for prefix, outcome in outcomes.items() if outcome.failed] or list(outcomes)
@@ -229,7 +233,10 @@ class FailureDrill:
             for prefix, outcome in outcomes.items()
             for node in _guests_per_node(prefix, self._simulators[prefix], outcome)
         )
-        guests = GuestCounts(*(sum(getattr(node.own, name) for node in nodes) for name in ("run", "restart", "down")))
+        down = tuple(
+            name for outcome in outcomes.values() for _, batch in outcome.failover.down for name in batch.names
+        )
+        guests = GuestCounts(sum(node.own.run for node in nodes), sum(node.own.restart for node in nodes), len(down))
         cores, memory = remaining_compute(
             [(self._simulators[prefix].model, outcome) for prefix, outcome in outcomes.items()], ledger
         )
@@ -253,14 +260,12 @@ class FailureDrill:
             what="+".join(explainer.kinds),
             count=len(devices),
             devices=keys,
-            title=join_texts((device.title for device in devices), " + ") if devices else Text("Nothing has failed"),
+            title=failure_title(devices),
             state=worst.state,
             quorum=bool(worst.connectivity.quorate_nodes),
             storage="writes" if worst.writable else "stopped",
             guests=guests,
-            down_names=tuple(
-                name for outcome in outcomes.values() for _, batch in outcome.failover.down for name in batch.names
-            ),
+            down_names=down,
             seconds=figures.seconds,
             seconds_at_most=figures.seconds_at_most,
             cores_left=cores,
@@ -322,14 +327,19 @@ class FailureDrill:
         """One simulator for each group of identically built clusters."""
         prefixes: dict[object, str] = {}
         for prefix, simulator in self._simulators.items():
-            design, has_backup_server = simulator.model.design, (prefix, 0) in self._backup_locations.values()
-            if simulator.model.groups:
-                prefixes.setdefault((design.links, design.drive_groups, design.recovery, has_backup_server), prefix)
+            model, has_backup_server = simulator.model, (prefix, 0) in self._backup_locations.values()
+            design, drives = model.design, tuple(tuple(hosts.items()) for hosts in model.pool_drives)
+            is_unique = not model.has_equal_nodes or model.assumed_cables or simulator.placement.unplaced
+            if model.groups:
+                key = prefix if is_unique else (design.links, drives, design.recovery, has_backup_server)
+                prefixes.setdefault(key, prefix)
         return {prefix: self._simulators[prefix] for prefix in prefixes.values()}
 
     @cached_property
-    def downtime(self) -> Downtime:
-        """The expected yearly downtime of a guest; in a fleet, at the worst site."""
+    def downtime(self) -> Downtime | None:
+        """The expected yearly downtime of a guest; in a fleet, at the worst site. None without nodes."""
+        if not self._simulators:
+            return None
         if not self._design.per_site:
             return estimate_downtime(self._simulators[""])
         return fleet_downtime(

@@ -46,21 +46,19 @@ def plan_backup_targets(
 
 def place_guests(cluster: Installation, model: ClusterModel, first_id: int) -> Installation:
     """Return the cluster with its guests, numbered in project order and placed as in the failure drill."""
-    sites, home = {site.name for site in model.answers.sites}, model.answers.headquarters.name
-    local_groups = (
-        group for group in model.groups if cluster.site in (None, group.site if group.site in sites else home)
-    )
-    groups = dict(enumerate((group for group in local_groups for _ in range(group.count)), first_id))
+    groups = dict(enumerate((group for group in model.groups for _ in range(group.count)), first_id))
     # The drill identifies guests by name, but names need not be unique, so use the IDs as names.
     singles = tuple(group.model_copy(update={"name": str(number), "count": 1}) for number, group in groups.items())
-    placement = GuestPlacement(replace(model, design=cluster.design, groups=singles))
+    placement = GuestPlacement(replace(model, groups=singles))
     names, stored, guests = dict(zip(groups, _numbered_names(list(groups.values())), strict=True)), Counter[str](), []
     for node in cluster.nodes:
-        failover = _failover_nodes(node, cluster, placement)
+        moved = placement.failover_nodes(node.device) if cluster.design.storage.kind == "zfs" else []
+        failover = {int(name): device for device, batch in moved for name in batch.names}
         for batch, number in (
             (placed, int(name)) for placed in placement.batches_by_node[node.device] for name in placed.names
         ):
-            nodes = (node, *_replica_nodes(node, failover.get(number), cluster, stored))
+            others = [other for other in cluster.nodes if other.device in model.pool_nodes[batch.pool] - {node.device}]
+            nodes = (node, *_replica_nodes(others, failover.get(number), cluster, stored))
             target = _choose_backup_target(node, cluster, stored)
             for holder in (*nodes[1:], *([target.server] if target else ())):
                 stored[holder.name] += groups[number].disk
@@ -68,7 +66,8 @@ def place_guests(cluster: Installation, model: ClusterModel, first_id: int) -> I
             guests.append(
                 Guest(number, names[number], groups[number], nodes, pool, batch.ha, target.name if target else "")
             )
-    return replace(cluster, guests=tuple(sorted(guests, key=lambda guest: guest.id)))
+    unplaced = tuple(names[int(name)] for batch in placement.unplaced for name in batch.names)
+    return replace(cluster, guests=tuple(sorted(guests, key=lambda guest: guest.id)), unplaced=unplaced)
 
 
 def _numbered_names(guests: Sequence[GuestGroup]) -> Iterator[str]:
@@ -78,18 +77,13 @@ def _numbered_names(guests: Sequence[GuestGroup]) -> Iterator[str]:
         yield (guest.name or "VM") + f" {seen[guest.name]}" * (totals[guest.name] > 1)
 
 
-def _failover_nodes(node: Machine, cluster: Installation, placement: GuestPlacement) -> dict[int, str]:
-    """Return the failover node of each guest on ``node`` if ZFS replicas have to be placed there."""
-    if cluster.design.storage.kind != "zfs":
-        return {}
-    lost = frozenset([node.device])
-    outcome = placement.simulate_failover(lost, (frozenset(placement.batches_by_node) - lost,) * len(cluster.pools))
-    return {int(name): device for device, batch in outcome.moved for name in batch.names}
-
-
-def _replica_nodes(node: Machine, failover: str | None, cluster: Installation, stored: Counter[str]) -> list[Machine]:
+def _replica_nodes(
+    others: list[Machine], failover: str | None, cluster: Installation, stored: Counter[str]
+) -> list[Machine]:
+    """Return the nodes for a guest's ZFS replicas, starting with the one where it restarts."""
     storage = cluster.design.storage
-    others = [other for other in cluster.nodes if other is not node] if storage.kind == "zfs" else []
+    if storage.kind != "zfs":
+        return []
     return sorted(others, key=lambda other: (other.device != failover, stored[other.name]))[: storage.copies - 1]
 
 

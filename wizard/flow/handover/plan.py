@@ -8,9 +8,7 @@ from pathlib import Path
 from typing import Final
 
 from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.demand.horizon import project_demand
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.drill.cluster_model import ClusterModel
+from wizard.engine.drill.simulation import build_cluster_models
 from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator, validate_entry
 from wizard.flow.handover.guests import place_guests, plan_backup_targets, plan_pools
 from wizard.flow.handover.machines import MachinePlanner
@@ -18,6 +16,7 @@ from wizard.flow.offers import usual_country
 from wizard.flow.sizing import Sizer
 from wizard.model.faults import InputFault, sanitise_line
 from wizard.model.handover import Entry, HandoverPlan
+from wizard.model.names import abbreviate_names
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
@@ -52,15 +51,14 @@ def build_handover_plan(offer: Offer, overrides: Mapping[str, str], sizer: Sizer
     _add_general_entries(allocator, offer.project, planner.machines[0].gateway)
     servers = [machine for machine in planner.machines if machine.role == "backup"]
     next_id, clusters = int(allocator.values["first-id"]), []
-    model = ClusterModel(offer.design, answers, project_demand(answers, Ledger(rules)), answers.groups, rules)
-    for cluster in installations:
+    for cluster, (_, model) in zip(installations, build_cluster_models(offer.design, answers, rules), strict=True):
         cluster = replace(
             cluster,
             pools=tuple(plan_pools(cluster)),
             targets=tuple(plan_backup_targets(cluster, servers, offer.design.backup)),
         )
         clusters.append(place_guests(cluster, model, next_id))
-        next_id += len(clusters[-1].guests)
+        next_id += sum(group.count for group in model.groups)
     return HandoverPlan(
         offer=offer,
         rules=rules,
@@ -156,7 +154,9 @@ def _is_same_offer(old_runbook: bytes, new_runbook: bytes, offer: Offer) -> bool
 
 
 def handover_warnings(plan: HandoverPlan, folder: Path) -> Iterator[Text]:
-    """Yield a warning for each unused override and each leftover of an earlier plan, which may hold user edits."""
+    """Warn of guests without a node, unused overrides and leftovers of an earlier plan, which may hold user edits."""
+    if unplaced := [name for cluster in plan.installations for name in cluster.unplaced]:
+        yield Text("No node has capacity for {n:VM|VMs}: {names}.", n=len(unplaced), names=abbreviate_names(unplaced))
     for key in plan.unused:
         yield Text("this design has no entry “{key}”", key=sanitise_line(key, 80))
     for kind, present in (("machines", plan.machines), ("clusters", plan.installations)):

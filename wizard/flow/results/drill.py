@@ -40,7 +40,8 @@ def with_drill_results(project: Project, assessment: Assessment, only: Topology 
         topologies.append(
             replace(judged, design=replace(judged.design, failures=drill.scenarios, downtime=drill.downtime))
         )
-        for calculations in (drill.downtime.calculations, *(row.calculations for row in drill.scenarios)):
+        downtime = drill.downtime.calculations if drill.downtime else ()
+        for calculations in (downtime, *(row.calculations for row in drill.scenarios)):
             used_rules.update(rule for calculation in calculations for rule in calculation.rules)
     sources = assessment.rule_sources | {rule: bundled_rulebook()[rule].source for rule in used_rules}
     return replace(assessment, topologies=tuple(topologies), rule_sources=dict(sorted(sources.items())))

@@ -166,11 +166,14 @@ class DrillTool(ToolDialog):
         )
         self._close_button.setAccessibleDescription("")
         self.failure_view.show_design(design, drill.devices)
-        if self.downtime_page is None:
-            self.downtime_page = DowntimePage(self.session, drill.downtime)
-            self.downtime_page.model_button.clicked.connect(self._explain_downtime)
-            self._pages.addWidget(self.downtime_page)
-        self.downtime_page.show_downtime(drill.downtime)
+        if (downtime := drill.downtime) is not None:
+            if self.downtime_page is None:
+                self.downtime_page = DowntimePage(self.session, downtime)
+                self.downtime_page.model_button.clicked.connect(self._explain_downtime)
+                self._pages.addWidget(self.downtime_page)
+            self.downtime_page.show_downtime(downtime)
+        elif self.downtime_page is not None:
+            self.downtime_page.show_message(tr("No result yet"), "")
         self._set_failed_devices(key for key in self._failed_devices if key in drill.devices)
         self._update_visibility()
         size, day = self.session.services.size, self.session.services.today()
@@ -242,7 +245,7 @@ class DrillTool(ToolDialog):
         )
 
     def _explain_downtime(self) -> None:
-        if self._drill is not None and self.downtime_page is not None:
+        if self._drill is not None and self._drill.downtime is not None and self.downtime_page is not None:
             self._show_explanation(
                 DOWNTIME_HEADING, None, self._drill.downtime.calculations, self.downtime_page.model_button
             )
