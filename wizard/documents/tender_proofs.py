@@ -140,6 +140,8 @@ def _tolerated_failures(design: Design) -> int:
     if design.per_site:
         return min(_tolerated_failures(site.design) for site in design.per_site)
     planned, storage = design.compute.failures_tolerated if design.compute.plans_failure else 0, design.storage
+    if design.quorum.tie_breaker and planned > (site_copies := storage.copies // 2):
+        return site_copies - 1  # stretch mode needs a copy at each site that still has a node
     # A whole rack or site may fail, but not as many arbitrary servers: each could hold a different copy.
     return planned if storage.min_size is None else min(planned, storage.copies - storage.min_size)
 

@@ -265,9 +265,10 @@ CASES = [
     ),
     (
         "stretch-ceph",
-        "The project must tolerate 2 node failures at one site; with 2 replicas per site, only 1 is possible.",
+        "The project must tolerate 3 node failures; a stretch cluster tolerates 2 with exactly 2 nodes per site, and "
+        "otherwise 1.",
+        stretch_project(**with_availability(node_failures=3)),
         stretch_project(**with_availability(node_failures=2)),
-        stretch_project(**with_availability(node_failures=1)),
     ),
     (
         "stretch-ceph",

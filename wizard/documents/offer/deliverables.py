@@ -9,6 +9,7 @@ from wizard.documents.blocks import Block, Figure, Paragraph, truncate_line
 from wizard.documents.drawings.overview import MachineGroup, overview_scene
 from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.documents.offer.existing_servers import describe_existing_verdict
+from wizard.documents.offer.failure_table import misses_site_failover
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.existing import Extension, has_ended
 from wizard.model.loads import growth_parameters
@@ -69,6 +70,8 @@ def _describe_new_design(offer: Offer) -> Iterator[Text]:
         yield Text("Your applications run on one server.")
     else:
         yield Text("Your applications run on {n:server|servers}.", n=count)
+    if misses_site_failover(offer):
+        yield Text("This does not meet your requirement to keep working when a site fails.")
     if design.backup is not None:
         yield Text("Your data is backed up every day.")
     yield _describe_capacity(offer)

@@ -165,6 +165,13 @@ def _data_loss_scenarios(offer: Offer) -> Iterator[FailureScenario]:
             yield FailureScenario(NOT_COVERED, attack, (Text("An attacker could delete the backups too."),), "offline")
 
 
+def misses_site_failover(offer: Offer) -> bool:
+    """Return whether a fleet stands in for the site failover that the project requires."""
+    availability = offer.project.availability
+    required = availability is not None and bool(availability.survive_site_loss)
+    return required and offer.extension is None and bool(offer.design.per_site)
+
+
 def _fire_scenario(offer: Offer) -> FailureScenario:
     backup, fire = offer.sized.backup, Text("Fire or theft")
     if offer.extension is None and offer.design.recovery.site_loss_survived:
@@ -173,6 +180,9 @@ def _fire_scenario(offer: Offer) -> FailureScenario:
         )
     if backup is None:
         return FailureScenario(NOT_COVERED, fire, (Text("The data is lost along with the servers."),))
+    if misses_site_failover(offer) and sum(site.role == "data" for site in offer.project.sites) > 1:
+        consequence = Text("Your applications are restored manually from backup on the servers at another site.")
+        return FailureScenario(WORK_STOPS, Text("A whole site fails"), (consequence,))
     if backup.copy_rule is not None and backup.copy_rule.offsite:
         return FailureScenario(WORK_STOPS, fire, (Text("You need new servers. A backup is safe off site."),))
     if backup.removable is not None or backup.tape is not None:

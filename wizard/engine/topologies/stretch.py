@@ -106,19 +106,27 @@ def _check_guests_restart(context: Context) -> Reason | None:
     return context.reason("cluster.stretch_nodes_per_site", text)
 
 
-def _check_concurrent_failures(context: Context) -> Reason | None:
-    """Return a reason if more than one node failure is required; a site loss leaves only two copies."""
-    required = context.answers.node_failures
-    if required <= 1:
+def _check_concurrent_failures(context: Context, nodes_per_site: int) -> Reason | None:
+    """Return a reason if the cluster would not survive the required number of arbitrary node failures.
+
+    Stretch mode serves data only while each site has a copy of it, unless a whole site is down. Two failed nodes at one
+    site are therefore survived only if the site has no other node.
+
+    References
+    ----------
+    Ceph documentation, Stretch Clusters: Stretch Peering Rule; degraded stretch mode.
+    """
+    required, copies = context.answers.node_failures, context.rules.whole("cluster.stretch_copies") // _SITE_COUNT
+    if required < copies or required == copies == nodes_per_site:
         return None
-    return context.reason(
-        "cluster.stretch_copies",
-        Text(
-            "The project must tolerate {asked:node failure|node failures} at one site; with 2 replicas per site, only "
-            "1 is possible.",
-            asked=required,
-        ),
+    text = Text(
+        "The project must tolerate {asked:node failure|node failures}; a stretch cluster tolerates {most} with exactly "
+        "{most:node|nodes} per site, and otherwise {usual}.",
+        asked=required,
+        most=copies,
+        usual=copies - 1,
     )
+    return context.reason("cluster.stretch_copies", text)
 
 
 def stretch_exclusions(context: Context) -> tuple[Reason, ...]:
@@ -128,7 +136,9 @@ def stretch_exclusions(context: Context) -> tuple[Reason, ...]:
         _check_witness_site(context),
         _check_site_latency(context),
         _check_site_bandwidth(context),
-        _check_concurrent_failures(context),
+        _check_concurrent_failures(
+            context, context.answers.nodes_per_site or context.rules.whole("cluster.stretch_nodes_per_site")
+        ),
         _check_guests_restart(context),
         check_node_limit(context, context.rules.whole("cluster.stretch_nodes_per_site")),
         check_failover_time(context),
@@ -139,6 +149,8 @@ def _stretch_shapes(context: Context) -> Iterable[Shape]:
     min_nodes = context.rules.whole("cluster.stretch_nodes_per_site")
     max_nodes = min(context.answers.nodes_maximum, context.rules.whole("cluster.nodes_reported") // _SITE_COUNT)
     for per_site in range(min_nodes, max_nodes + 1):
+        if per_site > min_nodes and _check_concurrent_failures(context, per_site):
+            return
         yield Shape(
             Topology.STRETCH_CEPH,
             nodes=_SITE_COUNT * per_site,

@@ -1,0 +1,128 @@
+"""The drill confirms every failure that a design, an offer or a bid promises."""
+
+import random
+from itertools import combinations
+
+import pytest
+
+from tests.engine.conftest import DAY, group, make_project
+from tests.engine.designs import design_for, topology_result
+from tests.engine.drill.test_drill import CASES, STRETCH, with_node_count
+from tests.examples import example_count
+from wizard.documents.offer.deliverables import _describe_new_design
+from wizard.documents.offer.failure_table import failure_scenarios
+from wizard.documents.tender_proofs import _tolerated_failures
+from wizard.engine.demand.defaults import resolve_answers
+from wizard.flow.offers import make_offer
+from wizard.flow.results.drill import build_drill
+from wizard.flow.sizing import bundled_sizer
+from wizard.persistence.rulebook import bundled_rulebook
+
+MAX_COMBINATIONS = 25
+
+
+def random_project_parts(rng, name):
+    """Return a drill case with a random workload and random failures to tolerate."""
+    topology, parts = CASES[name]
+    groups = [
+        group(
+            name=f"group {number}",
+            count=rng.choice([1, 2, 3, 7, 20]),
+            vcpus=rng.randint(1, 8),
+            memory=f"{rng.choice([2, 9, 24, 60, 110])} GiB",
+            **({"site": "AB"[number % 2]} if "sites" in parts else {}),
+        )
+        for number in range(rng.randint(2, 4))
+    ]
+    groups += rng.choice([[], [], [group(name="pair", count=2, apart="pair")], [group(name="lab", ha=False)]])
+    availability = dict(parts.get("availability", {}))
+    if topology != "single-disk":
+        availability["disk_failures"] = rng.choice([1, 1, 2])
+    if availability.get("ha", True) and not topology.startswith("two-node"):
+        availability.setdefault("node_failures", rng.choice([1, 1, 2]))
+    workload = {"groups": groups, "years": rng.choice([0, 3]), "growth_percent_per_year": 10}
+    return parts | {"workload": workload, "availability": availability}
+
+
+def sample_combinations(rng, keys, size):
+    if len(keys) > MAX_COMBINATIONS:
+        return [rng.sample(keys, size) for _ in range(MAX_COMBINATIONS)]
+    cases = list(combinations(keys, size))
+    return rng.sample(cases, min(len(cases), MAX_COMBINATIONS))
+
+
+def assert_survived(drill, keys):
+    outcome = drill.simulate(keys)
+    assert (outcome.quorum, outcome.storage, outcome.data_lost) == (True, "writes", False), keys
+    assert all(name.startswith("lab") for name in outcome.down_names), keys
+
+
+def check_promises(rng, project, design):
+    drill, answers = build_drill(project, design), resolve_answers(project, bundled_rulebook())
+    assert drill.simulate([]).state == "runs"
+    clusters = {f"{number}:": site.design for number, site in enumerate(design.per_site, 1)} or {"": design}
+    for prefix, cluster in clusters.items():
+        nodes, drives, sites = (
+            [key for key, device in drill.devices.items() if device.what == kind and key.startswith(prefix)]
+            for kind in ("node", "drive", "site")
+        )
+        promised, arbitrary = cluster.compute.failures_tolerated, _tolerated_failures(cluster)
+        if cluster.compute.plans_failure and promised:
+            assert arbitrary >= answers.node_failures
+            assert arbitrary == promised or cluster.racks > 1 or len(sites) > 1
+            for keys in sample_combinations(rng, nodes, arbitrary):
+                assert_survived(drill, keys)
+        for rack in range(cluster.racks) if cluster.racks > 1 else ():
+            assert_survived(drill, [f"{prefix}rack-{rack + 1}"])
+        for site in sites if cluster.recovery.site_loss_survived else ():
+            assert_survived(drill, [site])
+        for drive in rng.sample(drives, min(len(drives), 5)) if answers.disk_failures else ():
+            assert drill.simulate([drive]).state == "runs", drive
+        for keys in sample_combinations(rng, drives, answers.disk_failures):
+            assert not drill.simulate(keys).data_lost, keys
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", CASES)
+def test_the_drill_confirms_every_promised_failure(name):
+    rng, checked = random.Random(name), 0
+    for _ in range(example_count(5)):
+        parts = random_project_parts(rng, name)
+        if (design := topology_result(CASES[name][0], parts).design) is not None:
+            check_promises(rng, make_project(**parts), design)
+            checked += 1
+    assert checked
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("per_site", "survives"), [(2, True), (3, False), (5, False)])
+def test_sizing_drill_and_bid_agree_on_two_node_failures_in_a_stretch_cluster(per_site, survives):
+    parts = STRETCH | with_node_count(per_site)
+    design = design_for("stretch-ceph", parts)
+    drill = build_drill(make_project(**parts), design)
+    pairs = combinations([f"node-{number + 1}" for number in range(2 * per_site)], 2)
+    assert all(drill.simulate(pair).storage == "writes" for pair in pairs) == survives
+    assert _tolerated_failures(design) == (2 if survives else 1)
+    required = parts | {"availability": {"survive_site_loss": True, "node_failures": 2}}
+    assert (topology_result("stretch-ceph", required).design is not None) == survives
+
+
+@pytest.mark.slow
+def test_a_stretch_cluster_for_two_node_failures_never_grows_beyond_two_nodes_per_site():
+    parts = STRETCH | {"workload": {"groups": [group(count=14, memory="900 GiB")], "years": 0}}
+    assert design_for("stretch-ceph", parts).nodes[0].count > 2
+    required = parts | {"availability": {"survive_site_loss": True, "node_failures": 2}}
+    design = topology_result("stretch-ceph", required).design
+    assert design is None or design.nodes[0].count == 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "is_missed"), [("standby", True), ("fleet", False), ("stretch", False)])
+def test_the_first_page_says_that_a_fleet_misses_the_required_site_failover(name, is_missed):
+    topology, parts = CASES[name]
+    project, sizer = make_project(**parts, preferences={"topology": topology}), bundled_sizer()
+    offer = make_offer(project, sizer.size(project, DAY), on=DAY)
+    assert any("does not meet your requirement" in str(text) for text in _describe_new_design(offer)) == is_missed
+    consequences = [str(text) for scenario in failure_scenarios(offer) for text in scenario.consequences]
+    assert any("restored manually" in text for text in consequences) == is_missed
+    assert not is_missed or not any("need new servers" in text for text in consequences)
