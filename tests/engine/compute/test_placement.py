@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from wizard.engine.compute.packing import NodeRoom, find_packing
+from wizard.engine.compute.packing import find_packing
 from wizard.engine.compute.placement import (
     GuestSet,
     NodeSize,
@@ -141,10 +141,10 @@ def test_the_assignment_holds_every_guest_and_overfills_no_node(spread):
     assert 100 < placed < 400
 
 
-def test_the_exhaustive_search_fills_unequal_nodes_exactly():
-    guest_set = GuestSet.from_classes([guest_class(3, 5), guest_class(4, 4), guest_class(3, 3)])
-    nodes = [NodeRoom(9, 9), NodeRoom(18, 9), NodeRoom(13, 9)]
-    assert_valid_assignment(find_packing(guest_set.guests, nodes, STEPS), guest_set, nodes)
+@pytest.mark.parametrize("nodes", [2, 3])
+def test_the_exhaustive_search_returns_its_assignment(nodes):
+    guest_set = GuestSet.from_classes([guest_class(2, 5), guest_class(3, 4), guest_class(2, 3)])
+    assert_valid_assignment(find_packing(guest_set.guests, nodes, 14, 9, STEPS), guest_set, [(14, 9)] * nodes)
 
 
 def test_no_guest_is_placed_without_nodes():

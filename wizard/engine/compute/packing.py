@@ -1,4 +1,4 @@
-"""Exhaustive bin packing of guests, for cases where the heuristics fail.
+"""Exhaustive bin packing of guests on identical nodes, for cases where the heuristics fail.
 
 The heuristics fail on few distinct sizes and tight nodes, which suits this search: the space left on one node cannot
 exceed the total slack, so there are few ways to fill it.
@@ -30,13 +30,6 @@ class PlacementItem(NamedTuple):
     """Guests with the same anti-affinity label must not share a node."""
 
 
-class NodeRoom(NamedTuple):
-    """The memory and the scaled vCPUs that a node provides to guests."""
-
-    memory: int
-    vcpus: int
-
-
 class Allocation(NamedTuple):
     """The number of guests of one item on each node."""
 
@@ -55,7 +48,9 @@ class _StepBudget:
         return self.remaining >= 0
 
 
-def find_packing(guests: Sequence[PlacementItem], nodes: Sequence[NodeRoom], steps: int) -> list[Allocation] | None:
+def find_packing(
+    guests: Sequence[PlacementItem], nodes: int, memory: int, vcpus: int, steps: int
+) -> list[Allocation] | None:
     """Return a packing of all guests, if one is found.
 
     Half of the steps go to filling each node like the average node, and half to filling it with the dominant size
@@ -65,8 +60,8 @@ def find_packing(guests: Sequence[PlacementItem], nodes: Sequence[NodeRoom], ste
     ----------
     guests
         Guests by size; each size appears once. Anti-affinity labels are ignored.
-    nodes
-        At least one node.
+    nodes, memory, vcpus
+        Number of identical nodes, and the memory and vCPUs that each provides to guests.
     steps
         Maximum number of node fillings to try before giving up.
 
@@ -80,20 +75,20 @@ def find_packing(guests: Sequence[PlacementItem], nodes: Sequence[NodeRoom], ste
     Six nodes of 686: ten of 52 and four of 38 in each leave no room for two of 21, but other packings do.
 
     >>> guests = [PlacementItem(60, 52, 0), PlacementItem(24, 38, 0), PlacementItem(2, 21, 0)]
-    >>> [sum(allocation.per_node) for allocation in find_packing(guests, [NodeRoom(686, 1)] * 6, 10_000)]
+    >>> [sum(allocation.per_node) for allocation in find_packing(guests, 6, 686, 1, 10_000)]
     [60, 24, 2]
-    >>> find_packing([PlacementItem(3, 60, 0)], [NodeRoom(100, 1)] * 2, 10_000) is None
+    >>> find_packing([PlacementItem(3, 60, 0)], 2, 100, 1, 10_000) is None
     True
     """
-    packings = (_search_packing(guests, nodes, _StepBudget(steps // 2), evenly) for evenly in (True, False))
+    packings = (
+        _search_packing(guests, nodes, memory, vcpus, _StepBudget(steps // 2), evenly) for evenly in (True, False)
+    )
     return next((packing for packing in packings if packing is not None), None)
 
 
 def _search_packing(
-    guests: Sequence[PlacementItem], nodes: Sequence[NodeRoom], budget: _StepBudget, evenly: bool
+    guests: Sequence[PlacementItem], nodes: int, memory: int, vcpus: int, budget: _StepBudget, evenly: bool
 ) -> list[Allocation] | None:
-    memory, vcpus = max(nodes)
-
     def node_share(guest: PlacementItem) -> tuple[int, int]:
         """Return the share of a node used by one guest, or by all guests of its size."""
         share = guest.memory_bytes * vcpus + guest.vcpus * memory
@@ -102,7 +97,7 @@ def _search_packing(
     ordered = sorted(guests, key=node_share, reverse=True)
     sizes = [(guest.memory_bytes, guest.vcpus) for guest in ordered]
     all_counts = tuple(guest.number for guest in ordered)
-    stack = [(all_counts, _node_fillings(all_counts, sizes, nodes, budget, evenly))]
+    stack = [(all_counts, _node_fillings(all_counts, sizes, nodes, memory, vcpus, budget, evenly))]
     dead_ends: set[tuple[int, GuestCountsBySize]] = set()
     while stack and budget.remaining > 0:
         checkpoint()
@@ -114,32 +109,33 @@ def _search_packing(
             continue
         rest = tuple(number - taken for number, taken in zip(remaining, filling, strict=True))
         if not any(rest):
-            left = [*(counts for counts, _ in stack), *[rest] * (len(nodes) - len(stack) + 1)]
+            left = [*(counts for counts, _ in stack), *[rest] * (nodes - len(stack) + 1)]
             return [
                 Allocation(guest, [before[index] - after[index] for before, after in pairwise(left)])
                 for index, guest in enumerate(ordered)
             ]
-        if len(stack) < len(nodes) and (len(stack) + 1, rest) not in dead_ends:
-            stack.append((rest, _node_fillings(rest, sizes, nodes[len(stack) :], budget, evenly)))
+        if len(stack) < nodes and (len(stack) + 1, rest) not in dead_ends:
+            stack.append((rest, _node_fillings(rest, sizes, nodes - len(stack), memory, vcpus, budget, evenly)))
     return None
 
 
 def _node_fillings(
     remaining: GuestCountsBySize,
     sizes: Sequence[tuple[int, int]],
-    nodes: Sequence[NodeRoom],
+    nodes: int,
+    memory: int,
+    vcpus: int,
     budget: _StepBudget,
     evenly: bool,
 ) -> Iterator[GuestCountsBySize]:
-    """Yield the ways to fill the first node: nearest its share of the guests first, or most of the first size."""
+    """Yield the ways to fill one of ``nodes`` nodes: nearest the average first, or most of the first size."""
     memory_from, vcpus_from = [0], [0]  # totals of the guests from each size on
     for number, (size, width) in zip(reversed(remaining), reversed(sizes), strict=True):
         memory_from.append(memory_from[-1] + number * size)
         vcpus_from.append(vcpus_from[-1] + number * width)
     memory_from.reverse()
     vcpus_from.reverse()
-    (memory, vcpus), (total_memory, total_vcpus) = nodes[0], map(sum, zip(*nodes, strict=True))
-    memory_slack, vcpu_slack = total_memory - memory_from[0], total_vcpus - vcpus_from[0]
+    memory_slack, vcpu_slack = nodes * memory - memory_from[0], nodes * vcpus - vcpus_from[0]
     if memory_slack < 0 or vcpu_slack < 0:
         return
     # The space left on this node, even with all smaller guests added, must not exceed the total slack.
@@ -162,6 +158,6 @@ def _node_fillings(
         )
         numbers: Iterable[int] = range(max_count + 1)
         if evenly:  # the last entry is popped first
-            share = remaining[index] * memory
-            numbers = sorted(numbers, key=lambda number: -abs(number * total_memory - share))
+            mean = remaining[index]
+            numbers = sorted(numbers, key=lambda number: -abs(number * nodes - mean))
         pending += [((*taken, number), free_memory - number * size, free_vcpus - number * width) for number in numbers]

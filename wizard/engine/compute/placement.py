@@ -11,7 +11,7 @@ from math import lcm
 from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.compute.packing import Allocation, NodeRoom, PlacementItem, find_packing
+from wizard.engine.compute.packing import Allocation, PlacementItem, find_packing
 from wizard.engine.demand.horizon import GuestClass
 
 
@@ -20,6 +20,13 @@ class NodeSize(NamedTuple):
 
     memory_bytes: int
     vcpus: Fraction
+
+
+class _NodeRoom(NamedTuple):
+    """A node's size with its vCPUs scaled like those of the guests."""
+
+    memory: int
+    vcpus: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,8 +99,8 @@ def place(guest_set: GuestSet, nodes: Sequence[NodeSize], steps: int) -> Placeme
     Returns
     -------
     Placement or UnplacedGuest
-        An unplaced guest proves that there is no placement only if the steps sufficed, so a rejection errs on the safe
-        side.
+        An unplaced guest proves that there is no placement only for equal nodes and if the steps sufficed, so a
+        rejection errs on the safe side.
 
     Notes
     -----
@@ -107,18 +114,20 @@ def place(guest_set: GuestSet, nodes: Sequence[NodeSize], steps: int) -> Placeme
     """
     are_equal = not nodes or nodes.count(nodes[0]) == len(nodes)
     rooms = [
-        NodeRoom(max(0, node.memory_bytes), max(0, int(node.vcpus * guest_set.scale)))
+        _NodeRoom(max(0, node.memory_bytes), max(0, int(node.vcpus * guest_set.scale)))
         for node in (nodes[:1] if are_equal else nodes)
     ]
-    smallest = NodeRoom(min((room.memory for room in rooms), default=0), min((room.vcpus for room in rooms), default=0))
-    # What fits on copies of the smallest node also fits on the real ones, so a larger node never causes a rejection.
+    smallest = _NodeRoom(
+        min((room.memory for room in rooms), default=0), min((room.vcpus for room in rooms), default=0)
+    )
+    # What fits on copies of the smallest node also fits on the real ones.
     orders = _sort_orders(guest_set, *smallest)
     first_fit = _first_fit(orders[0], [smallest] * len(nodes))
     if isinstance(first_fit, list):
         return Placement(first_fit)
     attempts = chain(
         _equal_node_attempts(guest_set, orders, [smallest] * len(nodes), steps) if nodes else (),
-        () if are_equal else _unequal_node_attempts(guest_set, rooms, steps),
+        () if are_equal else _unequal_node_attempts(guest_set, rooms),
     )
     for attempt in attempts:
         if isinstance(attempt, list):
@@ -131,23 +140,22 @@ _Attempt = list[Allocation] | PlacementItem | None
 
 
 def _equal_node_attempts(
-    guest_set: GuestSet, orders: list[list[PlacementItem]], rooms: list[NodeRoom], steps: int
+    guest_set: GuestSet, orders: list[list[PlacementItem]], rooms: list[_NodeRoom], steps: int
 ) -> Iterator[_Attempt]:
     # Largest-first can put all CPU-heavy guests on one node and all memory-heavy ones on another, so try other orders.
     yield from (_first_fit(order, rooms) for order in orders[1:])
     if not guest_set.anti_affinity:
         yield from (_spread_evenly(order, len(rooms), *rooms[0]) for order in orders)
-        yield find_packing(guest_set.guests, rooms, steps)
+        yield find_packing(guest_set.guests, len(rooms), *rooms[0], steps)
 
 
-def _unequal_node_attempts(guest_set: GuestSet, rooms: list[NodeRoom], steps: int) -> Iterator[_Attempt]:
+def _unequal_node_attempts(guest_set: GuestSet, rooms: list[_NodeRoom]) -> Iterator[_Attempt]:
+    # No exhaustive search here: within its step limit it can miss on larger nodes what it finds on smaller ones.
     for order in _sort_orders(guest_set, sum(room.memory for room in rooms), sum(room.vcpus for room in rooms)):
         yield _first_fit(order, rooms)
         yield _first_fit(order, rooms, backwards=True)
         if not guest_set.anti_affinity:
             yield _spread_proportionally(order, rooms)
-    if not guest_set.anti_affinity:
-        yield find_packing(guest_set.guests, rooms, steps)
 
 
 @lru_cache(maxsize=512)
@@ -165,7 +173,7 @@ def place_on_unequal_nodes(guest_set: GuestSet, nodes: tuple[NodeSize, ...], ste
     return result if isinstance(result, UnplacedGuest) else None
 
 
-def _spread_proportionally(order: list[PlacementItem], rooms: list[NodeRoom]) -> list[Allocation] | None:
+def _spread_proportionally(order: list[PlacementItem], rooms: list[_NodeRoom]) -> list[Allocation] | None:
     """Distribute identical guests in proportion to each node's room; return None if some do not fit."""
     memory, free_vcpus, allocations = [room.memory for room in rooms], [room.vcpus for room in rooms], []
     for item in with_checkpoints(order):
@@ -233,7 +241,7 @@ def _sort_orders(guest_set: GuestSet, memory: int, vcpus: int) -> list[list[Plac
 
 
 def _first_fit(
-    order: list[PlacementItem], rooms: list[NodeRoom], *, backwards: bool = False
+    order: list[PlacementItem], rooms: list[_NodeRoom], *, backwards: bool = False
 ) -> list[Allocation] | PlacementItem:
     """Place guests in order, each on the first node with room, or return the first that does not fit."""
     min_memory = min((item.memory_bytes for item in order), default=0)
