@@ -7,12 +7,13 @@ from dataclasses import replace
 import pytest
 
 from tests.documents import sample
-from tests.engine.conftest import DAY, make_project
+from tests.engine.conftest import DAY, group, make_project
 from tests.engine.handful import minimal_catalogue
 from wizard.engine.assess import assess
 from wizard.engine.explore.baseline import summarise_design
 from wizard.engine.explore.exploration import explore_alternatives
-from wizard.model.assessment import Assessment, Finding, Level
+from wizard.flow.guided.self_assessment import is_over_budget
+from wizard.model.assessment import Assessment, Finding, Level, Verdict
 from wizard.model.project import Project
 from wizard.model.scenario import Comparison, Scenario, ScenarioRunner
 from wizard.model.text import Text
@@ -66,3 +67,25 @@ def test_daily_change_is_not_raised_above_all_data():
     project = make_project(backup={"wanted": True, "daily_change_percent": 100})
     sensitivities = explore_alternatives(project, bundled_rulebook(), size(project), size).sensitivities
     assert {entry.input: entry.more_net for entry in sensitivities}["backup.daily_change_percent"] == 0
+
+
+MANUAL_SITE_FAILOVER = {
+    "sites": [{"name": "North"}, {"name": "South"}],
+    "site_links": [{"between": ["North", "South"], "rtt_ms": 50}],
+    "workload": {"groups": [group(site="North"), group(site="South")], "years": 0},
+    "availability": {"survive_site_loss": True, "ha": False, "rpo_minutes": 2880},
+    "backup": {"wanted": True},
+}
+
+
+@pytest.mark.slow
+def test_closest_match_needs_a_relaxation_and_is_not_one():
+    project = make_project(**MANUAL_SITE_FAILOVER)
+    assert size(project).best.verdict is Verdict.EXCLUDED
+    exploration = explore_alternatives(project, bundled_rulebook(), size(project), size)
+    assert exploration.relaxation.requirement == "availability.survive_site_loss"
+
+
+@pytest.mark.slow
+def test_closest_match_can_be_over_budget():
+    assert is_over_budget(size(make_project(**MANUAL_SITE_FAILOVER, budget={"net": "1"})))

@@ -9,7 +9,7 @@ from fractions import Fraction
 
 from wizard.engine.choice.ranking import TotalPriceFunction, design_net_total
 from wizard.engine.demand.answers import Answers
-from wizard.model.assessment import Design
+from wizard.model.assessment import Assessment, Design, Verdict
 from wizard.model.calculation import with_provenance, without_provenance
 from wizard.model.exploration import DesignSummary, Difference, ProjectChanges
 from wizard.model.pools import pool_changes, pool_sizes, stated_pools
@@ -32,6 +32,8 @@ class Baseline:
     on: date
     summary: DesignSummary | None
     """Key figures of the chosen design."""
+    closest_match: bool = False
+    """Whether that design misses a requirement; see :func:`is_closest_match`."""
 
     @property
     def project(self) -> Project:
@@ -83,6 +85,14 @@ class Baseline:
             return start.replace(year=start.year + years)
         except ValueError:
             return start.replace(year=start.year + years, day=start.day - 1)
+
+
+def is_closest_match(assessment: Assessment | None) -> bool:
+    """Return whether the chosen design is of an excluded topology, offered only because none meets the requirements."""
+    return assessment is not None and any(
+        judged.verdict is Verdict.EXCLUDED and judged.design is not None and judged.design == assessment.chosen
+        for judged in assessment.topologies
+    )
 
 
 def summarise_design(design: Design | None, total: TotalPriceFunction = design_net_total) -> DesignSummary | None:

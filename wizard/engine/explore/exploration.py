@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from wizard.engine.choice.ranking import TotalPriceFunction, design_net_total
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.ledger import build_calculation
-from wizard.engine.explore.baseline import Baseline, summarise_design
+from wizard.engine.explore.baseline import Baseline, is_closest_match, summarise_design
 from wizard.engine.explore.relaxation import find_relaxations, first_affordable_relaxation
 from wizard.engine.explore.sensitivity import compute_sensitivities
 from wizard.engine.explore.variants import economy_variant, growth_variant
@@ -56,10 +56,11 @@ def explore_alternatives(
         at_cost |= result.chosen is not None and any(line.at_cost for line in result.chosen.bill)
         return result
 
-    rules, design = rulebook.with_changes(project.rules), feasible_design(without_extension(assessment))
+    assessment = without_extension(assessment)
+    rules, design = rulebook.with_changes(project.rules), feasible_design(assessment)
     answers, summary = resolve_answers(project, rules), summarise_design(design, total)
     runner = ScenarioRunner(project, size_scenario, design, total)
-    baseline = Baseline(runner, answers, rules, assessment.priced_on, summary)
+    baseline = Baseline(runner, answers, rules, assessment.priced_on, summary, is_closest_match(assessment))
     relaxed = find_relaxations(baseline)
     runway = None if summary is None else baseline.runway_years(summary, answers.growth, answers.years)
     variants = (economy_variant(relaxed, baseline), growth_variant(baseline))

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator, Sequence
 from fractions import Fraction
 
 from wizard.engine.companion_products import OFFLINE_LEVELS
-from wizard.engine.explore.baseline import Baseline, summarise_design
+from wizard.engine.explore.baseline import Baseline, is_closest_match, summarise_design
 from wizard.model.assessment import Design
 from wizard.model.exploration import Relaxation
 from wizard.model.names import join_labels
@@ -42,7 +42,8 @@ def first_affordable_relaxation(candidates: Sequence[Relaxation], baseline: Base
 
 def needs_relaxation(baseline: Baseline) -> bool:
     """Return whether the requirements cannot be met, either within the budget or at all."""
-    return baseline.summary is None or baseline.budget_shortfall(baseline.summary.total_net) is not None
+    summary = baseline.summary
+    return summary is None or baseline.closest_match or baseline.budget_shortfall(summary.total_net) is not None
 
 
 def _is_affordable(relaxation: Relaxation) -> bool:
@@ -66,7 +67,7 @@ def _smallest_sufficient_step(steps: list[Scenario], baseline: Baseline) -> Rela
 def _evaluate_step(step: Scenario, baseline: Baseline) -> Relaxation:
     comparison = baseline.runner.run(step)
     design, summary = comparison.design, summarise_design(comparison.design, baseline.runner.total)
-    if design is None or summary is None:
+    if design is None or summary is None or is_closest_match(comparison.assessment):
         return Relaxation(step.key, step.title, None, None, None, None)
     difference = baseline.difference(summary, f"exploration.relaxation.{step.key}")
     years = comparison.project.workload.years
