@@ -7,9 +7,9 @@ from typing import Any
 
 from tests.engine.choice.choices import SPECS_BY_TOPOLOGY
 from tests.engine.conftest import make_context, make_project
-from wizard.engine.backup.extras import plan_backup
+from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.fleet.sites import size_fleet
+from wizard.engine.fleet_sizing import size_fleet
 from wizard.engine.sizing import size_topology
 from wizard.model.assessment import Design, JudgedTopology
 from wizard.model.catalogue import Catalogue

@@ -14,7 +14,7 @@ import pytest
 from tests.engine.choice.choices import SPECS_BY_TOPOLOGY
 from tests.engine.conftest import group, make_context, make_project
 from wizard.engine.backup import datastore, media, server
-from wizard.engine.backup.extras import plan_backup
+from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute import cores, memory
 from wizard.engine.demand.formula import Formula

@@ -16,7 +16,7 @@ from tests.engine.choice.choices import SPECS_BY_TOPOLOGY
 from tests.engine.conftest import group, make_context, make_project
 from tests.engine.designs import design_from_catalogue
 from tests.engine.handful import minimal_catalogue
-from wizard.engine.backup.extras import plan_backup
+from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.explore.baseline import growth_headroom

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from pydantic import TypeAdapter
 
 from wizard.checkpoint import batches_with_checkpoints
-from wizard.engine.backup.extras import plan_backup
+from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
 from wizard.engine.choice.pins import validate_pinned_parts
 from wizard.engine.choice.ranking import (
@@ -31,19 +31,21 @@ from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.fleet.sites import size_fleet
+from wizard.engine.evaluate import evaluate
+from wizard.engine.fleet_sizing import size_fleet
 from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
 from wizard.engine.sizing import size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.witness_hint import append_witness_hint, size_with_witness
-from wizard.model.assessment import Assessment, Assumption, DemandSummary, JudgedTopology
+from wizard.model.assessment import Assessment, Assumption, DemandSummary, Design, JudgedTopology
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import Catalogue
+from wizard.model.configuration import NO_HARDWARE
 from wizard.model.existing import ExistingAssessment
 from wizard.model.faults import InputFault
 from wizard.model.money import integer_cents
-from wizard.model.project import GuestGroup, Project
-from wizard.model.rulebook import Rulebook
+from wizard.model.project import GuestGroup, Project, Topology
+from wizard.model.rulebook import RETIRED_RULES, Rulebook
 from wizard.model.text import Text
 
 if TYPE_CHECKING:
@@ -106,11 +108,15 @@ def assess(
         append_witness_hint(text, sized.with_witness, prices) for text in (recommendation, choice)
     )
     existing = None
-    if project.existing.servers or project.existing.keep_nodes:
+    has_nodes = bool(project.existing.servers or (project.existing.configuration or NO_HARDWARE).clusters)
+    if has_nodes or project.existing.keep_nodes:
         existing = _assess_existing_servers(project, hardware, sized, priced, prices)
-        if not project.existing.servers:
+        if not has_nodes:
             recommended, recommendation, choice = None, existing.because, existing.because
     best = next((topology for topology in judged if topology.id is recommended), None)
+    configured = None
+    if project.configuration is not None:
+        configured = prices.reprice_design(evaluate(project.configuration, replace(sized.context, catalogue=priced)))
     return Assessment(
         recommended=recommended,
         recommendation=recommendation,
@@ -128,9 +134,12 @@ def assess(
         workload_as_of=answers.as_of or on,
         catalogue_label=catalogue.label,
         catalogue_indicative=catalogue.indicative,
-        rule_sources=_collect_rule_sources(judged, (*sized.calculations, *_existing_calculations(existing)), rules),
+        rule_sources=_collect_rule_sources(
+            judged, configured, (*sized.calculations, *_existing_calculations(existing)), rules
+        ),
         existing=existing,
-        rules_changed=tuple(_describe_rule_overrides(rules)),
+        configured=configured,
+        rules_changed=(*_describe_rule_overrides(rules), *_describe_retired_rules(project)),
         fingerprint=fingerprint(project, catalogue, rules),
     )
 
@@ -183,7 +192,9 @@ def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
         context = Context(sizing_answers, project_demand(sizing_answers, ledger), catalogue, rules, on)
         cache = SearchCache(context)
         backup = plan_backup(cache)
-        judged = (*(size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS), size_fleet(context, backup))
+        clusters = [size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS]
+        has_stretch = any(judged.design and judged.id is Topology.STRETCH_CEPH for judged in clusters)
+        judged = (*clusters, size_fleet(context, backup, has_stretch=has_stretch))
         return _SizingResult(
             context,
             judged,
@@ -271,14 +282,16 @@ def _general_assumptions(answers: Answers, on: date) -> Iterable[Assumption]:
 
 
 def _collect_rule_sources(
-    judged: tuple[JudgedTopology, ...], calculations: tuple[Calculation, ...], rules: Rulebook
+    judged: tuple[JudgedTopology, ...],
+    configured: Design | None,
+    calculations: tuple[Calculation, ...],
+    rules: Rulebook,
 ) -> dict[str, str]:
     used = {id for calculation in calculations for id in calculation.rules}
-    for topology in judged:
-        used |= {reason.rule for reason in topology.reasons}
-        if topology.design is not None:
-            used |= {id for calculation in topology.design.calculations for id in calculation.rules}
-            used |= {finding.rule for finding in topology.design.findings}
+    used |= {reason.rule for topology in judged for reason in topology.reasons}
+    for design in filter(None, (configured, *(topology.design for topology in judged))):
+        used |= {id for calculation in design.calculations for id in calculation.rules}
+        used |= {finding.rule for finding in design.findings}
     return {id: rules[id].source for id in sorted(used) if id in rules}
 
 
@@ -295,6 +308,11 @@ def _describe_rule_overrides(rules: Rulebook) -> Iterable[Assumption]:
                 unit=rule.unit,
             ),
         )
+
+
+def _describe_retired_rules(project: Project) -> Iterable[Assumption]:
+    text = Text("The project’s staged expansion no longer applies: everything is sized as one purchase.")
+    return (Assumption(rule, str(project.rules[rule]), text) for rule in RETIRED_RULES if project.rules.get(rule))
 
 
 def _format_rule_value(value: Fraction | None, unit: str) -> Text:

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 
+from wizard.engine import part_findings
 from wizard.engine.backup import findings as backup
-from wizard.engine.backup.extras import AuxiliaryMachines
-from wizard.engine.candidate import Candidate
-from wizard.engine.choice import findings as choice
+from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute import findings as compute
 from wizard.engine.compute import licences
 from wizard.engine.demand.context import Context
@@ -16,18 +15,18 @@ from wizard.engine.storage import findings as storage
 from wizard.engine.topologies import findings as topologies
 from wizard.model.assessment import Finding, Level
 
-DesignCheck = Callable[[Candidate, AuxiliaryMachines, Context], Iterator[Finding]]
+DesignCheck = Callable[[ResolvedCluster, Context], Iterator[Finding]]
 
 
-def check_design(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> tuple[Finding, ...]:
+def check_design(cluster: ResolvedCluster, context: Context) -> tuple[Finding, ...]:
     """Return all findings of a design, most severe first."""
-    return sort_by_severity(finding for check in _CHECKS for finding in check(candidate, extras, context))
+    return sort_by_severity(finding for check in _CHECKS for finding in check(cluster, context))
 
 
 def sort_by_severity(findings: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Return the findings sorted most severe first."""
+    """Return the distinct findings, most severe first."""
     order = list(Level)
-    return tuple(sorted(findings, key=lambda finding: order.index(finding.level)))
+    return tuple(sorted(dict.fromkeys(findings), key=lambda finding: order.index(finding.level)))
 
 
 _CHECKS: tuple[DesignCheck, ...] = (
@@ -46,17 +45,19 @@ _CHECKS: tuple[DesignCheck, ...] = (
     storage.check_new_array,
     storage.check_onboard_sata,
     network.check_production_speed,
+    network.check_port_speeds,
+    network.check_separate_networks,
     network.check_corosync_link,
     topologies.check_qdevice_host,
     topologies.check_ceph_monitors,
     topologies.check_stretch_cluster,
     topologies.check_cluster_size,
     compute.check_guest_mobility,
-    choice.check_chassis,
-    choice.check_power_supplies,
-    choice.check_expansion_room,
+    part_findings.check_chassis,
+    part_findings.check_power_supplies,
+    part_findings.check_expansion_room,
     licences.check_windows_licences,
-    choice.check_core_performance,
+    part_findings.check_core_performance,
     network.check_uplinks,
     backup.check_missing_backup,
 )

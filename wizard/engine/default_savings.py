@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 
-from wizard.engine.backup.extras import BackupPlan
+from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context

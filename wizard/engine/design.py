@@ -1,300 +1,262 @@
-"""Build the complete design of a candidate, recording the calculation of every figure."""
+"""Build the design of one cluster, or of a backup server alone, recording the calculation of every figure."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from typing import Literal
+from typing import NamedTuple
 
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
-from wizard.engine.backup.extras import AuxiliaryMachines, BackupPlan
 from wizard.engine.backup.findings import check_backup
-from wizard.engine.bill import backup_items, build_bill, node_items, quorum_host_items, tie_breaker_items
-from wizard.engine.candidate import Candidate
+from wizard.engine.backup.plan import BackupPlan, restore_source
+from wizard.engine.bill import build_bill, retained_server_lines
+from wizard.engine.bill_item import BillItem
+from wizard.engine.bill_items import auxiliary_items, cluster_items
 from wizard.engine.checks import check_design, sort_by_severity
-from wizard.engine.choice.cheapest import find_unplaced_guest
-from wizard.engine.choice.power_supplies import peak_power_draw
-from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.companion_products import check_companion_products, companion_items
 from wizard.engine.compute.anti_affinity import record_anti_affinity_nodes
+from wizard.engine.compute.chassis import group_power_draw
 from wizard.engine.compute.figures import build_compute_figures
+from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.compute.licences import record_licence_cores
 from wizard.engine.compute.migration import check_migration_obstacles
+from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.findings import check_workload_age
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.network.cabling import describe_redundancy
 from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
 from wizard.engine.network.links import diagram_links
-from wizard.engine.network.patching import build_cable_runs
+from wizard.engine.network.patching import auxiliary_cable_runs, cluster_cable_runs, number_runs
 from wizard.engine.network.port_findings import check_cable_runs, check_existing_array_ports
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
+from wizard.engine.node_sets import auxiliary_node_sets, cluster_node_sets
 from wizard.engine.power import estimate_power
 from wizard.engine.pricing import total_bill
-from wizard.engine.recovery import compute_recovery
-from wizard.engine.storage.figures import build_storage_figures, build_storage_system, redundancy_groups
-from wizard.engine.storage.options import restore_write_rate
-from wizard.engine.tie_breaker import AuxiliaryMachine
+from wizard.engine.recovery import compute_recovery, rto_violation
+from wizard.engine.resolve import resolve_cluster
+from wizard.engine.runway import resource_runways
+from wizard.engine.storage.figures import build_storage_figures, build_storage_system, drive_groups
+from wizard.engine.storage.performance import restore_write_rate
 from wizard.engine.topologies.quorum import calculate_quorum
-from wizard.engine.topologies.site_pairs import tie_breaker_site
-from wizard.engine.topologies.spec import NetworkNeed, StorageKind
-from wizard.model.assessment import BillLine, Design, DriveSet, Network, NodeSet, PortSet
+from wizard.engine.topologies.requirements import collect_reasons
+from wizard.engine.topologies.spec import NetworkNeed
+from wizard.engine.violations.backup import backup_violations
+from wizard.engine.violations.cluster import violations
+from wizard.model.assessment import (
+    Compute,
+    Design,
+    Finding,
+    Level,
+    Network,
+    NodeSet,
+    Quorum,
+    Reason,
+    Recovery,
+    SiteDesign,
+    Storage,
+)
+from wizard.model.backup import BackupDesign
+from wizard.model.cabling import CableRun
 from wizard.model.calculation import traced_input
-from wizard.model.catalogue import QuorumHost
-from wizard.model.names import short_part_name
+from wizard.model.configuration import BackupConfiguration, Configuration
 from wizard.model.text import Text
 
 
-def build_design(candidate: Candidate, extras: AuxiliaryMachines, cache: SearchCache) -> Design:
-    """Build the complete design of a candidate.
+def build_design(
+    configuration: Configuration,
+    backup: BackupPlan | None,
+    context: Context,
+    placements: GuestPlacements,
+    shared_backup: BackupConfiguration | None = None,
+) -> Design:
+    """Build the design of a configuration with one cluster. Its violations become blockers.
 
-    Parameters
-    ----------
-    candidate
-        The result of the search.
-    extras
-        Backup servers, QDevice host and tie-breaker.
-    cache
-        The search cache, which holds the answers, demand, parts and rules.
-
-    Returns
-    -------
-    Design
-        The design, priced from its bill.
+    At a site of a fleet, ``backup`` describes servers outside the configuration, whose hardware is ``shared_backup``.
     """
-    context = cache.context
-    ledger = Ledger(context.rules)
-    shape = candidate.shape
-    storage_design, layout_findings = build_storage_figures(candidate, context, ledger)
-    gbps = backup_link_gbps({need.name: kind.gbps for need, kind in candidate.network.ports}, context, shape.sites)
-    restore_rate = restore_write_rate(shape, candidate.storage, context)
-    plan = extras.billed_backup
-    backup = None if plan is None else build_backup_design(plan, context, ledger, gbps, target_rate=restore_rate)
-    lines = _build_design_bill(candidate, extras, context)
-    figures = build_compute_figures(candidate, find_unplaced_guest(candidate, cache), context, ledger)
-    record_anti_affinity_nodes(shape, context, ledger)
-    record_licence_cores(candidate, context, ledger)
-    ledger.record_amount(
-        "power.node_watts", Text("Maximum power draw of a node’s components"), peak_power_draw(candidate), "watts"
+    (hardware,) = configuration.clusters
+    cluster = resolve_cluster(hardware, context, backup, has_quorum_host=configuration.quorum_host is not None)
+    ledger, shape = Ledger(context.rules), cluster.shape
+    storage, layout_findings = build_storage_figures(cluster, context, ledger)
+    gbps = backup_link_gbps({need.name: kind.gbps for need, kind in cluster.network.ports}, context, shape.sites)
+    restore_rate = restore_write_rate(cluster, context)
+    source, own_backup = restore_source(backup, gbps, restore_rate), backup if configuration.backup else None
+    backup_design = (
+        build_backup_design(own_backup, context, ledger, gbps, target_rate=restore_rate) if own_backup else None
     )
-    network_traffic = calculate_traffic(candidate, context, ledger)
-    link_contention = calculate_contention(
-        candidate, network_traffic, extras.restore_source(gbps, restore_rate), backup, ledger
+    compute = build_compute_figures(cluster, placements.find_failure(cluster), context, ledger)
+    runway = tuple(resource_runways(compute, storage, context, ledger))
+    _record_node_figures(cluster, context, ledger)
+    traffic = calculate_traffic(cluster, context, ledger)
+    contention = calculate_contention(cluster, traffic, source, backup_design, ledger)
+    quorum, recovery = calculate_quorum(shape, ledger), compute_recovery(shape, source, context, ledger)
+    runs = cluster_cable_runs(cluster, configuration.backup or shared_backup, context)
+    findings = (
+        *as_blockers((*violations(cluster, context, placements), *collect_reasons(rto_violation(recovery, context)))),
+        *check_design(cluster, context),
+        *layout_findings,
+        *check_traffic(cluster, traffic, context),
+        *check_bandwidth_contention(contention, context),
     )
-    machines = _build_node_sets(candidate, extras, context)
-    runs = build_cable_runs(candidate, extras, context)
-    # The order of evaluation determines the order of the recorded calculations.
-    return Design(
-        nodes=machines,
-        compute=figures,
-        storage=storage_design,
-        quorum=calculate_quorum(shape, ledger),
-        recovery=compute_recovery(shape, extras.restore_source(gbps, restore_rate), context, ledger),
-        power=estimate_power(lines, context.catalogue, ledger),
-        price=total_bill(lines, context.catalogue.currency, context.answers.subscription_years, ledger),
-        networks=_describe_networks(candidate),
-        ports_per_node=_count_ethernet_ports(candidate, ledger),
-        storage_system=None if candidate.array is None else build_storage_system(candidate.array),
-        drive_groups=redundancy_groups(candidate),
-        backup=backup,
-        bill=lines,
-        findings=sort_by_severity(
-            (
-                *check_design(candidate, extras, context),
-                *layout_findings,
-                *check_traffic(candidate, network_traffic, context),
-                *check_bandwidth_contention(link_contention, context),
-                *check_cable_runs(runs, machines, context),
-                *(check_existing_array_ports(runs, context) if candidate.array is None else ()),
-                *check_backup(plan, backup, shape.nodes, context),
-                *check_companion_products(context),
-                *check_migration_obstacles(context),
-                *check_workload_age(context),
-            )
-        ),
-        links=diagram_links(runs, qdevice=candidate.shape.qdevice),
-        traffic=network_traffic,
-        contention=link_contention,
-        cabling=runs,
+    figures = ClusterFigures(
+        nodes=tuple(cluster_node_sets(cluster, context)),
+        compute=compute,
+        storage=storage,
+        quorum=quorum,
+        recovery=recovery,
+        networks=tuple(_describe_networks(cluster)),
+        ports_per_node=_count_ethernet_ports(cluster, ledger),
+        items=cluster_items(cluster, context),
+        runs=runs,
+        findings=findings,
+    )
+    return replace(
+        complete_design(configuration, figures, own_backup, backup_design, context, ledger),
+        storage_system=build_storage_system(hardware.array) if hardware.array else None,
+        drive_groups=tuple(drive_groups(pool.first) for pool in cluster.pools),
+        traffic=traffic,
+        contention=contention,
         racks=shape.racks,
-        topology=shape.topology,
-        calculations=tuple(ledger.calculations),
+        runway=runway,
     )
 
 
-def _count_ethernet_ports(candidate: Candidate, ledger: Ledger) -> int:
-    return ledger.record_figure(
-        "ports_per_node",
-        Text("Ethernet ports per node, excluding the BMC"),
-        "sum(links)",
-        "ports",
-        {
-            "links": (
-                [_ports_per_network(need) for need in candidate.shape.networks if need.medium == "ethernet"],
-                "ports",
-            )
-        },
-    )
+def _record_node_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> None:
+    record_anti_affinity_nodes(cluster.shape, context, ledger)
+    record_licence_cores(cluster, context, ledger)
+    draws = [draw for group, _ in cluster.kinds if (draw := group_power_draw(group)) is not None]
+    if draws:
+        highest = max(draws, key=lambda draw: draw.value(context.rules)) if len(draws) > 1 else draws[0]
+        ledger.record_amount("power.node_watts", Text("Maximum power draw of a node’s components"), highest, "watts")
+
+
+def _count_ethernet_ports(cluster: ResolvedCluster, ledger: Ledger) -> int:
+    links = [_ports_per_network(need) for need in cluster.shape.networks if need.medium == "ethernet"]
+    title = Text("Ethernet ports per node, excluding the BMC")
+    return ledger.record_figure("ports_per_node", title, "sum(links)", "ports", {"links": (links, "ports")})
 
 
 def _ports_per_network(need: NetworkNeed) -> int:
-    """Return the number of ports per node that a network uses."""
     links: int = traced_input(need.links, "ports", f"links.{need.name}")
     return links
 
 
-def _build_design_bill(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> tuple[BillLine, ...]:
-    sites = context.answers.sites
-    site_suffix = Text(" at {site}", site=sites[0].name) if len(sites) == 1 and sites[0].name else Text("")
-    items = node_items(candidate, context, site_suffix)
-    if candidate.shape.qdevice and extras.quorum_host is not None:
-        items += quorum_host_items(extras.quorum_host, context)
-    if candidate.shape.tie_breaker and extras.tie_breaker is not None:
-        items += tie_breaker_items(extras.tie_breaker, far=candidate.shape.far_tie_breaker)
-    if extras.billed_backup is not None:
-        items += backup_items(extras.billed_backup, context)
-    items += companion_items(context)
-    return build_bill(items, context)
-
-
-_DRIVE_USE = {
-    StorageKind.CEPH: "osd",
-    StorageKind.ZFS: "zfs",
-    StorageKind.RAID: "raid",
-    StorageKind.SINGLE: "single",
-}
-
-
-def _describe_networks(candidate: Candidate) -> tuple[Network, ...]:
-    return tuple(
-        Network(
+def _describe_networks(cluster: ResolvedCluster) -> Iterator[Network]:
+    for need, kind in cluster.network.ports:
+        redundancy = describe_redundancy(need, cluster.network)
+        yield Network(
             need.name,
             _ports_per_network(need),
             kind.gbps,
             need.dedicated,
-            describe_redundancy(need, candidate.network),
-            kind.connector,
+            redundancy,
+            kind.connector or "",
             need.rationale,
             need.fallback,
         )
-        for need, kind in candidate.network.ports
+
+
+def as_blockers(reasons: Iterable[Reason]) -> Iterator[Finding]:
+    """Yield violations as findings that prevent sending."""
+    return (Finding(Level.BLOCKER, reason.rule, reason.text, reason.source) for reason in reasons)
+
+
+def build_backup_only_design(configuration: Configuration, backup: BackupPlan | None, context: Context) -> Design:
+    """Build the design of a backup server for nodes that are not described; their figures are 0."""
+    ledger, unknown = Ledger(context.rules), Text("The servers for the VMs are not specified.")
+    figures = ClusterFigures(
+        nodes=(),
+        compute=Compute(0, 0, 0, 0, 0, 0, 0, 0, 0, unknown),
+        storage=Storage("unknown", 0, None, "", 0, 0, 0, context.demand.disk_bytes, unknown, specified=False),
+        quorum=Quorum(0, 0, 0, qdevice=False, tie_breaker=False),
+        recovery=Recovery(None, None, False, unknown),
+        networks=(),
+        ports_per_node=0,
+        items=[],
+        runs=[],
+        findings=(),
     )
+    if context.answers.backup.own_network or context.answers.management_network:
+        text = Text("Separate networks are not included: specify the existing servers, which need ports for them.")
+        figures = figures._replace(findings=(context.finding(Level.WARNING, "existing.free_pcie_slots", text),))
+    backup_design = build_backup_design(backup, context, ledger, backup_link_gbps({}, context)) if backup else None
+    return complete_design(configuration, figures, backup, backup_design, context, ledger)
 
 
-def _build_node_sets(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> tuple[NodeSet, ...]:
-    shape = candidate.shape
-    sites = context.answers.sites
-    node_sets = [
-        _compute_node_set(candidate, shape.nodes // shape.sites, sites[index].name or None)
-        for index in range(shape.sites)
-    ]
-    if shape.tie_breaker and extras.tie_breaker is not None:
-        witness_site = tie_breaker_site(context)
-        node_sets.append(
-            machine_node_set(extras.tie_breaker, "tie-breaker", 1, None if witness_site is None else witness_site.name)
-        )
-    if shape.qdevice:
-        node_sets += qdevice_node_sets(extras.quorum_host)
-    if extras.billed_backup is not None:
-        node_sets += backup_node_sets(extras.billed_backup, [site.name or None for site in sites])
-    return tuple(node_sets)
+class ClusterFigures(NamedTuple):
+    """The part of a design that its clusters contribute."""
+
+    nodes: tuple[NodeSet, ...]
+    compute: Compute
+    storage: Storage
+    quorum: Quorum
+    recovery: Recovery
+    networks: tuple[Network, ...]
+    ports_per_node: int
+    items: list[BillItem]
+    runs: list[CableRun]
+    findings: tuple[Finding, ...]
+    per_site: tuple[SiteDesign, ...] = ()
 
 
-def _compute_node_set(candidate: Candidate, count: int, site: str | None) -> NodeSet:
-    option, shape = candidate.storage, candidate.shape
-    drives = []
-    if option.boot is not None:
-        drives.append(
-            DriveSet(option.boot.id, short_part_name(option.boot), "boot", option.boot_count, option.boot.bytes)
-        )
-    for pool in option.pools:
-        use = _DRIVE_USE[shape.storage]
-        drives.append(DriveSet(pool.drive.id, short_part_name(pool.drive), use, pool.drives, pool.drive.bytes))
-        if pool.special is not None:
-            drives.append(
-                DriveSet(
-                    pool.special.id, short_part_name(pool.special), "special", pool.special_count, pool.special.bytes
-                )
-            )
-    return NodeSet(
-        site=site,
-        role="compute",
-        count=count,
-        platform=candidate.variant.platform.id,
-        platform_text=short_part_name(candidate.variant.platform),
-        cpu=candidate.cpu.id,
-        cpu_text=candidate.cpu.name,
-        sockets=candidate.variant.sockets,
-        cores=candidate.cpu.cores * candidate.variant.sockets,
-        memory_bytes=candidate.memory.bytes,
-        memory_modules=f"{candidate.memory.count} × {short_part_name(candidate.memory.module)}",
-        drives=tuple(drives),
-        ports=tuple(
-            PortSet(need.name, need.links, kind.gbps, kind.connector) for need, kind in candidate.network.ports
+def complete_design(
+    configuration: Configuration,
+    figures: ClusterFigures,
+    backup: BackupPlan | None,
+    backup_design: BackupDesign | None,
+    context: Context,
+    ledger: Ledger,
+) -> Design:
+    """Add the QDevice host, the backup servers, the bill and the project-wide checks to the clusters' figures."""
+    answers, parts = context.answers, configuration.parts()
+    items = [*figures.items, *auxiliary_items(configuration, backup), *companion_items(context)]
+    lines = build_bill(items, context)
+    sites = backup_site_names(answers, is_fleet=bool(figures.per_site))
+    auxiliary = tuple(auxiliary_node_sets(configuration, sites))
+    cabled = (*figures.runs, *(run for site in figures.per_site for run in site.design.cabling))
+    runs = number_runs((*figures.runs, *auxiliary_cable_runs(configuration, cabled, context)))
+    own_nodes = () if figures.per_site else figures.nodes
+    node_count = sum(node_set.count for node_set in own_nodes if node_set.role == "compute")
+    findings = (
+        *figures.findings,
+        *as_blockers(backup_violations(configuration.backup, backup, context)),
+        *check_cable_runs(runs.cables, (*own_nodes, *auxiliary), parts, context),
+        *(check_existing_array_ports(runs.cables, parts, context) if figures.storage.existing else ()),
+        *check_backup(backup, backup_design, node_count, context),
+        *check_companion_products(context),
+        *check_migration_obstacles(context),
+        *check_workload_age(context),
+    )
+    return Design(
+        nodes=(*figures.nodes, *auxiliary),
+        compute=figures.compute,
+        storage=figures.storage,
+        quorum=figures.quorum,
+        networks=figures.networks,
+        ports_per_node=figures.ports_per_node,
+        backup=backup_design,
+        recovery=figures.recovery,
+        power=estimate_power(items, ledger),
+        price=total_bill(lines, context.catalogue.currency, answers.subscription_years, ledger),
+        bill=(*lines, *retained_server_lines(configuration, context)) if lines else lines,
+        findings=sort_by_severity(findings),
+        calculations=tuple(ledger.calculations),
+        links=diagram_links(
+            (*runs.cables, *runs.assumed),
+            qdevice=bool(own_nodes) and figures.quorum.qdevice and not figures.quorum.tie_breaker,
         ),
-        guest_cores=candidate.guest_cores,
-        guest_memory_bytes=candidate.guest_memory,
-        drive_groups=redundancy_groups(candidate) if option.pools else (),
+        per_site=figures.per_site,
+        cabling=runs.cables,
+        topology=configuration.topology,
+        configuration=configuration,
+        assumed_cabling=runs.assumed,
     )
 
 
-def machine_node_set(
-    machine: AuxiliaryMachine, role: Literal["tie-breaker", "backup"], count: int, site: str | None
-) -> NodeSet:
-    """Return a node set of identical machines that run no guests."""
-    variant = machine.variant
-    return NodeSet(
-        site=site,
-        role=role,
-        count=count,
-        platform=variant.platform.id,
-        platform_text=short_part_name(variant.platform),
-        cpu=machine.cpu.id,
-        cpu_text=machine.cpu.name,
-        sockets=variant.sockets,
-        cores=machine.cpu.cores * variant.sockets,
-        memory_bytes=machine.memory.bytes,
-        memory_modules=f"{machine.memory.count} × {short_part_name(machine.memory.module)}",
-        drives=(
-            DriveSet(machine.boot.id, short_part_name(machine.boot), "boot", machine.boot_count, machine.boot.bytes),
-        ),
-        ports=tuple(PortSet(need.name, need.links, kind.gbps, kind.connector) for need, kind in machine.network.ports),
-    )
-
-
-def qdevice_node_sets(host: QuorumHost | None) -> tuple[NodeSet, ...]:
-    """Return the node set of the QDevice host, if there is one."""
-    if host is None:
-        return ()
-    return (NodeSet(None, "qdevice", 1, host.id, short_part_name(host), None, "", 0, 0, 0, "", (), ()),)
-
-
-def backup_node_sets(plan: BackupPlan, sites: Sequence[str | None]) -> tuple[NodeSet, ...]:
-    """Return one node set per backup server, assigned to the sites in order; any further ones have no site."""
-    server = plan.server
-    if server is None:
-        return ()
-    drives = [
-        DriveSet(
-            server.store.drive.id,
-            short_part_name(server.store.drive),
-            "backup",
-            server.store.drive_count,
-            server.store.drive.bytes,
-        )
-    ]
-    if server.store.special is not None:
-        special = server.store.special
-        drives.append(
-            DriveSet(special.id, short_part_name(special), "special", server.store.special_count, special.bytes)
-        )
-    machine = AuxiliaryMachine(
-        server.variant, server.cpu, server.memory, server.boot, server.boot_count, server.network, {}
-    )
-    node_sets = []
-    for number in range(plan.server_count):
-        site_index = number // plan.servers_per_location
-        site = sites[site_index] if site_index < len(sites) else None
-        node_set = machine_node_set(machine, "backup", 1, site)
-        node_sets.append(replace(node_set, drives=(*node_set.drives, *drives)))
-    return tuple(node_sets)
+def backup_site_names(answers: Answers, *, is_fleet: bool) -> list[str | None]:
+    """Return the backup locations in order; in a fleet, headquarters and then the other data sites."""
+    if not is_fleet:
+        return [site.name or None for site in answers.sites]
+    first = answers.headquarters
+    return [first.name, *(site.name for site in answers.sites if site is not first and site.role == "data")]

@@ -6,9 +6,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from fractions import Fraction
 
+from wizard.engine.bill_item import BillItem
 from wizard.engine.demand.ledger import Ledger
-from wizard.model.assessment import BillLine, Power
-from wizard.model.catalogue import Catalogue, Cpu, Platform
+from wizard.model.assessment import Power
+from wizard.model.catalogue import Cpu, Platform
 from wizard.model.text import Text
 
 WALL_POWER_FORMULA = "ceil((tdp * cpu_share + board * board_share + parts) / efficiency)"
@@ -25,12 +26,12 @@ class PowerLoad:
     rack_units: int
 
 
-def sum_power_load(lines: Iterable[BillLine], catalogue: Catalogue) -> PowerLoad:
+def sum_power_load(items: Iterable[BillItem]) -> PowerLoad:
     """Add up the power draw and rack units of the parts in a bill."""
     tdp = board = typical = maximum = Fraction(0)
     units = 0
-    for line in lines:
-        part, quantity = catalogue.parts[line.part], line.quantity
+    for item in items:
+        part, quantity = item.part, item.quantity
         units += quantity * part.rack_units
         if isinstance(part, Cpu):
             tdp += quantity * part.tdp_watts
@@ -42,7 +43,7 @@ def sum_power_load(lines: Iterable[BillLine], catalogue: Catalogue) -> PowerLoad
     return PowerLoad(tdp, board, typical, maximum, units)
 
 
-def estimate_power(lines: Iterable[BillLine], catalogue: Catalogue, ledger: Ledger) -> Power:
+def estimate_power(items: Iterable[BillItem], ledger: Ledger) -> Power:
     """Return power at the wall, heat and rack units of everything in a bill.
 
     References
@@ -50,7 +51,7 @@ def estimate_power(lines: Iterable[BillLine], catalogue: Catalogue, ledger: Ledg
     A planning model: a share of the processors' TDP and of the boards' draw, plus memory, drives, cards and switches,
     divided by the power supply efficiency. The vendor's own tool gives binding values.
     """
-    total = sum_power_load(lines, catalogue)
+    total = sum_power_load(items)
     inputs = {"tdp": (total.tdp, "watts"), "board": (total.board, "watts")}
     typical = ledger.record_figure(
         "power.typical_watts",

@@ -17,7 +17,7 @@ from wizard.model.assessment import BillLine, Design, DesignPrice, JudgedTopolog
 from wizard.model.calculation import Calculation, FormulaInputs, with_provenance
 from wizard.model.catalogue import Catalogue, Part, Price
 from wizard.model.commercial import OfferTerms, SizedEdit
-from wizard.model.existing import ExistingAssessment, Extension
+from wizard.model.existing import ExistingAssessment
 from wizard.model.money import to_cents
 from wizard.model.selling import NO_EDIT, line_keys, markup_ratio, selling_price
 from wizard.model.text import Text
@@ -140,16 +140,16 @@ class OfferPrices:
         design = self.reprice_design(topology.design)
         return topology if design is topology.design else replace(topology, design=design)
 
-    def reprice_design(self, reprice_design: Design) -> Design:
+    def reprice_design(self, design: Design) -> Design:
         """Return a design at these prices, with updated totals and calculations."""
-        lines = self._reprice_lines(reprice_design.bill)
+        lines = self._reprice_lines(design.bill)
         if (
-            all(new is old for new, old in zip(lines, reprice_design.bill, strict=True))
-            and self.offer_currency == reprice_design.price.currency
+            all(new is old for new, old in zip(lines, design.bill, strict=True))
+            and self.offer_currency == design.price.currency
         ):
-            return reprice_design
-        sites = tuple(replace(site, design=self.reprice_design(site.design)) for site in reprice_design.per_site)
-        totals, total_calculations = _calculate_totals(lines, self.offer_currency, reprice_design.price.years)
+            return design
+        sites = tuple(replace(site, design=self.reprice_design(site.design)) for site in design.per_site)
+        totals, total_calculations = _calculate_totals(lines, self.offer_currency, design.price.years)
         updated = {calculation.key: calculation for calculation in total_calculations}
         # A fleet also holds the calculations of its sites, each key prefixed with the site number.
         site_calculations = {
@@ -160,28 +160,13 @@ class OfferPrices:
         }
         calculations = tuple(
             updated.get(calculation.key) or site_calculations.get(calculation.key, calculation)
-            for calculation in reprice_design.calculations
+            for calculation in design.calculations
         )
-        return replace(reprice_design, price=totals, bill=lines, per_site=sites, calculations=calculations)
+        return replace(design, price=totals, bill=lines, per_site=sites, calculations=calculations)
 
     def reprice_existing(self, assessment: ExistingAssessment) -> ExistingAssessment:
         """Return an assessment of existing servers with its extensions at these prices."""
-        cheapest = assessment.extension and self._reprice_extension(assessment.extension)
-        return replace(assessment, extension=cheapest, others=tuple(map(self._reprice_extension, assessment.others)))
-
-    def _reprice_extension(self, extension: Extension) -> Extension:
-        lines = self._reprice_lines(extension.bill)
-        totals, total_calculations = _calculate_totals(lines, self.offer_currency, extension.price.years)
-        updated = {calculation.key: calculation for calculation in total_calculations}
-        calculations = tuple(updated.get(calculation.key, calculation) for calculation in extension.calculations)
-        return replace(
-            extension,
-            bill=lines,
-            price=totals,
-            once_net=totals.once_net,
-            per_year_net=totals.per_year_net,
-            calculations=calculations,
-        )
+        return assessment.with_designs(self.reprice_design)
 
     def _reprice_lines(self, bill: tuple[BillLine, ...]) -> tuple[BillLine, ...]:
         edits = {edit.key: edit for edit in self.terms.edits} if self.apply_edits else {}

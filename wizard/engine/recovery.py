@@ -134,7 +134,7 @@ def _restart_parts(shape: Shape, context: Context, ledger: Ledger) -> tuple[Reco
 
 
 def _replication_loss_parts(loss: Fraction, context: Context) -> tuple[RecoveryPart, ...]:
-    interval = replication_interval_minutes(context) or Fraction(0)
+    interval = _replication_interval(context)
     return (
         RecoveryPart("rpo", Text("Replication interval"), interval * SECONDS_PER_MINUTE),
         RecoveryPart("rpo", Text("Transfer time of one replication run"), (loss - interval) * SECONDS_PER_MINUTE),
@@ -178,10 +178,13 @@ def _record_repair_time(ledger: Ledger) -> int:
     )
 
 
+def _replication_interval(context: Context) -> Fraction:
+    """Return the replication interval [minutes]; the shortest possible one if none meets the RPO."""
+    return replication_interval_minutes(context) or context.rules("replication.interval_minimum")
+
+
 def _replication_loss(context: Context, ledger: Ledger) -> Fraction:
-    interval = replication_interval_minutes(context)
-    if interval is None:
-        raise ValueError("replication cannot keep the data loss that was asked for")
+    interval = _replication_interval(context)
     minutes = ledger.record_amount(
         "recovery.transfer_minutes",
         Text("Transfer time of one replication run"),

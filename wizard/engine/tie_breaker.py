@@ -1,46 +1,37 @@
-"""Size a machine without guests, such as a tie-breaker: the cheapest with enough cores and memory."""
+"""Propose the machine for a third vote: a QDevice host, or the tie-breaker of a stretch cluster."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass
+from typing import NamedTuple
 
-from wizard.engine.choice.platforms import PlatformVariant
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.compute.memory import MemorySet
-from wizard.engine.network.cabling import Cabling
+from wizard.engine.demand.context import Context
+from wizard.engine.network.cabling import qdevice_cable
 from wizard.engine.storage.bays import cheapest_boot_mirror
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.spec import Fabric, Shape, StorageKind
-from wizard.model.catalogue import BootDevice, Cpu, Part
+from wizard.engine.topologies.spec import Shape, StorageKind
+from wizard.model.configuration import Configuration, QuorumHosts
+from wizard.model.node_group import BootDevices, Cables, NodeGroup
 from wizard.model.project import Topology
 
 
-@dataclass(frozen=True, slots=True)
-class AuxiliaryMachine:
-    """A complete machine without guest drives. ``parts`` maps IDs to catalogue parts."""
-
-    variant: PlatformVariant
-    cpu: Cpu
-    memory: MemorySet
-    boot: BootDevice
-    boot_count: int
-    network: Cabling
-    parts: Mapping[str, Part]
-
-    @property
-    def cents(self) -> int:
-        """Price with its subscriptions over the years [cents]."""
-        return (
-            self.variant.cents
-            + self.variant.sockets * self.cpu.cents
-            + self.memory.cents
-            + self.boot_count * self.boot.cents
-            + self.network.cents
-        )
+def with_quorum_host(configuration: Configuration, context: Context) -> Configuration:
+    """Return a configuration with the cheapest QDevice host and its cable, unless the customer has such a machine."""
+    host = min(context.catalogue.quorum_hosts, key=lambda host: (host.cents, host.id), default=None)
+    if host is None or context.answers.quorum_host or configuration.quorum_host is not None:
+        return configuration
+    cable = qdevice_cable(context)
+    return configuration.changed(quorum_host=QuorumHosts(part=host), quorum_cable=cable and Cables(part=cable))
 
 
-def cheapest_tie_breaker(cache: SearchCache) -> AuxiliaryMachine | None:
+class PricedMachine(NamedTuple):
+    """A machine and its price with subscriptions over the years."""
+
+    machine: NodeGroup
+    cents: int
+
+
+def cheapest_tie_breaker(cache: SearchCache) -> PricedMachine | None:
     """Return the cheapest node for the third location: a full member with a monitor, no OSDs and no guests.
 
     References
@@ -48,14 +39,9 @@ def cheapest_tie_breaker(cache: SearchCache) -> AuxiliaryMachine | None:
     Ceph documentation, Stretch Clusters; Proxmox VE Administration Guide, Cluster Manager.
     """
     context, rules = cache.context, cache.context.rules
-    needs = (
-        networks.production_network(context, Fabric.LAN),
-        networks.corosync_network(context, Fabric.LAN),
-        *networks.management_networks(context),
-    )
-    shape = Shape(Topology.STRETCH_CEPH, 1, 1, 0, StorageKind.EXTERNAL, 1, needs)
+    shape = Shape(Topology.STRETCH_CEPH, 1, 1, 0, StorageKind.EXTERNAL, 1, networks.tie_breaker_networks(context))
     boot, boot_count = cheapest_boot_mirror(context.catalogue)
-    best: AuxiliaryMachine | None = None
+    best: PricedMachine | None = None
     for variant in cache.tie_breaker_variants:
         cores, size = rules("cluster.tie_breaker_cores"), rules("cluster.tie_breaker_memory")
         cpu = next((option for option in variant.cpus if option.cores * variant.sockets >= cores), None)
@@ -63,7 +49,11 @@ def cheapest_tie_breaker(cache: SearchCache) -> AuxiliaryMachine | None:
         network = cache.wiring_for(shape).cheapest_cabling(variant.pcie_slots, variant.ocp_slots)
         if cpu is None or memory is None or network is None:
             continue
-        machine = AuxiliaryMachine(variant, cpu, memory, boot, boot_count, network, context.catalogue.parts)
-        if best is None or machine.cents < best.cents:
-            best = machine
+        cents = variant.cents + variant.sockets * cpu.cents + memory.cents + boot_count * boot.cents + network.cents
+        if best is None or cents < best.cents:
+            cables = network.cable_components(context.catalogue)
+            machine = variant.node_group(
+                cpu, memory, network, boot=BootDevices(part=boot, count=boot_count), cables=cables
+            )
+            best = PricedMachine(machine, cents)
     return best

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from wizard.engine.backup.extras import BackupPlan
+from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.pricing import OfferPrices

@@ -56,10 +56,17 @@ from wizard.flow.offer.survey_remarks import check_survey_answers
 from wizard.flow.offer.yearly_costs import calculate_yearly_costs
 from wizard.model.assessment import Assessment, Design
 from wizard.model.commercial import EMPTY_PARTICULARS, OfferTerms, Particulars
-from wizard.model.existing import Extension
 from wizard.model.faults import InputFault
 from wizard.model.money import ZERO, to_cents
-from wizard.model.offer import EXTENSION_SOLUTION, Offer, OfferView, Solution, default_solution, sizing_result_for
+from wizard.model.offer import (
+    EXTENSION_SOLUTION,
+    Offer,
+    OfferView,
+    Remark,
+    Solution,
+    default_solution,
+    sizing_result_for,
+)
 from wizard.model.project import Project, Topology
 from wizard.model.selling import line_keys
 from wizard.model.text import Text
@@ -170,6 +177,7 @@ def _build_offer(
     conflicts = tuple(check_hardware_edits(skeleton.sized.bill, terms))
     public_remarks = (
         *conflicts,
+        *(Remark("blocker", finding.text) for finding in skeleton.sized.blockers),
         *check_vendor_and_terms(terms, lines, brand_texts),
         *check_customer_prices(terms, assessment, lines, valid),
         *check_edits_against_sizing(terms, keys, lines),
@@ -199,7 +207,7 @@ def made_by(offer: Offer, usual: Particulars) -> Offer:
     return replace(offer, vendor=particulars.vendor, contact=particulars.contact, particulars=particulars)
 
 
-def offered_total(project: Project, on: date, design: Design | Extension) -> Decimal:
+def offered_total(project: Project, on: date, design: Design) -> Decimal:
     """Return the net total of a design's offer over its term, with custom positions and after all discounts."""
     _, vat_percent = _country_and_vat(project, require_rate=False)
     pricing = PricingContext(project.offer, vat_percent, on)
@@ -228,9 +236,7 @@ def running_defaults() -> Mapping[str, object]:
     return running
 
 
-def _select_solution(
-    terms: OfferTerms, assessment: Assessment, topology: Topology | None
-) -> tuple[Solution, Design | Extension]:
+def _select_solution(terms: OfferTerms, assessment: Assessment, topology: Topology | None) -> tuple[Solution, Design]:
     solution = topology or default_solution(assessment)
     sized = None if solution is None else sizing_result_for(assessment, solution)
     if solution is None or sized is None:

@@ -5,24 +5,31 @@ The screen, PDF, workbook and JSON display these records without calculating any
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from collections.abc import Callable
+from dataclasses import dataclass, field, replace
 from datetime import date
-from typing import ClassVar, Literal
+from typing import Annotated, ClassVar, Literal
 
-from pydantic import ConfigDict, TypeAdapter, computed_field
+from pydantic import ConfigDict, Field, TypeAdapter, computed_field
 
-from wizard.model.backup import BackupDesign
 from wizard.model.bought import BillLine as BillLine
 from wizard.model.bought import DesignPrice as DesignPrice
 from wizard.model.bought import DriveSet as DriveSet
 from wizard.model.bought import NodeSet as NodeSet
 from wizard.model.bought import PortSet as PortSet
 from wizard.model.bought import Power as Power
-from wizard.model.cabling import CableRun, Contention, DiagramLink, LinkFallback
 from wizard.model.calculation import Calculation
+from wizard.model.design import Compute as Compute
+from wizard.model.design import Design as Design
+from wizard.model.design import Network as Network
+from wizard.model.design import Quorum as Quorum
+from wizard.model.design import Recovery as Recovery
+from wizard.model.design import RecoveryPart as RecoveryPart
+from wizard.model.design import SiteDesign as SiteDesign
+from wizard.model.design import StorageSystem as StorageSystem
+from wizard.model.design import Traffic as Traffic
 from wizard.model.existing import ExistingAssessment, Extension
 from wizard.model.exploration import Exploration
-from wizard.model.failures import Downtime, DriveGroups, Failure
 from wizard.model.findings import Finding as Finding
 from wizard.model.findings import Reason as Reason
 from wizard.model.judgement import Level as Level
@@ -65,165 +72,6 @@ class DemandSummary:
     largest_guest: LargestGuest
     reserve_percent: Exact | None = None
     """Reserve added to measured usage; null if sizing is based on allocated resources."""
-
-
-@dataclass(frozen=True, slots=True)
-class Compute:
-    """Cores and memory needed by and available to guests, before and after the planned failure."""
-
-    failures_tolerated: int
-    cores_needed: int
-    cores_available: int
-    cores_after_failure: int
-    memory_needed_bytes: int
-    memory_available_bytes: int
-    memory_after_failure_bytes: int
-    cores_needed_after_failure: int
-    memory_needed_after_failure_bytes: int
-    placement_after_failure: Text
-
-    @property
-    def plans_failure(self) -> bool:
-        """Whether a failure is planned for, meaning that some guests must keep running after it."""
-        return self.cores_needed_after_failure > 0
-
-
-@dataclass(frozen=True, slots=True)
-class StorageSystem:
-    """A purchased storage system with its drives, including hot spares."""
-
-    part: str
-    text: str
-    drives: tuple[DriveSet, ...]
-
-
-@dataclass(frozen=True, slots=True)
-class Quorum:
-    """The cluster's votes and the number of node failures it tolerates."""
-
-    votes: int
-    needed: int
-    node_failures_tolerated: int
-    qdevice: bool
-    tie_breaker: bool
-    node_failures_without_witness: int | None = None
-    """Node failures tolerated while the QDevice or tie-breaker is down."""
-    reform_seconds: Exact | None = None
-    """Seconds until Corosync has formed a new membership after a node failure."""
-    monitors: int | None = None
-    """Number of Ceph monitors, each on a separate node; null if the cluster does not run Ceph."""
-
-
-@dataclass(frozen=True, slots=True)
-class Network:
-    """One network, with ``links`` ports per node."""
-
-    name: str
-    links: int
-    gbps: int
-    dedicated: bool
-    redundancy: Text
-    connector: str
-    because: Text
-    fallback: LinkFallback | None = None
-    """Machine-readable form of ``redundancy``."""
-
-
-@dataclass(frozen=True, slots=True)
-class Recovery:
-    """Data loss (RPO) and recovery time (RTO) after a node failure. Unknown values are null."""
-
-    rpo_minutes: Exact | None
-    rto_minutes: int | None
-    site_loss_survived: bool
-    text: Text
-    parts: tuple[RecoveryPart, ...] = ()
-    """Breakdown of the RPO and RTO."""
-
-
-@dataclass(frozen=True, slots=True)
-class RecoveryPart:
-    """One component of the data loss (``rpo``) or of the recovery time (``rto``)."""
-
-    of: Literal["rpo", "rto"]
-    text: Text
-    seconds: Exact
-
-
-@dataclass(frozen=True, slots=True)
-class Traffic:
-    """Network load caused by maintenance and failures. Values that do not apply to the design are null."""
-
-    evacuation_bytes: int
-    """Guest memory that is live-migrated when one node is evacuated."""
-    evacuation_network: str
-    evacuation_gbps: int
-    evacuation_minutes: int
-    text: Text
-    """Description of how the data copies of a failed node are handled."""
-    rebuild_bytes: int | None = None
-    rebuild_minutes: int | None = None
-    rebuild_gbps: Exact | None = None
-    """Rebuild load on the port of each node that receives copies."""
-    rebuild_link_share: Exact | None = None
-    """Rebuild load as a share of the port speed."""
-    write_limit_bytes_per_second: int | None = None
-    """Upper bound on the total client write rate, given the ports and copies. It is not guaranteed."""
-    site_load_gbps: Exact | None = None
-    """Load of guest writes on the link between two sites."""
-    site_gbps_needed: Exact | None = None
-    site_gbps: Exact | None = None
-    """Specified bandwidth between the sites."""
-
-
-@dataclass(frozen=True, slots=True)
-class Design:
-    """A fully sized topology with its nodes, storage, networks, bill and findings."""
-
-    nodes: tuple[NodeSet, ...]
-    compute: Compute
-    storage: Storage
-    quorum: Quorum
-    networks: tuple[Network, ...]
-    ports_per_node: int
-    backup: BackupDesign | None
-    recovery: Recovery
-    power: Power
-    price: DesignPrice
-    bill: tuple[BillLine, ...]
-    findings: tuple[Finding, ...]
-    calculations: tuple[Calculation, ...]
-    links: tuple[DiagramLink, ...] = ()
-    """Topology diagram links between nodes (``node-1`` …), switches (part ID and number), ``qdevice`` …"""
-    per_site: tuple[SiteDesign, ...] = ()
-    """The design of each site of a fleet."""
-    traffic: Traffic | None = None
-    """Null for a single node and for a fleet, whose sites each have their own."""
-    cabling: tuple[CableRun, ...] = ()
-    """One entry for each cable in the bill. The cables of a fleet's sites are in the site designs."""
-    racks: int = 1
-    """Number of racks over which the nodes are distributed in turn, so that one rack may fail."""
-    storage_system: StorageSystem | None = None
-    contention: tuple[Contention, ...] = ()
-    """Bandwidth contention on shared ports. For a fleet, it is in the site designs."""
-    drive_groups: tuple[DriveGroups, ...] = ()
-    """The drive groups of each pool in ``storage.pools``."""
-    failures: tuple[Failure, ...] = ()
-    """Failure scenarios, least severe first. Like ``downtime``, they are calculated only on request."""
-    downtime: Downtime | None = None
-    topology: Topology | None = None
-    """Null if the design has no nodes, but only a backup server."""
-    assumed_cabling: tuple[CableRun, ...] = ()
-    """The cables that existing servers are assumed to have. They have no part and are numbered after ``cabling``."""
-
-
-@dataclass(frozen=True, slots=True)
-class SiteDesign:
-    """The design and topology of one site of a fleet."""
-
-    site: str
-    topology: Topology
-    design: Design
 
 
 @dataclass(frozen=True, slots=True)
@@ -274,6 +122,8 @@ class Assessment:
     """Assessment of the existing servers; null if the project neither lists nor keeps any."""
     workload_as_of: date | None = None
     """Date of the workload figures; null means ``priced_on``."""
+    configured: Annotated[Design | None, Field(exclude=True)] = None
+    """The design of hardware that the user fixed, which is offered instead of a proposal. Read :attr:`chosen`."""
     format: Literal["rackwright-assessment/1"] = field(default="rackwright-assessment/1")
 
     @property
@@ -295,7 +145,26 @@ class Assessment:
     @property
     def chosen(self) -> Design | None:
         """The design that is offered; null if there is none."""
-        return None if self.best is None or self.extension is not None else self.best.design
+        if self.configured is not None:
+            return self.configured
+        if (extension := self.extension) is not None:
+            return extension.design
+        return None if self.best is None else self.best.design
+
+    def with_designs(self, change: Callable[[Design], Design]) -> Assessment:
+        """Return the assessment with a change applied to every design: proposed, extended or fixed."""
+        topologies = (
+            judged
+            if judged.design is None or (design := change(judged.design)) is judged.design
+            else replace(judged, design=design)
+            for judged in self.topologies
+        )
+        return replace(
+            self,
+            topologies=tuple(topologies),
+            existing=self.existing and self.existing.with_designs(change),
+            configured=self.configured and change(self.configured),
+        )
 
     @property
     def best(self) -> JudgedTopology | None:

@@ -73,6 +73,10 @@ class Price(_FrozenModel):
         return on > self.valid_until
 
 
+NO_PRICE = Price(net=Decimal(0), source="", date=datetime.date.min, valid_until=datetime.date.max, confidence="A")
+"""The price of a part in a configuration, which stores only specifications."""
+
+
 class Part(_FrozenModel):
     """Fields common to all parts."""
 
@@ -82,8 +86,8 @@ class Part(_FrozenModel):
     """Manufacturer, or ``generic`` for a product class."""
     name: str
     """Product name. The word ``class`` in it marks a product class rather than a specific product."""
-    price: Price
-    """Unit price and its source."""
+    price: Price = Field(default_factory=lambda: NO_PRICE, exclude_if=lambda price: price == NO_PRICE)
+    """Unit price and its source. Required in a catalogue; a configuration stores none."""
     typical_watts: Exact = Fraction(0)
     """Typical power draw in watts. Platforms use ``board_watts`` and processors ``tdp_watts`` instead."""
     maximum_watts: Exact = Fraction(0)
@@ -151,6 +155,14 @@ class Part(_FrozenModel):
         repriced = self.model_copy(update={"price": self.price.model_copy(update={"net": net})})
         repriced.__dict__.pop("cents", None)  # model_copy also copies cached properties
         return repriced
+
+    def specification(self) -> Self:
+        """Return the part without its price, remark and availability, which belong to the vendor's catalogue."""
+        if self.price is NO_PRICE and not self.note and self.available:
+            return self
+        unpriced = self.model_copy(update={"price": NO_PRICE, "note": "", "available": True})
+        unpriced.__dict__.pop("cents", None)
+        return unpriced
 
 
 class Bay(_FrozenModel):

@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Callable
+from dataclasses import dataclass, replace
 from datetime import date
-from typing import Literal
+from typing import Annotated, Any, Literal
+
+from pydantic import Field
 
 from wizard.model.backup import BackupDesign
 from wizard.model.bought import BillLine, DesignPrice, NodeSet, Power
 from wizard.model.calculation import Calculation
+from wizard.model.design import Design
 from wizard.model.findings import Finding, Reason
 from wizard.model.money import Money
 from wizard.model.project import ExtensionKind, Server, Topology
+from wizard.model.runway import Resource as Resource
+from wizard.model.runway import ResourceRunway as ResourceRunway
 from wizard.model.text import Text
-
-Resource = Literal["cores", "memory", "storage"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,35 +33,6 @@ class Shortfall:
 def has_ended(until: date | None, on: date) -> bool:
     """Return whether a runway's last month is before the month of ``on``."""
     return until is not None and (until.year, until.month) < (on.year, on.month)
-
-
-@dataclass(frozen=True, slots=True)
-class ResourceRunway:
-    """How long one resource suffices while ``failures`` nodes are down. Amounts are in cores or bytes."""
-
-    resource: Resource
-    failures: int
-    today: int
-    needed: int
-    """Amount needed at the end of the planning period."""
-    available: int
-    months: int | None
-    """Months from the date of the workload figures; null if the resource is already short or does not run out."""
-    until: date | None
-    medium: Literal["", "flash", "disk"] = ""
-    """The medium, if this is one of several storage pools."""
-    pools: tuple[ResourceRunway, ...] = ()
-    """One record for each pool, if the VMs use both flash and hard disks."""
-
-    @property
-    def stated_pools(self) -> tuple[ResourceRunway, ...]:
-        """The records to state capacity from: each of several pools, or this one."""
-        return self.pools or (self,)
-
-    @property
-    def short_today(self) -> bool:
-        """Whether today's demand already exceeds the capacity."""
-        return self.today > self.available
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,6 +67,34 @@ class Extension:
     calculations: tuple[Calculation, ...]
     chosen: bool = False
     """Whether this is the extension that is offered."""
+    design: Annotated[Design | None, Field(exclude=True)] = None
+    """The extended cluster. Prices, bill, findings and calculations above are views of it."""
+
+    @classmethod
+    def of(cls, design: Design, **description: Any) -> Extension:
+        """Return the extension that results in a design; ``description`` has the fields that a design lacks."""
+        return cls(**_design_views(design), **description)
+
+    def with_design(self, design: Design) -> Extension:
+        """Return the extension for a changed design, for example at other prices."""
+        return self if design is self.design else replace(self, **_design_views(design))
+
+
+def _design_views(design: Design) -> dict[str, Any]:
+    return {
+        "design": design,
+        "topology": design.topology,
+        "once_net": design.price.once_net,
+        "per_year_net": design.price.per_year_net,
+        "price": design.price,
+        "bill": design.bill,
+        "nodes": tuple(node_set for node_set in design.nodes if not node_set.owned),
+        "backup": design.backup,
+        "power": design.power,
+        "lasting": design.runway,
+        "findings": design.findings,
+        "calculations": design.calculations,
+    }
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,6 +125,11 @@ class ExistingAssessment:
     tried: tuple[TopologyTrial, ...]
     findings: tuple[Finding, ...]
     calculations: tuple[Calculation, ...]
+
+    def with_designs(self, change: Callable[[Design], Design]) -> ExistingAssessment:
+        """Return the assessment with a change applied to the design of each extension."""
+        ways = [way if way.design is None else way.with_design(change(way.design)) for way in self.ways]
+        return replace(self, extension=next(iter(ways), None), others=tuple(ways[1:]))
 
     @property
     def ways(self) -> tuple[Extension, ...]:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Annotated, Any, Final
 
-from pydantic import BaseModel, ConfigDict, model_validator
+from pydantic import BaseModel, ConfigDict, Field, model_validator
+
+Name = Annotated[str, Field(max_length=10_000)]
 
 _NULL_SCHEMA: Final = {"type": "null"}
 _ANNOTATION_KEYS: Final = ("title", "description", "default")

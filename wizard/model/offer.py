@@ -47,12 +47,16 @@ Solution = Topology | Literal["extension"]
 
 def default_solution(assessment: Assessment) -> Solution | None:
     """Return the solution offered when no topology is specified, or None if there is none."""
+    if assessment.configured is not None:
+        return assessment.configured.topology or EXTENSION_SOLUTION
     return assessment.recommended if assessment.extension is None else EXTENSION_SOLUTION
 
 
-def sizing_result_for(assessment: Assessment, solution: Solution) -> Design | Extension | None:
-    """Return the design or extension that was sized for a solution."""
-    return assessment.extension if solution == EXTENSION_SOLUTION else assessment.judged(Topology(solution)).design
+def sizing_result_for(assessment: Assessment, solution: Solution) -> Design | None:
+    """Return the design of a solution: the chosen one, or the proposal for another topology."""
+    if solution == default_solution(assessment):
+        return assessment.chosen
+    return None if solution == EXTENSION_SOLUTION else assessment.judged(Topology(solution)).design
 
 
 @dataclass(frozen=True, slots=True)
@@ -231,8 +235,8 @@ class Offer:
     project: Project
     assessment: Assessment
     topology: Solution
-    sized: Design | Extension
-    """The design or extension. Both have a bill, price, nodes, backup, power, findings and calculations."""
+    sized: Design
+    """The offered design."""
     view: OfferView
     date: datetime.date
     valid_until: datetime.date
@@ -297,18 +301,23 @@ class Offer:
     @property
     def extension(self) -> Extension | None:
         """The extension of the customer's servers, if it is offered instead of a new design."""
-        return self.sized if isinstance(self.sized, Extension) else None
+        return (
+            self.assessment.extension
+            if self.topology == EXTENSION_SOLUTION and not self.assessment.configured
+            else None
+        )
 
     @property
     def design(self) -> Design:
-        """The new design; valid only for an offer without an ``extension``."""
-        assert isinstance(self.sized, Design)
+        """The offered design."""
         return self.sized
 
     @property
     def title(self) -> Text:
         """A short title of the offered solution."""
-        return TOPOLOGY_LABELS[self.topology] if self.extension is None else self.extension.title
+        if self.extension is not None:
+            return self.extension.title
+        return TOPOLOGY_LABELS[self.topology] if self.sized.topology else Text("Backup server")
 
     @property
     def packaged(self) -> bool:
@@ -340,9 +349,7 @@ class Offer:
     @property
     def licensable_cores(self) -> int:
         """The physical cores of all machines that run guests, as far as they are known."""
-        if self.extension is None:
-            return cores_to_license(self.design)
-        return sum(server.count * server.cores for server in (*self.extension.kept, *self.extension.added))
+        return cores_to_license(self.sized)
 
     @property
     def lines(self) -> tuple[OfferLine, ...]:

@@ -38,6 +38,8 @@ class Storage:
     """Name of the storage system, if external storage is purchased."""
     flash_instead: bool = False
     """Whether a ``disk`` pool is built from flash drives instead of hard disks."""
+    specified: bool = True
+    """False if the storage of existing servers is not described. The capacities are then 0 and must not be stated."""
 
     @property
     def existing(self) -> bool:

@@ -4,40 +4,27 @@ from __future__ import annotations
 
 from datetime import date
 from decimal import Decimal
-from enum import StrEnum
 from typing import Annotated, Literal
 
 from pydantic import Field, field_validator, model_validator
 
 from wizard.model.commercial import OfferTerms, SentOffer
+from wizard.model.configuration import Configuration
 from wizard.model.input_model import InputModel
+from wizard.model.input_model import Name as Name
 from wizard.model.money import Money
+from wizard.model.servers import Server as Server
+from wizard.model.servers import ServerDrives as ServerDrives
+from wizard.model.servers import ServerPorts as ServerPorts
 from wizard.model.tender import TenderAnswer
+from wizard.model.topology import Topology as Topology
 from wizard.model.units import CapacitySize, Exact
 
 PROJECT_FORMAT = "rackwright-project/1"
 _FIRST_YEAR, _LAST_YEAR = 2000, 2999
 
-Name = Annotated[str, Field(max_length=10_000)]
 Percent = Annotated[Exact, Field(ge=0, le=1000)]
 Count = Annotated[int, Field(ge=0, le=10_000_000)]
-
-
-class Topology(StrEnum):
-    """The topologies that are assessed, in display order."""
-
-    SINGLE_DISK = "single-disk"
-    SINGLE_RAID = "single-raid"
-    SINGLE_ZFS = "single-zfs"
-    SINGLE_EXTERNAL = "single-external"
-    TWO_NODE_REPLICATED = "two-node-replicated"
-    TWO_NODE_SHARED = "two-node-shared"
-    CLUSTER_SHARED = "cluster-shared"
-    CLUSTER_REPLICATED = "cluster-replicated"
-    HCI_CEPH = "hci-ceph"
-    HCI_CEPH_MESH = "hci-ceph-mesh"
-    STRETCH_CEPH = "stretch-ceph"
-    FLEET = "fleet"
 
 
 class Customer(InputModel):
@@ -234,69 +221,6 @@ class ExternalStorage(InputModel):
     """Space used by data other than VM disks. Default: none."""
 
 
-class ServerDrives(InputModel):
-    """Identical drives of a server."""
-
-    count: Annotated[int, Field(ge=1, le=1000)]
-    """Number of these drives per server."""
-    size: Annotated[CapacitySize, Field(gt=0)]
-    """Capacity of one drive."""
-    kind: Literal["flash", "disk"] | None = None
-    """``flash`` for SSDs, ``disk`` for hard disks. Default: ``flash``."""
-    assumed: bool = False
-    """Whether an import derived these drives from the size of a storage."""
-
-
-class ServerPorts(InputModel):
-    """Identical network ports of a server."""
-
-    count: Annotated[int, Field(ge=1, le=1000)]
-    """Number of these ports per server."""
-    gbps: Annotated[Exact, Field(gt=0)]
-    """Speed of one port in Gbit/s."""
-
-
-class Server(InputModel):
-    """Identical existing servers. Cores, threads and memory are totals for one server."""
-
-    name: Name = ""
-    """Host name or server model. A known model supplies defaults for other fields."""
-    count: Annotated[int, Field(ge=1, le=100_000)]
-    """Number of identical servers."""
-    site: Name | None = None
-    """Name of the entry in ``sites`` where the servers are located."""
-    cpu: Name | None = None
-    """Processor model, such as ``Xeon Gold 6230``."""
-    sockets: Annotated[int, Field(ge=1, le=64)] | None = None
-    """Number of installed processors per server. Default: inferred from ``name`` and ``cpu`` if possible, else 2."""
-    cores: Annotated[int, Field(ge=1, le=100_000)]
-    """Physical cores per server, over all processors."""
-    threads: Annotated[int, Field(ge=1, le=100_000)] | None = None
-    """Hardware threads per server. Default: inferred from ``cpu`` if possible, else one per core."""
-    core_share: Annotated[Exact, Field(gt=0, le=1)] | None = None
-    """Throughput of one core relative to a core with two threads. If unset, it is looked up from ``cpu``."""
-    memory: Annotated[CapacitySize, Field(gt=0)]
-    """Installed memory per server."""
-    memory_type: Name | None = None
-    """Type of the memory modules. Default: inferred from ``name`` and ``cpu`` if possible, else ``DDR4 RDIMM``."""
-    free_memory_slots: Annotated[int, Field(ge=0, le=1000)] | None = None
-    """Free memory slots per server. Default: inferred from the model, else rule ``existing.free_memory_slots``."""
-    drives: Annotated[tuple[ServerDrives, ...], Field(max_length=100)] = ()
-    """The drives of each server."""
-    free_bays: Annotated[int, Field(ge=0, le=1000)] | None = None
-    """Free drive bays per server. Default: rule ``existing.free_bays``."""
-    free_pcie_slots: Annotated[int, Field(ge=0, le=1000)] | None = None
-    """Free PCIe slots per server. Default: inferred from the model, else rule ``existing.free_pcie_slots``."""
-    ports: Annotated[tuple[ServerPorts, ...], Field(max_length=100)] = ()
-    """The network ports of each server; empty if unknown."""
-    typical_watts: Annotated[int, Field(ge=0, le=1_000_000)] | None = None
-    """Typical power draw per server in watts, for the energy costs."""
-    year: Annotated[int, Field(ge=1990, le=2100)] | None = None
-    """Year of manufacture. Default: inferred from ``name`` and ``cpu`` if possible."""
-    support_until: date | None = None
-    """Last day of the manufacturer's support."""
-
-
 class CephPool(InputModel):
     """The settings of a replicated Ceph pool."""
 
@@ -315,6 +239,8 @@ class Existing(InputModel):
 
     servers: Annotated[tuple[Server, ...], Field(max_length=10_000)] = ()
     """Existing servers, which are assessed against the workload."""
+    configuration: Configuration | None = None
+    """Hardware that was delivered earlier, as in ``chosen.configuration``, to be assessed instead of ``servers``."""
     storage: tuple[ExternalStorage, ...] = ()
     """Existing storage systems that can store VM disks."""
     quorum_host: bool | None = None
@@ -471,6 +397,8 @@ class Project(InputModel):
     """Spending limit and subscription term."""
     preferences: Preferences = Preferences()
     """Choices that narrow the search."""
+    configuration: Configuration | None = None
+    """Hardware that is evaluated and offered as it is, in the form of an assessment's ``chosen.configuration``."""
     air_gapped: bool = False
     """Whether the machines have no Internet access."""
     mail_gateways: Annotated[int, Field(ge=0, le=100)] = 0

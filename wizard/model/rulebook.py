@@ -19,6 +19,9 @@ from wizard.model.units import parse_size
 _MAX_CACHED_OVERRIDES = 8
 """Maximum number of cached rulebooks with overrides."""
 
+RETIRED_RULES = ("expansion.first_years", "expansion.first_nodes", "expansion.second_years")
+"""Rules that older projects may override. They have no effect: what is bought today is sized as one purchase."""
+
 
 class RuleKind(StrEnum):
     """The origin of a rule. Only ``vendor`` rules may be presented as a Proxmox recommendation."""
@@ -118,6 +121,7 @@ class Rulebook(Mapping[str, Rule]):
         InputFault
             If a rule does not exist, is not of kind ``practice`` or has an invalid value; one sentence for each.
         """
+        changes = {id: value for id, value in changes.items() if id not in RETIRED_RULES}
         if not changes:
             return self
         # A project is resized on every keystroke. Equal overrides return the same rulebook object, so results cached

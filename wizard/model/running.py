@@ -91,7 +91,7 @@ class Runway:
     available: int
     months: int | None
     calculation: Calculation | None = None
-    """The calculation of the runway, even if it is too long to be reported."""
+    """No longer set: the calculation is among those of the design."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from decimal import Decimal
-from typing import cast
 
 from pydantic import ValidationError
 
 from wizard.model.answers import AnswerChanges, with_answers
-from wizard.model.assessment import Assessment, Design, Level
+from wizard.model.assessment import Assessment, Design
 from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.model.text import Text
@@ -81,15 +80,10 @@ def apply_scenario(project: Project, scenario: Scenario) -> Project:
 
 def feasible_design(assessment: Assessment) -> Design | None:
     """Return the chosen design, unless it has a blocker."""
-    design = _chosen_or_extension(assessment)
-    return None if design is None or any(finding.level is Level.BLOCKER for finding in design.findings) else design
+    design = assessment.chosen
+    return None if design is None or design.blockers else design
 
 
-def _chosen_or_extension(assessment: Assessment) -> Design | None:
-    """Let an extension stand in for a design; it has the same ``price``, ``bill``, ``findings`` and ``topology``."""
-    return assessment.chosen or cast("Design | None", assessment.extension)
-
-
-def without_extension(assessment: Assessment) -> Assessment:
-    """Return the assessment with its new design chosen, for comparisons of capacity, which an extension lacks."""
-    return replace(assessment, existing=None)
+def with_recommendation_chosen(assessment: Assessment) -> Assessment:
+    """Return the assessment with the recommended new design chosen, rather than an extension or fixed hardware."""
+    return replace(assessment, existing=None, configured=None)

@@ -11,7 +11,7 @@ from pathlib import Path
 from pydantic import TypeAdapter
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.model.catalogue import CATALOGUE_FORMAT, Catalogue, Part
+from wizard.model.catalogue import CATALOGUE_FORMAT, NO_PRICE, Catalogue, Part
 from wizard.model.faults import FileFault
 from wizard.model.text import Text
 from wizard.persistence.faults import truncate_faults, with_location
@@ -75,5 +75,7 @@ def _check_consistency(catalogue: Catalogue) -> Iterator[Text]:
             yield with_location(
                 (name, number, "id"), Text('"{id}" occurs {n:time|times}', id=part.id, n=id_counts[part.id])
             )
+        if part.price is NO_PRICE:
+            yield with_location((name, number, "price"), Text("is missing"))
         if part.price.valid_until < part.price.date:
             yield with_location((name, number, "price", "valid_until"), Text("is earlier than the price date"))

@@ -78,9 +78,7 @@ def _runway_row(source: DocumentSource, runway: Runway) -> Row:
     def format_value(value: int) -> str:
         return formatter.number(value) if runway.key == "cores" else formatter.size(value)
 
-    load = resource_loads(source.offer.design)[runway.key]
-    months = None if runway.calculation is None else runway.calculation.figure
-    links = (None, source.link_to(load.needed), source.link_to(load.there), source.link_to(months))
+    links = (None, *map(source.link_to, (runway.needed, runway.available, runway.months)))
     return Row(
         (render(runway.text), format_value(runway.needed), format_value(runway.available), duration), links=links
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from wizard.engine.backup.extras import BackupPlan
+from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.backup import CopyRule

@@ -9,6 +9,7 @@ from wizard.engine.choice.platforms import PlatformVariant
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.model.catalogue import Drive
+from wizard.model.node_group import Drives, PoolLayout, total_count
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import find_smallest
 
@@ -42,10 +43,29 @@ class Datastore:
         data_drives = (self.drive, self.drive_count)
         return (data_drives,) if self.special is None else (data_drives, (self.special, self.special_count))
 
+    def as_layout(self) -> PoolLayout:
+        """Return the datastore as a configuration stores it."""
+        fields = {
+            "medium": "disk" if self.drive.kind == "hdd" else "flash",
+            "layout": self.layout,
+            "width": self.width,
+            "drives": (Drives(part=self.drive, count=self.drive_count),),
+            "special": () if self.special is None else (Drives(part=self.special, count=self.special_count),),
+        }
+        return PoolLayout.model_validate(fields)
+
     @property
     def cents(self) -> int:
         """Price of all drives [cents]."""
         return sum(number * drive.cents for drive, number in self.drive_quantities)
+
+
+def datastore_of(pool: PoolLayout, rules: Rulebook) -> Datastore:
+    """Return the datastore on a backup server's drives; mixed drives count as the smallest."""
+    drive = min((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)
+    pool_bytes = zfs.empty_pool_space(pool.layout, pool.width, pool.groups, drive.bytes, rules).pool_bytes
+    special = pool.special[0].part if pool.special else None
+    return Datastore(drive, pool.layout, pool.width, pool.groups, pool_bytes, special, total_count(pool.special))
 
 
 def datastore_layouts(rules: Rulebook) -> list[tuple[str, int]]:

@@ -8,9 +8,9 @@ from typing import Any
 from wizard.engine.backup.copy_rule import evaluate_copy_rule
 from wizard.engine.backup.datastore import chunk_rate_rule, datastore_usable_bytes, required_special_bytes
 from wizard.engine.backup.datastore_usage import guest_used_bytes, retention_gaps_days
-from wizard.engine.backup.extras import BackupPlan, required_hosted_units
 from wizard.engine.backup.media import REMOVABLE_CAPACITY_FORMULA, cartridges_per_set, disks_per_set
 from wizard.engine.backup.offsite import build_offsite_copy
+from wizard.engine.backup.plan import BackupPlan, required_hosted_units
 from wizard.engine.backup.server import BackupServer, backup_server_cores, backup_server_memory
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
@@ -117,23 +117,24 @@ def build_backup_design(
 
 
 def _record_link_speed(server: BackupServer, node_gbps: int | None, ledger: Ledger) -> int:
-    ports = [kind.gbps for _, kind in server.network.ports] + ([] if node_gbps is None else [node_gbps])
+    ports = [server.gbps] + ([] if node_gbps is None else [node_gbps])
     title = Text("Link speed between nodes and backup server")
     return ledger.record_figure("backup.gbps", title, "min(ports)", "gbps", {"ports": (ports, "gbps")})
 
 
 def _record_servers_per_location(server: BackupServer, plan: BackupPlan, ledger: Ledger) -> int:
-    return ledger.record_figure(
-        "backup.side_by_side",
-        Text("Backup servers sharing a site’s VMs"),
-        "ceil(stored / (usable - cache))",
-        "servers",
-        {
-            "stored": (plan.stored.typical_bytes, "bytes"),
+    """Return the servers of a location: the fewest that hold the backups, unless another number is stored."""
+    stored, room = plan.stored.typical_bytes, server.usable_bytes - plan.media.cache
+    formula, inputs = "servers", {"servers": (plan.servers_per_location, "servers")}
+    if (plan.servers_per_location - 1) * room < stored <= plan.servers_per_location * room:
+        formula = "ceil(stored / (usable - cache))"
+        inputs = {
+            "stored": (stored, "bytes"),
             "usable": (server.usable_bytes, "bytes"),
             "cache": (plan.media.cache, "bytes"),
-        },
-    )
+        }
+    title = Text("Backup servers sharing a site’s VMs")
+    return ledger.record_figure("backup.side_by_side", title, formula, "servers", inputs)
 
 
 def _record_durations(

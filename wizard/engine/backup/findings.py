@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from wizard.engine.backup.copy_rule import copy_rule_violations
-from wizard.engine.backup.extras import AuxiliaryMachines, BackupPlan
-from wizard.engine.candidate import Candidate
+from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Finding, Level
 from wizard.model.backup import BackupDesign, OffsiteCopy
@@ -97,7 +97,7 @@ def _check_slow_restore(plan: BackupPlan, design: BackupDesign, nodes: int, cont
     """Report the bottleneck of a full restore that takes more than a day."""
     if design.gbps is None or design.restore_all_minutes <= HOURS_PER_DAY * MINUTES_PER_HOUR:
         return
-    server_gbps = 0 if plan.server is None else min(kind.gbps for _, kind in plan.server.network.ports)
+    server_gbps = 0 if plan.server is None else plan.server.gbps
     if server_gbps > design.gbps:
         text = Text(
             "At {lan} Gbit/s on the existing network, restoring all VMs takes more than a day. The backup server has "
@@ -308,7 +308,7 @@ def _check_encryption_keys(design: BackupDesign, context: Context) -> Iterator[F
         yield context.finding(Level.ADVICE, "backup.dedup_border", text)
 
 
-def check_missing_backup(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_missing_backup(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn if the design has no backup server, or omits a requested backup feature."""
     if not context.answers.backup_wanted:
         text = Text("No backup is planned: neither replicas nor HA can replace one.")
@@ -318,15 +318,23 @@ def check_missing_backup(candidate: Candidate, extras: AuxiliaryMachines, contex
             text = Text("The project specifies backup copies but no backups, so neither is planned.")
             yield context.finding(Level.WARNING, "backup.copies", text)
         return
-    if context.answers.backup.own_network and extras.backup is not None and extras.backup.remote:
+    if context.answers.backup.own_network and cluster.backup is not None and cluster.backup.remote:
         text = Text("Backups go over the link to headquarters, so there is no backup network.")
         yield context.finding(Level.ADVICE, "backup.links", text)
-    if extras.backup is None or extras.backup.server is None:
-        stored_bytes = 0 if extras.backup is None else extras.backup.stored.typical_bytes
-        text = Text(
-            "{stored:size} of backups is more than {n:catalogue server|catalogue servers} can store, so no backup "
-            "server is included.",
-            stored=stored_bytes,
-            n=context.rules("backup.servers_of_a_place"),
+    if cluster.backup is None:
+        # Running servers usually have a backup already.
+        level = Level.ADVICE if any(group.server for group, _ in cluster.groups) else Level.WARNING
+        yield context.finding(
+            level, "backup.copies", Text("No backup server is included: the VMs still need a backup.")
         )
-        yield context.finding(Level.WARNING, "backup.servers_of_a_place", text)
+
+
+def backups_too_large_finding(plan: BackupPlan, context: Context) -> Finding:
+    """Return the warning that explains why the search found no backup server."""
+    text = Text(
+        "{stored:size} of backups is more than {n:catalogue server|catalogue servers} can store, so no backup "
+        "server is included.",
+        stored=plan.stored.typical_bytes,
+        n=context.rules("backup.servers_of_a_place"),
+    )
+    return context.finding(Level.WARNING, "backup.servers_of_a_place", text)

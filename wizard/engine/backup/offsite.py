@@ -220,7 +220,7 @@ def _record_transfer_time(
         "mega": (MB, ""),
         "giga": (GB, ""),
         "unit": (seconds_per_unit, "s"),
-        "gbps": (min(kind.gbps for _, kind in server.network.ports), "gbps"),
+        "gbps": (server.gbps, "gbps"),
         "drives": (server.store.drive_count, "drives"),
     }
     return ledger.record_figure(

@@ -15,13 +15,13 @@ from wizard.engine.backup.datastore import (
 from wizard.engine.backup.media import BackupMedia
 from wizard.engine.choice.platforms import PlatformVariant
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.compute.memory import MemorySet
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
-from wizard.engine.network.cabling import Cabling, CablingPlanner
+from wizard.engine.network.cabling import CablingPlanner
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller, needs_controller
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape, StorageKind
-from wizard.model.catalogue import BootDevice, Controller, Cpu
+from wizard.model.catalogue import Cpu
+from wizard.model.node_group import BootDevices, Controllers, NodeGroup
 from wizard.model.project import Topology
 from wizard.model.text import Text
 from wizard.model.units import TIB
@@ -34,17 +34,17 @@ CORES_FORMULA = Formula("cores + max(0, streams - base) * per_stream")
 class BackupServer:
     """A backup machine with its datastore."""
 
-    variant: PlatformVariant
-    cpu: Cpu
-    memory: MemorySet
+    machine: NodeGroup
     store: Datastore
-    controller: Controller | None
-    boot: BootDevice
-    boot_count: int
-    network: Cabling
     usable_bytes: int
     """Backup capacity within the fill limit [bytes]."""
-    cents: int
+    cents: int = 0
+    """Price with its subscription, if the search proposed the server."""
+
+    @property
+    def gbps(self) -> int:
+        """Speed of the slowest network port."""
+        return min(ports.gbps for ports in self.machine.connections)
 
 
 def backup_server_shape(context: Context) -> Shape:
@@ -123,11 +123,13 @@ def cheapest_backup_server(
                 if groups is None or cannot_beat_best(variant, width * groups * drive.cents):
                     continue
                 store = build_datastore(drive, layout, width, groups, variant, context)
-                server = (
-                    None if store is None else build_backup_server(store, variant, processor, media, wiring, context)
-                )
-                if server is not None and (best is None or server.cents < best.cents):
-                    best = server
+                if store is not None:
+                    best = (
+                        build_backup_server(
+                            store, variant, processor, media, wiring, context, best.cents if best else None
+                        )
+                        or best
+                    )
     return best
 
 
@@ -138,8 +140,9 @@ def build_backup_server(
     media: BackupMedia,
     wiring: CablingPlanner,
     context: Context,
+    max_cents: int | None = None,
 ) -> BackupServer | None:
-    """Build the server for a datastore; None if the platform lacks the memory or the slots."""
+    """Build the server for a datastore; None if it lacks memory or slots, or costs ``max_cents`` or more."""
     needed = backup_server_memory(store.pool_bytes).value(context.rules)
     memory = next((memory_set for memory_set in variant.memories if memory_set.bytes >= needed), None)
     sata_drives = sum(number for drive, number in store.drive_quantities if needs_controller(StorageKind.ZFS, drive))
@@ -158,7 +161,18 @@ def build_backup_server(
     card_cents = network.cents + (0 if controller is None else controller.cents)
     usable = datastore_usable_bytes(store.pool_bytes).value(context.rules)
     cents = machine_cents + card_cents + store.cents
-    return BackupServer(variant, processor, memory, store, controller, boot, boot_count, network, usable, cents)
+    if max_cents is not None and cents >= max_cents:
+        return None
+    machine = variant.node_group(
+        processor,
+        memory,
+        network,
+        pools=(store.as_layout(),),
+        controller=Controllers(part=controller) if controller else None,
+        boot=BootDevices(part=boot, count=boot_count),
+        cables=network.cable_components(context.catalogue),
+    )
+    return BackupServer(machine, store, usable, cents)
 
 
 def backup_server_cores(streams: int | None) -> BoundFormula:

@@ -12,10 +12,11 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.candidate import Candidate
+from wizard.engine.choice.candidate import Candidate
 from wizard.engine.choice.platforms import PlatformVariant
 from wizard.engine.choice.power_supplies import has_sufficient_power
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.cluster import ComputeCapacity
 from wizard.engine.compute.cores import NodeRequirement, node_requirement
 from wizard.engine.compute.memory import MemorySet
 from wizard.engine.compute.placement import UnplacedGuest
@@ -231,11 +232,6 @@ def has_enough_cores(cpu: Cpu, sockets: int, need: NodeRequirement, option: Stor
 
 
 def find_unplaced_guest(candidate: Candidate, search_cache: SearchCache) -> UnplacedGuest | None:
-    """Place all guests on all nodes and HA guests on the surviving nodes; return a guest that does not fit.
-
-    The surviving nodes are tried first: if all guests have HA, that placement also proves the one on all nodes.
-    """
-    shape, memory = candidate.shape, candidate.guest_memory
-    vcpus = candidate.guest_cores * search_cache.context.demand.vcpus_per_core
-    after_failure = search_cache.ha_placements.find_unplaced(shape.survivors, memory, vcpus) if shape.failures else None
-    return search_cache.all_placements.find_unplaced(shape.nodes, memory, vcpus) or after_failure
+    """Return a guest that does not fit on a candidate's nodes, before or after the planned failure."""
+    capacity = ComputeCapacity(candidate.guest_cores, candidate.guest_memory)
+    return search_cache.placements.on_equal_nodes(candidate.shape, capacity)

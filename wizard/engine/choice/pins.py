@@ -84,18 +84,13 @@ def pinned_shapes(kind: TopologySpec, context: Context) -> Iterator[Shape]:
         copies = context.answers.copies
         if copies is None or copies == shape.copies:
             yield shape
-        elif copies <= shape.nodes and _has_adjustable_copies(shape):
+        elif copies <= shape.nodes and shape.has_adjustable_copies:
             yield replace(shape, copies=copies)
 
 
 def _filter_by_pinned_nodes(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
     per_site = context.answers.nodes_per_site
     return (shape for shape in shapes if per_site is None or shape.nodes == per_site * shape.sites)
-
-
-def _has_adjustable_copies(shape: Shape) -> bool:
-    """Return whether a shape's copies can be pinned; stretch clusters and single nodes have a fixed number."""
-    return shape.storage in (StorageKind.CEPH, StorageKind.ZFS) and shape.sites == 1 and shape.nodes > 1
 
 
 def _node_count_reason(shapes: Sequence[Shape], context: Context) -> Reason | None:
@@ -128,7 +123,7 @@ def _copy_count_reason(shapes: Sequence[Shape], context: Context) -> Reason | No
     min_copies = min(shape.copies for shape in shapes)
     if requested is None or requested == min_copies:
         return None
-    if not any(_has_adjustable_copies(shape) for shape in shapes):
+    if not any(shape.has_adjustable_copies for shape in shapes):
         text = Text(
             "{asked:replica is|replicas are} specified; this topology keeps {least}.", asked=requested, least=min_copies
         )

@@ -7,11 +7,14 @@ from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
-from itertools import accumulate, combinations
+from itertools import accumulate
+from typing import Any
 
+from wizard.engine.compute.chassis import BayKind, chassis_limits, find_bay_shortage
 from wizard.engine.compute.memory import MemorySet, platform_memory_sets
-from wizard.engine.storage.pools import BayKind
+from wizard.engine.network.cabling import Cabling
 from wizard.model.catalogue import Catalogue, Cpu, Drive, Platform, Subscription
+from wizard.model.node_group import Chassis, Cpus, Modules, NodeGroup, Subscriptions
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import ceil_exact, floor_exact
 
@@ -69,29 +72,25 @@ class PlatformVariant:
         """Return the number of bays that accept a drive."""
         return self.bay_counts[drive.form, drive.interface]
 
-    def has_bays_for(self, required: Mapping[BayKind, int], *, trays: bool = True) -> bool:
-        """Return whether there are bays for these drive counts; a bay may accept several interfaces.
-
-        With ``trays``, a 3.5in bay also accepts a 2.5in drive.
-        """
+    def has_bays_for(self, required: Mapping[BayKind, int]) -> bool:
+        """Return whether there are bays for these drive counts."""
         if len(required) == 1 and all(number <= self.bay_counts[kind] for kind, number in required.items()):
             return True
-        return all(
-            sum(required[kind] for kind in subset) <= self._count_matching_bays(subset, trays)
-            for size in range(1, len(required) + 1)
-            for subset in combinations(required, size)
-        )
+        return find_bay_shortage(self.platform, required) is None
 
-    def _count_matching_bays(self, kinds: tuple[BayKind, ...], trays: bool) -> int:
-        """Return the number of bays that accept a drive of any of these kinds."""
-        return sum(
-            bay.count
-            for bay in self.platform.bays
-            if any(
-                interface in bay.interfaces and (form == bay.form or (trays and form == "2.5in"))
-                for form, interface in kinds
-            )
-        )
+    def base_components(self, cpu: Cpu, memory: MemorySet) -> dict[str, Any]:
+        """Return the chassis, processors, memory and subscription of a node group on this variant."""
+        return {
+            "chassis": Chassis(part=self.platform),
+            "cpus": Cpus(part=cpu, count=self.sockets),
+            "memory": (Modules(part=memory.module, count=memory.count),),
+            "subscription": Subscriptions(part=self.subscription),
+        }
+
+    def node_group(self, cpu: Cpu, memory: MemorySet, network: Cabling, **other_parts: Any) -> NodeGroup:
+        """Return machines on this variant with the cards and ports of a cabling."""
+        cards, connections = network.cards.as_components(), network.connections()
+        return NodeGroup(**self.base_components(cpu, memory), cards=cards, connections=connections, **other_parts)
 
     def min_cents_for(self, cores: int, memory: int) -> int:
         """Return the lowest price of a node with these cores and memory [bytes], without drives and cards.
@@ -153,26 +152,22 @@ def _build_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFil
             subscription = cheapest_covering_subscription(catalogue, criteria.product, criteria.subscription, sockets)
             if not cpus or not memories or subscription is None:
                 continue
+            limits = chassis_limits(platform, sockets)
             yield PlatformVariant(
                 platform=platform,
                 sockets=sockets,
                 cpus=cpus,
                 memories=memories,
-                lanes=platform.nvme_lanes * sockets // platform.sockets,
+                lanes=limits.lanes,
                 subscription=subscription,
                 cents=platform.cents + subscription.cents * criteria.years,
                 running_max_cores=tuple(accumulate((floor_exact(cpu.full_cores) for cpu in cpus), max)),
                 running_max_memory=tuple(accumulate((memory.bytes for memory in memories), max)),
-                pcie_slots=_usable_slots(platform.pcie_slots, platform.pcie_slots_one_cpu, sockets),
-                ocp_slots=_usable_slots(platform.ocp_slots, platform.ocp_slots_one_cpu, sockets),
+                pcie_slots=limits.pcie_slots,
+                ocp_slots=limits.ocp_slots,
                 bay_counts=_count_bays(platform),
                 max_drives=sum(bay.count for bay in platform.bays),
             )
-
-
-def _usable_slots(all_slots: int, single_cpu_slots: int | None, sockets: int) -> int:
-    """Return the slots usable with ``sockets`` processors; all if the single-CPU count is unspecified."""
-    return all_slots if single_cpu_slots is None or sockets > 1 else single_cpu_slots
 
 
 def _count_bays(platform: Platform) -> Counter[BayKind]:

@@ -7,7 +7,7 @@ from typing import Any
 
 from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.choice.platforms import PlatformFilter, PlatformVariant, cheapest_covering_subscription
-from wizard.engine.compute.placement import GuestSet, PlacementCache
+from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
 from wizard.engine.network.cabling import Cabling, CablingPlanner
 from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays
@@ -22,15 +22,7 @@ class SearchCache:
     def __init__(self, context: Context) -> None:
         self.context = context
         self._catalogue_cache = catalogue_cache_for(context.catalogue, context.rules)
-        classes = context.demand.classes
-        steps = context.rules.whole("placement.steps")
-        self.all_placements = PlacementCache(GuestSet.from_classes(classes), steps)
-        all_have_ha = all(guest.ha for guest in classes)
-        self.ha_placements = (
-            self.all_placements
-            if all_have_ha
-            else PlacementCache(GuestSet.from_classes(guest for guest in classes if guest.ha), steps)
-        )
+        self.placements = GuestPlacements(context)
         self._wirings: dict[tuple[object, ...], CablingPlanner] = {}
 
     @cached_property

@@ -20,6 +20,7 @@ class NodeRequirement:
     threads: int
 
 
+CORES_NEEDED_FORMULA = Formula("ceil(vcpus / ratio)")
 NODE_CORES_FORMULA = Formula(
     "max(ceil(surviving / (ratio * survivors)), ceil(all_guests / (ratio * nodes)), ceil(largest / ratio))"
 )
@@ -67,7 +68,7 @@ def node_requirement(shape: Shape, demand: Demand) -> NodeRequirement:
 RESERVED_CEPH_FORMULA = Formula("host + osds * osd_threads + monitor + manager")
 RESERVED_MIXED_FORMULA = Formula("host + osds * osd_threads + disks * disk_threads + monitor + manager")
 RESERVED_BASE_FORMULA = Formula("host")
-GUEST_CORES_FORMULA = Formula("floor((threads - reserved) * cores / threads)")
+GUEST_CORES_FORMULA = Formula("max(0, floor((threads - reserved) * cores / threads))")
 
 
 def reserved_threads(storage: StorageKind, drives: Sequence[tuple[Drive, int]]) -> BoundFormula:

@@ -2,18 +2,25 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from fractions import Fraction
+from functools import partial
 from typing import NamedTuple
 
-from wizard.engine.candidate import Candidate
-from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
-from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, reserved_memory
+from wizard.engine.cluster import ComputeCapacity, ComputeResource, ResolvedCluster
+from wizard.engine.compute.cores import CORES_NEEDED_FORMULA, GUEST_CORES_FORMULA
+from wizard.engine.compute.guest_placement import PlacementFailure
+from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA
+from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import Demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.topologies.spec import Shape
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.assessment import Compute
+from wizard.model.calculation import rename_provenance
+from wizard.model.names import short_part_name
+from wizard.model.node_group import NodeGroup
 from wizard.model.text import Text
 
 ALL_PLACED = Text("every guest placed")
@@ -22,41 +29,42 @@ HA_PLACED = Text("every guest with HA placed")
 
 
 def build_compute_figures(
-    candidate: Candidate, unplaced_guest: UnplacedGuest | None, context: Context, ledger: Ledger
+    cluster: ResolvedCluster, unplaced: PlacementFailure | None, context: Context, ledger: Ledger
 ) -> Compute:
-    """Return the available and required cores and memory, and whether every guest can be placed.
-
-    ``unplaced_guest`` is the first guest that does not fit after the planned failure.
-    """
-    shape = candidate.shape
-    demand = context.demand
-    cores = _record_guest_cores(candidate, ledger)
-    memory = _record_guest_memory(candidate, ledger)
+    """Return the available and required cores and memory, and whether every guest can be placed."""
+    shape, demand = cluster.shape, context.demand
+    per_node = _record_node_capacities(cluster, ledger)
 
     def record_cores(key: str, title: Text, vcpus: int) -> int:
         inputs = {"vcpus": (vcpus, "vcpus"), "ratio": (demand.vcpus_per_core, "vcpus/core")}
-        return ledger.record_figure(f"compute.{key}", title, "ceil(vcpus / ratio)", "cores", inputs)
+        return ledger.record_figure(f"compute.{key}", title, CORES_NEEDED_FORMULA, "cores", inputs)
 
     def record_memory(key: str, title: Text, amount: int) -> int:
         return ledger.record_figure(f"compute.{key}", title, "memory", "bytes", {"memory": (amount, "bytes")})
 
-    def record_total(key: str, title: Text, formula: str, unit: str, per_node: int) -> int:
-        inputs = {"nodes": (shape.nodes, "nodes"), "failures": (shape.failures, "nodes"), "each": (per_node, unit)}
+    def record_total(key: str, title: Text, resource: ComputeResource, *, after_failure: bool) -> int:
+        amounts, unit = [node.amount(resource) for node in per_node], "cores" if resource == "cores" else "bytes"
+        if len(cluster.kinds) > 1:
+            running = cluster.surviving_amounts(amounts, shape.failures if after_failure else 0)
+            return ledger.record_figure(f"compute.{key}", title, "sum(nodes)", unit, {"nodes": (running, unit)})
+        inputs = {"nodes": (shape.nodes, "nodes"), "failures": (shape.failures, "nodes"), "each": (amounts[0], unit)}
+        formula = "(nodes - failures) * each" if after_failure else "nodes * each"
         return ledger.record_figure(f"compute.{key}", title, formula, unit, inputs)
 
-    on_all, on_survivors = "nodes * each", "(nodes - failures) * each"
     titles = _after_failure_titles(planned=shape.failures > 0 and demand.surviving_vcpus > 0)
     return Compute(
         failures_tolerated=shape.failures,
         cores_needed=record_cores("cores_needed", Text("Cores required by all VMs"), demand.weighted_vcpus),
-        cores_available=record_total("cores_available", Text("Cores for VMs"), on_all, "cores", cores),
-        cores_after_failure=record_total("cores_after_failure", titles.cores, on_survivors, "cores", cores),
+        cores_available=record_total("cores_available", Text("Cores for VMs"), "cores", after_failure=False),
+        cores_after_failure=record_total("cores_after_failure", titles.cores, "cores", after_failure=True),
         memory_needed_bytes=record_memory(
             "memory_needed_bytes", Text("Memory required by all VMs"), demand.memory_bytes
         ),
-        memory_available_bytes=record_total("memory_available_bytes", Text("Memory for VMs"), on_all, "bytes", memory),
+        memory_available_bytes=record_total(
+            "memory_available_bytes", Text("Memory for VMs"), "memory", after_failure=False
+        ),
         memory_after_failure_bytes=record_total(
-            "memory_after_failure_bytes", titles.memory, on_survivors, "bytes", memory
+            "memory_after_failure_bytes", titles.memory, "memory", after_failure=True
         ),
         cores_needed_after_failure=record_cores(
             "cores_needed_after_failure", titles.cores_needed, demand.surviving_vcpus
@@ -64,7 +72,7 @@ def build_compute_figures(
         memory_needed_after_failure_bytes=record_memory(
             "memory_needed_after_failure_bytes", titles.memory_needed, demand.surviving_memory_bytes
         ),
-        placement_after_failure=_describe_placement(unplaced_guest, shape, demand),
+        placement_after_failure=_describe_placement(unplaced and unplaced.guest, shape, demand),
     )
 
 
@@ -100,50 +108,55 @@ def _describe_placement(unplaced_guest: UnplacedGuest | None, shape: Shape, dema
     return Text("no capacity for {guest}", guest=unplaced_guest.name)
 
 
-def record_full_cores(cores: int, share: int | Fraction, key: str, ledger: Ledger) -> int | Fraction:
-    """Return the cores of a node with each efficiency core counted as a share of one [cores]."""
-    if share == 1:
-        return cores
-    title = Text("Cores per node, as two-thread core equivalents")
-    return ledger.record_fraction(
-        key, title, "cores * share", "cores", {"cores": (cores, "cores"), "share": (share, "share")}
-    )
+def _record_node_capacities(cluster: ResolvedCluster, ledger: Ledger) -> list[ComputeCapacity]:
+    """Return the capacity of each node. With unequal nodes, each group's calculations carry its number and name."""
+    if len(cluster.kinds) == 1:
+        return [_record_node_capacity(cluster.shape.storage, cluster.kinds[0].group, ledger)] * cluster.shape.nodes
+    capacities = []
+    for number, (group, _) in enumerate(cluster.groups, start=1):
+        own = Ledger(ledger.rules)
+        capacity = _record_node_capacity(cluster.shape.storage, group, own)
+        rename = partial(_group_key, number)
+        name = (group.server.name if group.server else group.chassis and short_part_name(group.chassis.part)) or str(
+            number
+        )
+        ledger.add_calculations(
+            replace(
+                calculation.renamed(rename), title=Text("Server {name}: {figure}", name=name, figure=calculation.title)
+            )
+            for calculation in own.calculations
+        )
+        capacities += [ComputeCapacity(*(rename_provenance(amount, rename) for amount in capacity))] * group.count
+    return capacities
 
 
-def _record_guest_cores(candidate: Candidate, ledger: Ledger) -> int:
-    option, cpu, sockets = candidate.storage, candidate.cpu, candidate.variant.sockets
-    reserved = ledger.record_amount(
-        "compute.reserved_threads",
-        Text("Threads reserved for the host, per node"),
-        reserved_threads(candidate.shape.storage, [(pool.drive, pool.drives) for pool in option.pools]),
-        "threads",
-    )
-    cores = record_full_cores(cpu.cores * sockets, cpu.core_share, "compute.full_cores", ledger)
-    return ledger.record_figure(
+def _group_key(number: int, key: str) -> str:
+    return key.replace("compute.", f"compute.group_{number}.", 1)
+
+
+def _record_node_capacity(storage: StorageKind, group: NodeGroup, ledger: Ledger) -> ComputeCapacity:
+    host = host_reservation(storage, group, ledger.rules)
+    title = Text("Threads reserved for the host, per node")
+    reserved = ledger.record_amount("compute.reserved_threads", title, host.threads, "threads")
+    full_cores: int | Fraction = group.cores
+    if group.core_share != 1:
+        title = Text("Cores per node, as two-thread core equivalents")
+        inputs = {"cores": (group.cores, "cores"), "share": (group.core_share, "share")}
+        full_cores = ledger.record_fraction("compute.full_cores", title, "cores * share", "cores", inputs)
+    cores = ledger.record_figure(
         "compute.guest_cores_per_node",
         Text("Cores for VMs per node"),
         GUEST_CORES_FORMULA,
         "cores",
-        {
-            "threads": (cpu.threads * sockets, "threads"),
-            "cores": (cores, "cores"),
-            "reserved": reserved,
-        },
+        {"threads": (group.threads or 1, "threads"), "cores": (full_cores, "cores"), "reserved": reserved},
     )
-
-
-def _record_guest_memory(candidate: Candidate, ledger: Ledger) -> int:
-    option, size = candidate.storage, candidate.memory.bytes
-    reserved = ledger.record_amount(
-        "compute.reserved_memory",
-        Text("Memory reserved for the host, per node"),
-        reserved_memory(candidate.shape.storage, *option.drive_totals, size),
-        "bytes",
-    )
-    return ledger.record_figure(
+    title = Text("Memory reserved for the host, per node")
+    reserved = ledger.record_amount("compute.reserved_memory", title, host.memory, "bytes")
+    memory = ledger.record_figure(
         "compute.guest_memory_per_node",
         Text("Memory for VMs per node"),
         GUEST_MEMORY_FORMULA,
         "bytes",
-        {"memory": (size, "bytes"), "reserved": reserved},
+        {"memory": (group.memory_bytes, "bytes"), "reserved": reserved},
     )
+    return ComputeCapacity(cores, memory)

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
-from wizard.engine.candidate import Candidate
+from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.anti_affinity import anti_affinity_groups
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Finding, Level
@@ -13,15 +12,12 @@ from wizard.model.measured import total_measured_use
 from wizard.model.names import abbreviate_names
 from wizard.model.text import Text
 
-if TYPE_CHECKING:
-    from wizard.engine.backup.extras import AuxiliaryMachines
 
-
-def check_guest_mobility(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_guest_mobility(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report guests that need special handling when a node fails or is evacuated."""
     yield from _check_usage_sizing(context)
     classes = context.demand.classes
-    if candidate.shape.nodes == 1:
+    if cluster.shape.nodes == 1:
         return
     waiting = context.demand.non_ha_guests
     if context.answers.ha and waiting:
@@ -58,8 +54,8 @@ def check_guest_mobility(candidate: Candidate, extras: AuxiliaryMachines, contex
             names=abbreviate_names(with_ha),
         )
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
-    yield from _check_anti_affinity(candidate, context)
-    yield from _check_memory_after_failure(candidate, context)
+    yield from _check_anti_affinity(cluster, context)
+    yield from _check_memory_after_failure(cluster, context)
 
 
 def _check_usage_sizing(context: Context) -> Iterator[Finding]:
@@ -84,21 +80,21 @@ def _check_usage_sizing(context: Context) -> Iterator[Finding]:
         yield context.finding(Level.WARNING, "measured.days", text)
 
 
-def _check_anti_affinity(candidate: Candidate, context: Context) -> Iterator[Finding]:
+def _check_anti_affinity(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     for group in anti_affinity_groups(context):
         text = Text(
             "Create a negative resource affinity rule for {label}: {guests:VM|VMs} on {nodes:node|nodes}.",
             label=group.name,
             guests=group.guests,
-            nodes=candidate.shape.nodes,
+            nodes=cluster.shape.nodes,
         )
         yield context.finding(Level.ADVICE, "cluster.apart_guests_per_node", text)
 
 
-def _check_memory_after_failure(candidate: Candidate, context: Context) -> Iterator[Finding]:
+def _check_memory_after_failure(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn if guests without HA, which keep running on surviving nodes, may have to be stopped for room."""
-    remaining = candidate.shape.survivors * candidate.guest_memory
-    if candidate.shape.failures and context.demand.memory_bytes > remaining:
+    remaining = cluster.available("memory", cluster.shape.failures)
+    if cluster.shape.failures and context.demand.memory_bytes > remaining >= context.demand.surviving_memory_bytes:
         text = Text(
             "After the planned failure, {left:size} of memory remains for VMs that need {all:size}: those without HA "
             "may have to be stopped to make room.",

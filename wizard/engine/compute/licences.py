@@ -6,18 +6,16 @@ A host licence is tied to the machine. If guests can move, each node is counted 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING
 
-from wizard.engine.candidate import Candidate
+from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.assessment import Finding, Level
+from wizard.model.node_group import NodeGroup
 from wizard.model.project import GuestGroup
+from wizard.model.servers import ASSUMED_SOCKETS
 from wizard.model.text import Text
-
-if TYPE_CHECKING:
-    from wizard.engine.backup.extras import AuxiliaryMachines
 
 _HOST_CORES_TERM = "max(host_least, ceil(sockets * max(socket_least, cores) / pack) * pack)"
 DATACENTER_FORMULA = Formula(f"nodes * {_HOST_CORES_TERM}")
@@ -33,17 +31,19 @@ def _windows_groups(context: Context) -> list[GuestGroup]:
     return [group for group in context.answers.groups if "windows-server" in group.software]
 
 
-def _host_licence_cores(candidate: Candidate, context: Context) -> tuple[BoundFormula, BoundFormula]:
-    """Return the cores to license on all nodes for Datacenter and for Standard."""
-    shape = candidate.shape
+def _host_licence_cores(
+    cluster: ResolvedCluster, group: NodeGroup, context: Context
+) -> tuple[BoundFormula, BoundFormula]:
+    """Return the cores to license on the nodes of a group for Datacenter and for Standard."""
+    sockets = group.sockets or ASSUMED_SOCKETS
     host_inputs = {
-        "nodes": (shape.nodes, "nodes"),
-        "sockets": (candidate.variant.sockets, "sockets"),
-        "cores": (candidate.cpu.cores, "cores"),
+        "nodes": (group.count, "nodes"),
+        "sockets": (sockets, "sockets"),
+        "cores": (-(-group.cores // sockets), "cores"),
     }
     guest_inputs = {
-        "guests": (sum(group.count for group in _windows_groups(context)), "guests"),
-        "survivors": (shape.survivors, "nodes"),
+        "guests": (sum(guests.count for guests in _windows_groups(context)), "guests"),
+        "survivors": (cluster.shape.survivors, "nodes"),
     }
     standard = BoundFormula(
         STANDARD_FORMULA, host_inputs | guest_inputs, per_set="windows.guests_per_set", **_HOST_RULES
@@ -51,22 +51,32 @@ def _host_licence_cores(candidate: Candidate, context: Context) -> tuple[BoundFo
     return BoundFormula(DATACENTER_FORMULA, host_inputs, **_HOST_RULES), standard
 
 
-def record_licence_cores(candidate: Candidate, context: Context, ledger: Ledger) -> None:
+def record_licence_cores(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> None:
     """Record the calculations of the host licences."""
-    if _windows_groups(context):
-        datacenter, standard = _host_licence_cores(candidate, context)
-        title = Text("Cores to license for Windows Server Datacenter")
-        ledger.record_amount("licences.datacenter_cores", title, datacenter, "cores")
-        title = Text("Cores to license for Windows Server Standard, per host")
-        ledger.record_amount("licences.standard_cores", title, standard, "cores")
+    if not _windows_groups(context):
+        return
+    titles = {
+        "licences.datacenter_cores": Text("Cores to license for Windows Server Datacenter"),
+        "licences.standard_cores": Text("Cores to license for Windows Server Standard, per host"),
+    }
+    by_edition = zip(*(_host_licence_cores(cluster, group, context) for group, _ in cluster.kinds), strict=True)
+    for (key, title), amounts in zip(titles.items(), by_edition, strict=True):
+        if len(amounts) == 1:
+            ledger.record_amount(key, title, amounts[0], "cores")
+            continue
+        cores = [
+            ledger.record_amount(f"{key}.{n}", title, amount, "cores") for n, amount in enumerate(amounts, start=1)
+        ]
+        ledger.record_figure(key, title, "sum(groups)", "cores", {"groups": (cores, "cores")})
 
 
-def check_windows_licences(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_windows_licences(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report the licences that the Windows guests need on this design; none is on the bill."""
     groups = _windows_groups(context)
     if not groups:
         return
-    datacenter, standard = (amount.value(context.rules) for amount in _host_licence_cores(candidate, context))
+    by_edition = zip(*(_host_licence_cores(cluster, nodes, context) for nodes, _ in cluster.kinds), strict=True)
+    datacenter, standard = (sum(amount.value(context.rules) for amount in amounts) for amounts in by_edition)
     min_cores = context.rules.whole("windows.guest_cores")
     text = Text(
         "Windows Server on {n:VM|VMs} needs licences that are not included: Datacenter for {datacenter:core|cores}, "

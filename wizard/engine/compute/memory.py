@@ -8,7 +8,8 @@ from functools import lru_cache
 
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.topologies.spec import StorageKind
-from wizard.model.catalogue import Catalogue, Cpu, MemoryModule, Platform
+from wizard.model.catalogue import Catalogue, MemoryModule, Platform
+from wizard.model.node_group import NodeGroup, total_count
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import TB, TIB, ceil_exact
 
@@ -28,7 +29,7 @@ RESERVED_ZFS_FORMULA = Formula(
     "host + max(arc_base + ceil(arc_per_tib * pool / tib), min(ceil(arc_share * memory), arc_maximum))"
 )
 RESERVED_BASE_FORMULA = Formula("host")
-GUEST_MEMORY_FORMULA = Formula("memory - reserved")
+GUEST_MEMORY_FORMULA = Formula("max(0, memory - reserved)")
 
 
 def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, memory: int) -> BoundFormula:
@@ -123,12 +124,18 @@ def platform_memory_sets(
     return tuple(sorted((option for _, option in best.values()), key=lambda option: (option.cents, option.bytes)))
 
 
-def larger_memory_sets(
-    sold: MemorySet, platform: Platform, sockets: int, cpu: Cpu, rules: Rulebook
-) -> tuple[MemorySet, ...]:
-    """Return a memory set and the evenly populated sets reachable by adding the same module, by size."""
-    sets = _sets_for_module(sold.module, platform, sockets, rules)
-    return sold, *(upgrade for upgrade in sets if sold.bytes < upgrade.bytes <= cpu.maximum_memory * sockets)
+def larger_memory_sets(group: NodeGroup, rules: Rulebook) -> tuple[MemorySet, ...]:
+    """Return a machine's memory and the evenly populated sets reachable by adding the same module, by size.
+
+    The result is empty if the chassis is unknown or the modules differ. The sets have no price.
+    """
+    if group.chassis is None or group.cpus is None or len({modules.part.id for modules in group.memory}) != 1:
+        return ()
+    module, sockets = group.memory[0].part, group.cpus.count
+    installed = MemorySet(module, total_count(group.memory), group.memory_bytes, 0)
+    sets = _sets_for_module(module, group.chassis.part, sockets, rules)
+    limit = group.cpus.part.maximum_memory * sockets
+    return (installed, *(upgrade for upgrade in sets if installed.bytes < upgrade.bytes <= limit))
 
 
 def _sets_for_module(module: MemoryModule, platform: Platform, sockets: int, rules: Rulebook) -> list[MemorySet]:

@@ -59,6 +59,7 @@ class Answers:
     """Whether the QDevice needs no new machine: the customer has one, or it runs on the backup server."""
     switch_gbps: Fraction
     """Speed of the existing switches; if unknown, the lowest that any switch has."""
+    switch_gbps_stated: Fraction | None
     backup_wanted: bool
     keep: Keep
     daily_change: Fraction

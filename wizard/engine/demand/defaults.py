@@ -320,6 +320,7 @@ def _resolve_existing(existing: Existing, backup: Backup, defaults: _DefaultTrac
     return {
         "storage": existing.storage,
         "quorum_host": bool(existing.quorum_host) or qdevice_on_backup,
+        "switch_gbps_stated": existing.switch_gbps,
         "switch_gbps": defaults.value_or_rule(
             "existing.switch_gbps", existing.switch_gbps, "default.switch_gbps", switch_text
         ),

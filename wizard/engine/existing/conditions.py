@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from wizard.engine.existing.cluster import ExistingCluster, server_threads
-from wizard.engine.topologies.requirements import best_existing_storage
+from wizard.engine.existing.plan import ExtensionPlan
+from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps
 from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.names import TOPOLOGY_LABELS, join_texts
@@ -25,26 +25,28 @@ class VerdictCondition:
     warning: Finding | None = None
 
 
-def verdict_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
+def verdict_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     """Yield the conditions assumed when assessing the servers."""
-    yield from _topology_conditions(cluster)
-    yield from _storage_conditions(cluster)
-    yield from _drive_conditions(cluster)
-    yield from _ceph_pool_conditions(cluster)
-    yield from _network_conditions(cluster)
-    yield from _processor_conditions(cluster)
+    if not plan.servers:
+        return
+    yield from _topology_conditions(plan)
+    yield from _storage_conditions(plan)
+    yield from _drive_conditions(plan)
+    yield from _ceph_pool_conditions(plan)
+    yield from _network_conditions(plan)
+    yield from _processor_conditions(plan)
 
 
-def qualify_answer(answer: Text, clusters: Iterable[ExistingCluster]) -> Text:
+def qualify_answer(answer: Text, plans: Iterable[ExtensionPlan]) -> Text:
     """Append the conditions of all clusters to a positive answer."""
-    clauses = list(dict.fromkeys(condition.clause for cluster in clusters for condition in verdict_conditions(cluster)))
+    clauses = list(dict.fromkeys(condition.clause for plan in plans for condition in verdict_conditions(plan)))
     if len(clauses) > 1:
         clauses = [Text("{first} and {last}", first=join_texts(clauses[:-1]), last=clauses[-1])]
     return Text("{yes}, if {conditions}", yes=answer, conditions=clauses[0]) if clauses else answer
 
 
-def _topology_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
-    existing, shape = cluster.existing, cluster.shape
+def _topology_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
+    existing, shape = plan.existing, plan.cluster.shape
     if existing.topology in (None, Topology.FLEET):
         yield VerdictCondition(Text("the topology is “{name}”", name=TOPOLOGY_LABELS[shape.topology]))
     elif existing.replication == "assumed" and shape.storage is StorageKind.ZFS and shape.nodes > 1:
@@ -52,48 +54,50 @@ def _topology_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]
             "The VMs are assumed to be replicated, so two replicas in the ZFS pools are counted once. Without "
             "replication, no VM survives the failure of its node, and the VMs contain up to twice as much data."
         )
-        yield VerdictCondition(Text("the VMs are replicated"), _build_warning(cluster, "existing.storage", text))
+        yield VerdictCondition(Text("the VMs are replicated"), _build_warning(plan, "existing.storage", text))
 
 
-def _storage_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
-    context, shape = cluster.context, cluster.shape
-    if cluster.pool_capacities is None:
+def _storage_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
+    context, shape = plan.context, plan.cluster.shape
+    if not plan.hardware.storage_specified:
         text = Text(
             "No drives or storage system specified: the verdict applies if every server can access {size:size} of "
             "storage for all VMs.",
             size=context.demand.disk_bytes,
         )
-        yield VerdictCondition(_STORAGE_CLAUSE, _build_warning(cluster, "existing.storage", text))
-    if (fill := percent_to_share(cluster.existing.storage_fill_percent or 0)) > context.rules("existing.fill_warning"):
+        yield VerdictCondition(_STORAGE_CLAUSE, _build_warning(plan, "existing.storage", text))
+    if (fill := percent_to_share(plan.existing.storage_fill_percent or 0)) > context.rules("existing.fill_warning"):
         text = Text("The fullest storage is currently {fill:percent} full.", fill=fill)
-        yield VerdictCondition(_STORAGE_CLAUSE, _build_warning(cluster, "existing.fill_warning", text))
-    if context.demand.iops and shape.storage is not StorageKind.CEPH and shape.array is None:
+        yield VerdictCondition(_STORAGE_CLAUSE, _build_warning(plan, "existing.fill_warning", text))
+    if context.demand.iops and plan.cluster.external is not None:  # the evaluation warns of this
+        yield VerdictCondition(_STORAGE_CLAUSE)
+    elif context.demand.iops and shape.storage is not StorageKind.CEPH and shape.array is None:
         text = Text("It is not known whether the storage delivers {n} IOPS: measure it.")
         yield VerdictCondition(
-            _STORAGE_CLAUSE, _build_warning(cluster, "existing.storage", text.filled(n=context.demand.iops))
+            _STORAGE_CLAUSE, _build_warning(plan, "existing.storage", text.filled(n=context.demand.iops))
         )
-    system = best_existing_storage(context) if shape.storage is StorageKind.EXTERNAL else None
+    system = plan.cluster.external
     if system is not None and system.redundant is None and context.answers.ha:
         yield VerdictCondition(Text("the storage system is redundant"))
 
 
-def _drive_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
-    if cluster.shape.storage is StorageKind.EXTERNAL:
+def _drive_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
+    if plan.cluster.shape.storage is StorageKind.EXTERNAL:
         return
-    drives = [drive for server in cluster.servers for drive in server.drives]
+    drives = [drive for server in plan.servers for drive in server.drives]
     clause = Text("the drives are as assumed")
     if any(drive.assumed for drive in drives):
         text = Text("The drives are unknown: each local storage is assumed to be a two-drive mirror. Enter the drives.")
-        yield VerdictCondition(clause, _build_warning(cluster, "existing.storage", text))
+        yield VerdictCondition(clause, _build_warning(plan, "existing.storage", text))
     if any(drive.kind is None for drive in drives):
         text = Text("Drives of unspecified type are counted as flash.")
-        yield VerdictCondition(clause, _build_warning(cluster, "existing.storage", text))
+        yield VerdictCondition(clause, _build_warning(plan, "existing.storage", text))
 
 
-def _ceph_pool_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
+def _ceph_pool_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     """Yield a condition for each pool whose size or min_size differs from the assessed values."""
-    planned = {"size": cluster.shape.copies, "least": cluster.context.rules.whole("ceph.min_size")}
-    for pool in cluster.existing.ceph_pools if cluster.shape.storage is StorageKind.CEPH else ():
+    planned = {"size": plan.cluster.shape.copies, "least": plan.context.rules.whole("ceph.min_size")}
+    for pool in plan.existing.ceph_pools if plan.cluster.shape.storage is StorageKind.CEPH else ():
         if (pool.size, pool.min_size) == tuple(planned.values()):
             continue
         text = Text(
@@ -101,40 +105,42 @@ def _ceph_pool_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition
         ).filled(has=pool.size, has_least=pool.min_size, **planned)
         if pool.min_size < planned["least"]:
             text = Text("{pool} The pool accepts writes with a single replica, and these can be lost.", pool=text)
-        elif pool.size - cluster.shape.host_failures < pool.min_size:
+        elif pool.size - plan.cluster.shape.host_failures < pool.min_size:
             text = Text("{pool} In the planned failure, the VMs on this pool stop.", pool=text)
         clause = Text("the Ceph pools are set to size {size} and min_size {least}").filled(**planned)
-        yield VerdictCondition(clause, _build_warning(cluster, "ceph.min_size", text))
+        yield VerdictCondition(clause, _build_warning(plan, "ceph.min_size", text))
 
 
-def _network_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
-    need = cluster.storage_network
+def _network_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
+    need = next(filter(None, map(plan.cluster.shape.find_network, NODE_STORAGE_NETWORKS)), None)
     if need is None:
         return
+    need = replace(need, gbps=min_storage_gbps(need, plan.context.rules))
     clause = Text("the network runs at {gbps} Gbit/s", gbps=need.gbps)
-    if any(not server.ports for server in cluster.servers):
+    if any(not server.ports for server in plan.servers):
         text = Text("The network ports are unknown: the verdict applies if each server has {links} × {gbps} Gbit/s.")
         text = text.filled(links=need.links, gbps=need.gbps)
-        yield VerdictCondition(clause, _build_warning(cluster, "network.ceph_gbps_minimum", text))
-    if need.fabric is Fabric.PAIR and cluster.switch_gbps is None:
+        yield VerdictCondition(clause, _build_warning(plan, "network.ceph_gbps_minimum", text))
+    if (
+        need.fabric is Fabric.PAIR
+        and plan.existing.switch_gbps is None
+        and plan.cluster.network.stack_for(need.name) is None
+    ):
         yield VerdictCondition(clause)
 
 
-def _processor_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
+def _processor_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     """Yield a condition if unknown processors without SMT would fall short with efficiency cores."""
-    min_core_share = min((cpu.core_share for cpu in cluster.context.catalogue.cpus), default=1)
-    servers = tuple(
-        server.model_copy(update={"core_share": min_core_share})
-        if server.core_share is None and server_threads(server) == server.cores
-        else server
-        for server in cluster.servers
+    min_core_share = min((cpu.core_share for cpu in plan.context.catalogue.cpus), default=1)
+    slower = plan.with_groups(
+        group.changed(server=group.server.model_copy(update={"core_share": min_core_share}))
+        if group.server is not None and group.server.core_share is None and group.threads == group.cores
+        else group
+        for group in plan.hardware.groups
     )
-    if (
-        servers != cluster.servers
-        and replace(cluster, servers=servers).total_shortfall.cores > cluster.total_shortfall.cores
-    ):
+    if slower.servers != plan.servers and slower.shortfall.cores > plan.shortfall.cores:
         yield VerdictCondition(Text("the processors have no efficiency cores"))
 
 
-def _build_warning(cluster: ExistingCluster, rule: str, text: Text) -> Finding:
-    return cluster.context.finding(Level.WARNING, rule, text)
+def _build_warning(plan: ExtensionPlan, rule: str, text: Text) -> Finding:
+    return plan.context.finding(Level.WARNING, rule, text)

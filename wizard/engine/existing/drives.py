@@ -1,133 +1,143 @@
-"""Usable capacity of mixed drives in heterogeneous servers."""
+"""Add drives to free bays until the data fits, keeping identical machines identical."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Sequence
-from functools import lru_cache
-from typing import Any, NamedTuple
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
-from wizard.engine.capacity import ceph, lvm, zfs
+from wizard.checkpoint import with_checkpoints
+from wizard.engine.compute.chassis import free_bays
 from wizard.engine.demand.context import Context
-from wizard.engine.storage.options import replica_factor
-from wizard.engine.storage.pools import StorageMedium
-from wizard.engine.topologies.spec import Shape, StorageKind
+from wizard.engine.demand.horizon import Demand
+from wizard.engine.existing.inventory import largest_layout
+from wizard.engine.existing.plan import ExtensionPlan, free_slots
+from wizard.engine.storage.bays import with_controller
+from wizard.engine.storage.growth import grow_pool
+from wizard.engine.storage.pool_capacity import PoolCapacities, pool_capacities, usable_bytes_upper_bound
+from wizard.engine.storage.pools import min_guest_drives
+from wizard.engine.topologies.spec import StorageKind
+from wizard.engine.violations.capacity import storage_violations
 from wizard.model.catalogue import Drive
-from wizard.model.layout import CephCapacity, CephHost, CephLayout, ReplicatedPool
-from wizard.model.project import Server
+from wizard.model.node_group import STORAGE_MEDIA, Drives, NodeGroup, PoolLayout, StorageMedium
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import floor_exact
 
-_PLACEHOLDER_FIELDS: dict[StorageMedium, dict[str, Any]] = {"flash": {"kind": "sata-ssd"}, "disk": {"kind": "hdd"}}
-PLACEHOLDER_DRIVES = {medium: Drive.model_construct(**fields) for medium, fields in _PLACEHOLDER_FIELDS.items()}
-"""A drive per medium. Only the medium of an existing drive is known, so flash counts as the slower kind."""
+_DriveChoice = tuple[StorageMedium, Drive]
 
 
-def drive_sizes(server: Server, medium: StorageMedium) -> tuple[int, ...]:
-    """Return a server's drive sizes [bytes], largest first; drives of unspecified kind count as flash."""
-    matching = (drives for drives in server.drives if (drives.kind or "flash") == medium)
-    return tuple(sorted((drives.size for drives in matching for _ in range(drives.count)), reverse=True))
+def drive_upgrades(plan: ExtensionPlan, limit: int, *, upgrade_existing: bool) -> list[ExtensionPlan]:
+    """Return the cheapest plan that holds the data for each drive model, below ``limit`` cents.
 
+    Data that suits hard disks may go to them after the flash pool has been extended for the rest.
+    """
+    demand, storage = plan.context.demand, plan.cluster.shape.storage
+    needs_local_drives = storage is StorageKind.ZFS and any(not group.pools for group in plan.new)
+    if _storage_suffices(plan, demand) and not needs_local_drives:
+        return [plan]
+    if storage is StorageKind.EXTERNAL and plan.hardware.array is None:
+        return []
+    choices = _drive_choices(plan)
 
-def pool_usable_bytes(shape: Shape, servers: Sequence[Server], medium: StorageMedium, context: Context) -> int:
-    """Return the guest data that all drives of a medium can safely hold [bytes]."""
-    if shape.storage is StorageKind.CEPH:
-        capacity = existing_ceph_capacity(shape, servers, medium, context.rules)
-        return 0 if capacity is None else capacity.usable_bytes
-    node_bytes = [
-        local_pool_bytes(shape.storage, server, medium, context).usable_bytes
-        for server in servers
-        for _ in range(server.count)
-    ]
-    return floor_exact(ceph.replicated_bound(node_bytes, shape.copies) * shape.copies / replica_factor(shape, context))
-
-
-def usable_bytes_upper_bound(shape: Shape, servers: Sequence[Server], medium: StorageMedium, context: Context) -> int:
-    """Return a fast upper bound for :func:`pool_usable_bytes`."""
-    if shape.storage is not StorageKind.CEPH:
-        return pool_usable_bytes(shape, servers, medium, context)
-    raw = sorted(sum(drive_sizes(server, medium)) for server in servers for _ in range(server.count))
-    after_host_loss = raw[:-1] if shape.failure_domains == 1 and sum(map(bool, raw)) > shape.copies else raw
-    return floor_exact(ceph.replicated_bound(after_host_loss, shape.copies) * context.rules("ceph.full.nearfull"))
-
-
-def existing_ceph_capacity(
-    shape: Shape, servers: Sequence[Server], medium: StorageMedium, rules: Rulebook
-) -> CephCapacity | None:
-    """Return the capacity of the Ceph pool of one device class, or None without such drives."""
-    nodes = [server for server in servers for _ in range(server.count)]
-    hosts = tuple(
-        (str(server.site if shape.sites > 1 else index % shape.failure_domains), osds)
-        for index, server in enumerate(nodes)
-        if (osds := drive_sizes(server, medium))
-    )
-    return (
-        _cached_ceph_capacity(hosts, shape.copies, shape.failure_domains, shape.host_failures, rules) if hosts else None
-    )
-
-
-@lru_cache(maxsize=1024)
-def _cached_ceph_capacity(
-    hosts: tuple[tuple[str, tuple[int, ...]], ...], copies: int, domains: int, failures: int, rules: Rulebook
-) -> CephCapacity:
-    layout = CephLayout(
-        format="rackwright-layout/1",
-        storage="ceph",
-        hosts=tuple(
-            CephHost.model_construct(name=str(n), site=site, osds=osds) for n, (site, osds) in enumerate(hosts, start=1)
-        ),
-        pool=ReplicatedPool(copies=copies, copies_per_site=copies // domains if domains > 1 else None),
-        host_failures=failures,
-    )
-    return ceph.ceph_capacity(layout, rules)
-
-
-class LocalPoolSize(NamedTuple):
-    """The size of a server's ZFS pool (0 without ZFS) and the capacity available to guests."""
-
-    pool_bytes: int
-    usable_bytes: int
-
-
-def local_pool_bytes(storage: StorageKind, server: Server, medium: StorageMedium, context: Context) -> LocalPoolSize:
-    """Return the size of a server's ZFS pool and the capacity available to guests [bytes]."""
-    if storage in (StorageKind.CEPH, StorageKind.EXTERNAL):
-        return LocalPoolSize(0, 0)
-    eligible = tuple(size for size in drive_sizes(server, medium) if size > 2 * context.rules("zfs.boot.reserve"))
-    return (
-        _cached_local_pool_bytes(storage, eligible, medium, max(1, context.answers.disk_failures), context.rules)
-        if eligible
-        else LocalPoolSize(0, 0)
-    )
-
-
-@lru_cache(maxsize=4096)
-def _cached_local_pool_bytes(
-    storage: StorageKind, drives: tuple[int, ...], medium: StorageMedium, failures: int, rules: Rulebook
-) -> LocalPoolSize:
-    """Return pool size and usable bytes of the best layout; mixed drives count as their group's smallest."""
-    if storage is StorageKind.SINGLE:
-        return _vdev_bytes("mirror", 1, (drives[0] - rules.whole("zfs.boot.reserve"),), rules)
-    if storage is StorageKind.RAID:
-        set_sizes = (
-            lvm.raid_data_drives(level, number) * size
-            for level in ("raid1", "raid6", "raid10")
-            for number, size in enumerate(drives, start=1)
-            if number >= lvm.min_raid_drives(level, rules) and lvm.tolerated_raid_failures(level, number) >= failures
+    def plans_by_price(start: ExtensionPlan, medium: StorageMedium, required: Demand) -> list[ExtensionPlan]:
+        attempts = (
+            _first_sufficient(_with_more_drives(start, choice, upgrade_existing=upgrade_existing), required, limit)
+            for choice in choices
+            if choice[0] == medium
         )
-        largest = max(set_sizes, default=0)
-        return LocalPoolSize(0, largest and lvm.dedicated_thin_pool(largest, rules).usable_bytes)
-    layouts = [_vdev_bytes("mirror", failures + 1, drives, rules)]
-    if medium == "disk":
-        widths = range(rules.whole("backup.raidz_width_minimum"), rules.whole("backup.raidz_width_maximum") + 1)
-        layouts += [_vdev_bytes(f"raidz{max(2, failures)}", width, drives, rules) for width in widths]
-    return max(layouts, key=lambda layout: layout.usable_bytes)
+        return sorted(filter(None, attempts), key=lambda option: option.cents)
+
+    plans = plans_by_price(plan, "flash", demand)
+    if demand.disk is not None and plan.cluster.shape.sites == 1:
+        flash_demand = replace(demand, disk_bytes=0)
+        starts = [plan] if _storage_suffices(plan, flash_demand) else plans_by_price(plan, "flash", flash_demand)[:1]
+        plans += (extended for start in starts for extended in plans_by_price(start, "disk", demand))
+    return plans
 
 
-def _vdev_bytes(layout: str, width: int, drives: tuple[int, ...], rules: Rulebook) -> LocalPoolSize:
-    block = rules.whole("zfs.volblocksize_kib")
-    capacities = [
-        zfs.zfs_pool_sizes(layout, width, n, size, block, rules)
-        for size, n in Counter(drives[width - 1 :: width]).items()
+def _drive_choices(plan: ExtensionPlan) -> list[_DriveChoice]:
+    """Return each pool's own drive model or, if that is unknown, the cheapest SATA drive of each size."""
+    if not plan.servers or plan.hardware.array is not None:
+        return [(pool.medium, pool.first.drives[-1].part) for pool in plan.cluster.pools]
+    by_price = sorted(plan.context.catalogue.drives, key=lambda drive: -drive.cents)
+    flash = {drive.bytes: drive for drive in by_price if drive.kind == "sata-ssd" and drive.power_loss_protection}
+    disks = {drive.bytes: drive for drive in by_price if drive.kind == "hdd"}
+    return [*(("flash", drive) for drive in flash.values()), *(("disk", drive) for drive in disks.values())]
+
+
+def _storage_suffices(plan: ExtensionPlan, demand: Demand) -> bool:
+    pools = pool_capacities(plan.cluster, plan.context)
+    too_slow = demand.disk_bytes and pools is not None and any(storage_violations(plan.cluster, plan.context))
+    return pools is None or not (pools.shortfall(demand) or too_slow)
+
+
+def _first_sufficient(plans: Iterable[ExtensionPlan], demand: Demand, limit: int) -> ExtensionPlan | None:
+    for plan in with_checkpoints(plans):
+        if plan.cents >= limit:
+            break
+        bounds = {
+            pool.medium: usable_bytes_upper_bound(plan.cluster, pool, plan.context) for pool in plan.cluster.pools
+        }
+        at_best = PoolCapacities(bounds.get("flash", 0), bounds.get("disk", 0))
+        if not at_best.shortfall(demand) and _storage_suffices(plan, demand):
+            return plan
+    return None
+
+
+def _with_more_drives(plan: ExtensionPlan, choice: _DriveChoice, *, upgrade_existing: bool) -> Iterator[ExtensionPlan]:
+    """Yield plans with ever more drives of one model, added first to the machines with the least capacity."""
+    (medium, drive), context, groups = choice, plan.context, plan.hardware.groups
+    if (array := plan.hardware.array) is not None:
+        for added in range(1, array.chassis.part.bays - array.occupied_bays + 1):
+            if (pools := _grown_pools(array.pools, medium, added, context)) is not None:
+                yield replace(plan, hardware=plan.hardware.changed(array=array.changed(pools=pools)))
+        return
+    room = [
+        _free_bays(group, drive, context.rules) if upgrade_existing or is_unconfigured(group) else 0 for group in groups
     ]
-    return LocalPoolSize(sum(sizes.pool_bytes for sizes in capacities), sum(sizes.usable_bytes for sizes in capacities))
+    levels = [(pool.raw_bytes if (pool := group.pool(medium)) else 0) // drive.bytes for group in groups]
+    kept_levels = [level for group, level in zip(groups, levels, strict=True) if group.owned]
+    lowest = min(context.rules.whole("existing.drives_added"), min(kept_levels, default=0)) if plan.new else 0
+    if plan.cluster.shape.storage is StorageKind.CEPH and not any(kept_levels):
+        lowest = min_guest_drives(plan.cluster.shape, context)
+    targets = {level + added for level, free in zip(levels, room, strict=True) for added in range(1, free + 1)}
+    for target in sorted(target for target in targets if target >= lowest):
+        grown = [
+            _add_drives(group, choice, min(free, max(0, target - level)), plan)
+            for group, level, free in zip(groups, levels, room, strict=True)
+        ]
+        if all(grown):
+            yield plan.with_groups(filter(None, grown))
+
+
+def is_unconfigured(group: NodeGroup) -> bool:
+    """Return whether a group stands for new nodes whose chassis is still to be chosen."""
+    return group.server is None and group.chassis is None
+
+
+def _free_bays(group: NodeGroup, drive: Drive, rules: Rulebook) -> int:
+    if group.chassis is not None:
+        return free_bays(group.chassis.part, group, drive)
+    most = rules.whole("existing.drives_added")
+    return most if group.server is None else min(most, free_slots(group, "free_bays", rules))
+
+
+def _add_drives(group: NodeGroup, choice: _DriveChoice, added: int, plan: ExtensionPlan) -> NodeGroup | None:
+    """Return a group with more drives; None if its layout does not grow by that number."""
+    (medium, drive), storage = choice, plan.cluster.shape.storage
+    if not added:
+        return group
+    if group.chassis is None:
+        current = group.pool(medium)
+        drives = (*(current.drives if current else ()), Drives(part=drive, count=added))
+        others = (pool for pool in group.pools if pool is not current)
+        pools = (largest_layout(storage, medium, drives, plan.context), *others)
+        return group.changed(pools=tuple(sorted(pools, key=lambda pool: STORAGE_MEDIA.index(pool.medium))))
+    grown = None if storage is StorageKind.SINGLE else _grown_pools(group.pools, medium, added, plan.context)
+    return None if grown is None else with_controller(group.changed(pools=grown), storage, plan.context.catalogue)
+
+
+def _grown_pools(
+    pools: tuple[PoolLayout, ...], medium: StorageMedium, added: int, context: Context
+) -> tuple[PoolLayout, ...] | None:
+    pool = next((pool for pool in pools if pool.medium == medium), None)
+    grown = grow_pool(pool, added, context.rules) if pool else None
+    return tuple(grown if other is pool else other for other in pools) if grown else None

@@ -1,39 +1,32 @@
-"""Combine the plans of all clusters into one extension with its bill, price, runway and title."""
+"""Combine the plans of all clusters into one configuration, evaluate it, and name what it adds."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
-from typing import NamedTuple
 
-from wizard.engine.backup.design import backup_link_gbps, build_backup_design
-from wizard.engine.backup.extras import BackupPlan
-from wizard.engine.backup.findings import check_backup
-from wizard.engine.bill import BILL_GROUP_ORDER, backup_items, build_bill
-from wizard.engine.bill_item import BillItem
+from wizard.engine.backup.plan import BackupPlan, resolve_backup, separate_networks
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.search_cache import cheapest_subscription
-from wizard.engine.companion_products import companion_items
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.design import backup_node_sets
-from wizard.engine.existing.cluster import ExistingCluster
+from wizard.engine.evaluate import evaluate
 from wizard.engine.existing.compatibility import check_compatibility
-from wizard.engine.existing.dedicated_networks import NetworkedPlan, add_dedicated_networks, check_omitted_networks
 from wizard.engine.existing.findings import check_omitted_items, check_server_assumptions, check_upgrade_prerequisites
-from wizard.engine.existing.parts import ON_REQUEST_PREFIX
+from wizard.engine.existing.inventory import server_of_group
 from wizard.engine.existing.plan import ExtensionPlan
-from wizard.engine.existing.runway import resource_runways, runway_end_date, runway_months
-from wizard.engine.power import estimate_power
-from wizard.engine.pricing import total_bill
-from wizard.model.assessment import BillLine
-from wizard.model.existing import Extension, ResourceRunway
+from wizard.engine.existing.search import has_slots_for_cards
+from wizard.engine.runway import runway_end_date, runway_months
+from wizard.engine.tie_breaker import with_quorum_host
+from wizard.engine.violations.cluster import hardware_violations
+from wizard.engine.wiring import connect_cluster
+from wizard.model.catalogue import Part
+from wizard.model.configuration import Configuration
+from wizard.model.existing import Extension
 from wizard.model.hardware import Hardware
-from wizard.model.money import ZERO
 from wizard.model.names import TOPOLOGY_LABELS, join_texts
-from wizard.model.project import Existing, ExtensionKind, Server, Topology
+from wizard.model.node_group import Component, NodeGroup, Subscriptions
+from wizard.model.project import Existing, ExtensionKind, Server
+from wizard.model.servers import ASSUMED_SOCKETS
 from wizard.model.text import Text
 
 
@@ -44,190 +37,137 @@ class ExtensionContext:
     existing: Existing
     hardware: Hardware
     context: Context
-    backup: BackupPlan | None
+    shared: Configuration
+    """The owned QDevice host, and the backup servers that are owned or to be bought."""
     needs_subscriptions: bool
     """Whether subscriptions are bought for the retained servers."""
 
 
-def build_extension(way: ExtensionKind, plans: dict[str, ExtensionPlan], inputs: ExtensionContext) -> Extension:
+def build_extension(way: ExtensionKind, plans_by_site: dict[str, ExtensionPlan], inputs: ExtensionContext) -> Extension:
     """Build the extension for the given plans, which are keyed by site name in a fleet."""
-    context, backup = inputs.context, inputs.backup
-    home_sites = ("", context.answers.headquarters.name)
-    networked_plans = [
-        add_dedicated_networks(plan, backup if site in home_sites else None) for site, plan in plans.items()
-    ]
-    all_plans = [networked_plan.plan for networked_plan in networked_plans]
-    plans = dict(zip(plans, all_plans, strict=True))
-    ledger = Ledger(context.rules)
-    kept = tuple(_with_site(site, server) for site, plan in plans.items() for server in plan.kept_servers)
-    added = tuple(_with_site(site, server) for site, plan in plans.items() for server in plan.new_servers)
-    lines = _build_extension_bill([item for plan in all_plans for item in plan.items], kept, inputs)
-    until, runways = _shortest_runway(all_plans, ledger)
-    backup_result = (
-        None
-        if backup is None
-        else build_backup_design(backup, context, ledger, _backup_link_gbps(networked_plans, context))
+    context, home_sites = inputs.context, ("", inputs.context.answers.headquarters.name)
+    backup = resolve_backup(inputs.shared.backup, context)
+    plans_by_site = {
+        site: _add_separate_networks(
+            _add_subscriptions(plan) if inputs.needs_subscriptions else plan, backup if site in home_sites else None
+        )
+        for site, plan in plans_by_site.items()
+    }
+    plans = list(plans_by_site.values())
+    configuration = inputs.shared.changed(
+        clusters=tuple(plan.hardware.changed(site=site or None) for site, plan in plans_by_site.items())
     )
-    totals = total_bill(lines, context.catalogue.currency, context.answers.subscription_years, ledger)
+    if any(plan.has_quorum_host for plan in plans):
+        configuration = with_quorum_host(configuration, context)
+    kept, added = (tuple(_servers(plans_by_site, owned=owned)) for owned in (True, False))
+    design = evaluate(configuration, context)
     findings = (
+        *design.findings,
         *(
             finding
-            for plan in all_plans
-            for finding in (*check_upgrade_prerequisites(plan), *check_server_assumptions(plan.cluster))
+            for plan in plans
+            for finding in (*check_upgrade_prerequisites(plan), *check_server_assumptions(plan))
         ),
-        *(check_compatibility(inputs.existing, added, inputs.hardware, context) if kept else ()),
-        *check_omitted_networks(networked_plans, backup_result is not None, context),
-        *check_omitted_items(
-            inputs.existing, context, backup=backup_result is not None, subscriptions=inputs.needs_subscriptions
+        *(
+            check_compatibility(inputs.existing, added, inputs.hardware, context)
+            if inputs.existing.servers and kept
+            else ()
         ),
-        *check_backup(backup, backup_result, sum(server.count for server in (*kept, *added)), context),
+        *check_omitted_items(inputs.existing, plans, context, subscriptions=inputs.needs_subscriptions),
     )
-    sites = [site.name or None for site in context.answers.sites]
-    return Extension(
+    months = [months for plan in plans if (months := runway_months(plan.cluster, plan.context)) is not None]
+    return Extension.of(
+        replace(design, findings=sort_by_severity(findings)),
         way=way,
-        title=_extension_title(all_plans, inputs),
-        work=_describe_work(all_plans, inputs.existing),
-        topology=Topology.FLEET if len(all_plans) > 1 else all_plans[0].cluster.shape.topology if all_plans else None,
-        once_net=totals.once_net,
-        per_year_net=totals.per_year_net,
-        price=totals,
-        lasts_until=until,
-        bill=lines,
+        title=_extension_title(plans, configuration, inputs),
+        work=_describe_work(plans, inputs.existing),
+        lasts_until=runway_end_date(context.growth_start, min(months, default=None)),
         kept=kept,
         added=added,
-        nodes=(
-            *(replace(node_set, site=site or node_set.site) for site, plan in plans.items() for node_set in plan.nodes),
-            *(() if backup is None else backup_node_sets(backup, sites)),
-        ),
-        backup=backup_result,
-        power=estimate_power(
-            (line for line in lines if line.part in context.catalogue.parts), context.catalogue, ledger
-        ),
-        lasting=runways,
-        findings=sort_by_severity(dict.fromkeys(findings)),
-        calculations=tuple(ledger.calculations),
     )
 
 
-def _backup_link_gbps(networked_plans: Sequence[NetworkedPlan], context: Context) -> int:
-    speeds = (
-        backup_link_gbps(networked_plan.gbps, context, networked_plan.plan.cluster.shape.sites)
-        for networked_plan in networked_plans
-    )
-    return min(speeds, default=backup_link_gbps({}, context))
+def _servers(plans_by_site: dict[str, ExtensionPlan], *, owned: bool) -> Iterator[Server]:
+    for site, plan in plans_by_site.items():
+        for group in plan.kept if owned else plan.new:
+            name = site or group.site or plan.context.answers.sites[0].name
+            yield server_of_group(group, name or None, plan.context.on.year)
 
 
-class _ClusterRunway(NamedTuple):
-    """A cluster and the months it lasts; None if no end is in sight."""
+def _add_subscriptions(plan: ExtensionPlan) -> ExtensionPlan:
+    def subscribed(group: NodeGroup) -> NodeGroup:
+        key = cheapest_subscription(plan.context, "pve", group.sockets or ASSUMED_SOCKETS)
+        return group.changed(subscription=Subscriptions(part=key)) if group.owned and key is not None else group
 
-    months: int | None
-    cluster: ExistingCluster
-
-
-def _shortest_runway(plans: Sequence[ExtensionPlan], ledger: Ledger) -> tuple[date | None, tuple[ResourceRunway, ...]]:
-    """Return the date on which the first cluster runs out, and the runway of each of its resources."""
-    if not plans:
-        return None, ()
-    runways = (_ClusterRunway(runway_months(plan.cluster), plan.cluster) for plan in plans)
-    months, cluster = min(runways, key=lambda runway: (runway.months is None, runway.months or 0))
-    return runway_end_date(cluster.context.growth_start, months), tuple(resource_runways(cluster, "extension", ledger))
+    return plan.with_groups(map(subscribed, plan.hardware.groups))
 
 
-def _with_site(site: str, server: Server) -> Server:
-    return server.model_copy(update={"site": site}) if site else server
+def _add_separate_networks(plan: ExtensionPlan, backup: BackupPlan | None) -> ExtensionPlan:
+    """Add each requested backup or management network that fits; the evaluation reports the others."""
+    for need in separate_networks(plan.cluster.shape, backup, plan.context):
+        if plan.cluster.shape.find_network(need.name) is None:
+            connected = replace(plan, hardware=connect_cluster(plan.hardware, plan.context, backup, [need]))
+            if has_slots_for_cards(connected) and not any(hardware_violations(connected.cluster, plan.context)):
+                plan = connected
+    return plan
 
 
-def _build_extension_bill(
-    items: list[BillItem], kept: Sequence[Server], inputs: ExtensionContext
-) -> tuple[BillLine, ...]:
-    context = inputs.context
-    if inputs.backup is not None:
-        items += backup_items(inputs.backup, context)
-    for server in kept if inputs.needs_subscriptions else ():
-        sockets = server.sockets or 2
-        if (subscription := cheapest_subscription(context, "pve", sockets)) is not None:
-            purpose = Text("One key per existing server, for {n:socket|sockets}", n=sockets)
-            items.append(BillItem("subscriptions", subscription, server.count, purpose, "year"))
-    lines = [
-        replace(_zero_priced_line(line, context), on_request=True) if line.part.startswith(ON_REQUEST_PREFIX) else line
-        for line in build_bill([*items, *companion_items(context)], context)
-    ]
-    retained = enumerate(inputs.existing.servers if lines else (), start=1)
-    return (*lines, *(_retained_server_line(number, server, lines[0], context) for number, server in retained))
+def _count_bought(components: Iterable[Component[Part] | None]) -> int:
+    return sum(component.count for component in components if component is not None and not component.owned)
 
 
-def _zero_priced_line(line: BillLine, context: Context) -> BillLine:
-    return BillLine(
-        line.position,
-        line.part,
-        line.text,
-        line.quantity,
-        ZERO,
-        ZERO,
-        "once",
-        line.because,
-        line.group,
-        context.on,
-        date.max,
-        "",
-        "A",
-        price_stale=False,
-        price_estimated=False,
+def _extension_title(plans: Sequence[ExtensionPlan], configuration: Configuration, inputs: ExtensionContext) -> Text:
+    if rebuilt := [TOPOLOGY_LABELS[plan.hardware.topology] for plan in plans if plan.needs_rebuild]:
+        title = Text("Convert to “{name}”", name=join_texts(dict.fromkeys(rebuilt)))
+        parts = list(_describe_additions(configuration))
+        return Text("{rebuild} and add {parts}", rebuild=title, parts=join_texts(parts)) if parts else title
+    if parts := list(_describe_additions(configuration)):
+        return Text("Add {parts}", parts=join_texts(parts))
+    if inputs.needs_subscriptions:
+        return Text("Add subscriptions")
+    return (
+        Text("Keep the other servers as they are") if inputs.existing.retire else Text("Keep the servers as they are")
     )
 
 
-def _retained_server_line(number: int, server: Server, template: BillLine, context: Context) -> BillLine:
-    text = Text(
-        "{name}, {n:core|cores}, {size:size}", name=server.name or Text("Server"), n=server.cores, size=server.memory
-    )
-    position = f"{len(BILL_GROUP_ORDER) + 1:02}.{number:03}0"
-    line = replace(template, position=position, part=f"kept-{number}", text=text, quantity=server.count, group="kept")
-    return _zero_priced_line(replace(line, because=Text("Remains in use")), context)
-
-
-def _extension_title(plans: Sequence[ExtensionPlan], inputs: ExtensionContext) -> Text:
-    installed = Counter[str]()
-    for plan in plans:
-        for index, kind, quantity in plan.used_slots:
-            installed[kind] += quantity * plan.kept_servers[index].count
-    switches = inputs.context.catalogue.switches
+def _describe_additions(configuration: Configuration) -> Iterator[Text]:
+    clusters, backup = configuration.clusters, configuration.backup
+    groups = [group for cluster in clusters for group in cluster.groups]
+    kept, arrays = [group for group in groups if group.owned], [cluster.array for cluster in clusters if cluster.array]
+    drives = sum(group.count * _count_bought(pool.components) for group in kept for pool in group.pools)
+    drives += sum(_count_bought(array.components()) for array in arrays if array.chassis.owned)
+    votes = (configuration.quorum_host, *(cluster.tie_breaker.chassis for cluster in clusters if cluster.tie_breaker))
     additions = (
-        (Text("{n:server|servers}"), sum(plan.new_node_count for plan in plans)),
-        (Text("{n:storage system|storage systems}"), sum(plan.cluster.shape.array is not None for plan in plans)),
-        (Text("{n:memory module|memory modules}"), installed["free_memory_slots"]),
-        (Text("{n:drive|drives}"), installed["free_bays"]),
-        (Text("{n:card|cards}"), installed["free_pcie_slots"]),
+        (Text("{n:server|servers}"), sum(group.count for group in groups if not group.owned)),
+        (Text("{n:storage system|storage systems}"), _count_bought(array.chassis for array in arrays)),
+        (Text("{n:memory module|memory modules}"), sum(group.count * _count_bought(group.memory) for group in kept)),
+        (Text("{n:drive|drives}"), drives),
+        (Text("{n:card|cards}"), sum(group.count * _count_bought((*group.cards, group.controller)) for group in kept)),
         (
             Text("{n:switch|switches}"),
-            sum(item.quantity for plan in plans for item in plan.items if item.part in switches),
+            sum(_count_bought(switches.switches) for cluster in clusters for switches in cluster.switch_sets),
         ),
-        (Text("a third vote"), sum(item.group == "quorum" for plan in plans for item in plan.items)),
+        (Text("a third vote"), _count_bought(votes)),
         (
             Text("{n:backup server|backup servers}"),
-            inputs.backup.server_count if inputs.backup and inputs.backup.server else 0,
+            0 if backup is None else backup.added_servers + backup.servers.count * (not backup.servers.owned),
         ),
     )
-    parts = [label.filled(n=n) for label, n in additions if n]
-    if rebuilt := [TOPOLOGY_LABELS[plan.cluster.shape.topology] for plan in plans if plan.cluster.needs_rebuild]:
-        title = Text("Convert to “{name}”", name=join_texts(dict.fromkeys(rebuilt)))
-        return Text("{rebuild} and add {parts}", rebuild=title, parts=join_texts(parts)) if parts else title
-    if not parts:
-        if inputs.needs_subscriptions:
-            return Text("Add subscriptions")
-        if inputs.existing.retire:
-            return Text("Keep the other servers as they are")
-        return Text("Keep the servers as they are")
-    return Text("Add {parts}", parts=join_texts(parts))
+    return (label.filled(n=number) for label, number in additions if number)
 
 
 def _describe_work(plans: Sequence[ExtensionPlan], existing: Existing) -> Text:
-    if any(plan.cluster.needs_rebuild for plan in plans):
+    if any(plan.needs_rebuild for plan in plans):
         return Text("Storage or network is reconfigured; VMs may have to be stopped and migrated")
-    needing_shutdown = [plan for plan in plans if any(use.kind != "free_bays" for use in plan.used_slots)]
-    if any(not plan.cluster.shape.failures or plan.cluster.shape.nodes == 1 for plan in needing_shutdown):
+    opened = [
+        plan
+        for plan in plans
+        if any(_count_bought((*group.memory, *group.cards, group.controller)) for group in plan.kept)
+    ]
+    if any(not plan.cluster.shape.failures for plan in opened):
         return Text("Each server is shut down once, along with its VMs")
-    if needing_shutdown:
+    if opened:
         return Text("Servers are shut down one at a time")
-    if existing.retire or any(plan.cluster.shape.array for plan in plans):
+    if existing.retire or any(plan.hardware.array and not plan.hardware.array.chassis.owned for plan in plans):
         return Text("VMs migrate to the new hardware")
     return Text("No server has to be opened")

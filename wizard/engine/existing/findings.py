@@ -2,21 +2,17 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
-from wizard.engine.choice.findings import efficiency_cores_finding
+from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.compute.chassis import SlotKind, used_slots
 from wizard.engine.demand.context import Context
-from wizard.engine.existing.cluster import ExistingCluster
 from wizard.engine.existing.conditions import verdict_conditions
-from wizard.engine.existing.drives import PLACEHOLDER_DRIVES, drive_sizes, existing_ceph_capacity
-from wizard.engine.existing.parts import DEFAULT_MEMORY_TYPE
-from wizard.engine.existing.plan import ExtensionPlan, SlotKind
-from wizard.engine.storage.findings import check_shared_lvm
-from wizard.engine.topologies.requirements import best_existing_storage
+from wizard.engine.existing.inventory import server_of_group
+from wizard.engine.existing.memory import DEFAULT_MEMORY_TYPE
+from wizard.engine.existing.plan import ExtensionPlan, has_additions
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
-from wizard.model.catalogue import Array
 from wizard.model.project import Existing
 from wizard.model.text import Text
 
@@ -27,20 +23,19 @@ _UNKNOWN_SLOT_TEXTS: dict[SlotKind, Text] = {
 }
 
 
-def check_server_assumptions(cluster: ExistingCluster) -> Iterator[Finding]:
+def check_server_assumptions(plan: ExtensionPlan) -> Iterator[Finding]:
     """Yield findings on unknown server properties and the values assumed for them."""
-    context, servers = cluster.context, cluster.servers
+    context, cluster, servers = plan.context, plan.cluster, plan.servers
+    if not servers:
+        return
     if any(server.threads is None for server in servers):
         text = Text("The thread count is unknown: one per core is assumed. With two, the host uses fewer cores.")
         yield context.finding(Level.ADVICE, "host.threads", text)
-    for server in servers:
-        if server.cpu and server.core_share is not None and server.core_share != 1:
-            yield efficiency_cores_finding(server.cpu, server.core_share, context)
-    yield from (condition.warning for condition in verdict_conditions(cluster) if condition.warning is not None)
+    yield from (condition.warning for condition in verdict_conditions(plan) if condition.warning is not None)
     recommended_ports = sum(need.links for need in cluster.shape.networks if need.medium == "ethernet")
-    fewest_ports = min(
-        (sum(port.count for port in server.ports) for server in servers if server.ports), default=recommended_ports
-    )
+    upgraded = (server_of_group(group, None, context.on.year) for group in plan.kept)
+    port_counts = (sum(ports.count for ports in server.ports) for server in upgraded if server.ports)
+    fewest_ports = min(port_counts, default=recommended_ports)
     if cluster.shape.nodes > 1 and fewest_ports < recommended_ports:
         text = Text(
             "A server has {n:port|ports} where a new one would have {wanted}, so networks share ports. Give Corosync "
@@ -49,18 +44,12 @@ def check_server_assumptions(cluster: ExistingCluster) -> Iterator[Finding]:
         yield context.finding(
             Level.WARNING, "network.corosync_links", text.filled(n=fewest_ports, wanted=recommended_ports)
         )
-    yield from _check_storage(cluster)
+    yield from _check_drives(cluster, context)
 
 
-def _check_storage(cluster: ExistingCluster) -> Iterator[Finding]:
-    context, storage = cluster.context, cluster.shape.storage
-    if storage is StorageKind.EXTERNAL:
-        if isinstance(array := context.catalogue.parts.get(cluster.shape.array or ""), Array):
-            yield from check_shared_lvm(array.protocol, context)
-        elif (system := best_existing_storage(context)) is not None:
-            yield from check_shared_lvm(system.kind, context)
-        return
-    if context.demand.disk is None and any(drive_sizes(server, "disk") for server in cluster.servers):
+def _check_drives(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    storage = cluster.shape.storage
+    if context.demand.disk is None and any(pool.medium == "disk" for pool in cluster.node_pools):
         text = Text("The hard disks are not counted: no VM is marked as suitable for hard disks.")
         yield context.finding(Level.WARNING, "existing.storage", text)
     if storage in (StorageKind.CEPH, StorageKind.ZFS):
@@ -69,41 +58,29 @@ def _check_storage(cluster: ExistingCluster) -> Iterator[Finding]:
             "drives: check that the servers have these."
         )
         yield context.finding(Level.ADVICE, "existing.storage", text)
-    for medium in PLACEHOLDER_DRIVES if storage is StorageKind.CEPH else ():
-        if (
-            pool := existing_ceph_capacity(cluster.shape, cluster.servers, medium, context.rules)
-        ) is not None and pool.usable_bytes:
-            yield from pool.findings
 
 
 def check_upgrade_prerequisites(plan: ExtensionPlan) -> Iterator[Finding]:
     """Yield the prerequisites that the servers must meet for the additions to fit."""
-    context = plan.cluster.context
+    context, unlisted = plan.context, [group for group in plan.kept if group.server is not None]
     for kind, message in _UNKNOWN_SLOT_TEXTS.items():
-        unknown = Counter(
-            use.server_index
-            for use in plan.used_slots
-            if use.kind == kind and getattr(plan.kept_servers[use.server_index], kind) is None
-            for _ in range(use.quantity)
-        )
-        if unknown:
-            yield context.finding(Level.WARNING, f"existing.{kind}", message.filled(n=max(unknown.values())))
-    if any(
-        use.kind == "free_memory_slots" and plan.kept_servers[use.server_index].memory_type is None
-        for use in plan.used_slots
-    ):
+        if most := max(
+            (used_slots(group)[kind] for group in unlisted if getattr(group.server, kind) is None), default=0
+        ):
+            yield context.finding(Level.WARNING, f"existing.{kind}", message.filled(n=most))
+    if any(group.memory and group.server is not None and group.server.memory_type is None for group in unlisted):
         text = Text("The memory type is unknown: {type} is offered.", type=DEFAULT_MEMORY_TYPE)
         yield context.finding(Level.WARNING, "existing.free_memory_slots", text)
-    if plan.used_slots:
+    if any(map(has_additions, unlisted)):
         text = Text(
             "Before ordering, check the added parts against the manufacturer’s rules for these servers: module "
             "combinations, bay size and drive trays."
         )
         yield context.finding(Level.ADVICE, "choice.parts_checked", text)
-    if plan.new_servers:
+    if plan.new:
         text = Text("The new nodes need free ports in the existing network: check the number and connector type.")
         yield context.finding(Level.ADVICE, "network.production_links", text)
-    if plan.new_servers and plan.cluster.shape.storage is StorageKind.CEPH and not plan.new_servers[0].drives:
+    if plan.new and plan.cluster.shape.storage is StorageKind.CEPH and not plan.new[0].pools:
         text = Text(
             "The new nodes have no Ceph drives: their VMs use the pool on the other nodes, which is large enough."
         )
@@ -111,12 +88,12 @@ def check_upgrade_prerequisites(plan: ExtensionPlan) -> Iterator[Finding]:
 
 
 def check_omitted_items(
-    existing: Existing, context: Context, *, backup: bool, subscriptions: bool
+    existing: Existing, plans: Sequence[ExtensionPlan], context: Context, *, subscriptions: bool
 ) -> Iterator[Finding]:
-    """Yield findings on items that a new design includes but the extension does not."""
-    if not backup:
-        text = Text("No backup server is included: the VMs still need a backup.")
-        yield context.finding(Level.ADVICE, "backup.copies", text)
+    """Yield findings on what the price of an extension does not include."""
+    if any(plan.needs_rebuild for plan in plans):
+        text = Text("The bill has the parts for the conversion, but not the work: add it as a service item.")
+        yield context.finding(Level.WARNING, "existing.storage", text)
     if existing.servers and not subscriptions and existing.subscription is None:
         text = Text(
             "Subscriptions for the existing servers are not included. All nodes of a cluster need the same level."

@@ -1,94 +1,138 @@
-"""An extension plan under construction: a cluster and the parts added to it so far."""
+"""An extension plan under construction: a cluster of owned nodes with the parts added to it so far."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
-from typing import Literal, NamedTuple
+from functools import cached_property
 
-from wizard.engine.bill_item import BillItem
-from wizard.engine.existing.cluster import ExistingCluster
-from wizard.engine.surplus import surplus_limit
-from wizard.model.assessment import NodeSet
-from wizard.model.catalogue import Part
-from wizard.model.project import ExtensionKind, Server
-
-SlotKind = Literal["free_memory_slots", "free_bays", "free_pcie_slots"]
-
-
-class SlotUse(NamedTuple):
-    """Slots or bays filled in each server of an existing entry."""
-
-    server_index: int
-    kind: SlotKind
-    quantity: int
+from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.compute.chassis import SlotKind, used_slots
+from wizard.engine.demand.context import Context
+from wizard.engine.resolve import resolve_cluster
+from wizard.engine.runway import context_after_months
+from wizard.engine.violations.capacity import total_shortfall
+from wizard.engine.violations.cluster import violations
+from wizard.model.assessment import Reason
+from wizard.model.catalogue import MemoryModule, Part, Subscription
+from wizard.model.configuration import ClusterConfiguration
+from wizard.model.existing import Shortfall
+from wizard.model.node_group import Component, NodeGroup
+from wizard.model.project import Existing, ExtensionKind, Server
+from wizard.model.rulebook import Rulebook
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, eq=False)
 class ExtensionPlan:
-    """A cluster with additions. Its first ``kept_count`` servers exist; the rest are new, one entry per site."""
+    """A cluster and the context in which it is judged. A new node has no chassis until one is chosen."""
 
-    cluster: ExistingCluster
-    kept_count: int
-    items: tuple[BillItem, ...] = ()
-    used_slots: tuple[SlotUse, ...] = ()
-    new_node_parts: tuple[tuple[Part, int], ...] = ()
-    """Drives and cards of each new node."""
-    nodes: tuple[NodeSet, ...] = ()
+    hardware: ClusterConfiguration
+    context: Context
+    existing: Existing
+    """The project's description of the servers as they run today."""
+    needs_rebuild: bool
+    """Whether the topology differs from the one running today."""
+    has_quorum_host: bool = False
+    """Whether a QDevice host is owned or bought."""
+    other_cents: int = 0
+    """Price of what is bought outside the cluster."""
+
+    @cached_property
+    def cluster(self) -> ResolvedCluster:
+        return resolve_cluster(self.hardware, self.context, has_quorum_host=self.has_quorum_host)
 
     @property
-    def kept_servers(self) -> tuple[Server, ...]:
-        """The retained existing servers."""
-        return self.cluster.servers[: self.kept_count]
+    def kept(self) -> tuple[NodeGroup, ...]:
+        """The nodes that the customer has."""
+        return tuple(group for group in self.hardware.groups if group.owned)
 
     @property
-    def new_servers(self) -> tuple[Server, ...]:
-        """The nodes to be bought."""
-        return self.cluster.servers[self.kept_count :]
+    def new(self) -> tuple[NodeGroup, ...]:
+        """The nodes to be bought, one group for each site."""
+        return tuple(group for group in self.hardware.groups if not group.owned)
+
+    @property
+    def servers(self) -> tuple[Server, ...]:
+        """The kept servers that an inventory describes, without additions."""
+        return tuple(group.server for group in self.hardware.groups if group.server is not None)
 
     @property
     def new_node_count(self) -> int:
-        return sum(server.count for server in self.new_servers)
+        return sum(group.count for group in self.new)
 
     @property
     def way(self) -> ExtensionKind:
         """The kind of extension: parts, nodes or both."""
-        return "parts" if not self.new_servers else "both" if self.used_slots else "nodes"
+        return "parts" if not self.new else "both" if any(map(has_additions, self.kept)) else "nodes"
 
-    @property
+    @cached_property
     def cents(self) -> int:
         """Price with subscriptions over the years [cents]."""
-        years = self.cluster.context.answers.subscription_years
-        return sum(item.quantity * item.part.cents * (years if item.per == "year" else 1) for item in self.items)
-
-    def free_slots(self, index: int, kind: SlotKind) -> int:
-        """Return the free slots or bays of a retained server, assuming a few if the number is unspecified."""
-        stated: int | None = getattr(self.kept_servers[index], kind)
-        if stated is not None:
-            return stated
-        used = sum(use.quantity for use in self.used_slots if (use.server_index, use.kind) == (index, kind))
-        return self.cluster.context.rules.whole(f"existing.{kind}") - used
-
-    def with_items(self, *items: BillItem) -> ExtensionPlan:
-        """Return the plan with the items added to its bill."""
-        return replace(self, items=(*self.items, *items))
-
-    def install_in_kept(self, index: int, kind: SlotKind, item: BillItem, **changes: object) -> ExtensionPlan:
-        """Return the plan with ``item`` installed in each server of entry ``index`` and ``changes`` applied."""
-        server, servers = self.kept_servers[index], list(self.cluster.servers)
-        if getattr(server, kind) is not None:
-            changes[kind] = getattr(server, kind) - item.quantity
-        servers[index] = server.model_copy(update=changes)
-        updated = replace(
-            self,
-            cluster=replace(self.cluster, servers=tuple(servers)),
-            used_slots=(*self.used_slots, SlotUse(index, kind, item.quantity)),
+        hardware = self.hardware
+        shared = (
+            *hardware.cables,
+            *(switches for switch_set in hardware.switch_sets for switches in switch_set.switches),
+            *(hardware.array.components() if hardware.array else ()),
         )
-        limit = surplus_limit(updated.free_slots(index, kind) * server.count, server.count)
-        return updated.with_items(replace(item, quantity=item.quantity * server.count, surplus_limit=limit))
+        machines = filter(None, (*hardware.groups, hardware.tie_breaker))
+        machine_cents = sum(group.count * price_cents(group.components(), self.context) for group in machines)
+        return machine_cents + price_cents(shared, self.context) + self.other_cents
 
-    def install_in_new(self, *items: BillItem, **changes: object) -> ExtensionPlan:
-        """Return the plan with ``items`` installed in each new node and ``changes`` applied to it."""
-        servers = (*self.kept_servers, *(server.model_copy(update=changes) for server in self.new_servers))
-        node_parts = (*self.new_node_parts, *((item.part, item.quantity) for item in items))
-        updated = replace(self, cluster=replace(self.cluster, servers=servers), new_node_parts=node_parts)
-        return updated.with_items(*(replace(item, quantity=item.quantity * self.new_node_count) for item in items))
+    def violations(self) -> Iterator[Reason]:
+        """Yield the reasons why the cluster cannot be offered."""
+        return violations(self.cluster, self.context)
+
+    @property
+    def shortfall(self) -> Shortfall:
+        """The shortfall in total cores, memory and storage."""
+        return total_shortfall(self.cluster, self.context)
+
+    def today(self) -> ExtensionPlan:
+        """Return the plan with the demand at the date of the workload figures."""
+        return replace(self, context=context_after_months(self.context, 0))
+
+    @cached_property
+    def is_sufficient(self) -> bool:
+        """Whether the cluster meets all requirements."""
+        return next(self.violations(), None) is None
+
+    def with_groups(self, groups: Iterable[NodeGroup]) -> ExtensionPlan:
+        """Return the plan with other node groups."""
+        return replace(self, hardware=self.hardware.changed(groups=tuple(groups)))
+
+    def with_new_nodes(self, **parts: object) -> ExtensionPlan:
+        """Return the plan with these parts in each new node."""
+        return self.with_groups(group if group.owned else group.changed(**parts) for group in self.hardware.groups)
+
+
+def has_additions(group: NodeGroup) -> bool:
+    """Return whether any part of a machine is bought, other than a subscription."""
+    return any(not component.owned and component is not group.subscription for component in group.components())
+
+
+def price_cents(components: Iterable[Component[Part]], context: Context) -> int:
+    """Return the price of the components that are not owned, with subscriptions over the years [cents].
+
+    A memory module that the catalogue does not list counts at the price of the most similar one.
+    """
+    parts, total = context.catalogue.parts, 0
+    for component in components:
+        if not component.owned:
+            part = parts.get(component.part.id, component.part)
+            if isinstance(part, MemoryModule) and part.id not in parts:
+                size = part.size
+                part = min(
+                    context.catalogue.memory, key=lambda module: (abs(module.size - size), module.cents), default=part
+                )
+            total += (
+                component.count
+                * part.cents
+                * (context.answers.subscription_years if isinstance(part, Subscription) else 1)
+            )
+    return total
+
+
+def free_slots(group: NodeGroup, kind: SlotKind, rules: Rulebook) -> int:
+    """Return the slots or bays still free in an existing server, assuming a few if the number is unspecified."""
+    stated: int | None = getattr(group.server, kind, None)
+    return (rules.whole(f"existing.{kind}") if stated is None else stated) - used_slots(group)[kind]

@@ -17,8 +17,6 @@ _FAMILIES = (
 def is_rebuild(existing: Existing, topology: Topology, *, adds_nodes: bool) -> bool:
     """Return whether a topology needs more than adding or retiring nodes; False if today's is unknown."""
     current = existing.topology
-    if not existing.servers:
-        return False
     if _is_unreplicated(existing):
         return True
     if current in (None, Topology.FLEET, topology):

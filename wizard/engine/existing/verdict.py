@@ -5,32 +5,34 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
 from decimal import Decimal
-from itertools import islice
+from itertools import chain
 
-from wizard.engine.backup.extras import plan_backup
+from wizard.engine.backup.expansion import expanded_backups
+from wizard.engine.backup.plan import BackupPlan, backup_configuration, plan_backup
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.existing.cluster import ExistingCluster, describe_shortfall
+from wizard.engine.evaluate import evaluate
 from wizard.engine.existing.compatibility import check_compatibility
 from wizard.engine.existing.conditions import qualify_answer
 from wizard.engine.existing.extension import ExtensionContext, build_extension
 from wizard.engine.existing.findings import check_server_assumptions
+from wizard.engine.existing.headline import explain_no_topology, verdict_texts
 from wizard.engine.existing.plan import ExtensionPlan
-from wizard.engine.existing.rebuild import rebuild_reason
-from wizard.engine.existing.runway import cluster_after_months, resource_runways, runway_end_date, runway_months
 from wizard.engine.existing.search import ExtensionSearch
-from wizard.engine.fleet.sites import build_site_context, guests_by_site
+from wizard.engine.fleet.sites import build_site_context, guests_by_site, require_site
+from wizard.engine.runway import runway_end_date, runway_months
 from wizard.engine.topologies.spec import StorageKind
-from wizard.model.assessment import Finding, Level
+from wizard.engine.violations.capacity import capacity_violations
+from wizard.engine.violations.cluster import hardware_violations
+from wizard.model.assessment import Design, Finding, Level
+from wizard.model.calculation import Calculation
 from wizard.model.catalogue import Catalogue
-from wizard.model.existing import ExistingAssessment, Extension, Shortfall, TopologyTrial, has_ended
+from wizard.model.configuration import NO_HARDWARE, Configuration
+from wizard.model.existing import ExistingAssessment, Extension, ResourceRunway, Shortfall, has_ended
 from wizard.model.hardware import Hardware
-from wizard.model.names import join_texts
 from wizard.model.project import Existing, ExtensionKind, Server, Topology
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
@@ -62,37 +64,63 @@ def assess_existing(
     new_cents
         Price of the cheapest new design, which no extension may exceed [cents].
     """
-    existing = _without_retired(inputs.existing, inputs.hardware)
-    backup = plan_backup(SearchCache(context))
-    needs_subscriptions = inputs.subscription not in (None, existing.subscription)
-    backup_to_buy = backup if inputs.backup or not inputs.existing.servers else None
-    extension_context = ExtensionContext(
-        existing, inputs.hardware, replace(context, catalogue=parts), backup_to_buy, needs_subscriptions
-    )
-    if not inputs.existing.servers:
-        texts = (
-            Text("Your servers are retained"),
-            Text("They have not been specified, so only the additions are sized."),
-        )
+    existing, built = _without_retired(inputs.existing, inputs.hardware), inputs.existing.configuration
+    backup, full_context = plan_backup(SearchCache(context)), replace(context, catalogue=parts)
+    has_nodes = bool(inputs.existing.servers or (built and built.clusters))
+    shared = _shared_machines(built, backup if inputs.backup or not has_nodes else None, full_context)
+    needs_subscriptions = built is None and inputs.subscription not in (None, existing.subscription)
+    extension_context = ExtensionContext(existing, inputs.hardware, full_context, shared, needs_subscriptions)
+    if not has_nodes:
+        answer = Text("Your servers are retained")
+        because = Text("They have not been specified, so only the additions are sized.")
+        extension = build_extension("parts", {}, extension_context)
         return ExistingAssessment(
-            "enough",
-            *texts,
-            None,
-            None,
-            None,
-            Shortfall(),
-            (),
-            build_extension("parts", {}, extension_context),
-            (),
-            (),
-            (),
-            (),
+            "enough", answer, because, None, None, None, Shortfall(), (), extension, (), (), (), ()
         )
-    searches = list(_build_searches(existing, inputs.hardware, context, parts))
+    searches = list(
+        _build_searches(existing, inputs.hardware, context, parts)
+        if built is None
+        else _searches_for_configuration(built.all_owned(), existing, context, parts)
+    )
     limit = INFEASIBLE_CENTS if new_cents is None else new_cents - (0 if backup is None else backup.cents)
-    plans_by_site = {search.name: search.cheapest_plans(limit) if existing.servers else {} for search in searches}
+    plans_by_site = {
+        search.name: search.cheapest_plans(limit) if existing.servers or built else {} for search in searches
+    }
     extensions = [build_extension(way, plans, extension_context) for way, plans in _combine_site_plans(plans_by_site)]
     return _build_assessment(searches, extensions, extension_context)
+
+
+def _shared_machines(built: Configuration | None, new_backup: BackupPlan | None, context: Context) -> Configuration:
+    """Return the machines outside the clusters: the owned ones with enough backup capacity, or a new backup."""
+    shared = NO_HARDWARE if built is None else built.all_owned().changed(clusters=())
+    if shared.backup is None:
+        return shared.changed(backup=backup_configuration(new_backup, context))
+    designs = (evaluate(Configuration(backup=backup), context) for backup in expanded_backups(shared.backup, context))
+    cheapest = min(
+        (design for design in designs if not design.blockers), key=lambda design: design.price.total_net, default=None
+    )
+    return shared if cheapest is None else shared.changed(backup=cheapest.configuration.backup)
+
+
+def _searches_for_configuration(
+    built: Configuration, existing: Existing, context: Context, parts: Catalogue
+) -> Iterator[ExtensionSearch]:
+    """Yield a search for each owned cluster."""
+    sites = {site.name: (site, groups) for site, groups in guests_by_site(context.answers)}
+    for number, cluster in enumerate(built.clusters):
+        local = context
+        if cluster.site is not None:
+            require_site(cluster.site, sites, f"existing.configuration.clusters.{number}.site")
+            local = build_site_context(*sites[cluster.site], context, has_vote=context.answers.quorum_host)
+        running = existing.model_copy(update={"servers": (), "topology": cluster.topology, "replication": None})
+        yield ExtensionSearch(
+            cluster.site or "",
+            running,
+            replace(local, catalogue=parts),
+            SearchCache(local),
+            cluster.changed(site=None),
+            built.quorum_host is not None,
+        )
 
 
 def _without_retired(existing: Existing, hardware: Hardware) -> Existing:
@@ -141,10 +169,7 @@ def _build_searches(
         yield build_search("", servers, context)
     for site, groups in guests_by_site(answers) if fleet else ():
         if groups:
-            local_context = build_site_context(site, groups, context)
-            local_context = replace(
-                local_context, answers=replace(local_context.answers, quorum_host=answers.quorum_host)
-            )
+            local_context = build_site_context(site, groups, context, has_vote=answers.quorum_host)
             yield build_search(
                 site.name,
                 ((None, server) for server_site, server in servers if server_site == site.name),
@@ -160,166 +185,104 @@ def _combine_site_plans(
     if len(ranked) == 1:
         yield from ((plan.way, {name: plan}) for name, plans in ranked.items() for plan in plans)
     elif all(ranked.values()):
-        ways = {plans[0].way for plans in ranked.values() if plans[0].items} or {"parts"}
+        ways = {plans[0].way for plans in ranked.values() if plans[0].cents} or {"parts"}
         yield ways.pop() if len(ways) == 1 else "both", {name: plans[0] for name, plans in ranked.items()}
 
 
-def _best_unextended_cluster(search: ExtensionSearch, extended: Topology | None) -> tuple[int, ExistingCluster | None]:
-    """Return the months and cluster with the longest runway or least shortfall; a rebuild has no runway."""
+def _best_unextended_plan(search: ExtensionSearch, extended: Topology | None) -> tuple[int, ExtensionPlan | None]:
+    """Return the months and plan with the longest runway or least shortfall; a rebuild has no runway."""
     has_drives = any(server.drives for server in search.existing.servers)
     # With local drives and no storage system, do not report the whole external capacity as missing.
-    clusters = [
-        cluster
-        for cluster in search.unextended_clusters.values()
-        if cluster.is_sufficient
-        or not (has_drives and cluster.shape.storage is StorageKind.EXTERNAL and cluster.external_bytes == 0)
+    plans = [
+        plan
+        for plan in search.unextended_plans.values()
+        if plan.is_sufficient
+        or not (has_drives and plan.cluster.shape.storage is StorageKind.EXTERNAL and plan.cluster.external is None)
     ]
-    clusters = [cluster for cluster in clusters if not cluster.needs_rebuild] or clusters
-    runways = [
-        (-1 if cluster.needs_rebuild else runway_months(cluster), cluster)
-        for cluster in [cluster for cluster in clusters if cluster.is_sufficient][:1] or clusters
-    ]
+    plans = [plan for plan in plans if not plan.needs_rebuild] or plans
 
-    def rank(runway: tuple[int, ExistingCluster]) -> tuple[int, bool, int]:
-        months, cluster = runway
-        return months, cluster.shape.topology is extended, -cluster.total_shortfall.usable_bytes
+    def months_left(plan: ExtensionPlan) -> int:
+        if plan.needs_rebuild or any(hardware_violations(plan.cluster, plan.context)):
+            return -1
+        months = runway_months(plan.cluster, plan.context)
+        return INFEASIBLE_CENTS if months is None else months
 
-    return max(
-        ((INFEASIBLE_CENTS if months is None else months, cluster) for months, cluster in runways),
-        key=rank,
-        default=(-1, None),
-    )
+    def rank(runway: tuple[int, ExtensionPlan]) -> tuple[int, bool, int]:
+        months, plan = runway
+        return months, plan.hardware.topology is extended, -plan.shortfall.usable_bytes
+
+    candidates = [plan for plan in plans if plan.is_sufficient][:1] or plans
+    return max(((months_left(plan), plan) for plan in candidates), key=rank, default=(-1, None))
 
 
 def _build_assessment(
     searches: Sequence[ExtensionSearch], extensions: Sequence[Extension], inputs: ExtensionContext
 ) -> ExistingAssessment:
     context, cheapest = inputs.context, next(iter(extensions), None)
-    ledger = Ledger(context.rules)
-    best = [(*_best_unextended_cluster(search, cheapest.topology if cheapest else None), search) for search in searches]
-    months, cluster, search = min(best, key=lambda entry: entry[0])
-    sufficient = cluster is not None and cluster.is_sufficient and not cluster.needs_rebuild
+    best = [(*_best_unextended_plan(search, cheapest.topology if cheapest else None), search) for search in searches]
+    months, plan, search = min(best, key=lambda entry: entry[0])
+    sufficient = plan is not None and plan.is_sufficient and not plan.needs_rebuild
     until = runway_end_date(context.growth_start, None if months == INFEASIBLE_CENTS else months)
     tried = tuple(search.topology_results())
-    answer, explanation = (
-        _verdict_texts(cluster, months, until) if cluster is not None else _explain_no_topology(search, tried)
+    answer, because = verdict_texts(plan, months, until) if plan is not None else explain_no_topology(search, tried)
+    plans = [site_plan for _, site_plan, _ in best if site_plan is not None]
+    designs = [_evaluate_unextended(site_plan, inputs.shared) for site_plan in plans]
+    lasting, calculations = ((), ()) if plan is None else _runway_before_extension(designs[plans.index(plan)])
+    shortfalls = [site_plan.shortfall for site_plan in plans]
+    findings = (
+        *(finding for design in designs for finding in design.findings if finding.level is Level.WARNING),
+        *(finding for site_plan in plans for finding in check_server_assumptions(site_plan)),
+        *check_compatibility(inputs.existing, (), inputs.hardware, context),
     )
-    clusters = [site_cluster for _, site_cluster, _ in best if site_cluster is not None]
-    shortfalls = [site_cluster.total_shortfall for site_cluster in clusters]
-    findings = [finding for site_cluster in clusters for finding in check_server_assumptions(site_cluster)]
     return ExistingAssessment(
         verdict="enough" if sufficient else "extend",
-        answer=qualify_answer(answer, clusters) if months >= 0 and not has_ended(until, context.on) else answer,
-        because=Text("{site}: {reason}", site=search.name, reason=explanation)
+        answer=qualify_answer(answer, plans) if months >= 0 and not has_ended(until, context.on) else answer,
+        because=Text("{site}: {reason}", site=search.name, reason=because)
         if search.name and not sufficient
-        else explanation,
-        topology=Topology.FLEET if len(searches) > 1 else None if cluster is None else cluster.shape.topology,
-        failures_tolerated=min(_tolerated_failures(site_cluster) for _, site_cluster, _ in best),
+        else because,
+        topology=Topology.FLEET if len(searches) > 1 else None if plan is None else plan.hardware.topology,
+        failures_tolerated=min(_tolerated_failures(site_plan) for _, site_plan, _ in best),
         lasts_until=until,
         missing=Shortfall(*(sum(getattr(shortfall, name) for shortfall in shortfalls) for name in Shortfall.__slots__)),
-        lasting=() if cluster is None else tuple(resource_runways(cluster, "existing", ledger)),
+        lasting=lasting,
         extension=cheapest,
         others=tuple(extensions[1:]),
         tried=tried,
-        findings=sort_by_severity(
-            dict.fromkeys((*findings, *check_compatibility(inputs.existing, (), inputs.hardware, context)))
+        findings=sort_by_severity(findings),
+        calculations=calculations,
+    )
+
+
+def _evaluate_unextended(plan: ExtensionPlan, shared: Configuration) -> Design:
+    owned = shared if shared.backup is not None and shared.backup.servers.owned else shared.changed(backup=None)
+    return evaluate(owned.changed(clusters=(plan.hardware,)), plan.context)
+
+
+def _runway_before_extension(design: Design) -> tuple[tuple[ResourceRunway, ...], tuple[Calculation, ...]]:
+    """Return a design's runway and its calculations, under keys that differ from those of the extended design."""
+    subjects = ("compute.", "storage.", "runway.")
+
+    def rename(key: str) -> str:
+        return f"existing.{key}" if key.startswith(subjects) else key
+
+    return (
+        tuple(runway.renamed(rename) for runway in design.runway),
+        tuple(
+            calculation.renamed(rename) for calculation in design.calculations if calculation.key.startswith(subjects)
         ),
-        calculations=tuple(ledger.calculations),
     )
 
 
-def _tolerated_failures(cluster: ExistingCluster | None) -> int:
+def _tolerated_failures(plan: ExtensionPlan | None) -> int:
     """Return how many of the planned node failures the current guests survive."""
-    if cluster is None or cluster.needs_rebuild:
+    if plan is None or plan.needs_rebuild:
         return 0
-    today, planned = cluster_after_months(cluster, 0), range(cluster.shape.failures, 0, -1)
-    return next((n for n in planned if replace(today, shape=replace(today.shape, failures=n)).is_sufficient), 0)
-
-
-def _verdict_texts(cluster: ExistingCluster, months: int, until: date | None) -> tuple[Text, Text]:
-    """Return the headline of the verdict and its reasons."""
-    reasons = [*_verdict_reasons(cluster), *_explain_storage_shortfall(cluster)]
-    if cluster.needs_rebuild:
-        reasons.insert(0, rebuild_reason(cluster.existing, cluster.shape.topology))
-    if has_ended(until, cluster.context.on):
-        answer = Text("No longer: at the planned growth, only until {day:month}", day=until)
-    elif months >= 0:
-        answer = Text("Yes") if until is None else Text("Yes, until {day:month}", day=until)
-    elif short_today := [amount for _, amount in describe_shortfall(cluster_after_months(cluster, 0).total_shortfall)]:
-        answer = Text("No, short of {what}", what=join_texts(short_today))
-    else:
-        answer = Text("No, not as they are")
-    return answer, join_texts(reasons, " ")
-
-
-def _explain_storage_shortfall(cluster: ExistingCluster) -> Iterator[Text]:
-    """Yield notes on thin provisioning or other data that explain a storage shortfall."""
-    if not cluster.total_shortfall.usable_bytes:
-        return
-    today = cluster_after_months(cluster, 0)
-    used, disks = cluster.existing.storage_used, today.context.demand.disk_bytes
-    if used is not None and disks - used >= (
-        today.total_shortfall.usable_bytes or cluster.total_shortfall.usable_bytes
-    ):
-        text = Text("VM disks are counted at their full size of {disks:size}; {used:size} is currently in use.")
-        yield text.filled(disks=disks, used=used)
-    for system in cluster.existing.storage if cluster.shape.storage is StorageKind.EXTERNAL else ():
-        if system.other_data:
-            text = Text(
-                "Other data takes up {other:size} of the storage system’s {size:size}. If this is additional VM "
-                "disks, add them to the VMs."
-            )
-            yield text.filled(size=system.usable, other=system.other_data)
-
-
-def _verdict_reasons(cluster: ExistingCluster) -> list[Text]:
-    reasons = [violation.text for violation in cluster.violations()]
-    if not reasons:
-        explanation = Text("They can run all VMs until the end of the planning period.")
-        if failures := max(cluster.required_capacity):
-            explanation = Text(
-                "They can run the VMs until the end of the planning period, even with {n:server|servers} down.",
-                n=failures,
-            )
-        return [explanation]
-    shortfalls = [amount for _, amount in describe_shortfall(cluster.total_shortfall)]
-    if shortfalls:
-        summary = Text("At the end of the planning period, they are short of {what}.")
-        if max(cluster.required_capacity):
-            summary = Text(
-                "At the end of the planning period, allowing for the planned failure, they are short of {what}."
-            )
-        if not cluster.context.answers.growth:
-            summary = Text("This applies to the current VMs, without growth.")
-            if max(cluster.required_capacity):
-                summary = Text("This applies to the current VMs, allowing for the planned failure but not for growth.")
-        reasons[: len(shortfalls)] = [summary.filled(what=join_texts(shortfalls))]
-    return reasons
-
-
-def _explain_no_topology(search: ExtensionSearch, tried: Sequence[TopologyTrial]) -> tuple[Text, Text]:
-    """Return the headline and reason for servers that cannot form any suitable topology."""
-    answers, server_count = search.context.answers, sum(server.count for server in search.existing.servers)
-    servers_needed = min(
-        (plan.new_node_count for kind in search.topology_kinds for plan in islice(search.initial_plans(kind), 1)),
-        default=None,
-    )
-    if servers_needed is not None:
-        explanation = Text("Meeting the requirements takes at least {n:more server|more servers}.", n=servers_needed)
-    elif server_count > answers.nodes_maximum:
-        explanation = Text(
-            "Clusters are planned with up to {n:node|nodes}: assess each cluster in a separate project.",
-            n=answers.nodes_maximum,
-        )
-    else:
-        preferred = Topology.STRETCH_CEPH if answers.survive_site_loss else Topology.HCI_CEPH
-        reasons = [
-            reason.text
-            for result in sorted(tried, key=lambda result: result.id is not preferred)
-            for reason in result.reasons
-        ]
-        explanation = next(iter(reasons), Text("They cannot form the topology specified in the project."))
-    return Text("No, not as they are"), explanation
+    context, shape = plan.today().context, plan.cluster.shape
+    for failures in range(shape.failures, 0, -1):
+        cluster = replace(plan.cluster, shape=replace(shape, failures=failures))
+        if not any(chain(capacity_violations(cluster, context), hardware_violations(cluster, context))):
+            return failures
+    return 0
 
 
 def select_extension(

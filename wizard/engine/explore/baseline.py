@@ -15,7 +15,9 @@ from wizard.model.exploration import DesignSummary, Difference, ProjectChanges
 from wizard.model.pools import pool_changes, pool_sizes, stated_pools
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
+from wizard.model.runway import months_until_full
 from wizard.model.scenario import ScenarioRunner
+from wizard.model.units import MONTHS_PER_YEAR
 
 COMPUTE_ROLE = "compute"
 
@@ -62,19 +64,12 @@ class Baseline:
         budget = self.answers.budget_net
         return None if budget is None or total <= budget else total - budget
 
-    def runway_years(self, summary: DesignSummary, growth: Fraction, sized_years: int) -> int | None:
-        """Return the years until growing demand reaches a design's capacity, at least ``sized_years``.
-
-        Only totals are compared, so placement of the individual guests is not checked. The result is capped at the age
-        at which servers are replaced anyway.
-        """
-        if not growth:
+    def runway_years(self, design: Design | None, sized_years: int) -> int | None:
+        """Return the whole years until a design is full, up to the hardware's life; None without growth."""
+        if design is None or all(runway.today == runway.needed and runway.months is None for runway in design.runway):
             return None
-        years, factor = sized_years, Fraction(1)
-        max_years = max(sized_years, self.rules.whole("choice.life_years"))
-        while years < max_years and factor * (1 + growth) <= 1 + summary.spare:
-            years, factor = years + 1, factor * (1 + growth)
-        return years
+        months, life = months_until_full(design.runway), max(sized_years, self.rules.whole("choice.life_years"))
+        return life if months is None else max(sized_years, min(life, months // MONTHS_PER_YEAR))
 
     def date_after_years(self, years: int | None) -> date | None:
         """Return the date ``years`` after that of the workload figures; 29 February may become 28 February."""

@@ -16,7 +16,7 @@ from wizard.model.calculation import Calculation, DecimalFigure
 from wizard.model.exploration import DesignSummary, Exploration, Relaxation, Variant
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
-from wizard.model.scenario import ScenarioRunner, feasible_design, without_extension
+from wizard.model.scenario import ScenarioRunner, feasible_design, with_recommendation_chosen
 
 
 def explore_alternatives(
@@ -52,17 +52,17 @@ def explore_alternatives(
 
     def size_scenario(changed: Project) -> Assessment:
         nonlocal at_cost
-        result = without_extension(size(changed))
+        result = with_recommendation_chosen(size(changed))
         at_cost |= result.chosen is not None and any(line.at_cost for line in result.chosen.bill)
         return result
 
-    assessment = without_extension(assessment)
+    assessment = with_recommendation_chosen(assessment)
     rules, design = rulebook.with_changes(project.rules), feasible_design(assessment)
     answers, summary = resolve_answers(project, rules), summarise_design(design, total)
     runner = ScenarioRunner(project, size_scenario, design, total)
     baseline = Baseline(runner, answers, rules, assessment.priced_on, summary, is_closest_match(assessment))
     relaxed = find_relaxations(baseline)
-    runway = None if summary is None else baseline.runway_years(summary, answers.growth, answers.years)
+    runway = baseline.runway_years(runner.baseline, answers.years)
     variants = (economy_variant(relaxed, baseline), growth_variant(baseline))
     sensitivities = compute_sensitivities(baseline)
     return Exploration(

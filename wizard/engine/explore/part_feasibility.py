@@ -9,7 +9,7 @@ from typing import Any, Final, Literal
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.assess import assess
-from wizard.engine.backup.extras import BackupPlan, plan_backup
+from wizard.engine.backup.plan import BackupPlan, plan_backup
 from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
@@ -17,7 +17,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.fleet.sites import size_fleet
+from wizard.engine.fleet_sizing import size_fleet
 from wizard.engine.pricing import catalogue_at_selling_prices
 from wizard.engine.sizing import size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS

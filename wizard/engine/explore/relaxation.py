@@ -78,7 +78,7 @@ def _evaluate_step(step: Scenario, baseline: Baseline) -> Relaxation:
         summary,
         None if difference is None else difference.total_net,
         baseline.budget_shortfall(summary.total_net),
-        baseline.runway_years(summary, baseline.answers.growth, sized_years),
+        baseline.runway_years(design, sized_years),
         tuple(_describe_side_effects(step, design, baseline)),
         baseline.changed_sections(comparison.project),
     )

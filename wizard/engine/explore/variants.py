@@ -2,24 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from fractions import Fraction
 from typing import Literal
 
 from wizard.engine.explore.baseline import Baseline, summarise_design
 from wizard.engine.explore.relaxation import first_affordable_relaxation, needs_relaxation
-from wizard.engine.stages import EXPANSION_RULES, FIRST_NODES, FIRST_YEARS, is_staged
-from wizard.model.answers import AnswerChanges
 from wizard.model.exploration import DesignSummary, Exploration, ProjectChanges, Relaxation, Variant
 from wizard.model.project import Topology
 from wizard.model.scenario import Scenario
 from wizard.model.text import Text
-from wizard.model.units import ceil_exact, percent_to_share
 
 _CHEAPEST_TITLE = Text("Economy: the cheapest design with one requirement relaxed")
-_EXPANSION_NOTE = Text("it only adds parts to the recommended design, so they can also be bought later")
-_RESIZED_NOTE = Text("it is sized from scratch, not by adding parts to the recommended design")
 
 
 def economy_variant(candidates: Sequence[Relaxation], baseline: Baseline) -> Variant | None:
@@ -79,43 +74,33 @@ def without_budget_info(exploration: Exploration) -> Exploration:
 
 
 def growth_variant(baseline: Baseline) -> Variant | None:
-    """Return the growth variant: a design that postpones the next purchase.
+    """Return the growth variant: the same topology sized for more years, as one purchase.
 
-    It adds parts to the recommended design: for more years if demand grows; otherwise one more node; or, if no node can
-    be added, for the rulebook's assumed growth. If adding parts is not enough, the same topology is sized from scratch
-    and the variant states this.
+    If the project plans no growth, the rulebook's assumed growth is used.
     """
     before = baseline.summary
     if before is None or before.topology is None:
         return None
-    for scenario, gained, growth_rate, years in _growth_candidates(baseline, before.topology):
-        comparison = baseline.runner.run(scenario)
-        summary = summarise_design(comparison.design, baseline.runner.total)
-        if summary is None or summary.topology is not before.topology:
-            continue
-        runway = baseline.runway_years(summary, growth_rate, years)
-        baseline_runway = baseline.runway_years(before, growth_rate, baseline.answers.years)
-        if gained is None:
-            gained = Text(
-                "the next purchase is due {more:year|years} later", more=(runway or 0) - (baseline_runway or 0)
-            )
-        if summary.total_net == before.total_net:
-            gained = Text("the recommended design already has this headroom")
-        headroom_note = (_describe_headroom(summary, before),) if summary.spare > before.spare else ()
-        is_expansion = any(rule in comparison.project.rules for rule in EXPANSION_RULES)
-        method_note = (
-            (_EXPANSION_NOTE if is_expansion else _RESIZED_NOTE,) if summary.total_net != before.total_net else ()
-        )
-        return _build_variant(
-            "growth",
-            scenario.title,
-            summary,
-            baseline,
-            runway,
-            baseline.changed_sections(comparison.project),
-            gained=(gained, *headroom_note, *method_note),
-        )
-    return None
+    answers, rules = baseline.answers, baseline.rules
+    years = min(answers.years + rules.whole("choice.growth_years"), rules.whole("choice.years_maximum"))
+    percent = None if answers.growth else rules("choice.growth_percent")
+    comparison = baseline.runner.run(_growth_scenario(before.topology, years, percent))
+    summary = summarise_design(comparison.design, baseline.runner.total)
+    if comparison.design is None or summary is None or summary.topology is not before.topology:
+        return None
+    runway = baseline.runway_years(comparison.design, years)
+    if summary.total_net == before.total_net:
+        gained = Text("the recommended design already has this headroom")
+    elif percent is not None:
+        gained = Text("demand can grow by {percent} % per year", percent=percent)
+    else:
+        later = (runway or 0) - (baseline.runway_years(baseline.runner.baseline, answers.years) or 0)
+        gained = Text("the next purchase is due {more:year|years} later", more=later)
+    headroom = (_describe_headroom(summary, before),) if summary.spare > before.spare else ()
+    changes = baseline.changed_sections(comparison.project)
+    return _build_variant(
+        "growth", comparison.scenario.title, summary, baseline, runway, changes, gained=(gained, *headroom)
+    )
 
 
 def _describe_headroom(summary: DesignSummary, before: DesignSummary) -> Text:
@@ -126,44 +111,14 @@ def _describe_headroom(summary: DesignSummary, before: DesignSummary) -> Text:
     )
 
 
-def _growth_candidates(baseline: Baseline, topology: Topology) -> Iterator[tuple[Scenario, Text | None, Fraction, int]]:
-    """Yield scenario, gain, yearly growth and years; the gain is None if it depends on the design."""
-    answers, rules = baseline.answers, baseline.rules
-    other_rules = {name: value for name, value in baseline.project.rules.items() if name not in EXPANSION_RULES}
-
-    def scenario(title: Text, changes: AnswerChanges, stages: dict[str, int]) -> Scenario:
-        return Scenario("growth", title, {"preferences.topology": topology, "rules": other_rules | stages, **changes})
-
-    years = min(answers.years + rules.whole("choice.growth_years"), rules.whole("choice.years_maximum"))
-    # Do not expand an accepted variant again: the second expansion is reserved for the offer.
-    can_expand = not is_staged(rules)
-    growth_rate, gained, base_years = answers.growth, None, answers.years
-    title = Text("Growth: the same topology, sized for {years:year|years}", years=years)
-    future: dict[str, object] = {"workload.years": years}
-    if not growth_rate:
-        if topology is not Topology.FLEET:
-            one_more = {FIRST_NODES: ceil_exact(rules(FIRST_NODES)) + 1}
-            yield (
-                scenario(Text("Growth: one more node of the same server model"), {}, one_more),
-                Text("the cores and memory of one node are available before they are needed"),
-                growth_rate,
-                answers.years,
-            )
-        percent = rules("choice.growth_percent")
-        growth_rate, gained, base_years = (
-            percent_to_share(percent),
-            Text("demand can grow by {percent} % per year", percent=percent),
-            0,
-        )
-        title = Text(
-            "Growth: the same topology, with {percent} % growth per year over {years:year|years}",
-            percent=percent,
-            years=years,
-        )
-        future["workload.growth_percent_per_year"] = percent
-    if can_expand:
-        yield scenario(title, future, {FIRST_YEARS: years - base_years}), gained, growth_rate, years
-    yield scenario(title, future, {}), gained, growth_rate, years
+def _growth_scenario(topology: Topology, years: int, percent: Fraction | None) -> Scenario:
+    changes: dict[str, object] = {"preferences.topology": topology, "workload.years": years}
+    if percent is None:
+        return Scenario("growth", Text("Growth: the same topology, sized for {years:year|years}", years=years), changes)
+    title = Text("Growth: the same topology, with {percent} % growth per year over {years:year|years}")
+    return Scenario(
+        "growth", title.filled(percent=percent, years=years), changes | {"workload.growth_percent_per_year": percent}
+    )
 
 
 def _build_variant(

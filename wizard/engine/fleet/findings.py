@@ -2,41 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
-from wizard.model.assessment import BillLine, Finding, Level, SiteDesign
-from wizard.model.catalogue import QuorumHost, Subscription
+from wizard.engine.fleet.sites import guests_by_site
+from wizard.model.assessment import Finding, Level, SiteDesign
+from wizard.model.configuration import Configuration
 from wizard.model.names import abbreviate_names
 from wizard.model.text import Text
 from wizard.model.units import GB
 
 
 def check_fleet(
-    sites: tuple[SiteDesign, ...],
-    idle_sites: Iterable[str],
-    host: QuorumHost | None,
-    lines: tuple[BillLine, ...],
-    context: Context,
-    ledger: Ledger,
+    configuration: Configuration, sites: tuple[SiteDesign, ...], context: Context, ledger: Ledger
 ) -> Iterator[Finding]:
-    """Yield the findings that concern the fleet as a whole.
-
-    Parameters
-    ----------
-    sites
-        The design of each site.
-    idle_sites
-        Names of the sites without guests.
-    host
-        The QDevice host shared by all clusters, if the bill has one.
-    lines
-        The bill of all sites.
-    context, ledger
-        The answers and rules, and the ledger that records the calculations.
-    """
+    """Yield the findings that concern the fleet as a whole."""
     rules = context.rules
     yield context.finding(
         Level.WARNING if context.answers.survive_site_loss else Level.ADVICE,
@@ -54,12 +36,19 @@ def check_fleet(
             disk=rules("fleet.manager_disk") / GB,
         ),
     )
-    for name in idle_sites:
+    equipped = {site.site for site in sites}
+    for name, groups in (
+        (site.name, groups) for site, groups in guests_by_site(context.answers) if site.name not in equipped
+    ):
+        if groups:
+            text = Text("{site} has {n:VM|VMs}, but no servers.", site=name, n=sum(group.count for group in groups))
+            yield context.finding(Level.BLOCKER, "cluster.nodes_minimum", text)
+            continue
         text = Text("{site} has no VMs, so no VM nodes are planned there.", site=name)
         yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
-    if host is not None:
+    if configuration.quorum_host is not None:
         yield _check_shared_qdevice(sum(site.design.quorum.qdevice for site in sites), context)
-    yield _check_enterprise_repository(lines, context, ledger)
+    yield from _check_enterprise_repository(configuration, context, ledger)
 
 
 def _check_shared_qdevice(clusters: int, context: Context) -> Finding:
@@ -73,18 +62,15 @@ def _check_shared_qdevice(clusters: int, context: Context) -> Finding:
     return context.finding(Level.ADVICE, "cluster.qdevice_port", text)
 
 
-def _check_enterprise_repository(lines: tuple[BillLine, ...], context: Context, ledger: Ledger) -> Finding:
-    """Report whether the bill's subscriptions include Datacenter Manager's enterprise repository."""
-    parts = context.catalogue.parts
-    quantities = [(parts[line.part], line.quantity) for line in lines]
-    qualifying = sum(
-        quantity
-        for part, quantity in quantities
-        if isinstance(part, Subscription) and part.product in ("pve", "pbs") and part.level != "community"
-    )
-    nodes = sum(
-        quantity for part, quantity in quantities if isinstance(part, Subscription) and part.product in ("pve", "pbs")
-    )
+def _check_enterprise_repository(configuration: Configuration, context: Context, ledger: Ledger) -> Iterator[Finding]:
+    """Report whether the subscriptions include Datacenter Manager's enterprise repository, if all are known."""
+    machines = [(group.count, group.subscription) for cluster in configuration.clusters for group in cluster.groups]
+    if (backup := configuration.backup) is not None:
+        machines.append((backup.server_count, backup.servers.subscription))
+    if any(key is None for _, key in machines):
+        return
+    qualifying = sum(count for count, key in machines if key is not None and key.part.level != "community")
+    nodes = sum(count for count, _ in machines)
     share = ledger.record_fraction(
         "fleet.enterprise_share",
         Text("Nodes with a Basic or higher subscription"),
@@ -100,22 +86,23 @@ def _check_enterprise_repository(lines: tuple[BillLine, ...], context: Context, 
             "repository is included (from {least:percent}).",
             **values,
         )
-        return context.finding(Level.ADVICE, "fleet.enterprise_share", text)
+        yield context.finding(Level.ADVICE, "fleet.enterprise_share", text)
+        return
     text = Text(
         "Basic or higher on {held} of {nodes:node|nodes} ({share:percent}): the Datacenter Manager enterprise "
         "repository requires {least:percent}; Community does not count.",
         **values,
     )
-    return context.finding(Level.WARNING, "fleet.enterprise_share", text)
+    yield context.finding(Level.WARNING, "fleet.enterprise_share", text)
 
 
-def merge_site_findings(sites: tuple[SiteDesign, ...], host: QuorumHost | None) -> Iterator[Finding]:
+def merge_site_findings(sites: tuple[SiteDesign, ...], configuration: Configuration) -> Iterator[Finding]:
     """Yield each distinct site finding once, with the sites it applies to."""
     sites_by_finding: dict[Finding, list[str]] = {}
     for site in sites:
         for finding in site.design.findings:
             # A shared QDevice host is reported once for the fleet, not at every site.
-            if host is None or finding.rule != "cluster.qdevice_port":
+            if configuration.quorum_host is None or finding.rule != "cluster.qdevice_port":
                 sites_by_finding.setdefault(finding, []).append(site.site)
     for finding, names in sites_by_finding.items():
         text = Text("At each of the {n:site|sites}: {text}", n=len(names), text=finding.text)

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import combinations_with_replacement, product
+from itertools import combinations_with_replacement, groupby, product
 from typing import NamedTuple, Self, get_args
 
 from wizard.engine.demand.context import Context
 from wizard.engine.network.switching import (
+    ClusterNetwork,
     NetworkPurchase,
     PortClass,
     SwitchPlanner,
@@ -19,8 +19,8 @@ from wizard.engine.network.switching import (
 )
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 from wizard.model.catalogue import Adapter, Cable, Catalogue, Connector
+from wizard.model.node_group import Cables, Cards, Connection
 from wizard.model.text import Text
-from wizard.model.units import floor_exact
 
 BMC_NETWORK = "bmc"
 """Network of the remote management ports: one per mainboard, connected if there is a management switch."""
@@ -59,6 +59,12 @@ class NetworkCards:
     lanes: int
     slots: _SlotUsage
 
+    def as_components(self) -> tuple[Cards, ...]:
+        """Return the cards as a configuration stores them."""
+        runs = groupby(zip(self.adapters, self.owners, strict=True))
+        cards = ({"part": card, "count": len(list(equal)), "network": owner or None} for (card, owner), equal in runs)
+        return tuple(map(Cards.model_validate, cards))
+
     def fit_in_slots(self, pcie: int, ocp: int) -> bool:
         """Return whether the cards fit in these free slots."""
         return self.slots.fits_within(_SlotUsage(pcie, ocp, pcie + ocp))
@@ -88,20 +94,21 @@ class Cabling:
     cables: tuple[NetworkPurchase, ...]
     cents: int
 
-    @property
-    def switches(self) -> tuple[NetworkPurchase, ...]:
-        """Switches of all sites, by part and the networks they serve."""
-        return tuple(stack.purchase for stack in self.stacks)
+    def connections(self) -> tuple[Connection, ...]:
+        """Return a node's ports in each network."""
+        return tuple(connection_for(need.name, need.links, kind) for need, kind in self.ports)
 
-    def switch_names(self, stack: SwitchStack) -> tuple[str, ...]:
-        """Return the names of a stack's switches: part id and a number that runs over all sites."""
-        earlier = self.stacks[: self.stacks.index(stack)]
-        first = 1 + sum(other.switch_count for other in earlier if other.switch.id == stack.switch.id)
-        return tuple(f"{stack.switch.id}-{number}" for number in range(first, first + stack.switch_count))
+    def cable_components(self, catalogue: Catalogue) -> tuple[Cables, ...]:
+        """Return the cables as a configuration stores them."""
+        cables = ({"part": catalogue.parts[cable.part], "count": cable.count} for cable in self.cables)
+        return tuple(map(Cables.model_validate, cables))
 
-    def stack_for(self, network: str) -> SwitchStack | None:
-        """Return the new switches of a network, if it has any."""
-        return next((stack for stack in self.stacks if network in stack.networks), None)
+
+def connection_for(network: str, links: int, kind: PortClass) -> Connection:
+    """Return a node's ports in one network."""
+    return Connection.model_validate(
+        {"network": network, "count": links, "gbps": kind.gbps, "connector": kind.connector}
+    )
 
 
 class CablingPlanner:
@@ -165,29 +172,6 @@ class CablingPlanner:
             if best is None or cents < best.cents:
                 best = Cabling(ports, cards, shared.stacks, shared.cables, cents)
         return best
-
-
-def cablings_reusing(sold: Cabling, shape: Shape, pcie: int, ocp: int, context: Context) -> Iterator[Cabling]:
-    """Yield the cablings of a shape that fit these slots and reuse all sold cards and switches."""
-    catalogue, existing_gbps = context.catalogue, floor_exact(context.answers.switch_gbps)
-    switch_planner = SwitchPlanner(catalogue, context.rules, sold.stacks)
-    sold_cards = Counter(card.id for card in sold.cards.adapters)
-    sold_kinds = {kind for _, kind in sold.ports}
-    for ports in _port_assignments(shape, existing_gbps, catalogue):
-        shared = (
-            _select_shared_parts(shape, ports, existing_gbps, switch_planner)
-            if sold_kinds <= {kind for _, kind in ports}
-            else None
-        )
-        if shared is None or _count_switches(sold.stacks) - _count_switches(shared.stacks):
-            continue
-        for cards in _enumerate_card_sets(_count_required_ports(ports), pcie + ocp, catalogue.adapters):
-            if cards.fit_in_slots(pcie, ocp) and sold_cards <= Counter(card.id for card in cards.adapters):
-                yield Cabling(ports, cards, shared.stacks, shared.cables, shape.nodes * cards.cents + shared.cents)
-
-
-def _count_switches(stacks: tuple[SwitchStack, ...]) -> Counter[str]:
-    return Counter(stack.switch.id for stack in stacks for _ in range(stack.switch_count))
 
 
 def _port_assignments(
@@ -329,7 +313,7 @@ def _card_combinations(
 ACTIVE_BACKUP = Text("active-backup bond across both switches: LACP across both would require MLAG")
 
 
-def describe_redundancy(need: NetworkNeed, network: Cabling) -> Text:
+def describe_redundancy(need: NetworkNeed, network: ClusterNetwork) -> Text:
     """Return how a network survives a lost cable or switch, with the switches that were chosen.
 
     References
@@ -376,7 +360,7 @@ def _required_cables(
         # A cable between two nodes uses a node port at both ends.
         yield kind, need.name, ends // 2 if need.fabric in (Fabric.DIRECT, Fabric.MESH) else ends
         if is_array_on_lan(need, stacks):
-            yield kind, need.name, need.links * switch_planner.uplink_ports["array"]
+            yield kind, need.name, need.links * switch_planner.rules.whole("network.array_ports_per_switch")
     for stack in stacks:
         if stack.fabric is Fabric.MANAGEMENT:
             yield stack.kind, BMC_NETWORK, shape.nodes

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
-from wizard.engine.candidate import Candidate
+from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.network.cabling import UPLINK_NETWORK
@@ -32,7 +32,7 @@ class _BulkTransfer(NamedTuple):
 
 
 def calculate_contention(
-    candidate: Candidate,
+    cluster: ResolvedCluster,
     cluster_traffic: Traffic | None,
     source: RestoreSource | None,
     backup: BackupDesign | None,
@@ -49,11 +49,11 @@ def calculate_contention(
     ----------
     Proxmox VE Administration Guide, Cluster Manager, Cluster Network and Migration Network.
     """
-    transfers = [] if source is None or source.remote else list(_backup_transfers(candidate, source, backup, ledger))
+    transfers = [] if source is None or source.remote else list(_backup_transfers(cluster, source, backup, ledger))
     if cluster_traffic is not None:
-        transfers += _rebuild_transfers(candidate, cluster_traffic)
+        transfers += _rebuild_transfers(cluster, cluster_traffic)
         transfers += tuple(_migration_transfers(cluster_traffic, transfers, ledger))
-    return tuple(_build_contention(transfer, candidate.shape, ledger) for transfer in transfers)
+    return tuple(_build_contention(transfer, cluster.shape, ledger) for transfer in transfers)
 
 
 def _causes_title(causes: Sequence[str]) -> Text:
@@ -65,12 +65,12 @@ def _load_key_and_title(*causes: str) -> tuple[str, Text]:
 
 
 def _backup_transfers(
-    candidate: Candidate, source: RestoreSource, backup: BackupDesign | None, ledger: Ledger
+    cluster: ResolvedCluster, source: RestoreSource, backup: BackupDesign | None, ledger: Ledger
 ) -> Iterator[_BulkTransfer]:
-    if candidate.shape.find_network("backup") is not None:
+    if cluster.shape.find_network("backup") is not None:
         return
     # With new switches the bottleneck is their uplink to the existing network, where the backup server is.
-    network = "production" if candidate.network.stack_for("production") is None else UPLINK_NETWORK
+    network = "production" if cluster.network.stack_for("production") is None else UPLINK_NETWORK
     inputs = {
         "gbps": (source.gbps, "gbps"),
         "drives": (source.drives, "drives"),
@@ -88,8 +88,8 @@ def _backup_transfers(
         yield _BulkTransfer(network, source.gbps, (cause,), load, minutes)
 
 
-def _rebuild_transfers(candidate: Candidate, cluster_traffic: Traffic) -> Iterator[_BulkTransfer]:
-    for need, kind in candidate.network.ports:
+def _rebuild_transfers(cluster: ResolvedCluster, cluster_traffic: Traffic) -> Iterator[_BulkTransfer]:
+    for need, kind in cluster.network.ports:
         if need.name in ("ceph", "replication") and cluster_traffic.rebuild_gbps is not None:
             yield _BulkTransfer(
                 need.name, kind.gbps, ("rebuild",), cluster_traffic.rebuild_gbps, cluster_traffic.rebuild_minutes

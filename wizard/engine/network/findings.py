@@ -3,23 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
-from wizard.engine.candidate import Candidate
+from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.engine.network.switching import SwitchStack
 from wizard.model.assessment import Finding, Level
-from wizard.model.names import short_part_name
+from wizard.model.names import NETWORK_LABELS, short_part_name
 from wizard.model.text import Text
 from wizard.model.units import BITS_PER_BYTE, GB
 
-if TYPE_CHECKING:
-    from wizard.engine.backup.extras import AuxiliaryMachines
 
-
-def check_corosync_link(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_corosync_link(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Advise on fast failure detection for the second Corosync link."""
-    if candidate.shape.nodes == 1:
+    if cluster.shape.nodes == 1:
         return
     text = Text(
         "The second Corosync link runs over the bonded production network: set the LACP rate to fast on nodes and "
@@ -29,10 +25,10 @@ def check_corosync_link(candidate: Candidate, extras: AuxiliaryMachines, context
     yield context.finding(Level.ADVICE, "network.lacp_fast_s", text)
 
 
-def check_production_speed(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_production_speed(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn if the existing switches limit many VMs to less than the default speed, and suggest a fix."""
-    rules, shape = context.rules, candidate.shape
-    gbps = next(need.gbps for need in shape.networks if need.name == "production")
+    rules, shape = context.rules, cluster.shape
+    gbps = next(min(need.gbps, kind.gbps) for need, kind in cluster.network.ports if need.name == "production")
     guests, default_gbps = sum(group.count for group in context.answers.groups), rules("network.production_gbps")
     if gbps < default_gbps and guests > shape.nodes * gbps * rules("network.guests_per_gbps"):
         text = Text(
@@ -46,14 +42,14 @@ def check_production_speed(candidate: Candidate, extras: AuxiliaryMachines, cont
         yield context.finding(Level.WARNING, "network.guests_per_gbps", text)
 
 
-def check_uplinks(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_uplinks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report the ports that new switches need on other equipment."""
-    for stack in candidate.network.stacks:
+    for stack in cluster.network.stacks:
         for target, number in stack.uplinks:
             if target == "lan":
                 continue  # reported with the other ports that the existing network must have free
             rule = "network.array_ports_per_switch" if target == "array" else "network.uplinks_per_switch"
-            if candidate.array is None:
+            if cluster.hardware.array is None:
                 yield context.finding(Level.ADVICE, rule, _describe_uplinks(stack, target, number))
             if target != "site":
                 yield from _check_storage_uplink(stack, target, rule, context)
@@ -108,3 +104,35 @@ def _describe_uplinks(stack: SwitchStack, target: str, per_switch: int) -> Text:
         gbps=kind.gbps,
         connector=kind.connector,
     )
+
+
+def check_port_speeds(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """Report storage networks that are slower than a new design would have them."""
+    for need, kind in cluster.network.ports:
+        if need.name in ("ceph", "replication", "storage") and kind.gbps < need.gbps:
+            text = Text(
+                "{network} runs at {gbps} Gbit/s; {recommended} Gbit/s is recommended.",
+                network=NETWORK_LABELS[need.name],
+                gbps=kind.gbps,
+                recommended=need.gbps,
+            )
+            yield context.finding(Level.ADVICE, "network.ceph_gbps", text)
+
+
+def check_separate_networks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """Warn of requested separate networks that the nodes have no ports for."""
+    answers, backup = context.answers, cluster.backup
+    requested = {
+        "management": answers.management_network,
+        "backup": answers.backup.own_network and answers.backup_wanted and not (backup and backup.remote),
+    }
+    for name in (name for name, wanted in requested.items() if wanted and cluster.shape.find_network(name) is None):
+        if name == "backup" and (backup is None or backup.server is None):
+            text = Text("The backup network is not included: it is planned only together with a backup server.")
+            yield context.finding(Level.WARNING, "backup.links", text)
+        else:
+            text = Text(
+                "The separate network “{network}” is not included: the nodes have no ports for it.",
+                network=NETWORK_LABELS[name],
+            )
+            yield context.finding(Level.WARNING, "existing.free_pcie_slots", text)

@@ -1,4 +1,4 @@
-"""The cabling table: every cable of the bill once, from port to port.
+"""The cabling table: every cable once, from port to port.
 
 The ports of one network are spread over a node's cards, and its links over both switches of a pair, so that no single
 card or switch failure takes down all of them.
@@ -8,57 +8,58 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import NamedTuple
 
-from wizard.engine.candidate import Candidate
+from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.equality_cache import EqualityCache
-from wizard.engine.network.cabling import (
-    BMC_NETWORK,
-    PEER_NETWORK,
-    Cabling,
-    NetworkCards,
-    is_array_on_lan,
-    qdevice_cable,
-    qdevice_port,
-    uplink_network_name,
-)
-from wizard.engine.network.switching import PortClass, SwitchStack, cheapest_cable
+from wizard.engine.network.cabling import BMC_NETWORK, PEER_NETWORK, is_array_on_lan, qdevice_port, uplink_network_name
+from wizard.engine.network.layout import POINT_TO_POINT, machine_links
+from wizard.engine.network.switching import ClusterNetwork, PortClass, SwitchStack
+from wizard.engine.topologies.networks import tie_breaker_networks
 from wizard.engine.topologies.site_pairs import tie_breaker_site
-from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
+from wizard.engine.topologies.spec import Fabric, NetworkNeed
 from wizard.model.cabling import CableRun, PortEnd
-from wizard.model.catalogue import Catalogue
+from wizard.model.catalogue import Cable
+from wizard.model.configuration import BackupConfiguration, Configuration
 from wizard.model.names import short_part_name
+from wizard.model.node_group import Cables, Cards, NodeGroup
 from wizard.model.text import Text
-from wizard.model.units import floor_exact
 
-if TYPE_CHECKING:
-    from wizard.engine.backup.extras import AuxiliaryMachines, BackupPlan
 
-_EXISTING_DEVICES = {Fabric.ARRAY: "array"}
+class Link(NamedTuple):
+    """Two ports that need a cable. Without a connector, an existing server is assumed to have that cable."""
+
+    network: str
+    kind: PortClass
+    start: PortEnd
+    end: PortEnd
+    site: str | None
 
 
 class _NodePortAllocator:
-    """Allocates the ports of one node's cards, each once."""
+    """Allocates the ports of one machine's cards, each once."""
 
-    def __init__(self, device: str, cards: NetworkCards) -> None:
+    def __init__(self, device: str, cards: Sequence[Cards]) -> None:
         self.device = device
-        self.adapters = cards.adapters
-        self.owners = cards.owners
-        self.used = [0] * len(cards.adapters)
+        self.cards = [card for card in cards for _ in range(card.count)]
+        self.used = [0] * len(self.cards)
 
-    def allocate(self, kind: PortClass, need: NetworkNeed) -> PortEnd:
-        """Allocate the next port of a type, on the network's card with the most free ports."""
-        owner = need.name if need.dedicated_cards else ""
+    def allocate(self, kind: PortClass, network: str) -> PortEnd:
+        """Allocate the next port of a type, on the network's card with the most free ports; unnamed if none is left."""
         fitting = [
             index
-            for index, card in enumerate(self.adapters)
-            if (card.ports.gbps, card.ports.connector, self.owners[index]) == (kind.gbps, kind.connector, owner)
+            for index, card in enumerate(self.cards)
+            if (card.part.ports.gbps, card.part.ports.connector) == (kind.gbps, kind.connector)
+            and card.network in (None, network)
+            and self.used[index] < card.part.ports.count
         ]
-        index = max(fitting, key=lambda index: (self.adapters[index].ports.count - self.used[index], -index))
+        if not fitting:
+            return PortEnd(self.device)
+        index = max(
+            fitting, key=lambda n: (bool(self.cards[n].network), self.cards[n].part.ports.count - self.used[n], -n)
+        )
         self.used[index] += 1
-        if self.used[index] > self.adapters[index].ports.count:
-            raise ValueError(f"{self.device} has no port of {kind.gbps} Gbit/s left")
         return PortEnd(self.device, index + 1, self.used[index])
 
 
@@ -83,163 +84,6 @@ class _SwitchPortAllocator:
         return PortEnd(self.device, None, self.free[kind].pop())
 
 
-_CLUSTER_RUNS_CACHE = EqualityCache[tuple[Shape, Cabling, tuple[str | None, ...], Catalogue], tuple[CableRun, ...]](
-    maxsize=8
-)
-"""Cache of the nodes' cable runs, which most project edits leave unchanged."""
-
-
-def build_cable_runs(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> tuple[CableRun, ...]:
-    """Return the cabling of a design: nodes by number, then tie-breaker and backup servers.
-
-    Raises
-    ------
-    ValueError
-        If a card or a switch has fewer ports than the design requires.
-    """
-    sites = tuple(site.name or None for site in context.answers.sites)
-    key = candidate.shape, candidate.network, sites, context.catalogue
-    runs = list(_CLUSTER_RUNS_CACHE.get_or_compute(key, lambda: renumber_runs(_cluster_runs(*key))))
-    runs += _array_runs(candidate.network, sites[0], context)
-    if candidate.shape.tie_breaker and extras.tie_breaker is not None:
-        witness_site = tie_breaker_site(context)
-        name = None if witness_site is None else witness_site.name or None
-        runs += _standalone_runs("tie-breaker", extras.tie_breaker.network, name, context)
-    if candidate.shape.qdevice and extras.quorum_host is not None:
-        runs += qdevice_cable_runs(context)
-    if extras.backup is not None:
-        runs += tuple(_backup_network_runs(extras.backup, candidate.network, runs, context))
-    if extras.billed_backup is not None:
-        runs += backup_cable_runs(extras.billed_backup, context, runs)
-    return renumber_runs(runs)
-
-
-def renumber_runs(runs: Iterable[CableRun]) -> tuple[CableRun, ...]:
-    """Return the cable runs numbered from one."""
-    return tuple(
-        run if run.number == number else replace(run, number=number) for number, run in enumerate(runs, start=1)
-    )
-
-
-def qdevice_cable_runs(context: Context) -> Iterator[CableRun]:
-    """Yield the cable run of a new QDevice host, if the catalogue has a suitable cable."""
-    if qdevice_cable(context) is not None:
-        yield _build_run(
-            "qdevice",
-            qdevice_port(context),
-            PortEnd("qdevice", port=1),
-            PortEnd("lan", path=1),
-            None,
-            context.catalogue,
-        )
-
-
-def backup_cable_runs(plan: BackupPlan, context: Context, existing_runs: Iterable[CableRun]) -> list[CableRun]:
-    """Return the cable runs to the customer's switches for the backup servers not yet cabled."""
-    if plan.server is None:
-        return []
-    cabled = {run.start.device for run in existing_runs} if context.answers.backup.own_network else ()
-    uncabled = ((device, site) for device, _, site in _backup_server_devices(plan, context) if device not in cabled)
-    return [run for device, site in uncabled for run in _standalone_runs(device, plan.server.network, site, context)]
-
-
-def _backup_server_devices(plan: BackupPlan, context: Context) -> Iterator[tuple[str, int, str | None]]:
-    """Yield each backup server's name on the bill, with the index and name of its site."""
-    sites = [site.name or None for site in context.answers.sites]
-    for number in range(plan.server_count):
-        site_index = number // plan.servers_per_location
-        device = "backup" if plan.server_count == 1 else f"backup-{number + 1}"
-        yield device, site_index, sites[site_index] if site_index < len(sites) else None
-
-
-def _backup_network_runs(
-    plan: BackupPlan, network: Cabling, existing_runs: Sequence[CableRun], context: Context
-) -> Iterator[CableRun]:
-    """Yield the cable runs of the backup servers at sites with new switches for a backup network."""
-    stack = network.stack_for("backup")
-    if stack is None or plan.server is None:
-        return
-    allocator, used_ports = (
-        _StackPortAllocator(stack, network.switch_names(stack)),
-        {end for run in existing_runs for end in (run.start, run.end)},
-    )
-    ((need, kind),) = plan.server.network.ports
-    for device, site_index, site in _backup_server_devices(plan, context):
-        server = _NodePortAllocator(device, plan.server.network.cards)
-        for link in range(need.links if site_index < stack.sites else 0):
-            switch = allocator.switch_set(site_index, 0)[link % stack.width]
-            while (end := switch.allocate_first(kind)) in used_ports:
-                continue
-            yield _build_run(need.name, kind, server.allocate(kind, need), end, site, context.catalogue)
-
-
-def _array_runs(network: Cabling, site: str | None, context: Context) -> Iterator[CableRun]:
-    """Yield the cables from each controller of a new storage system to each of the customer's switches."""
-    controllers = context.rules.whole("network.array_ports_per_switch")
-    for need, kind in network.ports:
-        for number in range(need.links * controllers) if is_array_on_lan(need, network.stacks) else ():
-            ends = PortEnd("array", path=number + 1), PortEnd("lan", path=1 + number % need.links)
-            yield _build_run(need.name, kind, *ends, site, context.catalogue)
-
-
-def _standalone_runs(device: str, network: Cabling, site: str | None, context: Context) -> Iterator[CableRun]:
-    """Yield the cable runs of a machine that is connected to the customer's switches."""
-    node = _NodePortAllocator(device, network.cards)
-    for need, kind in network.ports:
-        for link in range(need.links):
-            run = _build_run(
-                need.name, kind, node.allocate(kind, need), PortEnd("lan", path=link + 1), site, context.catalogue
-            )
-            # Copper ports negotiate down, so the customer's existing ports are fast enough.
-            existing_gbps = max(1, floor_exact(context.answers.switch_gbps))
-            yield replace(run, gbps=min(run.gbps, existing_gbps)) if kind.connector == "RJ45" else run
-
-
-def _cluster_runs(
-    shape: Shape, network: Cabling, sites: Sequence[str | None], catalogue: Catalogue
-) -> Iterator[CableRun]:
-    nodes = [_NodePortAllocator(f"node-{number}", network.cards) for number in range(1, shape.nodes + 1)]
-    per_site = shape.nodes // shape.sites
-    allocators = {stack.networks: _StackPortAllocator(stack, network.switch_names(stack)) for stack in network.stacks}
-    for node_index, node in enumerate(nodes):
-        site, position = divmod(node_index, per_site)
-        for need, kind in network.ports:
-            stack = network.stack_for(need.name)
-            for link in range(need.links):
-                if need.fabric in (Fabric.DIRECT, Fabric.MESH):
-                    end = _peer_node_port(node_index, link, need, kind, nodes)
-                elif stack is not None:
-                    end = allocators[stack.networks].allocate(site, position, kind)
-                else:
-                    end = PortEnd(_EXISTING_DEVICES.get(need.fabric, "lan"), path=link + 1)
-                if end is not None:
-                    yield _build_run(need.name, kind, node.allocate(kind, need), end, sites[site], catalogue)
-        for stack in network.stacks:
-            if stack.fabric is Fabric.MANAGEMENT:
-                bmc_port = PortEnd(node.device)
-                yield _build_run(
-                    BMC_NETWORK,
-                    stack.kind,
-                    bmc_port,
-                    allocators[stack.networks].allocate(site, position, stack.kind),
-                    sites[site],
-                    catalogue,
-                )
-    for stack in network.stacks:
-        yield from _inter_switch_runs(allocators[stack.networks], sites, catalogue)
-        yield from _uplink_runs(allocators[stack.networks], sites, catalogue)
-
-
-def _peer_node_port(
-    node_index: int, link: int, need: NetworkNeed, kind: PortClass, nodes: list[_NodePortAllocator]
-) -> PortEnd | None:
-    """Return the other node's port of a direct cable; None if that node lists the cable itself."""
-    if need.fabric is Fabric.DIRECT:
-        return nodes[-1].allocate(kind, need) if node_index == 0 else None
-    others = [number for number in range(len(nodes)) if number != node_index]
-    return nodes[others[link]].allocate(kind, need) if others[link] > node_index else None
-
-
 class _StackPortAllocator:
     """Allocates the switch ports of one stack at all sites to the nodes' links."""
 
@@ -261,9 +105,79 @@ class _StackPortAllocator:
         return switches[link % self.stack.width].allocate_first(kind)
 
 
-def _inter_switch_runs(
-    allocator: _StackPortAllocator, sites: Sequence[str | None], catalogue: Catalogue
-) -> Iterator[CableRun]:
+def cluster_site_names(cluster: ResolvedCluster, context: Context) -> tuple[str | None, ...]:
+    """Return the name of each site of a cluster's nodes."""
+    if cluster.shape.sites == 1:
+        return (context.answers.sites[0].name or None,)
+    return tuple(name or None for name in dict.fromkeys(group.site for group, _ in cluster.groups))
+
+
+_NodeCards = tuple[tuple[int, tuple[Cards, ...]], ...]
+"""The node count and the cards of each node group."""
+
+_LINKS_CACHE = EqualityCache[tuple[_NodeCards, ClusterNetwork, tuple[str | None, ...]], tuple[Link, ...]](maxsize=16)
+"""Cache of the nodes' links, which most project edits leave unchanged."""
+
+
+def cluster_links(cluster: ResolvedCluster, context: Context) -> tuple[Link, ...]:
+    """Return the links of a cluster's nodes by number, then those of its switches and storage system."""
+    sites = cluster_site_names(cluster, context)
+    key = (tuple((group.count, group.cards) for group, _ in cluster.groups), cluster.network, sites)
+    links = _LINKS_CACHE.get_or_compute(key, lambda: tuple(_node_and_switch_links(*key)))
+    return (*links, *_array_links(cluster.network, sites[0], context))
+
+
+class _CabledNode(NamedTuple):
+    ports: _NodePortAllocator
+    links: tuple[tuple[PortClass, ...], ...]
+    """The type of each link, by network."""
+
+
+def _node_and_switch_links(cards: _NodeCards, network: ClusterNetwork, sites: Sequence[str | None]) -> Iterator[Link]:
+    per_node = [
+        pair for (count, own), links in zip(cards, network.links, strict=True) for pair in [(own, links)] * count
+    ]
+    nodes = [
+        _CabledNode(_NodePortAllocator(f"node-{n}", own), links) for n, (own, links) in enumerate(per_node, start=1)
+    ]
+    allocators = {stack.networks: _StackPortAllocator(stack, network.switch_names(stack)) for stack in network.stacks}
+    for index, node in enumerate(nodes):
+        site, position = divmod(index, len(nodes) // len(sites))
+        for number, (need, _) in enumerate(network.ports):
+            if need.fabric in POINT_TO_POINT:
+                yield from _direct_links(nodes, index, number, need, sites[site])
+                continue
+            stack = network.stack_for(need.name)
+            for path, kind in enumerate(node.links[number], start=1):
+                end = PortEnd("array" if need.fabric is Fabric.ARRAY else "lan", path=path)
+                if stack is not None:
+                    end = allocators[stack.networks].allocate(site, position, stack.kind)
+                start = node.ports.allocate(kind, need.name)
+                yield Link(need.name, kind if stack is None else stack.kind, start, end, sites[site])
+        for stack in network.stacks:
+            if stack.fabric is Fabric.MANAGEMENT:
+                end = allocators[stack.networks].allocate(site, position, stack.kind)
+                yield Link(BMC_NETWORK, stack.kind, PortEnd(node.ports.device), end, sites[site])
+    for allocator in allocators.values():
+        yield from _inter_switch_links(allocator, sites)
+        yield from _uplinks(allocator, sites)
+
+
+def _direct_links(
+    nodes: Sequence[_CabledNode], index: int, network: int, need: NetworkNeed, site: str | None
+) -> Iterator[Link]:
+    """Yield the direct cables from a node to those with higher numbers. A new port at either end needs a new cable."""
+    node, others = nodes[index], [number for number in range(len(nodes)) if number != index]
+    for link, kind in enumerate(node.links[network]):
+        other = others[link % len(others)]
+        if other > index:
+            other_kind = nodes[other].links[network][link if need.fabric is Fabric.DIRECT else index]
+            end = nodes[other].ports.allocate(other_kind, need.name)
+            start = node.ports.allocate(kind, need.name)
+            yield Link(need.name, kind if kind.connector else other_kind, start, end, site)
+
+
+def _inter_switch_links(allocator: _StackPortAllocator, sites: Sequence[str | None]) -> Iterator[Link]:
     """Yield the cables between the switches of a pair, and from pair to pair."""
     stack, peer = allocator.stack, allocator.stack.peer_port
     if peer is None:
@@ -271,48 +185,141 @@ def _inter_switch_runs(
     for site in range(stack.sites):
         for set_index in range(stack.sets):
             switches = allocator.switch_set(site, set_index)
-            for _ in range(stack.peer_links):
-                yield _build_run(
-                    PEER_NETWORK,
-                    peer,
-                    switches[0].allocate_last(peer),
-                    switches[-1].allocate_last(peer),
-                    sites[site],
-                    catalogue,
-                )
+            pairs = [(switches[0], switches[-1])] * stack.peer_links
             if set_index:
-                for previous, switch in zip(allocator.switch_set(site, set_index - 1), switches, strict=True):
-                    yield _build_run(
-                        PEER_NETWORK,
-                        peer,
-                        previous.allocate_last(peer),
-                        switch.allocate_last(peer),
-                        sites[site],
-                        catalogue,
-                    )
+                pairs += zip(allocator.switch_set(site, set_index - 1), switches, strict=True)
+            for first, second in pairs:
+                yield Link(PEER_NETWORK, peer, first.allocate_last(peer), second.allocate_last(peer), sites[site])
 
 
-def _uplink_runs(
-    allocator: _StackPortAllocator, sites: Sequence[str | None], catalogue: Catalogue
-) -> Iterator[CableRun]:
-    """Yield the cable runs from the new switches to existing equipment."""
+def _uplinks(allocator: _StackPortAllocator, sites: Sequence[str | None]) -> Iterator[Link]:
+    """Yield the cables from the new switches to other equipment."""
     stack = allocator.stack
     for target, per_switch in stack.uplinks:
         for index, switch in enumerate(allocator.switches):
             site = sites[index // (stack.sets * stack.width)]
             for port in range(per_switch):
-                # Each storage switch connects to every array controller; an uplink connects to the switch on its own
-                # side.
                 end = PortEnd(target, path=1 + (port if target == "array" else index % stack.width))
-                yield _build_run(
-                    uplink_network_name(target), stack.kind, switch.allocate_first(stack.kind), end, site, catalogue
-                )
+                yield Link(uplink_network_name(target), stack.kind, switch.allocate_first(stack.kind), end, site)
 
 
-def _build_run(
-    network: str, kind: PortClass, start: PortEnd, end: PortEnd, site: str | None, catalogue: Catalogue
-) -> CableRun:
-    cable = cheapest_cable(kind, catalogue)
-    if cable is None:
-        raise ValueError(f"no cable carries {kind.gbps} Gbit/s")
-    return CableRun(0, network, kind.gbps, cable.id, Text("{name:part}", name=short_part_name(cable)), start, end, site)
+def _array_links(network: ClusterNetwork, site: str | None, context: Context) -> Iterator[Link]:
+    """Yield the cables from each controller of a new storage system to each of the customer's switches."""
+    controllers = context.rules.whole("network.array_ports_per_switch")
+    for need, _ in network.ports:
+        for number in range(need.links * controllers) if is_array_on_lan(need, network.stacks) else ():
+            ends = (PortEnd("array", path=number + 1), PortEnd("lan", path=1 + number % need.links))
+            yield Link(need.name, PortClass(need.gbps, need.connector), *ends, site)
+
+
+def find_cable(kind: PortClass, cables: Iterable[Cables]) -> Cable | None:
+    """Return the slowest of these cables that fits a port type and supports its speed."""
+    fitting = (
+        cable.part for cable in cables if cable.part.connector == kind.connector and cable.part.gbps >= kind.gbps
+    )
+    return min(fitting, key=lambda cable: cable.gbps, default=None)
+
+
+def _as_runs(links: Iterable[Link], cables: Sequence[Cables]) -> Iterator[CableRun]:
+    """Yield an unnumbered run for each link; one that none of the cables fits has no part."""
+    known: dict[PortClass, tuple[str, Text]] = {}
+    for network, kind, start, end, site in links:
+        if kind not in known:
+            cable = find_cable(kind, cables)
+            known[kind] = (
+                ("", Text("")) if cable is None else (cable.id, Text("{name:part}", name=short_part_name(cable)))
+            )
+        yield CableRun(0, network, kind.gbps, *known[kind], start, end, site)
+
+
+def _standalone_runs(
+    device: str,
+    machine: NodeGroup,
+    links: Iterable[tuple[str, Sequence[PortClass]]],
+    site: str | None,
+    context: Context,
+) -> Iterator[CableRun]:
+    """Yield the cable runs of a machine that is connected to the customer's switches, given its links by network."""
+    ports, lan_gbps = _NodePortAllocator(device, machine.cards), max(1, int(context.answers.switch_gbps))
+    for network, kinds in links:
+        for path, kind in enumerate(kinds, start=1):
+            link = Link(network, kind, ports.allocate(kind, network), PortEnd("lan", path=path), site)
+            (run,) = _as_runs([link], machine.cables)
+            # Copper ports adapt to a slower switch.
+            yield replace(run, gbps=min(run.gbps, lan_gbps)) if kind.connector == "RJ45" else run
+
+
+def cluster_cable_runs(
+    cluster: ResolvedCluster, backup: BackupConfiguration | None, context: Context
+) -> list[CableRun]:
+    """Return the unnumbered runs of a cluster, its tie-breaker and the backup servers on its switches."""
+    runs = list(_as_runs(cluster_links(cluster, context), cluster.hardware.cables))
+    if cluster.shape.tie_breaker and (machine := cluster.hardware.tie_breaker) is not None:
+        site, lan_gbps = tie_breaker_site(context), cluster.network.lan_gbps
+        links = [
+            (need.name, machine_links(machine, need, lan_gbps, context.rules)) for need in tie_breaker_networks(context)
+        ]
+        runs += _standalone_runs("tie-breaker", machine, links, (site.name or None) if site else None, context)
+    if backup is not None and (stack := cluster.network.stack_for("backup")) is not None:
+        allocator = _StackPortAllocator(stack, cluster.network.switch_names(stack))
+        runs += tuple(_as_runs(_backup_network_links(backup, allocator, runs, context), backup.servers.cables))
+    return runs
+
+
+def _backup_server_devices(backup: BackupConfiguration, context: Context) -> Iterator[tuple[str, int, str | None]]:
+    """Yield each backup server's device name, with the index and name of its site."""
+    sites = [site.name or None for site in context.answers.sites]
+    for number in range(backup.server_count):
+        site_index = number // backup.servers_per_location
+        device = "backup" if backup.server_count == 1 else f"backup-{number + 1}"
+        yield device, site_index, sites[site_index] if site_index < len(sites) else None
+
+
+def _backup_network_links(
+    backup: BackupConfiguration, allocator: _StackPortAllocator, other_runs: Sequence[CableRun], context: Context
+) -> Iterator[Link]:
+    """Yield the links of the backup servers at sites with new switches for a backup network."""
+    stack, used_ports = allocator.stack, {end for run in other_runs for end in (run.start, run.end)}
+    for device, site_index, site in _backup_server_devices(backup, context):
+        server = _NodePortAllocator(device, backup.servers.cards)
+        for link in range(context.rules.whole("backup.links") if site_index < stack.sites else 0):
+            switch = allocator.switch_set(site_index, 0)[link % stack.width]
+            while (end := switch.allocate_first(stack.kind)) in used_ports:
+                continue
+            yield Link("backup", stack.kind, server.allocate(stack.kind, "backup"), end, site)
+
+
+def auxiliary_cable_runs(
+    configuration: Configuration, cabled: Iterable[CableRun], context: Context
+) -> Iterator[CableRun]:
+    """Yield the unnumbered runs of the QDevice host and of the backup servers that are not in ``cabled``."""
+    if configuration.quorum_host is not None and configuration.quorum_cable is not None:
+        link = Link("qdevice", qdevice_port(context), PortEnd("qdevice", port=1), PortEnd("lan", path=1), None)
+        yield from _as_runs([link], [configuration.quorum_cable])
+    if (backup := configuration.backup) is None:
+        return
+    devices = {run.start.device for run in cabled}
+    links = [
+        (ports.network, [PortClass(ports.gbps, ports.connector)] * ports.count) for ports in backup.servers.connections
+    ]
+    for device, _, site in _backup_server_devices(backup, context):
+        if device not in devices:
+            yield from _standalone_runs(device, backup.servers, links, site, context)
+
+
+class CablingTable(NamedTuple):
+    """The numbered cable runs: first those with a cable of the configuration, then the assumed ones."""
+
+    cables: tuple[CableRun, ...]
+    assumed: tuple[CableRun, ...]
+
+
+def number_runs(runs: Iterable[CableRun]) -> CablingTable:
+    """Number cable runs from one."""
+    ordered = sorted(runs, key=lambda run: not run.part)
+    numbered = tuple(
+        CableRun(number, run.network, run.gbps, run.part, run.text, run.start, run.end, run.site)
+        for number, run in enumerate(ordered, start=1)
+    )
+    known = sum(bool(run.part) for run in ordered)
+    return CablingTable(numbered[:known], numbered[known:])

@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from wizard.engine.demand.context import Context
 from wizard.engine.network.cabling import BMC_NETWORK
 from wizard.model.assessment import Finding, Level, NodeSet
 from wizard.model.cabling import CableRun
-from wizard.model.catalogue import Cable
+from wizard.model.catalogue import Cable, Part
 from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.text import Text
 
 
-def check_cable_runs(runs: Sequence[CableRun], machines: Iterable[NodeSet], context: Context) -> tuple[Finding, ...]:
+def check_cable_runs(
+    runs: Sequence[CableRun], machines: Iterable[NodeSet], parts: Mapping[str, Part], context: Context
+) -> tuple[Finding, ...]:
     """Report the ports needed on the customer's network, and bonds that depend on a single card.
 
     Parameters
@@ -23,16 +25,18 @@ def check_cable_runs(runs: Sequence[CableRun], machines: Iterable[NodeSet], cont
         The cabling table.
     machines
         The machines of the design, with their ports.
+    parts
+        The specifications of the cables, by id.
     """
     return (
-        *_check_lan_ports(runs, context),
+        *_check_lan_ports(runs, parts, context),
         *_check_bmc_ports(runs, machines, context),
         *_check_single_card_networks(runs, context),
     )
 
 
-def _check_lan_ports(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
-    required = _count_port_types((run for run in runs if run.end.device == "lan"), context)
+def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], context: Context) -> Iterator[Finding]:
+    required = _count_port_types((run for run in runs if run.end.device == "lan"), parts)
     if not required:
         return
     text = Text("These ports must be free in the existing network: {ports}.", ports=_format_port_counts(required))
@@ -49,10 +53,12 @@ def _check_lan_ports(runs: Sequence[CableRun], context: Context) -> Iterator[Fin
         yield context.finding(Level.ADVICE, "network.uplinks_per_switch", text)
 
 
-def check_existing_array_ports(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
+def check_existing_array_ports(
+    runs: Sequence[CableRun], parts: Mapping[str, Part], context: Context
+) -> Iterator[Finding]:
     """Report the ports needed on existing storage that the nodes reach without new switches."""
     direct_runs = (run for run in runs if run.end.device == "array" and run.start.device.startswith("node-"))
-    if required := _count_port_types(direct_runs, context):
+    if required := _count_port_types(direct_runs, parts):
         text = Text(
             "These ports must be free on the existing storage or its switches: {ports}.",
             ports=_format_port_counts(required),
@@ -60,10 +66,10 @@ def check_existing_array_ports(runs: Sequence[CableRun], context: Context) -> It
         yield context.finding(Level.ADVICE, "network.storage_links", text)
 
 
-def _count_port_types(runs: Iterable[CableRun], context: Context) -> Counter[tuple[int, str]]:
+def _count_port_types(runs: Iterable[CableRun], parts: Mapping[str, Part]) -> Counter[tuple[int, str]]:
     """Count cables by speed [Gbit/s] and connector."""
-    parts = ((run.gbps, context.catalogue.parts[run.part]) for run in runs)
-    return Counter((gbps, part.connector) for gbps, part in parts if isinstance(part, Cable))
+    cables = ((run.gbps, parts[run.part]) for run in runs)
+    return Counter((gbps, part.connector) for gbps, part in cables if isinstance(part, Cable))
 
 
 def _format_port_counts(counts: Counter[tuple[int, str]]) -> Text:
@@ -75,7 +81,7 @@ def _format_port_counts(counts: Counter[tuple[int, str]]) -> Text:
 
 
 def _check_bmc_ports(runs: Sequence[CableRun], machines: Iterable[NodeSet], context: Context) -> Iterator[Finding]:
-    bmc_ports = sum(node_set.count for node_set in machines if node_set.role != "qdevice")
+    bmc_ports = sum(node_set.count for node_set in machines if node_set.role != "qdevice" and node_set.platform)
     uncabled = bmc_ports - sum(run.network == BMC_NETWORK for run in runs)
     if uncabled > 0:
         text = Text(
@@ -88,13 +94,13 @@ def _check_bmc_ports(runs: Sequence[CableRun], machines: Iterable[NodeSet], cont
 
 def _check_single_card_networks(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
     """Report networks whose ports are all on one card, so that a card failure takes down the whole bond."""
-    cards_by_network: dict[str, list[int | None]] = {}
+    cards: dict[tuple[str, str], list[int]] = {}
     for run in runs:
         for end in (run.start, run.end):
-            if end.device == "node-1" and end.card is not None:
-                cards_by_network.setdefault(run.network, []).append(end.card)
-    on_one_card = [name for name, cards in cards_by_network.items() if len(cards) > 1 and len(set(cards)) == 1]
-    if on_one_card and any("node-2" in (run.start.device, run.end.device) for run in runs):
+            if end.device.startswith("node-") and end.card is not None:
+                cards.setdefault((run.network, end.device), []).append(end.card)
+    on_one_card = dict.fromkeys(name for (name, _), used in cards.items() if len(used) > 1 and len(set(used)) == 1)
+    if on_one_card and any(device != "node-1" for _, device in cards):
         text = Text(
             "Networks with all their ports on a single card in a node: {networks}. If that card fails, the node loses "
             "these networks. HA responds only if the node also loses quorum; otherwise, VMs cut off from users or "

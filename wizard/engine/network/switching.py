@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 from wizard.model.catalogue import Cable, Catalogue, Connector, Switch
+from wizard.model.configuration import Switches, SwitchSet
 from wizard.model.rulebook import Rulebook
 
 
 @dataclass(frozen=True, slots=True)
 class PortClass:
-    """A port type: speed and connector."""
+    """A port type: speed and connector. The connector of an existing server's own port is unknown."""
 
     gbps: int
-    connector: Connector
+    connector: Connector | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,10 +67,15 @@ class SwitchStack:
         """Number of switches at all sites."""
         return self.sites * self.sets * self.width
 
-    @property
-    def purchase(self) -> NetworkPurchase:
-        """The switches as a purchase for the bill."""
-        return NetworkPurchase(self.switch.id, self.switch_count, self.networks, self.switch_count * self.switch.cents)
+    def as_configuration(self) -> SwitchSet:
+        """Return the switches as a configuration stores them."""
+        fields = {
+            "switches": (Switches(part=self.switch, count=self.switch_count),),
+            "networks": self.networks,
+            "peer_connector": self.peer_port and self.peer_port.connector,
+            "peer_gbps": self.peer_port and self.peer_port.gbps,
+        }
+        return SwitchSet.model_validate(fields)
 
     @property
     def inter_switch_cables(self) -> int:
@@ -90,30 +97,112 @@ class SwitchStack:
         return self.switch.mlag
 
 
+@dataclass(frozen=True, slots=True)
+class ClusterNetwork:
+    """The networks of a cluster as it is built."""
+
+    ports: tuple[tuple[NetworkNeed, PortClass], ...]
+    """Each network with the slowest port that any node has in it."""
+    stacks: tuple[SwitchStack, ...]
+    links: tuple[tuple[tuple[PortClass, ...], ...], ...]
+    """For each node group and each network of ``ports``, the type of each link."""
+    lan_gbps: int
+    """Speed of the customer's switches; if unspecified, existing servers are assumed to run at their ports' speed."""
+
+    def switch_names(self, stack: SwitchStack) -> tuple[str, ...]:
+        """Return the names of a stack's switches: part id and a number that runs over all sites."""
+        earlier = self.stacks[: self.stacks.index(stack)]
+        first = 1 + sum(other.switch_count for other in earlier if other.switch.id == stack.switch.id)
+        return tuple(f"{stack.switch.id}-{number}" for number in range(first, first + stack.switch_count))
+
+    def stack_for(self, network: str) -> SwitchStack | None:
+        """Return the new switches of a network, if it has any."""
+        return next((stack for stack in self.stacks if network in stack.networks), None)
+
+
 def uses_existing_switches(need: NetworkNeed, gbps: int, existing_gbps: int) -> bool:
     """Return whether a network's ports of this speed connect to the customer's own switches."""
     return need.gbps <= gbps <= existing_gbps
 
 
+class StackRequest(NamedTuple):
+    """The ports that the switches of some networks must provide at each site."""
+
+    nodes_per_site: int
+    sites: int
+    fabric: Fabric
+    kind: PortClass
+    networks: tuple[str, ...]
+    width: int
+    peer_links: int
+    ports_per_node: int
+    server_ports: int
+    """Ports per switch for backup servers."""
+    uplinks: tuple[tuple[str, int], ...]
+
+
+def stack_request(shape: Shape, kind: PortClass, needs: Sequence[NetworkNeed], rules: Rulebook) -> StackRequest:
+    """Return what the switches for these networks must provide: a pair, or one switch for Corosync and the BMCs."""
+    is_management = all(need.fabric is Fabric.MANAGEMENT for need in needs)
+    width = rules.whole("network.management_switches" if is_management else "network.switches")
+    links = sum(need.links for need in needs) + is_management
+    targets = dict.fromkeys(target for need in needs for target in need.uplink_targets)
+    return StackRequest(
+        shape.nodes // shape.sites,
+        shape.sites,
+        Fabric.MANAGEMENT if is_management else Fabric.PAIR,
+        kind,
+        tuple(need.name for need in needs),
+        width,
+        rules.whole("network.peer_links") if width > 1 else 0,
+        -(-links // width),
+        sum(need.backup_servers * -(-need.links // width) for need in needs),
+        tuple(
+            (
+                target,
+                rules.whole("network.array_ports_per_switch" if target == "array" else "network.uplinks_per_switch"),
+            )
+            for target in targets
+        ),
+    )
+
+
+def stack_layouts(request: StackRequest, switch: Switch) -> Iterator[SwitchStack]:
+    """Yield the stacks of one switch model, with peer links on the nodes' port type or on a faster one."""
+    kind = request.kind
+    free = _count_ports(switch, kind) - request.server_ports - sum(number for _, number in request.uplinks)
+    for peer_port in dict.fromkeys(PortClass(ports.gbps, ports.connector) for ports in switch.ports):
+        # With several pairs, each switch has one cable to the previous pair and one to the next.
+        for neighbours in (0, 2) if peer_port.gbps >= kind.gbps else ():
+            peer_ports = request.peer_links + neighbours
+            node_ports = free - (peer_ports if peer_port == kind else 0)
+            if node_ports < request.ports_per_node or _count_ports(switch, peer_port) < peer_ports:
+                continue
+            nodes_per_set = node_ports // request.ports_per_node
+            sets = -(-request.nodes_per_site // nodes_per_set)
+            if (sets > 1) == (neighbours > 0):
+                yield SwitchStack(
+                    switch=switch,
+                    fabric=request.fabric,
+                    kind=kind,
+                    networks=request.networks,
+                    width=request.width,
+                    sets=sets,
+                    sites=request.sites,
+                    nodes_per_set=nodes_per_set,
+                    peer_port=peer_port if peer_ports else None,
+                    peer_links=request.peer_links,
+                    peer_cable_cents=0,
+                    uplinks=request.uplinks,
+                )
+
+
 class SwitchPlanner:
     """Selects the switches for a node count, and caches them because many shapes and port choices repeat."""
 
-    def __init__(self, catalogue: Catalogue, rules: Rulebook, sold: tuple[SwitchStack, ...] = ()) -> None:
-        self._sold = {(stack.fabric, stack.kind): (stack.switch,) for stack in sold}
-        self.catalogue = catalogue
-        self.widths = (
-            (Fabric.PAIR, rules.whole("network.switches")),
-            (Fabric.MANAGEMENT, rules.whole("network.management_switches")),
-        )
-        self.peer_links = rules.whole("network.peer_links")
-        uplinks = rules.whole("network.uplinks_per_switch")
-        self.uplink_ports = {
-            "lan": uplinks,
-            "site": uplinks,
-            "pool": uplinks,
-            "array": rules.whole("network.array_ports_per_switch"),
-        }
-        self._stack_cache: dict[tuple[object, ...], SwitchStack | None] = {}
+    def __init__(self, catalogue: Catalogue, rules: Rulebook) -> None:
+        self.catalogue, self.rules = catalogue, rules
+        self._stack_cache: dict[StackRequest, SwitchStack | None] = {}
         self._cable_cache: dict[PortClass, Cable | None] = {}
 
     def select_stacks(
@@ -127,13 +216,13 @@ class SwitchPlanner:
             None if no switch of the catalogue has the ports.
         """
         selected: list[SwitchStack] = []
-        for fabric, width in self.widths:
+        for fabric in (Fabric.PAIR, Fabric.MANAGEMENT):
             groups: dict[PortClass, list[NetworkNeed]] = {}
             for need, kind in ports:
                 if need.fabric is fabric and not uses_existing_switches(need, kind.gbps, existing_gbps):
                     groups.setdefault(kind, []).append(need)
             for kind, needs in groups.items():
-                stack = self._cheapest_stack(shape, fabric, kind, needs, width)
+                stack = self.cheapest_stack(stack_request(shape, kind, needs, self.rules))
                 if stack is None:
                     return None
                 selected.append(stack)
@@ -145,78 +234,23 @@ class SwitchPlanner:
             self._cable_cache[kind] = cheapest_cable(kind, self.catalogue)
         return self._cable_cache[kind]
 
-    def _cheapest_stack(
-        self, shape: Shape, fabric: Fabric, kind: PortClass, needs: list[NetworkNeed], width: int
-    ) -> SwitchStack | None:
+    def cheapest_stack(self, request: StackRequest) -> SwitchStack | None:
         """Return the stack with the fewest switch sets, and of these the cheapest.
 
         Cables between pairs would be a bottleneck, so a larger switch is preferred to a second pair.
         """
-        # A single management switch also connects each node's BMC port.
-        links = sum(need.links for need in needs) + (fabric is Fabric.MANAGEMENT)
-        names = tuple(need.name for need in needs)
-        targets = dict.fromkeys(target for need in needs for target in need.uplink_targets)
-        uplinks = tuple((target, self.uplink_ports[target]) for target in targets)
-        servers = sum(need.backup_servers * -(-need.links // width) for need in needs)
-        key = (shape.nodes, shape.sites, fabric, kind, names, links, uplinks, servers)
-        if key not in self._stack_cache:
-            ports_per_node = -(-links // width)
+        if request not in self._stack_cache:
             options = (
-                stack
-                for switch in self._sold.get((fabric, kind), self.catalogue.switches)
-                if switch.role == "ethernet" and _count_ports(switch, kind)
-                for stack in self._stack_options(
-                    shape, fabric, kind, names, width, ports_per_node, servers, uplinks, switch
-                )
+                replace(stack, peer_cable_cents=cable.cents)
+                for switch in self.catalogue.switches
+                if switch.role == "ethernet" and _count_ports(switch, request.kind)
+                for stack in stack_layouts(request, switch)
+                if (cable := self.cable_for_port(stack.peer_port or stack.kind)) is not None
             )
-            self._stack_cache[key] = min(
+            self._stack_cache[request] = min(
                 options, key=lambda stack: (stack.sets, stack.cents, not stack.supports_mlag), default=None
             )
-        return self._stack_cache[key]
-
-    def _stack_options(
-        self,
-        shape: Shape,
-        fabric: Fabric,
-        kind: PortClass,
-        names: tuple[str, ...],
-        width: int,
-        ports_per_node: int,
-        server_ports: int,
-        uplinks: tuple[tuple[str, int], ...],
-        switch: Switch,
-    ) -> Iterator[SwitchStack]:
-        """Yield the stacks of one switch model, with peer links on the nodes' port type or on a faster one."""
-        per_site = shape.nodes // shape.sites
-        peer_links = self.peer_links if width > 1 else 0
-        free = _count_ports(switch, kind) - server_ports - sum(number for _, number in uplinks)
-        for peer_port in dict.fromkeys(PortClass(ports.gbps, ports.connector) for ports in switch.ports):
-            cable = self.cable_for_port(peer_port)
-            if cable is None or peer_port.gbps < kind.gbps:
-                continue
-            # With several pairs, each switch has one cable to the previous pair and one to the next.
-            for neighbours in (0, 2):
-                peer_ports = peer_links + neighbours
-                node_ports = free - (peer_ports if peer_port == kind else 0)
-                if node_ports < ports_per_node or _count_ports(switch, peer_port) < peer_ports:
-                    continue
-                nodes_per_set = node_ports // ports_per_node
-                sets = -(-per_site // nodes_per_set)
-                if (sets > 1) == (neighbours > 0):
-                    yield SwitchStack(
-                        switch,
-                        fabric,
-                        kind,
-                        names,
-                        width,
-                        sets,
-                        shape.sites,
-                        nodes_per_set,
-                        peer_port if peer_ports else None,
-                        peer_links,
-                        cable.cents,
-                        uplinks,
-                    )
+        return self._stack_cache[request]
 
 
 def _count_ports(switch: Switch, kind: PortClass) -> int:

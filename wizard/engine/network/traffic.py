@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from fractions import Fraction
 from typing import Any
 
-from wizard.engine.candidate import Candidate
+from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import total_guest_memory
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.storage import rebuild
-from wizard.engine.storage.options import context_for_medium
-from wizard.engine.storage.pools import DrivePool
-from wizard.engine.topologies.requirements import best_existing_storage
+from wizard.engine.storage.pool_capacity import pool_contexts
 from wizard.engine.topologies.site_pairs import inter_site_link
-from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape, StorageKind
+from wizard.engine.topologies.spec import Fabric, NetworkNeed, StorageKind
 from wizard.model.assessment import Finding, Level, Traffic
 from wizard.model.calculation import ExactFigure, WholeFigure
 from wizard.model.names import short_part_name
@@ -37,7 +35,7 @@ _REPLICATION_NETWORK = "replication"
 """The network that carries replication and, if it exists, live migration."""
 
 
-def calculate_traffic(candidate: Candidate, context: Context, ledger: Ledger) -> Traffic | None:
+def calculate_traffic(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> Traffic | None:
     """Return the network load of the planned events in a cluster; None for a single node.
 
     Notes
@@ -49,18 +47,18 @@ def calculate_traffic(candidate: Candidate, context: Context, ledger: Ledger) ->
     ----------
     Proxmox VE Administration Guide, High Availability, Maintenance Mode; Ceph documentation, Hardware Recommendations.
     """
-    if candidate.shape.nodes == 1:
+    if cluster.shape.nodes == 1:
         return None
-    figures = _evacuation_figures(candidate, context, ledger)
-    match candidate.shape.storage:
+    figures = _evacuation_figures(cluster, context, ledger)
+    match cluster.shape.storage:
         case StorageKind.CEPH:
-            figures |= _ceph_figures(candidate, context, ledger)
+            figures |= _ceph_figures(cluster, context, ledger)
         case StorageKind.ZFS:
-            figures |= _resync_figures(candidate, context, ledger)
+            figures |= _resync_figures(cluster, context, ledger)
         case _:
             figures["text"] = Text("The data is on shared storage: nothing has to be copied after a node failure.")
-    if candidate.shape.sites > 1:
-        figures |= _site_link_figures(candidate, context, ledger)
+    if cluster.shape.sites > 1:
+        figures |= _site_link_figures(cluster, context, ledger)
     return Traffic(**figures)
 
 
@@ -68,26 +66,23 @@ _TRANSFER_TIME_UNITS = {"gb": (GB, ""), "bits": (BITS_PER_BYTE, ""), "minute": (
 """Constants that convert bytes and port speed to minutes."""
 
 
-def _evacuation_figures(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
+def _evacuation_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> dict[str, Any]:
     speeds = {
-        need: kind.gbps
-        for need, kind in candidate.network.ports
-        if need.medium == "ethernet" and _allows_migration(need)
+        need: kind.gbps for need, kind in cluster.network.ports if need.medium == "ethernet" and _allows_migration(need)
     }
     need = max(speeds, key=lambda network: (speeds[network], network.name == _REPLICATION_NETWORK))
     gbps = speeds[need]
     migrated_memory = total_guest_memory(
         guest for guest in context.demand.classes if guest.migratable and not guest.container
     )
-    existing = best_existing_storage(context) if candidate.shape.storage is StorageKind.EXTERNAL else None
-    if existing is not None and existing.live_migration is False:
+    if cluster.external is not None and cluster.external.live_migration is False:
         migrated_memory = Fraction(0)
     size = ledger.record_figure(
         "traffic.evacuation_bytes",
         Text("VM memory to live-migrate from one node"),
         "ceil(memory / nodes)",
         "bytes",
-        {"memory": (migrated_memory, "bytes"), "nodes": (candidate.shape.nodes, "nodes")},
+        {"memory": (migrated_memory, "bytes"), "nodes": (cluster.shape.nodes, "nodes")},
     )
     ledger.record_figure(
         "traffic.evacuation_gbps", Text("Port used for live migration"), "gbps", "gbps", {"gbps": (gbps, "gbps")}
@@ -117,25 +112,27 @@ def _allows_migration(need: NetworkNeed) -> bool:
     return need.name not in ("corosync", "backup", "management") and need.fabric is not Fabric.ARRAY
 
 
-def _ceph_figures(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
-    shape = candidate.shape
-    gbps = ceph_port_gbps(candidate)
-    figures: dict[str, Any] = {"write_limit_bytes_per_second": _record_write_limit(candidate, gbps, context, ledger)}
+def _ceph_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> dict[str, Any]:
+    shape = cluster.shape
+    gbps = ceph_port_gbps(cluster)
+    figures: dict[str, Any] = {"write_limit_bytes_per_second": _record_write_limit(cluster, gbps, context, ledger)}
+    if not cluster.pools:
+        return figures | {"text": Text("The drives are not specified, so the rebuild time is unknown.")}
     if not rebuild.can_self_heal(shape):
         text = Text(
             "A failed node’s replicas are not rebuilt elsewhere, because every other node at its site already has "
             "one. They are rebuilt once the node is repaired."
         )
         return figures | {"text": text}
-    return figures | _rebuild_figures(candidate, gbps, context, ledger)
+    return figures | _rebuild_figures(cluster, gbps, context, ledger)
 
 
-def _record_write_limit(candidate: Candidate, gbps: int, context: Context, ledger: Ledger) -> int:
+def _record_write_limit(cluster: ResolvedCluster, gbps: int, context: Context, ledger: Ledger) -> int:
     """Return the maximum total client write rate [bytes/s]; remote copies also cross the site link."""
-    shape = candidate.shape
+    shape = cluster.shape
     ports = next(
         need.links if need.fabric is Fabric.MESH else 1
-        for need, _ in candidate.network.ports
+        for need, _ in cluster.network.ports
         if need.name == rebuild.CEPH_NETWORK
     )
     inputs = {
@@ -146,7 +143,7 @@ def _record_write_limit(candidate: Candidate, gbps: int, context: Context, ledge
         "gb": (GB, ""),
         "bits": (BITS_PER_BYTE, ""),
     }
-    site_limits = _inter_site_limits(candidate, context)
+    site_limits = _inter_site_limits(cluster, context)
     if not site_limits:
         title = Text("Maximum combined VM write rate, limited by ports and replicas")
         return ledger.record_figure(
@@ -165,11 +162,11 @@ def _record_write_limit(candidate: Candidate, gbps: int, context: Context, ledge
     )
 
 
-def _inter_site_limits(candidate: Candidate, context: Context) -> dict[str, Fraction | int]:
+def _inter_site_limits(cluster: ResolvedCluster, context: Context) -> dict[str, Fraction | int]:
     """Return the known limits on Ceph traffic between the sites: the link and the switch ports [Gbit/s]."""
-    if candidate.shape.sites == 1:
+    if cluster.shape.sites == 1:
         return {}
-    link, stack = inter_site_link(context), candidate.network.stack_for(rebuild.CEPH_NETWORK)
+    link, stack = inter_site_link(context), cluster.network.stack_for(rebuild.CEPH_NETWORK)
     limits: dict[str, Fraction | int] = {}
     if link is not None and link.gbps is not None:
         limits["line"] = link.gbps
@@ -178,13 +175,13 @@ def _inter_site_limits(candidate: Candidate, context: Context) -> dict[str, Frac
     return limits
 
 
-def ceph_port_gbps(candidate: Candidate) -> int:
+def ceph_port_gbps(cluster: ResolvedCluster) -> int:
     """Return the speed of Ceph's ports."""
-    return next(kind.gbps for need, kind in candidate.network.ports if need.name == rebuild.CEPH_NETWORK)
+    return next(kind.gbps for need, kind in cluster.network.ports if need.name == rebuild.CEPH_NETWORK)
 
 
-def _rebuild_figures(candidate: Candidate, gbps: int, context: Context, ledger: Ledger) -> dict[str, Any]:
-    shape, pools = candidate.shape, candidate.storage.pools
+def _rebuild_figures(cluster: ResolvedCluster, gbps: int, context: Context, ledger: Ledger) -> dict[str, Any]:
+    shape = cluster.shape
     size = ledger.record_amount(
         "traffic.rebuild_bytes", Text("Data on a failed node"), rebuild.lost_bytes(shape, context), "bytes"
     )
@@ -194,7 +191,7 @@ def _rebuild_figures(candidate: Candidate, gbps: int, context: Context, ledger: 
         rebuild.link_recovery_rate(shape, gbps),
         "bytes/s",
     )
-    drive_limit = _record_drive_rate(shape, pools, size, context, ledger)
+    drive_limit = _record_drive_rate(cluster, size, context, ledger)
     minutes = ledger.record_figure(
         "traffic.rebuild_minutes",
         Text("Time to rebuild a failed node’s replicas"),
@@ -218,13 +215,16 @@ def _rebuild_figures(candidate: Candidate, gbps: int, context: Context, ledger: 
     }
 
 
-def _record_drive_rate(shape: Shape, pools: Sequence[DrivePool], size: int, context: Context, ledger: Ledger) -> Any:
+def _record_drive_rate(cluster: ResolvedCluster, size: int, context: Context, ledger: Ledger) -> Any:
     """Return the rate at which the drives absorb a lost node's data, with the pools rebuilding in parallel."""
     title = Text("Rebuild rate of the drives in all receiving nodes")
-    rates = [rebuild.drive_recovery_rate(shape, pool.drives, osd_kind(pool.drive)) for pool in pools]
-    if len(pools) == 1:
+    shape, pools = cluster.shape, cluster.pools
+    rates = [
+        rebuild.drive_recovery_rate(shape, pool.drives_per_machine, osd_kind(pool.slowest_drive)) for pool in pools
+    ]
+    if len(pools) == 1 or not size:
         return ledger.record_amount("traffic.rebuild_drive_rate", title, rates[0], "bytes/s")
-    lost = (rebuild.lost_bytes(shape, context_for_medium(pool.medium, context)) for pool in pools)
+    lost = (rebuild.lost_bytes(shape, own) for own in pool_contexts(cluster, context).values())
     seconds = [
         Fraction(data.value(context.rules)) / Fraction(rate.value(context.rules))
         for data, rate in zip(lost, rates, strict=True)
@@ -260,9 +260,9 @@ def _record_rebuild_load(
     return load, share
 
 
-def _resync_figures(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
-    shape = candidate.shape
-    gbps = next(kind.gbps for need, kind in candidate.network.ports if need.name == _REPLICATION_NETWORK)
+def _resync_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> dict[str, Any]:
+    shape = cluster.shape
+    gbps = next(kind.gbps for need, kind in cluster.network.ports if need.name == _REPLICATION_NETWORK)
     size = ledger.record_amount(
         "traffic.rebuild_bytes", Text("Data on a failed node"), rebuild.lost_bytes(shape, context), "bytes"
     )
@@ -301,7 +301,7 @@ def _resync_figures(candidate: Candidate, context: Context, ledger: Ledger) -> d
     }
 
 
-def _site_link_figures(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
+def _site_link_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> dict[str, Any]:
     """Return the load of the guests on the link between the sites.
 
     Each write crosses the link once per copy kept at the other site. Reads are served from any site, so with two sites
@@ -311,7 +311,7 @@ def _site_link_figures(candidate: Candidate, context: Context, ledger: Ledger) -
     ----------
     Ceph, "Two-site stretch clusters" (ceph.io): half of the reads are remote unless they are localised.
     """
-    shape, demand = candidate.shape, context.demand
+    shape, demand = cluster.shape, context.demand
     load = ledger.record_fraction(
         "traffic.site_load_gbps",
         Text("VM read and write load on the inter-site link"),
@@ -348,44 +348,44 @@ def _site_link_figures(candidate: Candidate, context: Context, ledger: Ledger) -
     return {"site_load_gbps": load, "site_gbps_needed": needed, "site_gbps": stated}
 
 
-def check_traffic(candidate: Candidate, figures: Traffic | None, context: Context) -> tuple[Finding, ...]:
+def check_traffic(cluster: ResolvedCluster, figures: Traffic | None, context: Context) -> tuple[Finding, ...]:
     """Return the findings for a cluster's traffic figures."""
-    return () if figures is None else tuple(_check_cluster_traffic(candidate, figures, context))
+    return () if figures is None else tuple(_check_cluster_traffic(cluster, figures, context))
 
 
-def _check_cluster_traffic(candidate: Candidate, figures: Traffic, context: Context) -> Iterator[Finding]:
+def _check_cluster_traffic(cluster: ResolvedCluster, figures: Traffic, context: Context) -> Iterator[Finding]:
     if figures.evacuation_bytes:
-        yield _evacuation_finding(candidate, figures, context)
+        yield _evacuation_finding(cluster, figures, context)
     else:
         text = Text("All VMs are tied to their node: they are shut down during node maintenance.")
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
-    if candidate.shape.storage is StorageKind.CEPH and figures.rebuild_minutes is not None:
+    if cluster.shape.storage is StorageKind.CEPH and figures.rebuild_minutes is not None:
         text = Text(
             "A failed node’s replicas are rebuilt within about {minutes:minutes}.",
             minutes=figures.rebuild_minutes,
         )
         yield context.finding(Level.ADVICE, "ceph.recovery_link_share", text)
     if figures.site_gbps_needed is not None:
-        yield from _check_site_link(candidate, figures, context)
-    yield from _check_switch_stacks(candidate, context)
+        yield from _check_site_link(cluster, figures, context)
+    yield from _check_switch_stacks(cluster, context)
 
 
-def _evacuation_finding(candidate: Candidate, figures: Traffic, context: Context) -> Finding:
+def _evacuation_finding(cluster: ResolvedCluster, figures: Traffic, context: Context) -> Finding:
     text = Text(
         "Evacuating a node by live migration takes at least {minutes:minute|minutes} at {gbps} Gbit/s.",
         minutes=figures.evacuation_minutes,
         gbps=figures.evacuation_gbps,
     )
-    if not candidate.shape.failures:
+    if not cluster.shape.failures:
         text = Text(
             "{told} No node reserves capacity for another node’s VMs, so some may have to be stopped.", told=text
         )
     return context.finding(Level.ADVICE, "network.link_share", text)
 
 
-def _check_site_link(candidate: Candidate, figures: Traffic, context: Context) -> Iterator[Finding]:
+def _check_site_link(cluster: ResolvedCluster, figures: Traffic, context: Context) -> Iterator[Finding]:
     needed, stated = figures.site_gbps_needed, figures.site_gbps
-    port_gbps = _inter_site_limits(candidate, context).get("site_ports")
+    port_gbps = _inter_site_limits(cluster, context).get("site_ports")
     if needed is not None and port_gbps is not None and port_gbps < needed:
         text = Text(
             "The inter-site ports on the new switches carry {ports} Gbit/s in total, but {needed:number} Gbit/s is "
@@ -409,8 +409,8 @@ def _check_site_link(candidate: Candidate, figures: Traffic, context: Context) -
         yield context.finding(Level.WARNING, "network.ceph_gbps_minimum", text)
 
 
-def _check_switch_stacks(candidate: Candidate, context: Context) -> Iterator[Finding]:
-    for stack in candidate.network.stacks:
+def _check_switch_stacks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    for stack in cluster.network.stacks:
         if stack.width > 1 and not stack.supports_mlag:
             text = Text(
                 "{switch} does not support MLAG: the bonds are active-backup, not LACP.",

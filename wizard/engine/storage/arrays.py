@@ -11,12 +11,14 @@ from itertools import product
 from wizard.engine.capacity import external
 from wizard.engine.demand.context import Context
 from wizard.engine.storage.options import context_for_medium, demand_by_medium
-from wizard.engine.storage.pools import DrivePool, PoolRequest, StorageMedium, raid_pools
+from wizard.engine.storage.pools import DrivePool, PoolRequest, raid_pools
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.requirements import best_existing_storage, collect_reasons, unused_storage_reason
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.assessment import Reason
 from wizard.model.catalogue import Array
+from wizard.model.configuration import Arrays, StorageArray
+from wizard.model.node_group import StorageMedium
 from wizard.model.project import Topology
 from wizard.model.text import Text
 from wizard.model.units import floor_exact
@@ -37,6 +39,11 @@ class PopulatedArray:
     def drive_count(self) -> int:
         """Number of occupied bays."""
         return sum(pool.drives + self.spares for pool in self.pools)
+
+    def as_configuration(self) -> StorageArray:
+        """Return the storage system as a configuration stores it."""
+        pools = tuple(pool.as_layout(self.spares) for pool in self.pools)
+        return StorageArray(chassis=Arrays(part=self.part), pools=pools)
 
     @property
     def cents(self) -> int:

@@ -7,11 +7,18 @@ from typing import NamedTuple
 
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.catalogue import BootDevice, Catalogue, Controller, Drive
+from wizard.model.node_group import Controllers, NodeGroup
 
 
 def needs_controller(storage: StorageKind, drive: Drive) -> bool:
     """Return whether a drive needs a controller: for hardware RAID, or an HBA for SATA under ZFS or Ceph."""
     return storage is StorageKind.RAID or (storage is not StorageKind.SINGLE and drive.kind != "nvme")
+
+
+def count_sata_drives(storage: StorageKind, group: NodeGroup) -> int:
+    """Return the number of a machine's drives that need a port on a controller or the mainboard."""
+    all_drives = (drives for pool in group.pools for drives in pool.components)
+    return sum(drives.count for drives in all_drives if needs_controller(storage, drives.part))
 
 
 def cheapest_controller(
@@ -29,6 +36,15 @@ def cheapest_controller(
     fitting = [card for card in catalogue.controllers if card.mode == mode and interfaces <= set(card.interfaces)]
     ports = min(sum(number for _, number in connected), max((card.drives for card in fitting), default=0))
     return min((card for card in fitting if card.drives >= ports), key=lambda card: (card.cents, card.id), default=None)
+
+
+def with_controller(group: NodeGroup, storage: StorageKind, catalogue: Catalogue) -> NodeGroup:
+    """Return a machine with the cheapest controller if it has none and its mainboard has too few ports."""
+    if group.controller or group.chassis is None or count_sata_drives(storage, group) <= group.chassis.part.sata_ports:
+        return group
+    drives = ((drives.part, drives.count) for pool in group.pools for drives in pool.components)
+    controller = cheapest_controller(storage, drives, catalogue)
+    return group.changed(controller=controller and Controllers(part=controller))
 
 
 class BootMirror(NamedTuple):

@@ -2,65 +2,60 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
 from functools import partial
 
-from wizard.engine.candidate import Candidate
-from wizard.engine.capacity import ceph, external, lvm, zfs
+from wizard.engine.capacity import external, lvm, zfs
+from wizard.engine.cluster import ClusterPool, PoolMember, ResolvedCluster
 from wizard.engine.compute.cores import osd_kind
+from wizard.engine.compute.node_capacity import raid_set_bytes
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import BoundFormula
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.storage.arrays import ARRAY_SHAPE, PopulatedArray
 from wizard.engine.storage.hard_disks import check_hard_disk_pool
-from wizard.engine.storage.iops import ceph_seconds_per_io, local_seconds_per_io
-from wizard.engine.storage.options import context_for_medium, effective_readers_and_writers, replica_factor
-from wizard.engine.storage.pools import DrivePool
-from wizard.engine.topologies.requirements import best_existing_storage
-from wizard.engine.topologies.spec import Shape, StorageKind
+from wizard.engine.storage.performance import planned_iops
+from wizard.engine.storage.pool_capacity import ceph_pool_capacity, pool_contexts
+from wizard.engine.storage.zfs_figures import TOO_FEW_DRIVES, record_raw_bytes, zfs_figures
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import DriveSet, Finding, Storage, StorageSystem
 from wizard.model.calculation import Calculation, WholeFigure, rename_provenance
+from wizard.model.catalogue import Array, BootDevice, Drive
+from wizard.model.configuration import StorageArray
 from wizard.model.failures import DriveGroups
-from wizard.model.layout import CephHost, CephLayout, ReplicatedPool, ZfsLayout
 from wizard.model.names import short_part_name
+from wizard.model.node_group import Component, PoolLayout, total_count
 from wizard.model.pools import stated_medium, with_pool_name
-from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
 
 def build_storage_figures(
-    candidate: Candidate, context: Context, ledger: Ledger
+    cluster: ResolvedCluster, context: Context, ledger: Ledger
 ) -> tuple[Storage, tuple[Finding, ...]]:
     """Return a design's storage figures, in total and per pool, and the layout's findings."""
-    pools = (candidate.array or candidate.storage).pools
-    if not pools:
-        return _existing_storage_figures(context, ledger, _record_needed_bytes(context, ledger)), ()
-    if len(pools) == 1:
-        record, findings = _pool_figures(pools[0], candidate, context, ledger)
-        return replace(
-            record, medium="", flash_instead=False, pools=(record,), layout=_describe_layout((record,), candidate)
-        ), findings
-    records, all_findings = [], []
-    for pool in pools:
+    if not cluster.pools or not cluster.hardware.storage_specified:
+        return _figures_without_pools(cluster, context, ledger), ()
+    if len(cluster.pools) == 1:
+        record, findings = _pool_figures(cluster.pools[0], cluster, context, ledger)
+        layout = _describe_layout((record,), cluster)
+        return replace(record, medium="", flash_instead=False, pools=(record,), layout=layout), findings
+    records, all_findings = list[Storage](), list[Finding]()
+    for pool, pool_context in zip(cluster.pools, pool_contexts(cluster, context).values(), strict=True):
         pool_ledger = Ledger(context.rules)
-        record, findings = _pool_figures(pool, candidate, context_for_medium(pool.medium, context), pool_ledger)
+        record, findings = _pool_figures(pool, cluster, pool_context, pool_ledger)
         rename_key = partial(_pool_key, pool.medium)
         ledger.add_calculations(calculation.renamed(rename_key) for calculation in pool_ledger.calculations)
-        records.append(
-            replace(
-                record,
-                **{field: rename_provenance(getattr(record, field), rename_key) for field in (*_TOTAL_TITLES, "iops")},
-            )
-        )
-        all_findings += [finding for finding in findings if finding not in all_findings]
-    return _sum_pools(records, _describe_layout(records, candidate), ledger), tuple(all_findings)
+        renamed = {field: rename_provenance(getattr(record, field), rename_key) for field in (*_TOTAL_TITLES, "iops")}
+        records.append(replace(record, **renamed))
+        all_findings += findings
+    return _sum_pools(records, _describe_layout(records, cluster), ledger), tuple(all_findings)
 
 
-def _describe_layout(pools: Sequence[Storage], candidate: Candidate) -> str:
+def _describe_layout(pools: Sequence[Storage], cluster: ResolvedCluster) -> str:
     """Return the layout of all pools or, for external storage, its protocol."""
-    return " + ".join(pool.layout for pool in pools) if candidate.array is None else candidate.array.part.protocol
+    array = cluster.hardware.array
+    return " + ".join(pool.layout for pool in pools) if array is None else array.chassis.part.protocol
 
 
 def _pool_key(medium: str, key: str) -> str:
@@ -87,7 +82,7 @@ def _sum_pools(pools: list[Storage], layout: str, ledger: Ledger) -> Storage:
         )
         for name, title in _TOTAL_TITLES.items()
     }
-    fullest = max(pools, key=lambda pool: Fraction(pool.needed_bytes, pool.usable_bytes))
+    fullest = max(pools, key=lambda pool: Fraction(pool.needed_bytes, pool.usable_bytes or 1))
     return replace(
         fullest,
         limited_by=with_pool_name(stated_medium(fullest), fullest.limited_by),
@@ -115,222 +110,103 @@ def _record_needed_bytes(context: Context, ledger: Ledger) -> int:
 
 
 def _pool_figures(
-    pool: DrivePool, candidate: Candidate, context: Context, ledger: Ledger
+    pool: ClusterPool, cluster: ResolvedCluster, context: Context, ledger: Ledger
 ) -> tuple[Storage, tuple[Finding, ...]]:
-    needed = _record_needed_bytes(context, ledger)
+    needed, array = _record_needed_bytes(context, ledger), cluster.hardware.array
+    storage = cluster.shape.storage if array is None else StorageKind.RAID
     findings: tuple[Finding, ...] = ()
-    shape = candidate.shape if candidate.array is None else ARRAY_SHAPE
-    match shape.storage:
+    match storage:
         case StorageKind.CEPH:
-            record, findings = _ceph_figures(pool, candidate.shape, context, ledger, needed)
+            record, findings = _ceph_figures(pool, cluster, ledger, needed)
         case StorageKind.RAID:
-            record = _raid_figures(pool, candidate.array, context, ledger, needed)
+            record = _raid_figures(pool.first, array.chassis.part if array else None, ledger, needed)
         case _:
-            record, findings = _zfs_figures(pool, candidate.shape, context, ledger, needed)
-    iops = _record_iops(pool, shape, candidate.array, context, ledger)
+            record, findings = zfs_figures(pool, cluster, context, ledger, needed)
+    planned = planned_iops(cluster, pool, context) if context.demand.iops or pool.slowest_drive.kind == "hdd" else None
+    iops = ledger.record_amount("storage.iops", Text("Planned IOPS"), planned, "iops") if planned else None
     if pool.medium == "disk":  # this data tolerates the IOPS cost of parity
         findings = tuple(finding for finding in findings if finding.rule != "zfs.mirror_ways")
-    findings += tuple(check_hard_disk_pool(pool, shape.storage, iops, context, ledger))
+    findings += tuple(check_hard_disk_pool(pool, storage, iops, context, ledger))
     return replace(record, iops=iops, medium=pool.medium, flash_instead=pool.flash_instead), findings
 
 
-def _record_iops(
-    pool: DrivePool, shape: Shape, array: PopulatedArray | None, context: Context, ledger: Ledger
-) -> int | None:
-    """Return the planned IOPS of a pool, if IOPS are required or the pool uses hard disks."""
-    if not context.demand.iops and pool.drive.kind != "hdd":
-        return None
-    if shape.storage is StorageKind.CEPH:
-        seconds: BoundFormula | None = ceph_seconds_per_io(shape, pool.drive, pool.drives, context)
-    else:
-        seconds = local_seconds_per_io(pool.drive, *effective_readers_and_writers(shape, pool, context.rules), context)
-    if seconds is None:
-        return None
-    title, formula = Text("Planned IOPS"), f"floor(1 / ({seconds.formula.text}))"
-    inputs = dict(seconds.given)
-    if array is not None:
-        formula, inputs["controller"] = f"min(controller, {formula})", (array.part.iops, "iops")
-    return ledger.record_figure("storage.iops", title, formula, "iops", inputs, **seconds.rules)
-
-
-def build_ceph_layout(shape: Shape, pool: DrivePool, rules: Rulebook) -> CephLayout:
-    """Return the layout of a hyper-converged design, as the capacity command takes it."""
-    sites = [chr(ord("A") + site) for site in range(shape.failure_domains)]
-    hosts = tuple(
-        CephHost(
-            name=f"node-{node + 1}",
-            site=sites[node % shape.failure_domains] if shape.failure_domains > 1 else None,
-            # OSDs that share a flash database drive fail together.
-            osds=(pool.width * pool.drive.bytes,) * pool.groups,
-        )
-        for node in range(shape.nodes)
-    )
-    per_site = shape.copies // shape.failure_domains if shape.failure_domains > 1 else None
-    return CephLayout(
-        format="rackwright-layout/1",
-        storage="ceph",
-        hosts=hosts,
-        pool=ReplicatedPool(copies=shape.copies, min_size=rules.whole("ceph.min_size"), copies_per_site=per_site),
-        host_failures=shape.host_failures,
-    )
-
-
 def _ceph_figures(
-    pool: DrivePool, shape: Shape, context: Context, ledger: Ledger, needed: int
+    pool: ClusterPool, cluster: ResolvedCluster, ledger: Ledger, needed: int
 ) -> tuple[Storage, tuple[Finding, ...]]:
-    pool_capacity = ceph.ceph_capacity(build_ceph_layout(shape, pool, context.rules), context.rules)
-    results = _record_capacity_calculations(pool_capacity.calculations, ledger)
+    shape, capacity = cluster.shape, ceph_pool_capacity(cluster, pool.medium, ledger.rules)
+    results = _record_capacity_calculations(capacity.calculations, ledger)
+    hosts = Counter(drives.drive_count for machines, drives in pool.members for _ in range(machines))
     result = Storage(
         kind="ceph-replicated",
         copies=shape.copies,
-        min_size=context.rules.whole("ceph.min_size"),
-        layout=f"{shape.nodes} × {pool.drives} OSD",
+        min_size=ledger.rules.whole("ceph.min_size"),
+        layout=" + ".join(f"{number} × {osds} OSD" for osds, number in hosts.items()),
         raw_bytes=results["storage.raw_bytes"],
         nominal_bytes=results["storage.nominal_bytes"],
         usable_bytes=results["storage.usable_bytes"],
         needed_bytes=needed,
-        limited_by=pool_capacity.limited_by,
+        limited_by=capacity.limited_by,
     )
-    findings = pool_capacity.findings
-    if shape.sites > 1:
-        # Recovery of a stretch cluster is reported per site, not per host.
-        findings = tuple(finding for finding in findings if finding.rule != "ceph.capacity.spare_hosts")
-    return result, findings
+    # Recovery of a stretch cluster is reported per site, not per host.
+    omitted = "ceph.capacity.spare_hosts" if shape.sites > 1 else None
+    return result, tuple(finding for finding in capacity.findings if finding.rule != omitted)
 
 
-def _zfs_figures(
-    pool: DrivePool, shape: Shape, context: Context, ledger: Ledger, needed: int
-) -> tuple[Storage, tuple[Finding, ...]]:
-    rules, single = context.rules, shape.storage is StorageKind.SINGLE
-    pool_capacity = zfs.zfs_capacity(_build_zfs_layout(pool, rules, is_boot_drive=single), rules)
-    node_results = ledger.add_calculations(
-        calculation.renamed(lambda key: f"storage.node.{key.split('.')[-1]}")
-        for calculation in pool_capacity.calculations
-    )
-    raw = ledger.record_figure(
-        "storage.raw_bytes",
-        Text("Raw capacity of all nodes"),
-        "nodes * drives * drive",
-        "bytes",
-        {"nodes": (shape.nodes, "nodes"), "drives": (pool.drives, "drives"), "drive": (pool.drive.bytes, "bytes")},
-    )
-    nominal = ledger.record_figure(
-        "storage.nominal_bytes",
-        Text("Raw capacity divided by the replica count"),
-        "floor(raw * data / (width * replicas))",
-        "bytes",
-        {
-            "raw": raw,
-            "data": (pool.data_drives, "drives"),
-            "width": (pool.width, "drives"),
-            "replicas": (shape.copies, "copies"),
-        },
-    )
-    usable = ledger.record_figure(
-        "storage.usable_bytes",
-        Text("Usable capacity for VM data"),
-        "floor(nodes * pool / held)",
-        "bytes",
-        {
-            "nodes": (shape.nodes, "nodes"),
-            "pool": node_results["storage.node.usable"],
-            "held": (replica_factor(shape, context), "copies"),
-        },
-    )
-    kind = "single-disk" if single else "zfs"
-    arrangement = "1 × single" if single else f"{pool.groups} × {pool.layout} ({pool.width})"
-    # A single disk was requested, so its lack of redundancy is a finding of the topology, not of the layout.
-    findings = () if single else pool_capacity.findings
-    return Storage(
-        kind, shape.copies, None, arrangement, raw, nominal, usable, needed, pool_capacity.limited_by
-    ), findings
+def _raid_figures(pool: PoolLayout, array: Array | None, ledger: Ledger, needed: int) -> Storage:
+    rules, (data, size) = ledger.rules, raid_set_bytes(pool)
+    raw = record_raw_bytes(Text("Raw capacity"), [PoolMember(1, pool)], ledger)
+    inputs = {"data": (data, "drives"), "drive": (size, "bytes")}
+    nominal = ledger.record_figure("storage.nominal_bytes", Text("RAID set capacity"), "data * drive", "bytes", inputs)
+    layout = f"{pool.layout.upper()} ({pool.drive_count})"
+    if pool.layout == "raid60":
+        layout = f"RAID60 = {pool.groups} × RAID6 ({pool.width})"
+    kind, name = ("lvm-thin", None) if array is None else ("external", short_part_name(array))
+    if not data:
+        return Storage(kind, 1, None, layout, raw, nominal, nominal, needed, TOO_FEW_DRIVES, array=name)
+    if array is None:
+        calculations = lvm.dedicated_thin_pool(data * size, rules).calculations
+        limited_by = Text("the thin pool is filled to {fill:percent}", fill=rules("lvm.fill_limit"))
+    else:
+        capacity = external.shared_storage_capacity(array.protocol, nominal, rules)
+        calculations, limited_by = capacity.calculations, capacity.limited_by
+    usable = _record_capacity_calculations(calculations, ledger)["storage.usable_bytes"]
+    return Storage(kind, 1, None, layout, raw, nominal, usable, needed, limited_by, array=name)
 
 
-def _build_zfs_layout(pool: DrivePool, rules: Rulebook, *, is_boot_drive: bool) -> ZfsLayout:
-    """Return the ZFS layout of a node's pool, less the boot reserve if the node also boots from it."""
-    return ZfsLayout.model_validate(
-        {
-            "format": "rackwright-layout/1",
-            "storage": "zfs",
-            "layout": pool.layout,
-            "disks": pool.width,
-            "vdevs": pool.groups,
-            "disk": pool.drive.bytes - (rules.whole("zfs.boot.reserve") if is_boot_drive else 0),
-            "volblocksize_kib": rules.whole("zfs.volblocksize_kib"),
-        }
+def drive_groups(pool: PoolLayout) -> DriveGroups:
+    """Return the redundancy groups of a machine's drives in a pool; mixed drives are described by the largest."""
+    width = 2 if pool.layout == "raid10" else pool.width
+    count_tolerated = lvm.tolerated_raid_failures if pool.layout in lvm.RAID_LEVELS else zfs.tolerated_zfs_failures
+    failures = 0 if pool.layout == "osd" else count_tolerated(pool.layout, width)
+    drive = max((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)
+    return DriveGroups(
+        pool.drive_count // width, width, failures, drive.bytes, osd_kind(drive), total_count(pool.special)
     )
 
 
-def _raid_figures(
-    pool: DrivePool, array: PopulatedArray | None, context: Context, ledger: Ledger, needed: int
-) -> Storage:
-    rules, data = context.rules, lvm.raid_data_drives(pool.layout, pool.drives, pool.groups)
-    raw = ledger.record_figure(
-        "storage.raw_bytes",
-        Text("Raw capacity"),
-        "drives * drive",
-        "bytes",
-        {"drives": (pool.drives, "drives"), "drive": (pool.drive.bytes, "bytes")},
-    )
-    nominal = ledger.record_figure(
-        "storage.nominal_bytes",
-        Text("RAID set capacity"),
-        "data * drive",
-        "bytes",
-        {"data": (data, "drives"), "drive": (pool.drive.bytes, "bytes")},
-    )
-    layout = f"{pool.layout.upper()} ({pool.drives})"
-    if pool.groups > 1:
-        layout = f"{pool.layout.upper()} = {pool.groups} × RAID6 ({pool.width})"
-    if array is not None:
-        array_capacity = external.shared_storage_capacity(array.part.protocol, nominal, rules)
-        usable = _record_capacity_calculations(array_capacity.calculations, ledger)["storage.usable_bytes"]
+def drive_sets(components: Iterable[Component[Drive | BootDevice]], use: str) -> Iterator[DriveSet]:
+    """Yield one record for each drive model, whether owned or bought."""
+    counts: Counter[tuple[str, str, int]] = Counter()
+    for drives in components:
+        counts[drives.part.id, short_part_name(drives.part), drives.part.bytes] += drives.count
+    return (DriveSet(part, name, use, count, size) for (part, name, size), count in counts.items())
+
+
+def build_storage_system(array: StorageArray) -> StorageSystem:
+    """Return a storage system with its drives, including hot spares."""
+    drives = (drives for pool in array.pools for drives in drive_sets(pool.components, "raid"))
+    return StorageSystem(array.chassis.part.id, short_part_name(array.chassis.part), tuple(drives))
+
+
+def _figures_without_pools(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> Storage:
+    """Return the figures of the customer's storage system, or of storage that is missing or not described."""
+    needed, shape, specified = _record_needed_bytes(context, ledger), cluster.shape, cluster.hardware.storage_specified
+    if (existing := cluster.external) is None or not specified:
+        min_size = context.rules.whole("ceph.min_size") if shape.storage is StorageKind.CEPH else None
+        limited_by = TOO_FEW_DRIVES if specified else Text("the storage is not specified")
         return Storage(
-            "external",
-            1,
-            None,
-            layout,
-            raw,
-            nominal,
-            usable,
-            needed,
-            array_capacity.limited_by,
-            array=short_part_name(array.part),
+            shape.storage.value, shape.copies, min_size, "", 0, 0, 0, needed, limited_by, specified=specified
         )
-    results = _record_capacity_calculations(
-        lvm.dedicated_thin_pool(data * pool.drive.bytes, rules).calculations, ledger
-    )
-    limited_by = Text("the thin pool is filled to {fill:percent}", fill=rules("lvm.fill_limit"))
-    return Storage("lvm-thin", 1, None, layout, raw, nominal, results["storage.usable_bytes"], needed, limited_by)
-
-
-def redundancy_groups(candidate: Candidate) -> tuple[DriveGroups, ...]:
-    """Return the redundancy groups of each pool."""
-    groups = []
-    for pool in (candidate.array or candidate.storage).pools:
-        width = 2 if pool.layout == "raid10" else pool.width
-        count_tolerated = lvm.tolerated_raid_failures if pool.layout in lvm.RAID_LEVELS else zfs.tolerated_zfs_failures
-        failures = 0 if candidate.shape.storage is StorageKind.CEPH else count_tolerated(pool.layout, width)
-        drive = pool.drive
-        groups.append(
-            DriveGroups(pool.drives // width, width, failures, drive.bytes, osd_kind(drive), pool.special_count)
-        )
-    return tuple(groups)
-
-
-def build_storage_system(array: PopulatedArray) -> StorageSystem:
-    """Return a storage system with its billed drives."""
-    drives = (
-        DriveSet(pool.drive.id, short_part_name(pool.drive), "raid", pool.drives + array.spares, pool.drive.bytes)
-        for pool in array.pools
-    )
-    return StorageSystem(array.part.id, short_part_name(array.part), tuple(drives))
-
-
-def _existing_storage_figures(context: Context, ledger: Ledger, needed: int) -> Storage:
-    existing = best_existing_storage(context)
-    if existing is None:
-        raise ValueError("there is no external storage")
     existing_capacity = external.shared_storage_capacity(
         existing.kind, existing.usable, context.rules, other_bytes=existing.other_data or 0
     )

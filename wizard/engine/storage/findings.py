@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
-from wizard.engine.candidate import Candidate
 from wizard.engine.capacity.external import BLOCK_KINDS
+from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.compute.chassis import find_bay_shortage, occupied_bays
 from wizard.engine.demand.context import Context
-from wizard.engine.topologies.requirements import best_existing_storage, unused_storage_reason
+from wizard.engine.storage.bays import count_sata_drives
+from wizard.engine.topologies.requirements import unused_storage_reason
 from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.names import abbreviate_names, short_part_name
@@ -17,44 +18,42 @@ from wizard.model.project import ExternalStorage
 from wizard.model.text import Text
 from wizard.model.units import MILLISECONDS_PER_SECOND, floor_exact, percent_to_share
 
-if TYPE_CHECKING:
-    from wizard.engine.backup.extras import AuxiliaryMachines
 
-
-def check_replication(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_replication(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn about data loss with replication, and about binding guests to their replica nodes."""
-    if candidate.shape.storage is not StorageKind.ZFS or candidate.shape.nodes == 1:
+    if cluster.shape.storage is not StorageKind.ZFS or cluster.shape.nodes == 1:
         return
     text = Text("Replication is asynchronous: changes since the last run are lost on failover. Monitor the jobs.")
     yield context.finding(Level.WARNING, "replication.interval_minimum", text)
-    if candidate.shape.nodes > context.rules("replication.two_nodes"):
+    if cluster.shape.nodes > context.rules("replication.two_nodes"):
         text = Text("Bind each VM with a strict node affinity rule to the nodes that hold its replica.")
         yield context.finding(Level.WARNING, "replication.two_nodes", text)
 
 
-def check_osd_count(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_osd_count(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Advise on the number of OSDs per node in a small cluster."""
-    shape, advised = candidate.shape, context.rules("ceph.osds_advised_three_nodes")
+    shape, advised = cluster.shape, context.rules("ceph.osds_advised_three_nodes")
     if shape.storage is not StorageKind.CEPH or shape.sites > 1 or shape.nodes > shape.copies:
         return
-    for pool in candidate.storage.pools:
-        if pool.drives < advised:
+    for pool in cluster.node_pools:
+        if (fewest := min(member.drives.drive_count for member in pool.members)) < advised:
             text = Text(
                 "{drives:OSD|OSDs} per node: with {advised}, losing one costs less capacity.",
-                drives=pool.drives,
+                drives=fewest,
                 advised=advised,
             )
-            if len(candidate.storage.pools) > 1:
+            if len(cluster.node_pools) > 1:
                 text = with_pool_name("bulk" if pool.flash_instead else pool.medium, text)
             yield context.finding(Level.ADVICE, "ceph.osds_advised_three_nodes", text)
 
 
-def check_boot_mirror_cache(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_boot_mirror_cache(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report how much guest memory the ZFS cache of the boot mirror may use."""
-    if candidate.shape.storage is StorageKind.ZFS or candidate.storage.boot is None:
+    memory = max((group.memory_bytes for group, _ in cluster.kinds if group.boot is not None), default=0)
+    if cluster.shape.storage is StorageKind.ZFS or not memory:
         return
     rules = context.rules
-    max_cache = min(rules("host.arc_maximum"), rules("host.arc_share") * candidate.memory.bytes)
+    max_cache = min(rules("host.arc_maximum"), rules("host.arc_share") * memory)
     text = Text(
         "ZFS mirrors the boot drives and may use up to {most:size} of memory per node as cache. When VMs need that "
         "memory, it is released only after a delay. Limit the cache (zfs_arc_max): these drives store no VM data.",
@@ -63,11 +62,11 @@ def check_boot_mirror_cache(candidate: Candidate, extras: AuxiliaryMachines, con
     yield context.finding(Level.ADVICE, "host.arc_maximum", text)
 
 
-def check_ceph_write_latency(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_ceph_write_latency(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn about guests whose write rate exceeds Ceph's serial write rate, which more drives do not raise."""
-    if candidate.shape.storage is not StorageKind.CEPH:
+    if cluster.shape.storage is not StorageKind.CEPH:
         return
-    drive_kinds = {pool.drive.kind for pool in candidate.storage.pools if pool.drive.kind != "hdd"}
+    drive_kinds = {pool.slowest_drive.kind for pool in cluster.node_pools if pool.slowest_drive.kind != "hdd"}
     if not drive_kinds:
         return
     latency = context.rules("ceph.write_ms_nvme" if drive_kinds == {"nvme"} else "ceph.write_ms_sata")
@@ -92,11 +91,11 @@ def check_ceph_write_latency(candidate: Candidate, extras: AuxiliaryMachines, co
         yield context.finding(Level.WARNING, "ceph.write_ms_nvme", text)
 
 
-def check_device_classes(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_device_classes(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report the CRUSH rules needed for several pools, and hard disks that share a database drive."""
-    if candidate.shape.storage is not StorageKind.CEPH:
+    if cluster.shape.storage is not StorageKind.CEPH:
         return
-    pools = candidate.storage.pools
+    pools = cluster.node_pools
     if len(pools) > 1:
         text = Text(
             "Give each pool a CRUSH rule for its own device class; otherwise Ceph spreads every pool across flash and "
@@ -104,29 +103,32 @@ def check_device_classes(candidate: Candidate, extras: AuxiliaryMachines, contex
         )
         yield context.finding(Level.WARNING, "ceph.device_classes", text)
     for pool in pools:
-        if pool.special is not None and pool.width > 1:
+        if (disks := max(drives.width for _, drives in pool.members)) > 1:
             text = Text(
                 "{disks} hard disks in a node share one flash drive for DB/WAL: if it fails, all their OSDs are lost. "
                 "The usable capacity allows for this.",
-                disks=pool.width,
+                disks=disks,
             )
             yield context.finding(Level.ADVICE, "ceph.db_share", text)
 
 
-def check_drive_trays(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_drive_trays(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report 2.5in drives that need trays for 3.5in bays."""
-    if not candidate.variant.has_bays_for(candidate.storage.bays, trays=False):
+    for group, _ in cluster.kinds:
+        if group.chassis is None or not find_bay_shortage(group.chassis.part, occupied_bays(group), trays=False):
+            continue
+        if find_bay_shortage(group.chassis.part, occupied_bays(group)):
+            continue  # trays do not help; this is a violation
         text = Text(
             "{platform} has too few 2.5in bays, so some drives go in 3.5in bays. Order suitable trays.",
-            platform=Text("{name:part}", name=short_part_name(candidate.variant.platform)),
+            platform=Text("{name:part}", name=short_part_name(group.chassis.part)),
         )
         yield context.finding(Level.ADVICE, "choice.guest_drives", text)
 
 
-def check_existing_storage(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_existing_storage(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report the unknown properties and the limitations of the existing storage."""
-    existing = best_existing_storage(context)
-    if candidate.shape.storage is not StorageKind.EXTERNAL or existing is None:
+    if (existing := cluster.external) is None:
         return
     if context.demand.iops:
         text = Text(
@@ -179,29 +181,32 @@ def _check_storage_features(existing: ExternalStorage, context: Context) -> Iter
             yield context.finding(Level.ADVICE, "external.plugins", text)
 
 
-def check_new_array(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_new_array(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report a new storage system's redundancy and expansion limits, and why the existing one is unused."""
-    if candidate.array is None:
+    if (array := cluster.hardware.array) is None:
         return
-    part = candidate.array.part
+    part = array.chassis.part
     if (reason := unused_storage_reason(context)) is not None:
         yield context.finding(Level.ADVICE, reason.rule, Text("{why} A new one is included.", why=reason.text))
     yield from check_shared_lvm(part.protocol, context)
     text = Text(
         "The storage system has two controllers: if one fails, the other takes over after a brief pause. All VMs "
         "depend on this one device, so it needs a support contract. Bays used: {taken} of {bays}.",
-        taken=candidate.array.drive_count,
+        taken=array.occupied_bays,
         bays=part.bays,
     )
     yield context.finding(Level.ADVICE, "external.controllers", text)
-    if any(need.fabric is Fabric.ARRAY for need in candidate.shape.networks):
+    if any(need.fabric is Fabric.ARRAY for need in cluster.shape.networks):
         text = Text("The nodes are cabled directly to the storage system, which has ports for {n}.", n=part.ports.count)
         yield context.finding(Level.ADVICE, "network.storage_links", text)
 
 
-def check_onboard_sata(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_onboard_sata(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report SATA drives that are connected to the mainboard instead of a controller card."""
-    if candidate.storage.onboard_drives:
+    if any(
+        group.chassis and not group.controller and count_sata_drives(cluster.shape.storage, group)
+        for group, _ in cluster.kinds
+    ):
         text = Text(
             "The SATA drives connect to the onboard controller, without a card: order its cables and set it to AHCI."
         )

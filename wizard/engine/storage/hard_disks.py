@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.engine.capacity import lvm, zfs
+from wizard.engine.cluster import ClusterPool
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import Formula
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.storage.pools import DrivePool
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
+from wizard.model.catalogue import Drive
+from wizard.model.node_group import PoolLayout
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_HOUR
 
@@ -18,14 +20,14 @@ REBUILD_HOURS_FORMULA = Formula("ceil(drive * filled / (rate * hour))")
 
 
 def check_hard_disk_pool(
-    pool: DrivePool, kind: StorageKind, iops: int | None, context: Context, ledger: Ledger
+    pool: ClusterPool, kind: StorageKind, iops: int | None, context: Context, ledger: Ledger
 ) -> Iterator[Finding]:
     """Report the performance and rebuild time of a hard disk pool; yield nothing for flash.
 
     Parameters
     ----------
     pool
-        The pool of a node.
+        The pool.
     kind
         Storage kind of the guests' disks.
     iops
@@ -35,7 +37,9 @@ def check_hard_disk_pool(
     ledger
         Records the rebuild time.
     """
-    if pool.drive.kind != "hdd":
+    drives = (component.part for member in pool.members for component in member.drives.drives)
+    drive = max((drive for drive in drives if drive.kind == "hdd"), key=lambda drive: drive.bytes, default=None)
+    if drive is None or not context.demand.disk_bytes:
         return
     text = Text(
         "{size:size} of VM data is on hard disks: each operation takes about {ms} ms, and the VMs on them share about "
@@ -45,31 +49,32 @@ def check_hard_disk_pool(
         ms=context.rules("storage.disk_latency_ms"),
         iops=iops,
     )
-    yield context.finding(Level.ADVICE, "storage.disk_latency_ms", text)
+    if iops is not None:
+        yield context.finding(Level.ADVICE, "storage.disk_latency_ms", text)
     if kind is StorageKind.CEPH:
         return
-    hours = _record_rebuild_hours(pool, kind, context, ledger)
-    further_failures = _tolerated_failures(pool, kind) - 1
+    hours = _record_rebuild_hours(drive, pool.first.layout, kind, ledger)
+    further_failures = max(0, _tolerated_failures(pool.first, kind) - 1)
     text = Text(
         "Rebuilding a failed hard disk ({label}) takes about {hours:hour|hours}; during this time, {left} more can "
         "fail without data loss. Keep a spare disk on site.",
-        label=pool.drive.label,
+        label=drive.label,
         hours=hours,
         left=further_failures,
     )
     yield context.finding(Level.ADVICE, "storage.disk_two_failures", text)
 
 
-def _tolerated_failures(pool: DrivePool, kind: StorageKind) -> int:
+def _tolerated_failures(pool: PoolLayout, kind: StorageKind) -> int:
     if kind is StorageKind.RAID:
-        return lvm.tolerated_raid_failures(pool.layout, pool.drives)
+        return lvm.tolerated_raid_failures(pool.layout, pool.width)
     return zfs.tolerated_zfs_failures(pool.layout, pool.width)
 
 
-def _record_rebuild_hours(pool: DrivePool, kind: StorageKind, context: Context, ledger: Ledger) -> int:
+def _record_rebuild_hours(drive: Drive, layout: str, kind: StorageKind, ledger: Ledger) -> int:
     """Return a drive's rebuild time; RAID copies all of it, ZFS only used space, in fragments with parity."""
-    has_parity = kind is StorageKind.ZFS and pool.layout != "mirror"
-    inputs = {"drive": (pool.drive.bytes, "bytes"), "hour": (SECONDS_PER_HOUR, "s")}
+    has_parity = kind is StorageKind.ZFS and layout != "mirror"
+    inputs = {"drive": (drive.bytes, "bytes"), "hour": (SECONDS_PER_HOUR, "s")}
     rules = {"rate": "storage.disk_rebuild_rate_parity" if has_parity else "storage.disk_rebuild_rate"}
     if kind is StorageKind.RAID:
         inputs["filled"] = (1, "share")

@@ -20,7 +20,7 @@ CEPH_SECONDS_FORMULA = Formula(
 LOCAL_SECONDS_FORMULA = Formula("(1 - writes) / (readers * read * planned) + writes / (writers * write * planned)")
 
 
-def ceph_seconds_per_io(shape: Shape, drive: Drive, osds: int, context: Context) -> BoundFormula:
+def ceph_seconds_per_io(shape: Shape, drive: Drive, osds: int | Fraction, context: Context) -> BoundFormula:
     """Return the pool time per operation of the read/write mix, with ``osds`` OSDs per node [seconds].
 
     An OSD is limited by both its drive and the threads reserved for it.

@@ -10,20 +10,18 @@ from itertools import product
 from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.capacity import ceph, lvm
+from wizard.engine.capacity import ceph
+from wizard.engine.compute.chassis import NVME_LANES_RULE, BayKind
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
 from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, HostMemoryReserve, host_memory_reserve
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import StorageDemand
 from wizard.engine.storage.bays import BootMirror, cheapest_controller, choose_boot_device, needs_controller
-from wizard.engine.storage.iops import raid_effective_writers
-from wizard.engine.storage.pools import BayKind, DrivePool, PoolRequest, StorageMedium, smallest_pools
+from wizard.engine.storage.pools import DrivePool, PoolRequest, smallest_pools
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.catalogue import BootDevice, Controller, Cpu, Drive
-from wizard.model.rulebook import Rulebook
-from wizard.model.units import MB, ceil_exact, floor_exact
-
-NVME_LANES_RULE = "network.lanes_per_nvme"
+from wizard.model.node_group import StorageMedium
+from wizard.model.units import ceil_exact
 
 
 class DriveTotals(NamedTuple):
@@ -73,11 +71,6 @@ class StorageOption:
     def usable_bytes(self) -> int:
         """Usable capacity of all nodes together [bytes]."""
         return sum(pool.usable_bytes for pool in self.pools)
-
-    @property
-    def drive_totals(self) -> DriveTotals:
-        """The totals that determine the host's memory reserve."""
-        return sum_pool_drives(self.pools)
 
     def guest_cores(self, cpu: Cpu, sockets: int) -> int:
         """Return the physical cores that a node with these processors provides to guests."""
@@ -313,36 +306,3 @@ def _undominated_pools(candidates: list[DrivePool]) -> list[DrivePool]:
 
 def _uses_no_more_bays(bays: Mapping[BayKind, int], other_bays: Mapping[BayKind, int]) -> bool:
     return all(number <= other_bays.get(bay, 0) for bay, number in bays.items())
-
-
-def effective_readers_and_writers(shape: Shape, pool: DrivePool, rules: Rulebook) -> tuple[int, Fraction]:
-    """Return a local pool's read and write performance over all nodes, in units of one drive."""
-    if shape.storage is StorageKind.RAID:
-        return pool.drives, raid_effective_writers(pool.layout, pool.drives, rules)
-    # A parity group reads as fast as one of its drives, a mirror as fast as all of them.
-    readers = pool.drives if pool.layout == "mirror" else pool.groups
-    return shape.nodes * readers, Fraction(shape.nodes * pool.groups)
-
-
-def restore_write_rate(shape: Shape, option: StorageOption, context: Context) -> int | None:
-    """Return the rate at which all guest data can be rewritten [bytes/s], or None if unknown.
-
-    Pools are written in parallel, so the last one to finish determines the rate.
-    """
-    rates = [_pool_write_rate(shape, pool, context.rules) for pool in option.pools]
-    if len(rates) == 1:
-        return rates[0]
-    sizes = [context_for_medium(pool.medium, context).demand.disk_bytes for pool in option.pools]
-    seconds = [Fraction(size, rate) for size, rate in zip(sizes, rates, strict=True) if rate]
-    return floor_exact(sum(sizes) / max(seconds)) if seconds and len(seconds) == len(rates) and max(seconds) else None
-
-
-def _pool_write_rate(shape: Shape, pool: DrivePool, rules: Rulebook) -> int | None:
-    drive = pool.drive
-    if drive.write_mb_s is None:
-        return None
-    if shape.storage is StorageKind.CEPH:
-        return floor_exact(Fraction(shape.nodes * pool.drives * drive.write_mb_s * MB, shape.copies))
-    if shape.storage is StorageKind.RAID:
-        return lvm.raid_data_drives(pool.layout, pool.drives, pool.groups) * drive.write_mb_s * MB
-    return shape.nodes * pool.groups * pool.data_drives * drive.write_mb_s * MB

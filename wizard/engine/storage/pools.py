@@ -6,9 +6,9 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache, partial
-from typing import Literal
 
 from wizard.engine.capacity import ceph, lvm, zfs
+from wizard.engine.compute.chassis import BayKind, bay_kind_of
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import Formula
@@ -20,12 +20,11 @@ from wizard.engine.storage.iops import (
 )
 from wizard.engine.storage.rebuild import min_osds_for_rebuild
 from wizard.engine.topologies.spec import Shape, StorageKind
-from wizard.model.catalogue import Catalogue, Drive, DriveForm, Interface
+from wizard.model.catalogue import Catalogue, Drive
+from wizard.model.node_group import Drives, PoolLayout, StorageMedium
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import ceil_exact, find_smallest
 
-StorageMedium = Literal["flash", "disk"]
-BayKind = tuple[DriveForm, Interface]
 SPECIAL_DEVICE_FORMULA = Formula("ceil(data * metadata / fill)")
 """Metadata of full volumes, with the same free headroom as the pool [bytes]."""
 
@@ -69,11 +68,6 @@ class DrivePool:
         return self.drives // self.groups
 
     @property
-    def data_drives(self) -> int:
-        """Capacity of one group of a ZFS pool, in units of one drive."""
-        return 1 if self.layout == "mirror" else self.width - zfs.tolerated_zfs_failures(self.layout, self.width)
-
-    @property
     def cents(self) -> int:
         """Price of the drives of one node [cents]."""
         return self.drives * self.drive.cents + (0 if self.special is None else self.special_count * self.special.cents)
@@ -92,14 +86,17 @@ class DrivePool:
             counts[bay_kind_of(drive)] = counts.get(bay_kind_of(drive), 0) + number
         return counts
 
-    def can_expand_to(self, layout: str, groups: int, drives: int) -> bool:
-        """Return whether adding drives yields this pool: more identical groups, or RAID capacity expansion."""
-        if drives < self.drives:
-            return False
-        if self.layout == "raid1" or (layout, groups) == (self.layout, self.groups):
-            return groups == self.groups and (drives == self.drives or (not self.zfs_bytes and layout != "osd"))
-        same_layout = layout == self.layout or (self.layout, layout) == ("raid6", "raid60")
-        return same_layout and drives == groups * self.width
+    def as_layout(self, spares: int = 0) -> PoolLayout:
+        """Return the pool as a configuration stores it."""
+        fields = {
+            "medium": self.medium,
+            "layout": self.layout,
+            "width": self.width,
+            "drives": (Drives(part=self.drive, count=self.drives),),
+            "special": () if self.special is None else (Drives(part=self.special, count=self.special_count),),
+            "spares": (Drives(part=self.drive, count=spares),) if spares else (),
+        }
+        return PoolLayout.model_validate(fields)
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,13 +109,6 @@ class PoolRequest:
     required_bytes: int
     min_raw_bytes: int
     max_drives: int
-    sold: DrivePool | None = None
-    """The sold pool to expand, if any."""
-
-    @property
-    def min_groups(self) -> int:
-        """Minimum number of drive groups."""
-        return 1 if self.sold is None else self.sold.groups
 
     def min_drives(self, drive: Drive) -> int:
         """Return a lower bound on the number of these drives per node."""
@@ -158,13 +148,7 @@ def _thin_raid_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
 def raid_pools(request: PoolRequest, drive: Drive, usable_of: Callable[[int], int]) -> Iterator[DrivePool]:
     """Yield the smallest RAID set of each level; ``usable_of`` maps its size to guest capacity [bytes]."""
     context, rules = request.context, request.context.rules
-    for level, groups, drive_range in _raid_layouts(request, drive):
-        sold = request.sold
-        counts = (
-            drive_range
-            if sold is None
-            else [number for number in drive_range if sold.can_expand_to(level, groups, number)]
-        )
+    for level, groups, counts in _raid_layouts(request, drive):
         capacity_of = partial(_raid_capacity, level, groups, drive, usable_of)
 
         def is_sufficient(
@@ -229,9 +213,7 @@ def _zfs_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
         if groups_for_iops is None:
             return
         # A group holds less than its raw size, which gives a lower bound to start from.
-        min_groups = max(
-            request.min_groups, -(-request.min_drives(drive) // (1 if layout == "mirror" else width)), groups_for_iops
-        )
+        min_groups = max(1, -(-request.min_drives(drive) // (1 if layout == "mirror" else width)), groups_for_iops)
 
         capacity_of = partial(_zfs_capacity, layout, width, drive, rules)
         groups = find_smallest(min_groups, request.max_drives // width, partial(_has_capacity, capacity_of, per_node))
@@ -241,6 +223,11 @@ def _zfs_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
                 request.medium, drive, width * groups, layout, groups, usable * shape.nodes, pool_bytes
             )
             yield from _add_special_mirrors(base_pool, usable, context)
+
+
+def zfs_data_drives(layout: str, width: int) -> int:
+    """Return the capacity of one vdev, in units of one drive."""
+    return 1 if layout == "mirror" else width - zfs.tolerated_zfs_failures(layout, width)
 
 
 def _zfs_capacity(layout: str, width: int, drive: Drive, rules: Rulebook, groups: int) -> int:
@@ -297,11 +284,6 @@ def _cheapest_flash_drives(min_bytes: int, catalogue: Catalogue) -> Iterable[Dri
     return cheapest.values()
 
 
-def bay_kind_of(drive: Drive) -> BayKind:
-    """Return the kind of bay that a drive needs."""
-    return drive.form, drive.interface
-
-
 def _ceph_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
     shape, context = request.shape, request.context
     osds_for_rebuild = min_osds_for_rebuild(shape, drive, context)
@@ -312,7 +294,7 @@ def _ceph_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
         return
     for database, disks in _database_drive_options(drive, context):
         min_groups = max(
-            request.min_groups,
+            1,
             min_guest_drives(shape, context),
             -(-max(osds_for_rebuild, request.min_drives(drive), osds_for_iops) // disks),
         )

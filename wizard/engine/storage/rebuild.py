@@ -42,7 +42,7 @@ def lost_bytes(shape: Shape, context: Context) -> BoundFormula:
     )
 
 
-def drive_recovery_rate(shape: Shape, osds: int, kind: str) -> BoundFormula:
+def drive_recovery_rate(shape: Shape, osds: int | Fraction, kind: str) -> BoundFormula:
     """Return the recovery write rate of ``osds`` OSDs in each receiving node [bytes/s]."""
     inputs = {"receivers": (receiving_nodes(shape), "nodes"), "osds": (osds, "drives")}
     return BoundFormula(DRIVE_RATE_FORMULA, inputs, rate=f"ceph.recovery_rate_{kind}")
@@ -85,14 +85,18 @@ def min_osds_for_rebuild(shape: Shape, drive: Drive, context: Context) -> int | 
     return ceil_exact(rate / drive_recovery_rate(shape, 1, osd_kind(drive)).value(context.rules)) if rate else 0
 
 
+def rebuild_gbps(shape: Shape, context: Context) -> int | None:
+    """Return the lowest Ceph port speed that rebuilds in time, or None if no speed does."""
+    rate = required_rebuild_rate(shape, context)
+    return rate if rate is None else ceil_exact(rate and rate / link_recovery_rate(shape, 1).value(context.rules))
+
+
 def with_rebuild_bandwidth(shape: Shape, context: Context) -> Shape | None:
     """Return the shape with the lowest Ceph port speed that rebuilds in time; None if no speed does."""
     if context.answers.rebuild_hours is None or shape.storage is not StorageKind.CEPH:
         return shape
-    rate = required_rebuild_rate(shape, context)
-    if rate is None:
+    if (gbps := rebuild_gbps(shape, context)) is None:
         return None
-    gbps = ceil_exact(rate / link_recovery_rate(shape, 1).value(context.rules))
     reason = Text(
         "A rebuild within {hours:number} h needs {gbps} Gbit/s.", hours=context.answers.rebuild_hours, gbps=gbps
     )

@@ -29,3 +29,6 @@ TOPOLOGY_SPECS: tuple[TopologySpec, ...] = (
 """All single-node and single-cluster topologies, in the order of the contract; a fleet consists of these."""
 
 __all__ = ["TOPOLOGY_SPECS", "TopologySpec"]
+
+
+SPEC_BY_TOPOLOGY = {spec.id: spec for spec in TOPOLOGY_SPECS}

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
@@ -97,16 +95,14 @@ def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
     )
 
 
-def _switched_shapes(context: Context) -> Iterable[Shape]:
-    for nodes in range(min_ceph_nodes(context), context.answers.nodes_maximum + 1):
-        yield _build_shape(context, Topology.HCI_CEPH, nodes)
+def _switched_nodes(context: Context) -> range:
+    return range(min_ceph_nodes(context), context.answers.nodes_maximum + 1)
 
 
-def _mesh_shapes(context: Context) -> Iterable[Shape]:
+def _mesh_nodes(context: Context) -> range:
     max_nodes = min(context.answers.nodes_maximum, context.rules.whole("cluster.mesh_nodes_maximum"))
-    for nodes in range(min_ceph_nodes(context), max_nodes + 1):
-        yield _build_shape(context, Topology.HCI_CEPH_MESH, nodes)
+    return range(min_ceph_nodes(context), max_nodes + 1)
 
 
-HCI = TopologySpec(Topology.HCI_CEPH, _switched_exclusions, _switched_shapes)
-MESH = TopologySpec(Topology.HCI_CEPH_MESH, _mesh_exclusions, _mesh_shapes)
+HCI = TopologySpec(Topology.HCI_CEPH, _switched_exclusions, _switched_nodes, _build_shape)
+MESH = TopologySpec(Topology.HCI_CEPH_MESH, _mesh_exclusions, _mesh_nodes, _build_shape)

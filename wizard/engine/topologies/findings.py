@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
-from wizard.engine.candidate import Candidate
+from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies.quorum import new_membership_seconds, required_monitors
 from wizard.engine.topologies.site_pairs import all_site_pairs, data_site_pairs
@@ -14,33 +13,30 @@ from wizard.model.assessment import Finding, Level
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
-if TYPE_CHECKING:
-    from wizard.engine.backup.extras import AuxiliaryMachines
 
-
-def check_redundancy(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_redundancy(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn about a single node, a single drive, or HA without a planned node failure."""
     has_backup = context.answers.backup_wanted
-    if candidate.shape.nodes == 1:
+    if cluster.shape.nodes == 1:
         text = Text("There is only one node: if it fails, everything is down until it is repaired.")
         if has_backup:
             text = Text(
                 "There is only one node: if it fails, everything is down until it is repaired and the VMs are restored."
             )
         yield context.finding(Level.WARNING, "default.node_failures", text)
-    if candidate.shape.storage is StorageKind.SINGLE:
+    if cluster.shape.storage is StorageKind.SINGLE:
         text = Text("There is only one drive and no backup: if it fails, all data is lost.")
         if has_backup:
             text = Text("There is only one drive: if it fails, everything must be restored from backup.")
         yield context.finding(Level.WARNING, "default.disk_failures", text)
-    if candidate.shape.nodes > 1 and context.answers.ha and candidate.shape.failures == 0:
+    if cluster.shape.nodes > 1 and context.answers.ha and cluster.shape.failures == 0:
         text = Text("The design does not allow for a node failure: there is no spare memory for HA to restart VMs.")
         yield context.finding(Level.WARNING, "default.node_failures", text)
 
 
-def check_rack_layout(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_rack_layout(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report how to distribute the equipment over racks to survive the loss of one."""
-    shape = candidate.shape
+    shape = cluster.shape
     if shape.racks == 1:
         return
     text = Text(
@@ -58,19 +54,19 @@ def check_rack_layout(candidate: Candidate, extras: AuxiliaryMachines, context: 
         yield context.finding(Level.WARNING, "cluster.racks", text)
 
 
-def check_empty_sites(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_empty_sites(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn about sites that get no compute nodes because they have no guests."""
-    for site in context.answers.sites[candidate.shape.sites :]:
+    for site in context.answers.sites[cluster.shape.sites :]:
         text = Text("{site} has no VMs, so no VM nodes are planned there.", site=site.name)
         yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
 
 
-def check_site_latency(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_site_latency(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Check the round-trip times of a cluster over two sites."""
-    if candidate.shape.topology is not Topology.STRETCH_CEPH:
+    if cluster.shape.topology is not Topology.STRETCH_CEPH:
         return
     limit = context.rules("cluster.latency_supported_ms")
-    for pair in data_site_pairs(context) if candidate.shape.far_tie_breaker else all_site_pairs(context):
+    for pair in data_site_pairs(context) if cluster.shape.far_tie_breaker else all_site_pairs(context):
         params = {"one": pair.first.name, "other": pair.second.name, "limit": limit}
         if pair.rtt_ms is None:
             text = Text(
@@ -87,14 +83,14 @@ def check_site_latency(candidate: Candidate, extras: AuxiliaryMachines, context:
             yield context.finding(Level.WARNING, "cluster.latency_supported_ms", text)
 
 
-def check_mesh_size(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_mesh_size(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn if switches are a better choice than a full mesh."""
-    if candidate.shape.topology is not Topology.HCI_CEPH_MESH:
+    if cluster.shape.topology is not Topology.HCI_CEPH_MESH:
         return
     max_nodes = context.rules("cluster.mesh_nodes_recommended")
-    if candidate.shape.nodes > max_nodes:
+    if cluster.shape.nodes > max_nodes:
         text = Text(
-            "A mesh of {n:node|nodes}; switches are recommended above {most}.", n=candidate.shape.nodes, most=max_nodes
+            "A mesh of {n:node|nodes}; switches are recommended above {most}.", n=cluster.shape.nodes, most=max_nodes
         )
         yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended", text)
     if context.answers.growth and context.answers.years:
@@ -102,9 +98,9 @@ def check_mesh_size(candidate: Candidate, extras: AuxiliaryMachines, context: Co
         yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended", text)
 
 
-def check_qdevice_host(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_qdevice_host(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report the requirements for the QDevice host."""
-    if not candidate.shape.qdevice:
+    if not cluster.shape.qdevice:
         return
     port = context.rules.whole("cluster.qdevice_port")
     if context.answers.backup_wanted and context.answers.backup.qdevice:
@@ -114,7 +110,7 @@ def check_qdevice_host(candidate: Candidate, extras: AuxiliaryMachines, context:
             port=str(port),
         )
         yield context.finding(Level.WARNING, "cluster.qdevice_port", text)
-    elif extras.quorum_host is None and context.answers.backup_wanted:
+    elif not cluster.has_quorum_host and context.answers.backup_wanted:
         text = Text(
             "If the QDevice runs on the backup server, the cluster’s root user also has root access there: isolate it "
             "or remove the key after setup (TCP port {port}).",
@@ -130,10 +126,10 @@ def check_qdevice_host(candidate: Candidate, extras: AuxiliaryMachines, context:
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
 
 
-def check_ceph_monitors(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_ceph_monitors(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report how many monitors Ceph needs for the planned failures."""
-    amount, rules = required_monitors(candidate.shape), context.rules
-    if amount is None or candidate.shape.tie_breaker:
+    amount, rules = required_monitors(cluster.shape), context.rules
+    if amount is None or cluster.shape.tie_breaker:
         return
     required, default = amount.value(rules), rules("ceph.monitors")
     if required > default:
@@ -142,7 +138,7 @@ def check_ceph_monitors(candidate: Candidate, extras: AuxiliaryMachines, context
             "nodes} could break monitor quorum and stop all VMs.",
             n=required,
             usual=default,
-            failures=candidate.shape.host_failures,
+            failures=cluster.shape.host_failures,
         )
         yield context.finding(Level.WARNING, "ceph.monitors", text)
     else:
@@ -152,9 +148,9 @@ def check_ceph_monitors(candidate: Candidate, extras: AuxiliaryMachines, context
     yield context.finding(Level.ADVICE, "host.manager_memory", text)
 
 
-def check_stretch_cluster(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_stretch_cluster(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report the operational requirements of a cluster over two sites."""
-    shape = candidate.shape
+    shape = cluster.shape
     if not shape.tie_breaker:
         return
     text = Text(
@@ -181,7 +177,7 @@ def check_stretch_cluster(candidate: Candidate, extras: AuxiliaryMachines, conte
             heal=nodes_to_heal,
         )
         yield context.finding(Level.WARNING, "cluster.stretch_heal_nodes_per_site", text)
-    yield _tie_breaker_finding(candidate, context)
+    yield _tie_breaker_finding(cluster, context)
     if context.answers.backup.qdevice:
         text = Text("The backup server cannot provide the third vote here: it would be lost along with its site.")
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
@@ -193,8 +189,8 @@ def check_stretch_cluster(candidate: Candidate, extras: AuxiliaryMachines, conte
     yield context.finding(Level.ADVICE, "cluster.stretch_monitors", text)
 
 
-def _tie_breaker_finding(candidate: Candidate, context: Context) -> Finding:
-    if candidate.shape.far_tie_breaker:
+def _tie_breaker_finding(cluster: ResolvedCluster, context: Context) -> Finding:
+    if cluster.shape.far_tie_breaker:
         text = Text(
             "The tie-breaker location is too far away for a cluster node (more than {limit} ms): the machine there "
             "runs a QDevice and a Ceph monitor that Proxmox VE does not manage. Agree this setup with Proxmox.",
@@ -204,14 +200,14 @@ def _tie_breaker_finding(candidate: Candidate, context: Context) -> Finding:
     text = Text(
         "Keep VMs off the tie-breaker: HA can place them on any node, so give every HA VM a strict node affinity rule "
         "for the {nodes:node|nodes} at the two sites.",
-        nodes=candidate.shape.nodes,
+        nodes=cluster.shape.nodes,
     )
     return context.finding(Level.ADVICE, "cluster.tie_breaker_memory", text)
 
 
-def check_cluster_size(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
+def check_cluster_size(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn if the number of nodes or HA guests requires tuning Corosync or HA."""
-    nodes = candidate.shape.corosync_members
+    nodes = cluster.shape.corosync_members
     if nodes > context.rules("cluster.nodes_token_warning"):
         text = Text(
             "{n:node|nodes}: check the Corosync token coefficient, or split into several clusters. After a node "

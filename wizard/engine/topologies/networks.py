@@ -146,11 +146,9 @@ def new_array_network(context: Context, part: Array, *, direct: bool) -> Network
     )
 
 
-def management_networks(context: Context) -> tuple[NetworkNeed, ...]:
-    """Return the dedicated network for web interface and SSH on the customer's switches, if requested."""
-    if not context.answers.management_network:
-        return ()
-    need = NetworkNeed(
+def management_network(context: Context) -> NetworkNeed:
+    """Return the dedicated network for web interface and SSH on the customer's switches."""
+    return NetworkNeed(
         name="management",
         links=context.rules.whole("network.management_links"),
         gbps=context.rules.whole("network.management_gbps"),
@@ -159,10 +157,19 @@ def management_networks(context: Context) -> tuple[NetworkNeed, ...]:
         redundancy=Text("active-backup bond to the existing switches, in a dedicated VLAN"),
         rationale=Text("The web interface and SSH stay reachable, whatever happens on the VM network."),
     )
-    return (need,)
 
 
-def backup_network(context: Context, gbps: int, connector: Connector, servers: int, sites: int) -> NetworkNeed:
+def management_networks(context: Context) -> tuple[NetworkNeed, ...]:
+    """Return the management network, if the project requests one."""
+    return (management_network(context),) if context.answers.management_network else ()
+
+
+def tie_breaker_networks(context: Context) -> tuple[NetworkNeed, ...]:
+    """Return the networks of a tie-breaker, which are all on the customer's switches."""
+    return production_network(context, Fabric.LAN), corosync_network(context, Fabric.LAN), *management_networks(context)
+
+
+def backup_network(context: Context, gbps: int, connector: Connector | None, servers: int, sites: int) -> NetworkNeed:
     """Return the backup network: the backup servers' port type and switches, reached over the uplinks."""
     return NetworkNeed(
         name="backup",

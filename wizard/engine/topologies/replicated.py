@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
@@ -104,14 +102,13 @@ def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
     )
 
 
-def _two_node_shapes(context: Context) -> Iterable[Shape]:
-    yield _build_shape(context, Topology.TWO_NODE_REPLICATED, _TWO_NODES)
+def _two_nodes(context: Context) -> range:
+    return range(_TWO_NODES, _TWO_NODES + 1)
 
 
-def _cluster_shapes(context: Context) -> Iterable[Shape]:
-    for nodes in range(min_cluster_nodes(context.answers.node_failures, context.rules), _max_nodes(context) + 1):
-        yield _build_shape(context, Topology.CLUSTER_REPLICATED, nodes)
+def _cluster_nodes(context: Context) -> range:
+    return range(min_cluster_nodes(context.answers.node_failures, context.rules), _max_nodes(context) + 1)
 
 
-TWO_NODES = TopologySpec(Topology.TWO_NODE_REPLICATED, _two_node_exclusions, _two_node_shapes)
-CLUSTER = TopologySpec(Topology.CLUSTER_REPLICATED, _cluster_exclusions, _cluster_shapes)
+TWO_NODES = TopologySpec(Topology.TWO_NODE_REPLICATED, _two_node_exclusions, _two_nodes, _build_shape)
+CLUSTER = TopologySpec(Topology.CLUSTER_REPLICATED, _cluster_exclusions, _cluster_nodes, _build_shape)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
@@ -56,15 +54,13 @@ def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
     )
 
 
-def _two_node_shapes(context: Context) -> Iterable[Shape]:
-    yield _build_shape(context, Topology.TWO_NODE_SHARED, _TWO_NODES)
+def _two_nodes(context: Context) -> range:
+    return range(_TWO_NODES, _TWO_NODES + 1)
 
 
-def _cluster_shapes(context: Context) -> Iterable[Shape]:
-    min_nodes = min_cluster_nodes(context.answers.node_failures, context.rules)
-    for nodes in range(min_nodes, context.answers.nodes_maximum + 1):
-        yield _build_shape(context, Topology.CLUSTER_SHARED, nodes)
+def _cluster_nodes(context: Context) -> range:
+    return range(min_cluster_nodes(context.answers.node_failures, context.rules), context.answers.nodes_maximum + 1)
 
 
-TWO_NODES = TopologySpec(Topology.TWO_NODE_SHARED, _two_node_exclusions, _two_node_shapes)
-CLUSTER = TopologySpec(Topology.CLUSTER_SHARED, _cluster_exclusions, _cluster_shapes)
+TWO_NODES = TopologySpec(Topology.TWO_NODE_SHARED, _two_node_exclusions, _two_nodes, _build_shape)
+CLUSTER = TopologySpec(Topology.CLUSTER_SHARED, _cluster_exclusions, _cluster_nodes, _build_shape)

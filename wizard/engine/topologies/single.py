@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
-
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.requirements import (
@@ -36,31 +34,24 @@ def _external_exclusions(context: Context) -> tuple[Reason, ...]:
     return collect_reasons(check_ha_not_required(context), check_single_site(context), check_repair_time(context))
 
 
-def _single_node_shape_factory(topology: Topology, storage: StorageKind) -> Callable[[Context], Iterable[Shape]]:
-    def build_shapes(context: Context) -> Iterable[Shape]:
-        needs = (networks.production_network(context, Fabric.LAN),)
-        yield Shape(topology, nodes=1, sites=1, failures=0, storage=storage, copies=1, networks=needs)
+_STORAGE = {
+    Topology.SINGLE_DISK: StorageKind.SINGLE,
+    Topology.SINGLE_RAID: StorageKind.RAID,
+    Topology.SINGLE_ZFS: StorageKind.ZFS,
+    Topology.SINGLE_EXTERNAL: StorageKind.EXTERNAL,
+}
 
-    return build_shapes
+
+def _one_node(context: Context) -> range:
+    return range(1, 2)
 
 
-SINGLE_DISK = TopologySpec(
-    Topology.SINGLE_DISK,
-    _single_disk_exclusions,
-    _single_node_shape_factory(Topology.SINGLE_DISK, StorageKind.SINGLE),
-)
-SINGLE_RAID = TopologySpec(
-    Topology.SINGLE_RAID,
-    _local_exclusions,
-    _single_node_shape_factory(Topology.SINGLE_RAID, StorageKind.RAID),
-)
-SINGLE_ZFS = TopologySpec(
-    Topology.SINGLE_ZFS,
-    _local_exclusions,
-    _single_node_shape_factory(Topology.SINGLE_ZFS, StorageKind.ZFS),
-)
-SINGLE_EXTERNAL = TopologySpec(
-    Topology.SINGLE_EXTERNAL,
-    _external_exclusions,
-    _single_node_shape_factory(Topology.SINGLE_EXTERNAL, StorageKind.EXTERNAL),
-)
+def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
+    needs = (networks.production_network(context, Fabric.LAN),)
+    return Shape(topology, nodes, sites=1, failures=0, storage=_STORAGE[topology], copies=1, networks=needs)
+
+
+SINGLE_DISK = TopologySpec(Topology.SINGLE_DISK, _single_disk_exclusions, _one_node, _build_shape)
+SINGLE_RAID = TopologySpec(Topology.SINGLE_RAID, _local_exclusions, _one_node, _build_shape)
+SINGLE_ZFS = TopologySpec(Topology.SINGLE_ZFS, _local_exclusions, _one_node, _build_shape)
+SINGLE_EXTERNAL = TopologySpec(Topology.SINGLE_EXTERNAL, _external_exclusions, _one_node, _build_shape)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -106,6 +106,11 @@ class Shape:
         return next((need for need in self.networks if need.name == name), None)
 
     @property
+    def has_adjustable_copies(self) -> bool:
+        """Whether the number of copies can be chosen; stretch clusters and single nodes have a fixed number."""
+        return self.storage in (StorageKind.CEPH, StorageKind.ZFS) and self.sites == 1 and self.nodes > 1
+
+    @property
     def failure_domains(self) -> int:
         """Number of sites or multi-node racks, each with an equal share of Ceph's copies."""
         return self.racks if 1 < self.racks < self.nodes else self.sites
@@ -128,8 +133,13 @@ class Shape:
 
 @dataclass(frozen=True, slots=True)
 class TopologySpec:
-    """A topology with the reasons that exclude it for a project, and its shapes by ascending node count."""
+    """A topology with the reasons that exclude it for a project, and the node counts that the project allows."""
 
     id: Topology
     exclusion_reasons: Callable[[Context], tuple[Reason, ...]]
-    shapes: Callable[[Context], Iterable[Shape]]
+    node_counts: Callable[[Context], range]
+    build_shape: Callable[[Context, Topology, int], Shape]
+
+    def shapes(self, context: Context) -> Iterator[Shape]:
+        """Yield the allowed shapes by ascending node count."""
+        return (self.build_shape(context, self.id, nodes) for nodes in self.node_counts(context))

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.requirements import check_failover_time, check_node_limit, collect_reasons
@@ -145,27 +143,30 @@ def stretch_exclusions(context: Context) -> tuple[Reason, ...]:
     )
 
 
-def _stretch_shapes(context: Context) -> Iterable[Shape]:
+def _stretch_nodes(context: Context) -> range:
     min_nodes = context.rules.whole("cluster.stretch_nodes_per_site")
     max_nodes = min(context.answers.nodes_maximum, context.rules.whole("cluster.nodes_reported") // _SITE_COUNT)
-    for per_site in range(min_nodes, max_nodes + 1):
-        if per_site > min_nodes and _check_concurrent_failures(context, per_site):
-            return
-        yield Shape(
-            Topology.STRETCH_CEPH,
-            nodes=_SITE_COUNT * per_site,
-            sites=_SITE_COUNT,
-            failures=per_site,
-            storage=StorageKind.CEPH,
-            copies=context.rules.whole("cluster.stretch_copies"),
-            networks=(
-                networks.production_network(context, Fabric.PAIR),
-                networks.corosync_network(context, Fabric.MANAGEMENT, uplink_targets=("lan", "site")),
-                networks.ceph_network(context, uplink_targets=("site",)),
-            ),
-            tie_breaker=True,
-            far_tie_breaker=is_tie_breaker_distant(context),
-        )
+    if _check_concurrent_failures(context, min_nodes + 1):
+        max_nodes = min(max_nodes, min_nodes)
+    return range(_SITE_COUNT * min_nodes, _SITE_COUNT * max_nodes + 1, _SITE_COUNT)
 
 
-STRETCH = TopologySpec(Topology.STRETCH_CEPH, stretch_exclusions, _stretch_shapes)
+def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
+    return Shape(
+        topology,
+        nodes=nodes,
+        sites=_SITE_COUNT,
+        failures=nodes // _SITE_COUNT,
+        storage=StorageKind.CEPH,
+        copies=context.rules.whole("cluster.stretch_copies"),
+        networks=(
+            networks.production_network(context, Fabric.PAIR),
+            networks.corosync_network(context, Fabric.MANAGEMENT, uplink_targets=("lan", "site")),
+            networks.ceph_network(context, uplink_targets=("site",)),
+        ),
+        tie_breaker=True,
+        far_tie_breaker=is_tie_breaker_distant(context),
+    )
+
+
+STRETCH = TopologySpec(Topology.STRETCH_CEPH, stretch_exclusions, _stretch_nodes, _build_shape)

@@ -82,8 +82,8 @@ def _add_changes_and_expansion(
 ) -> Offer:
     offer = with_remedies(offer, project, size)
     # In a tender, pricing an unrequested item would count as a variant bid.
-    if offer.extension is None and offer.mode != "tender":
-        next_step = plan_expansion(project, offer, size, assessment)
+    if offer.sized.topology and not offer.sized.configuration.has_owned_nodes and offer.mode != "tender":
+        next_step = plan_expansion(project, offer, size)
         costs, elapsed = offer.costs, months_between(assessment.growth_start, offer.date)
         if costs is not None:
             costs = with_expansion_costs(costs, next_step, offer.currency, elapsed_months=elapsed)

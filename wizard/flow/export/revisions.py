@@ -22,7 +22,6 @@ from wizard.flow.project.answer_names import ANSWER_NAMES
 from wizard.flow.project.answers import validated_copy
 from wizard.model.assessment import Assessment, Design
 from wizard.model.commercial import OfferTerms, SentPosition
-from wizard.model.existing import Extension
 from wizard.model.faults import InputFault
 from wizard.model.money import ZERO
 from wizard.model.names import POOL_LABELS, SOLUTION_LABELS, join_texts
@@ -137,7 +136,7 @@ class _ChangeTracker:
     def __init__(self, assess: AssessFunction, on: date, revisions: tuple[Revision, ...]) -> None:
         self._assess, self._on, self._revisions = assess, on, revisions
         self._total = Decimal(0)
-        self._design: Design | Extension | None = None
+        self._design: Design | None = None
         self._solution: str | None = None
 
     def start_from(self, solution: str, total: Decimal) -> None:
@@ -165,7 +164,7 @@ class _ChangeTracker:
         return OfferChange(cause, effect or Text("hardware unchanged"), offer.total_net - before)
 
 
-def _describe_hardware_change(before: Design | Extension | None, solution: str | None, offer: Offer) -> Text | None:
+def _describe_hardware_change(before: Design | None, solution: str | None, offer: Offer) -> Text | None:
     """Describe how a step changed the hardware, or return None if it did not."""
     if solution is not None and offer.topology != solution:
         return Text(
@@ -173,8 +172,6 @@ def _describe_hardware_change(before: Design | Extension | None, solution: str |
         )
     if before is None:
         return None
-    if isinstance(before, Extension):
-        return _describe_extension_change(before, offer)
     old, new = _capacity_totals(before), _capacity_totals(offer.design)
     deltas = {name: _format_delta(new[name] - old[name], is_size=name in ("memory", "usable")) for name in new}
     texts = {
@@ -191,15 +188,6 @@ def _describe_hardware_change(before: Design | Extension | None, solution: str |
         if pool.usable_bytes
     )
     return join_texts(parts) if parts else None
-
-
-def _describe_extension_change(before: Extension, offer: Offer) -> Text | None:
-    if before.title != offer.title:
-        return Text("“{now}” instead of “{before}”", now=offer.title, before=before.title)
-    old, new = (
-        [(line.part, line.quantity) for line in bill if line.per == "once"] for bill in (before.bill, offer.sized.bill)
-    )
-    return None if old == new else Text("different parts or quantities")
 
 
 def _format_delta(change: int, *, is_size: bool) -> Text:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from wizard.engine.choice.ranking import apply_budget
@@ -16,7 +16,6 @@ from wizard.model.offer import EXTENSION_SOLUTION, OfferLine, Remark, Solution
 from wizard.model.project import Project, Revision
 from wizard.model.text import Text
 
-BillLineTransform = Callable[[BillLine], BillLine]
 _VENDOR_PRICE_FIELDS = {"purchase_net": None, "markup_percent": None, "margin_percent": None, "price_source": ""}
 _VENDOR_POLICY_FIELDS: dict[str, object] = {"margin_floor_percent": None, "margin_reason": "", "validity_reason": ""}
 VENDOR_FIELDS = frozenset((*_VENDOR_PRICE_FIELDS, *_VENDOR_POLICY_FIELDS, "show_discounts", "show_budget"))
@@ -132,7 +131,7 @@ def customer_assessment(assessment: Assessment, solution: Solution, *, show_budg
     if visible.existing is not None:
         visible = replace(visible, existing=_customer_existing(visible.existing, solution))
     # A price list's label often names the supplier.
-    return _transform_bills(replace(visible, catalogue_label="", assumptions=assumptions), _customer_bill_line)
+    return replace(visible, catalogue_label="", assumptions=assumptions).with_designs(_customer_design)
 
 
 def _has_at_cost_lines(sized: Design | Extension) -> bool:
@@ -142,19 +141,19 @@ def _has_at_cost_lines(sized: Design | Extension) -> bool:
 def _customer_existing(existing: ExistingAssessment, solution: Solution) -> ExistingAssessment:
     """Return the existing-system assessment without vendor-only figures or alternatives priced at cost."""
     extensions = [
-        replace(extension, bill=tuple(map(_customer_bill_line, extension.bill)))
+        extension
         for extension in existing.ways
         if (extension.chosen and solution == EXTENSION_SOLUTION) or not _has_at_cost_lines(extension)
     ]
     return replace(existing, extension=next(iter(extensions), None), others=tuple(extensions[1:]))
 
 
-def check_omitted_comparisons(assessment: Assessment, offered: Design | Extension) -> Iterator[Remark]:
+def check_omitted_comparisons(assessment: Assessment, offered: Design) -> Iterator[Remark]:
     """Yield a note if the customer's files omit comparisons because only purchase prices are known."""
     compared: list[Design | Extension] = [
         topology.design for topology in assessment.topologies if topology.design is not None
     ]
-    if assessment.existing is not None and isinstance(offered, Extension):
+    if assessment.existing is not None and offered.configuration.has_owned_nodes:
         compared += assessment.existing.ways
     if any(map(_has_at_cost_lines, compared)) and not _has_at_cost_lines(offered):
         yield Remark(
@@ -199,44 +198,18 @@ def at_offer_prices(assessment: Assessment, terms: OfferTerms) -> Assessment:
     Results that would need another sizing are dropped: the ranking of topologies and the exploration.
     """
     prices = OfferPrices(terms, assessment.currency)
-    topologies = tuple(prices.reprice_topology(topology) for topology in assessment.topologies)
-    existing = None if assessment.existing is None else prices.reprice_existing(assessment.existing)
-    if existing == assessment.existing and all(
-        new is old for new, old in zip(topologies, assessment.topologies, strict=True)
-    ):
+    repriced = assessment.with_designs(prices.reprice_design)
+    if repriced == assessment:
         return assessment
     budget = prices.convert(assessment.budget_net)
-    return replace(
-        assessment,
-        currency=prices.offer_currency,
-        budget_net=budget,
-        existing=existing,
-        exploration=None,
-        topologies=tuple(apply_budget(replace(topology, ranking=None), budget) for topology in topologies),
-    )
+    topologies = tuple(apply_budget(replace(topology, ranking=None), budget) for topology in repriced.topologies)
+    return replace(repriced, currency=prices.offer_currency, budget_net=budget, exploration=None, topologies=topologies)
 
 
 def _customer_bill_line(line: BillLine) -> BillLine:
     return replace(line, price_source="", list_net=None, purchase_net=None, catalogue_net=None, at_cost=False)
 
 
-def _transform_bills(assessment: Assessment, transform: BillLineTransform) -> Assessment:
-    return replace(
-        assessment,
-        topologies=tuple(
-            topology
-            if topology.design is None
-            else replace(topology, design=_transform_design_bill(topology.design, transform))
-            for topology in assessment.topologies
-        ),
-    )
-
-
-def _transform_design_bill(design: Design, transform: BillLineTransform) -> Design:
-    return replace(
-        design,
-        bill=tuple(transform(line) for line in design.bill),
-        per_site=tuple(
-            replace(site, design=_transform_design_bill(site.design, transform)) for site in design.per_site
-        ),
-    )
+def _customer_design(design: Design) -> Design:
+    sites = tuple(replace(site, design=_customer_design(site.design)) for site in design.per_site)
+    return replace(design, bill=tuple(map(_customer_bill_line, design.bill)), per_site=sites)

@@ -9,8 +9,8 @@ from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.drill.simulation import FailureDrill
 from wizard.model.assessment import Assessment, Design
-from wizard.model.offer import Offer
-from wizard.model.project import Project, Topology
+from wizard.model.offer import Offer, sizing_result_for
+from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
 from wizard.persistence.rulebook import bundled_rulebook
 
@@ -25,34 +25,37 @@ def build_drill(project: Project, design: Design) -> FailureDrill:
 
 
 def _has_cabling(design: Design) -> bool:
-    """Return whether a design has cabling; a manually built design may have none."""
-    return bool(design.cabling) or any(site.design.cabling for site in design.per_site)
+    """Return whether a design has cabling; one that a script built may have none."""
+    return any(site.cabling or site.assumed_cabling for site in (design, *(site.design for site in design.per_site)))
 
 
-def with_drill_results(project: Project, assessment: Assessment, only: Topology | None = None) -> Assessment:
+def with_drill_results(project: Project, assessment: Assessment, only: Design | None = None) -> Assessment:
     """Return the assessment with failure scenarios and downtime added to all designs, or to ``only``."""
-    topologies, used_rules = [], set[str]()
-    for judged in assessment.topologies:
-        if judged.design is None or only not in (None, judged.id) or not _has_cabling(judged.design):
-            topologies.append(judged)
-            continue
-        drill = build_drill(project, judged.design)
-        topologies.append(
-            replace(judged, design=replace(judged.design, failures=drill.scenarios, downtime=drill.downtime))
-        )
+    used_rules = set[str]()
+    unchosen = [way.design for way in assessment.existing.ways if not way.chosen] if assessment.existing else []
+
+    def drilled(design: Design) -> Design:
+        is_wanted = not any(design is other for other in unchosen) if only is None else design is only
+        if not is_wanted or not _has_cabling(design):
+            return design
+        drill = build_drill(project, design)
         downtime = drill.downtime.calculations if drill.downtime else ()
         for calculations in (downtime, *(row.calculations for row in drill.scenarios)):
             used_rules.update(rule for calculation in calculations for rule in calculation.rules)
+        return replace(design, failures=drill.scenarios, downtime=drill.downtime)
+
+    assessment = assessment.with_designs(drilled)
     sources = assessment.rule_sources | {rule: bundled_rulebook()[rule].source for rule in used_rules}
-    return replace(assessment, topologies=tuple(topologies), rule_sources=dict(sorted(sources.items())))
+    return replace(assessment, rule_sources=dict(sorted(sources.items())))
 
 
 def offer_with_drill_results(offer: Offer) -> Offer:
-    """Return the offer with failure scenarios and downtime added to its design; an extension has none."""
-    if not isinstance(offer.sized, Design) or offer.sized.failures or not _has_cabling(offer.sized):
+    """Return the offer with failure scenarios and downtime added to its design."""
+    design = sizing_result_for(offer.assessment, offer.topology)
+    if design is None or offer.sized.failures or not _has_cabling(offer.sized):
         return offer
-    topology = Topology(offer.topology)
-    assessment = with_drill_results(offer.project, offer.assessment, topology)
-    design = assessment.judged(topology).design or offer.sized
-    sized = replace(offer.sized, failures=design.failures, downtime=design.downtime)
-    return replace(offer, assessment=assessment, sized=sized)
+    assessment = with_drill_results(offer.project, offer.assessment, design)
+    design = sizing_result_for(assessment, offer.topology) or design
+    return replace(
+        offer, assessment=assessment, sized=replace(offer.sized, failures=design.failures, downtime=design.downtime)
+    )

@@ -12,7 +12,7 @@ from wizard.model.assessment import Assessment
 from wizard.model.exploration import DesignSummary, Relaxation, Sensitivity, Variant
 from wizard.model.pools import describe_pools
 from wizard.model.project import Project
-from wizard.model.scenario import without_extension
+from wizard.model.scenario import with_recommendation_chosen
 from wizard.model.text import Language, Text
 
 
@@ -45,7 +45,9 @@ def exploration_lines(assessment: Assessment, language: Language) -> Iterator[st
 
 def recommended_key_figures(project: Project, assessment: Assessment) -> DesignSummary | None:
     """Return the key figures of the recommended design, priced at the offer's total."""
-    return summarise_design(without_extension(assessment).chosen, partial(offered_total, project, assessment.priced_on))
+    return summarise_design(
+        with_recommendation_chosen(assessment).chosen, partial(offered_total, project, assessment.priced_on)
+    )
 
 
 def _variant_lines(variant: Variant, currency: str, language: Language) -> Iterator[str]:

@@ -142,7 +142,7 @@ class DrillTool(ToolDialog):
             self._drill_job.run(
                 "",
                 self.windowTitle(),
-                lambda: (with_drill_results(project, assessment, topology), build_drill(project, design)),
+                lambda: (with_drill_results(project, assessment, design), build_drill(project, design)),
                 lambda result: self._show_drill(project, topology, *result),
                 self.reject,
             )

@@ -1,4 +1,4 @@
-"""Machines of a design other than its compute nodes: backup servers, QDevice host and tie-breaker."""
+"""The backup plan of a project: proposed by the search, or derived from a stored configuration."""
 
 from __future__ import annotations
 
@@ -6,20 +6,26 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
 
+from wizard.engine.backup.datastore import datastore_of, datastore_usable_bytes
 from wizard.engine.backup.datastore_usage import estimate_stored_bytes
-from wizard.engine.backup.media import BackupMedia, choose_backup_media
+from wizard.engine.backup.media import BackupMedia, RemovableChoice, TapeChoice, choose_backup_media
 from wizard.engine.backup.server import BackupServer, cheapest_backup_server
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.formula import BoundFormula, Formula
+from wizard.engine.demand.horizon import Demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.recovery import RestoreSource
-from wizard.engine.tie_breaker import AuxiliaryMachine
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.spec import NetworkNeed, Shape
 from wizard.model.backup import BackupRange
 from wizard.model.calculation import Calculation
-from wizard.model.catalogue import HostedBackup, QuorumHost
+from wizard.model.catalogue import HostedBackup
+from wizard.model.configuration import BackupConfiguration, Cartridges, HostedUnits, TapeDrives, TapeSetup
+from wizard.model.node_group import Adapters, Drives, total_count
+from wizard.model.rulebook import Rulebook
 
 HOSTED_UNITS_FORMULA = Formula("max(1, ceil(stored / each))")
 
@@ -38,8 +44,6 @@ class BackupPlan:
     calculations: tuple[Calculation, ...]
     media: BackupMedia = field(default_factory=BackupMedia)
     """Additional media of each server at the first location: tape, removable disks, object store cache."""
-    billed_elsewhere: bool = False
-    """Whether another part of the design is billed for the servers, as with the sites of a fleet."""
     remote: bool = False
     """Whether the servers are at another site, as with the branches of a fleet."""
     link_mbps: Fraction | None = None
@@ -68,6 +72,19 @@ class BackupPlan:
         )
 
 
+_STORED_CACHE = EqualityCache[tuple[Demand, Answers, Rulebook], tuple[BackupRange, tuple[Calculation, ...]]](maxsize=8)
+
+
+def stored_backups(context: Context) -> tuple[BackupRange, tuple[Calculation, ...]]:
+    """Return the backup data at one location with its calculations. Cached, as it is the same for every topology."""
+
+    def estimate() -> tuple[BackupRange, tuple[Calculation, ...]]:
+        ledger = Ledger(context.rules)
+        return estimate_stored_bytes(context, ledger), tuple(ledger.calculations)
+
+    return _STORED_CACHE.get_or_compute((context.demand, context.answers, context.rules), estimate)
+
+
 def plan_backup(search_cache: SearchCache) -> BackupPlan | None:
     """Size the backup servers, if backups are wanted, at one location or, with an off-site copy, at two.
 
@@ -81,12 +98,11 @@ def plan_backup(search_cache: SearchCache) -> BackupPlan | None:
     context = search_cache.context
     if not context.answers.backup_wanted:
         return None
-    ledger = Ledger(context.rules)
-    stored_range = estimate_stored_bytes(context, ledger)
+    stored_range, calculations = stored_backups(context)
     hosted = _cheapest_hosted_backup(stored_range.typical_bytes, context)
     locations = 1 if context.answers.offsite == "none" or hosted is not None else 2
     for per_location in range(1, context.rules.whole("backup.servers_of_a_place") + 1):
-        plan = BackupPlan(None, locations, per_location, stored_range, tuple(ledger.calculations), hosted=hosted)
+        plan = BackupPlan(None, locations, per_location, stored_range, calculations, hosted=hosted)
         backup_media = choose_backup_media(plan.bytes_per_server, context)
         server = cheapest_backup_server(plan.bytes_per_server, search_cache, backup_media)
         if server is None and backup_media.removable is not None:  # no server has enough bays for a removable set
@@ -99,7 +115,7 @@ def plan_backup(search_cache: SearchCache) -> BackupPlan | None:
         locations,
         1,
         stored_range,
-        tuple(ledger.calculations),
+        calculations,
         choose_backup_media(stored_range.typical_bytes, context),
     )
 
@@ -109,7 +125,7 @@ def separate_networks(shape: Shape, plan: BackupPlan | None, context: Context) -
     management_needs = networks.management_networks(context)
     if not context.answers.backup.own_network or plan is None or plan.server is None or plan.remote:
         return management_needs
-    ((_, kind),) = plan.server.network.ports
+    kind = plan.server.machine.connections[0]
     return (
         networks.backup_network(context, kind.gbps, kind.connector, plan.servers_per_location, shape.sites),
         *management_needs,
@@ -138,38 +154,68 @@ def _cheapest_hosted_backup(stored_bytes: int, context: Context) -> HostedBackup
     )
 
 
-def choose_quorum_host(context: Context) -> QuorumHost | None:
-    """Return the cheapest QDevice host for the bill, or None if the customer already has one."""
-    if context.answers.quorum_host:
+def backup_configuration(plan: BackupPlan | None, context: Context) -> BackupConfiguration | None:
+    """Return the hardware of a proposed plan, if it has a server."""
+    if plan is None or plan.server is None:
         return None
-    return min(context.catalogue.quorum_hosts, key=lambda host: (host.cents, host.id), default=None)
-
-
-@dataclass(frozen=True, slots=True)
-class AuxiliaryMachines:
-    """Machines that a design needs in addition to its compute nodes."""
-
-    backup: BackupPlan | None = None
-    quorum_host: QuorumHost | None = None
-    tie_breaker: AuxiliaryMachine | None = None
-
-    @property
-    def billed_backup(self) -> BackupPlan | None:
-        """The backup plan, if its servers are on this design's bill."""
-        if self.backup is None or self.backup.server is None or self.backup.billed_elsewhere:
-            return None
-        return self.backup
-
-    def restore_source(self, node_gbps: int | None, target_rate: int | None) -> RestoreSource | None:
-        """Return the restore source for nodes with this port speed and drive write rate [bytes/s].
-
-        Return None if there is no backup server.
-        """
-        if self.backup is None or self.backup.server is None:
-            return None
-        plan, server = self.backup, self.backup.server
-        server_gbps = min(kind.gbps for _, kind in server.network.ports)
-        gbps = server_gbps if node_gbps is None else min(server_gbps, node_gbps)
-        return RestoreSource(
-            server.store.drive.kind != "hdd", server.store.drive_count, gbps, plan.remote, plan.link_mbps, target_rate
+    tape, disks, hosted = plan.media.tape, plan.media.removable, plan.hosted
+    units = required_hosted_units(plan.stored.typical_bytes, hosted).value(context.rules) if hosted else None
+    return BackupConfiguration(
+        servers=plan.server.machine.changed(count=plan.server_count),
+        locations=plan.locations,
+        tape=TapeSetup(
+            device=TapeDrives(part=tape.device),
+            adapters=Adapters(part=tape.adapter, count=tape.adapter_count),
+            cartridges=(Cartridges(part=tape.media, count=tape.cartridge_count or 1),),
+            cleaning=Cartridges(part=tape.cleaning) if tape.cleaning else None,
         )
+        if tape
+        else None,
+        removable=(Drives(part=disks.drive, count=disks.per_set * disks.sets or 1),) if disks else (),
+        hosted=(HostedUnits(part=hosted, count=units or 1),) if hosted else (),
+    )
+
+
+def resolve_backup(hardware: BackupConfiguration | None, context: Context) -> BackupPlan | None:
+    """Return the plan that stored backup hardware implements."""
+    if hardware is None:
+        return None
+    store = datastore_of(hardware.servers.pools[0], context.rules)
+    server = BackupServer(hardware.servers, store, datastore_usable_bytes(store.pool_bytes).value(context.rules))
+    return BackupPlan(
+        server,
+        hardware.locations,
+        hardware.servers_per_location,
+        *stored_backups(context),
+        media=_resolve_media(hardware, context),
+        hosted=hardware.hosted[0].part if hardware.hosted else None,
+    )
+
+
+def _resolve_media(hardware: BackupConfiguration, context: Context) -> BackupMedia:
+    """Return the media, divided into the project's number of sets."""
+    answers, tape, disks = context.answers.backup, hardware.tape, hardware.removable
+    tape_sets, disk_sets = answers.tape_sets or 1, answers.removable_sets or 1
+    return BackupMedia(
+        TapeChoice(
+            tape.device.part,
+            tape.cartridges[0].part,
+            tape.cleaning.part if tape.cleaning else None,
+            tape.adapters.part,
+            tape.adapters.count,
+            total_count(tape.cartridges) // tape_sets,
+            tape_sets,
+        )
+        if tape
+        else None,
+        RemovableChoice(disks[0].part, total_count(disks) // disk_sets, disk_sets) if disks else None,
+        context.rules.whole("s3.cache") if answers.s3 else 0,
+    )
+
+
+def restore_source(plan: BackupPlan | None, node_gbps: int, target_rate: int | None) -> RestoreSource | None:
+    """Return the restore source, if any, for nodes with this port speed and drive write rate [bytes/s]."""
+    if plan is None or plan.server is None:
+        return None
+    store, gbps = plan.server.store, min(plan.server.gbps, node_gbps)
+    return RestoreSource(store.drive.kind != "hdd", store.drive_count, gbps, plan.remote, plan.link_mbps, target_rate)

@@ -1,0 +1,63 @@
+"""The parts that the search selects for a shape. Only a winner becomes a configuration and is evaluated."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from wizard.engine.choice.platforms import PlatformVariant
+from wizard.engine.compute.memory import MemorySet
+from wizard.engine.network.cabling import Cabling
+from wizard.engine.storage.arrays import PopulatedArray
+from wizard.engine.storage.options import StorageOption
+from wizard.engine.topologies.spec import Shape
+from wizard.model.catalogue import Catalogue, Cpu
+from wizard.model.configuration import ClusterConfiguration
+from wizard.model.node_group import BootDevices, Controllers
+
+
+@dataclass(frozen=True, slots=True)
+class Candidate:
+    """A shape with every part chosen. ``cents`` covers nodes, storage, networks and subscriptions over the years."""
+
+    shape: Shape
+    variant: PlatformVariant
+    cpu: Cpu
+    memory: MemorySet
+    storage: StorageOption
+    network: Cabling
+    cents: int
+    array: PopulatedArray | None = None
+
+    @property
+    def guest_cores(self) -> int:
+        """Physical cores per node available to guests."""
+        return self.storage.guest_cores(self.cpu, self.variant.sockets)
+
+    @property
+    def guest_memory(self) -> int:
+        """Memory per node available to guests [bytes]."""
+        return self.storage.guest_memory(self.memory.bytes)
+
+    def as_configuration(self, site_names: Sequence[str], catalogue: Catalogue) -> ClusterConfiguration:
+        """Return the cluster with one node group for each of its sites."""
+        shape, option = self.shape, self.storage
+        group = self.variant.node_group(
+            self.cpu,
+            self.memory,
+            self.network,
+            count=shape.nodes // shape.sites,
+            pools=tuple(pool.as_layout() for pool in option.pools),
+            controller=option.controller and Controllers(part=option.controller),
+            boot=option.boot and BootDevices(part=option.boot, count=option.boot_count),
+        )
+        return ClusterConfiguration(
+            topology=shape.topology,
+            groups=tuple(group.changed(site=name) for name in site_names[: shape.sites])
+            if shape.sites > 1
+            else (group,),
+            copies=shape.copies,
+            array=None if self.array is None else self.array.as_configuration(),
+            switch_sets=tuple(stack.as_configuration() for stack in self.network.stacks),
+            cables=self.network.cable_components(catalogue),
+        )

@@ -1,0 +1,164 @@
+"""A cluster's hardware together with what follows from it: the input of all checks and figures."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from fractions import Fraction
+from functools import cached_property
+from typing import TYPE_CHECKING, Literal, NamedTuple
+
+from wizard.model.catalogue import Drive
+from wizard.model.configuration import ClusterConfiguration
+from wizard.model.node_group import STORAGE_MEDIA, NodeGroup, PoolLayout, StorageMedium
+from wizard.model.project import ExternalStorage
+
+if TYPE_CHECKING:
+    from wizard.engine.backup.plan import BackupPlan
+    from wizard.engine.network.switching import ClusterNetwork
+    from wizard.engine.topologies.spec import Shape
+
+ComputeResource = Literal["cores", "memory"]
+
+_SLOWEST_FIRST = ("hdd", "sata-ssd", "nvme")
+
+
+class ComputeCapacity(NamedTuple):
+    """Cores and memory for guests; sorts by cores first."""
+
+    cores: int
+    memory_bytes: int
+
+    def amount(self, resource: ComputeResource) -> int:
+        """Return the cores, or the memory [bytes]."""
+        return self.cores if resource == "cores" else self.memory_bytes
+
+
+class NodeKind(NamedTuple):
+    """Identical nodes, and what one of them provides to guests."""
+
+    group: NodeGroup
+    capacity: ComputeCapacity
+
+
+class PoolMember(NamedTuple):
+    """Machines that contribute the same drives to a pool."""
+
+    machines: int
+    drives: PoolLayout
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterPool:
+    """The drives of one medium in all ``machines``: the nodes, or the storage system."""
+
+    medium: StorageMedium
+    machines: int
+    members: tuple[PoolMember, ...]
+
+    @property
+    def first(self) -> PoolLayout:
+        """The drives of the first machine that has any."""
+        return self.members[0].drives
+
+    @property
+    def is_uniform(self) -> bool:
+        """Whether all machines have the same complete groups of drives of one size."""
+        sizes = self.first.sizes
+        equal = all(member.drives.sizes == sizes and member.drives.width == self.first.width for member in self.members)
+        complete = (
+            sum(member.machines for member in self.members) == self.machines and not len(sizes) % self.first.width
+        )
+        return equal and complete and sizes[0] == sizes[-1]
+
+    @property
+    def slowest_drive(self) -> Drive:
+        """The drive that limits the pool's speed; one without a rating counts as the slowest of its kind."""
+        drives = (component.part for member in self.members for component in member.drives.drives)
+        return min(drives, key=lambda drive: (_SLOWEST_FIRST.index(drive.kind), drive.write_iops or 0))
+
+    @property
+    def drive_count(self) -> int:
+        """Number of data drives in all machines."""
+        return sum(member.machines * member.drives.drive_count for member in self.members)
+
+    @property
+    def drives_per_machine(self) -> int | Fraction:
+        """Average number of data drives per machine."""
+        whole, rest = divmod(self.drive_count, self.machines)
+        return Fraction(self.drive_count, self.machines) if rest else whole
+
+    @property
+    def flash_instead(self) -> bool:
+        """Whether data that hard disks can serve is stored on flash drives."""
+        return self.medium == "disk" and self.slowest_drive.kind != "hdd"
+
+
+@dataclass(frozen=True, eq=False)
+class ResolvedCluster:
+    """A cluster configuration with its shape, networks and node capacities; see :func:`resolve_cluster`."""
+
+    hardware: ClusterConfiguration
+    shape: Shape
+    groups: tuple[NodeKind, ...]
+    """The node groups in the order of the node numbers, which is by site."""
+    network: ClusterNetwork
+    external: ExternalStorage | None
+    """The customer's storage system, if the nodes use it."""
+    backup: BackupPlan | None
+    has_quorum_host: bool
+    """Whether the configuration includes a machine for the QDevice."""
+
+    @cached_property
+    def kinds(self) -> tuple[NodeKind, ...]:
+        """The node groups, with those merged that differ only in their site."""
+        merged: list[NodeKind] = []
+        for kind in self.groups:
+            for index, (other, capacity) in enumerate(merged):
+                if capacity == kind.capacity and kind.group.changed(site=other.site, count=other.count) == other:
+                    merged[index] = NodeKind(other.changed(count=other.count + kind.group.count), capacity)
+                    break
+            else:
+                merged.append(kind)
+        return tuple(merged)
+
+    @cached_property
+    def pools(self) -> tuple[ClusterPool, ...]:
+        """The pools of the nodes or of the storage system, flash first."""
+        array = self.hardware.array
+        holders = [(1, array.pools)] if array else [(group.count, group.pools) for group, _ in self.kinds]
+        pools = (
+            ClusterPool(
+                medium,
+                1 if array else self.shape.nodes,
+                tuple(PoolMember(n, pool) for n, layouts in holders for pool in layouts if pool.medium == medium),
+            )
+            for medium in STORAGE_MEDIA
+        )
+        return tuple(pool for pool in pools if pool.members)
+
+    @property
+    def node_pools(self) -> tuple[ClusterPool, ...]:
+        """The pools on the nodes' own drives."""
+        return () if self.hardware.array else self.pools
+
+    @cached_property
+    def node_capacities(self) -> tuple[ComputeCapacity, ...]:
+        """Cores and memory available to guests, per node."""
+        return tuple(capacity for group, capacity in self.groups for _ in range(group.count))
+
+    def surviving_amounts(self, amounts: Sequence[int], failures: int) -> list[int]:
+        """Return the amounts of the nodes that survive the worst failure: of the largest nodes, or of a site."""
+        if failures and self.shape.sites > 1:
+            return min(([amounts[node] for node in site] for site in self.nodes_by_site), key=sum)
+        return sorted(amounts)[: len(amounts) - failures]
+
+    def available(self, resource: ComputeResource, failures: int) -> int:
+        """Return the cores or memory [bytes] for guests after the worst failure of this many nodes."""
+        return sum(self.surviving_amounts([node.amount(resource) for node in self.node_capacities], failures))
+
+    @property
+    def nodes_by_site(self) -> list[range]:
+        """The node indices of each site."""
+        per_site = self.shape.nodes // self.shape.sites
+        return [range(site * per_site, (site + 1) * per_site) for site in range(self.shape.sites)]

@@ -1,0 +1,135 @@
+"""What a chassis takes with a given number of processors: memory, drives, cards and power."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from itertools import combinations
+from typing import Literal, NamedTuple
+
+from wizard.engine.demand.formula import BoundFormula, Formula
+from wizard.model.catalogue import Cpu, Drive, DriveForm, Interface, Part, Platform
+from wizard.model.node_group import NodeGroup, total_count
+
+BayKind = tuple[DriveForm, Interface]
+SlotKind = Literal["free_memory_slots", "free_bays", "free_pcie_slots"]
+
+NVME_LANES_RULE = "network.lanes_per_nvme"
+PEAK_DRAW_FORMULA = Formula("ceil(tdp * cpu_share + board * board_share + parts)")
+
+
+class ChassisLimits(NamedTuple):
+    """The part of a platform that works with the installed processors."""
+
+    memory_slots: int
+    memory_bytes: int
+    lanes: int
+    pcie_slots: int
+    ocp_slots: int
+
+
+def chassis_limits(platform: Platform, sockets: int) -> ChassisLimits:
+    """Return a platform's limits with ``sockets`` processors; by default, all slots work."""
+    sockets = min(sockets, platform.sockets)
+
+    def usable(all_slots: int, single_cpu_slots: int | None) -> int:
+        return all_slots if single_cpu_slots is None or sockets > 1 else single_cpu_slots
+
+    return ChassisLimits(
+        platform.dimm_slots // platform.sockets * sockets,
+        platform.maximum_memory * sockets // platform.sockets,
+        platform.nvme_lanes * sockets // platform.sockets,
+        usable(platform.pcie_slots, platform.pcie_slots_one_cpu),
+        usable(platform.ocp_slots, platform.ocp_slots_one_cpu),
+    )
+
+
+def bay_kind_of(drive: Drive) -> BayKind:
+    """Return the kind of bay that a drive needs."""
+    return drive.form, drive.interface
+
+
+def occupied_bays(group: NodeGroup) -> Counter[BayKind]:
+    """Return the bays that a machine's drives occupy, by kind."""
+    bays: Counter[BayKind] = Counter()
+    for pool in group.pools:
+        for drives in pool.components:
+            bays[bay_kind_of(drives.part)] += drives.count
+    return bays
+
+
+class BayShortage(NamedTuple):
+    """More drives than bays that accept them."""
+
+    drives: int
+    bays: int
+
+
+def find_bay_shortage(platform: Platform, required: Mapping[BayKind, int], *, trays: bool = True) -> BayShortage | None:
+    """Return drives for which a platform has too few bays, if any; a bay may accept several interfaces.
+
+    With ``trays``, a 2.5in drive may go in a 3.5in bay. By Hall's marriage theorem, all drives fit if no subset of the
+    kinds has more drives than matching bays.
+    """
+    for size in range(1, len(required) + 1):
+        for kinds in combinations(required, size):
+            shortage = BayShortage(sum(required[kind] for kind in kinds), _count_matching_bays(platform, kinds, trays))
+            if shortage.drives > shortage.bays:
+                return shortage
+    return None
+
+
+def _count_matching_bays(platform: Platform, kinds: tuple[BayKind, ...], trays: bool) -> int:
+    return sum(
+        bay.count
+        for bay in platform.bays
+        if any(
+            interface in bay.interfaces and (form == bay.form or (trays and form == "2.5in"))
+            for form, interface in kinds
+        )
+    )
+
+
+def free_bays(platform: Platform, group: NodeGroup, drive: Drive) -> int:
+    """Return how many more of these drives a machine has bays for."""
+    bays, kind, free = occupied_bays(group), bay_kind_of(drive), 0
+    while find_bay_shortage(platform, {**bays, kind: bays[kind] + free + 1}) is None:
+        free += 1
+    return free
+
+
+def used_slots(group: NodeGroup) -> dict[SlotKind, int]:
+    """Return what the parts added to an existing server take of its free slots; its original drives have no id."""
+    return {
+        "free_memory_slots": total_count(group.memory),
+        "free_bays": sum(drives.count for pool in group.pools for drives in pool.components if drives.part.id),
+        "free_pcie_slots": total_count(group.cards) + (group.controller is not None),
+    }
+
+
+def used_lanes(group: NodeGroup, lanes_per_nvme: int) -> int:
+    """Return the PCIe lanes that a machine's NVMe drives, controller and cards use."""
+    nvme = sum(number for (_, interface), number in occupied_bays(group).items() if interface == "nvme")
+    cards = sum(card.count * card.part.lanes for card in group.cards)
+    cards += group.controller.count * group.controller.part.lanes if group.controller else 0
+    return nvme * lanes_per_nvme + cards
+
+
+def peak_power_draw(platform: Platform, cpu: Cpu, sockets: int, parts: Iterable[tuple[Part, int]]) -> BoundFormula:
+    """Return the maximum power that a machine with these further parts draws from one power supply [watts]."""
+    inputs = {
+        "tdp": (cpu.tdp_watts * sockets, "watts"),
+        "board": (platform.board_watts, "watts"),
+        "parts": (sum(number * part.maximum_watts for part, number in parts), "watts"),
+    }
+    return BoundFormula(PEAK_DRAW_FORMULA, inputs, cpu_share="power.cpu_maximum", board_share="power.board_maximum")
+
+
+def group_power_draw(group: NodeGroup) -> BoundFormula | None:
+    """Return :func:`peak_power_draw` for a machine of a group; None if its chassis or processor is unknown."""
+    if group.chassis is None or group.cpus is None:
+        return None
+    parts = (item for item in group.components() if item is not group.chassis and item is not group.cpus)
+    return peak_power_draw(
+        group.chassis.part, group.cpus.part, group.cpus.count, ((item.part, item.count) for item in parts)
+    )

@@ -1,0 +1,92 @@
+"""The cores and memory that a node leaves for guests after the host's own needs."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import NamedTuple
+
+from wizard.engine.capacity import lvm, zfs
+from wizard.engine.cluster import ComputeCapacity
+from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
+from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, reserved_memory
+from wizard.engine.demand.formula import BoundFormula
+from wizard.engine.topologies.spec import StorageKind
+from wizard.model.node_group import NodeGroup, PoolLayout
+from wizard.model.rulebook import Rulebook
+
+
+class HostReservation(NamedTuple):
+    """The threads and memory [bytes] of a node that are reserved for the host."""
+
+    threads: BoundFormula
+    memory: BoundFormula
+
+
+def host_reservation(
+    storage: StorageKind, group: NodeGroup, rules: Rulebook, memory_bytes: int | None = None
+) -> HostReservation:
+    """Return what a node reserves for the host, with its own memory or with ``memory_bytes``.
+
+    OSDs of mixed kinds all count as the most demanding one.
+    """
+    osds = [
+        (max((drives.part for drives in pool.drives), key=lambda drive: drive.kind == "nvme"), pool.drive_count)
+        for pool in group.pools
+    ]
+    zfs_bytes = sum(local_pool_size(storage, pool, rules).pool_bytes for pool in group.pools)
+    drives, raw = sum(pool.drive_count for pool in group.pools), sum(pool.raw_bytes for pool in group.pools)
+    return HostReservation(
+        reserved_threads(storage, osds),
+        reserved_memory(storage, drives, raw, zfs_bytes, memory_bytes or group.memory_bytes),
+    )
+
+
+def node_capacity(storage: StorageKind, group: NodeGroup, rules: Rulebook) -> ComputeCapacity:
+    """Return the cores and memory [bytes] of one node that are available to guests."""
+    threads, memory = (amount.value(rules) for amount in host_reservation(storage, group, rules))
+    cores = GUEST_CORES_FORMULA(threads=group.threads or 1, cores=group.cores * group.core_share, reserved=threads)
+    return ComputeCapacity(cores, GUEST_MEMORY_FORMULA(memory=group.memory_bytes, reserved=memory))
+
+
+class LocalPoolSize(NamedTuple):
+    """The size of a node's ZFS pool (0 without ZFS) and the capacity available to guests."""
+
+    pool_bytes: int
+    usable_bytes: int
+
+
+def vdev_sizes(storage: StorageKind, pool: PoolLayout, rules: Rulebook) -> Counter[int]:
+    """Return the number of vdevs by the size that each of their drives contributes [bytes].
+
+    A vdev uses as much of each drive as its smallest has. A single disk also holds the system.
+    """
+    reserve = rules.whole("zfs.boot.reserve")
+    sizes = [size for size in pool.sizes if size > 2 * reserve]
+    if storage is StorageKind.SINGLE:
+        return Counter(size - reserve for size in sizes[:1])
+    return Counter(sizes[pool.width - 1 :: pool.width])
+
+
+def raid_set_bytes(pool: PoolLayout) -> tuple[int, int]:
+    """Return the data drives of a RAID set and the size that each contributes [bytes]; none if it is incomplete."""
+    drives = pool.groups * pool.width
+    if not drives:
+        return 0, pool.sizes[-1]
+    if pool.layout == "raid60":
+        return lvm.raid_data_drives(pool.layout, drives, pool.groups), pool.sizes[drives - 1]
+    return pool.groups * lvm.raid_data_drives(pool.layout, pool.width), pool.sizes[drives - 1]
+
+
+def local_pool_size(storage: StorageKind, pool: PoolLayout, rules: Rulebook) -> LocalPoolSize:
+    """Return the size of a node's pool under ZFS or hardware RAID [bytes]; nothing for Ceph."""
+    if storage is StorageKind.RAID:
+        data_drives, size = raid_set_bytes(pool)
+        return LocalPoolSize(0, data_drives and lvm.dedicated_thin_pool(data_drives * size, rules).usable_bytes)
+    if storage not in (StorageKind.ZFS, StorageKind.SINGLE):
+        return LocalPoolSize(0, 0)
+    block = rules.whole("zfs.volblocksize_kib")
+    vdevs = [
+        zfs.zfs_pool_sizes(pool.layout, pool.width, number, size, block, rules)
+        for size, number in vdev_sizes(storage, pool, rules).items()
+    ]
+    return LocalPoolSize(sum(sizes.pool_bytes for sizes in vdevs), sum(sizes.usable_bytes for sizes in vdevs))

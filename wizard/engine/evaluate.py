@@ -1,0 +1,39 @@
+"""Evaluate a configuration, whoever proposed it: the search, the user, an inventory or a sent revision."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from wizard.engine.backup.plan import resolve_backup
+from wizard.engine.compute.guest_placement import GuestPlacements
+from wizard.engine.demand.context import Context
+from wizard.engine.design import build_backup_only_design, build_design
+from wizard.engine.fleet.design import build_fleet_design
+from wizard.model.assessment import Design
+from wizard.model.configuration import Configuration
+from wizard.model.topology import Topology
+
+
+def evaluate(configuration: Configuration, context: Context, placements: GuestPlacements | None = None) -> Design:
+    """Return the capacity, networks, bill and findings of a configuration.
+
+    Hardware that is too small, cannot be built or misses a requirement is evaluated too; its design has blockers. The
+    catalogue supplies only prices, and a part that it does not list is priced on request.
+
+    Parameters
+    ----------
+    configuration
+        The hardware.
+    context
+        The project's answers and demand, the catalogue and the rules.
+    placements
+        Placements of the same demand that were already tried, to avoid repeating them.
+    """
+    if configuration.backup is not None and not context.answers.backup_wanted:
+        context = replace(context, answers=replace(context.answers, backup_wanted=True))
+    backup = resolve_backup(configuration.backup, context)
+    if configuration.topology is None:
+        return build_backup_only_design(configuration, backup, context)
+    if configuration.topology is Topology.FLEET:
+        return build_fleet_design(configuration, backup, context)
+    return build_design(configuration, backup, context, placements or GuestPlacements(context))

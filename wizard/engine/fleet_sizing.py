@@ -1,0 +1,112 @@
+"""Size a fleet: the cheapest node or cluster per site, under Datacenter Manager, with central backup."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from wizard.engine.backup.plan import BackupPlan, backup_configuration
+from wizard.engine.choice.ranking import judge_topology, rank_by_price
+from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.demand.context import Context
+from wizard.engine.design import build_design
+from wizard.engine.evaluate import evaluate
+from wizard.engine.fleet.sites import (
+    build_site_context,
+    guests_by_site,
+    site_backup,
+    with_fleet_locations,
+    workload_key,
+)
+from wizard.engine.sizing import explain_missing_backup, size_cluster
+from wizard.engine.tie_breaker import with_quorum_host
+from wizard.engine.topologies import TOPOLOGY_SPECS
+from wizard.engine.topologies.quorum import needs_qdevice
+from wizard.model.assessment import Design, JudgedTopology, Reason, Verdict
+from wizard.model.configuration import BackupConfiguration, ClusterConfiguration, Configuration
+from wizard.model.project import GuestGroup, Site, Topology
+from wizard.model.text import Text
+
+
+def size_fleet(context: Context, backup: BackupPlan | None, *, has_stretch: bool = False) -> JudgedTopology:
+    """Size a fleet and return its verdict; ``has_stretch`` is whether a stretch cluster meets the requirements."""
+    if (reason := _fleet_exclusion_reason(context, has_stretch)) is not None:
+        return JudgedTopology(Topology.FLEET, Verdict.EXCLUDED, (reason,), None)
+    backup = with_fleet_locations(backup, context.answers)
+    configuration = Configuration(backup=backup_configuration(backup, context))
+    clusters: list[ClusterConfiguration] = []
+    by_workload: dict[object, JudgedTopology] = {}
+    for site, groups in guests_by_site(context.answers):
+        if not groups:
+            continue
+        key = workload_key(site, groups, context.answers)
+        if key not in by_workload:
+            by_workload[key] = _size_site(site, groups, backup, configuration.backup, context)
+        if (design := by_workload[key].design) is None:
+            reasons = _prefix_with_site(site, by_workload[key].reasons)
+            return replace(by_workload[key], id=Topology.FLEET, reasons=reasons)
+        clusters.append(design.configuration.clusters[0].changed(site=site.name))
+    configuration = configuration.changed(clusters=tuple(clusters))
+    if any(needs_qdevice(cluster.nodes) for cluster in clusters):
+        configuration = with_quorum_host(configuration, context)
+    design = explain_missing_backup(evaluate(configuration, context), backup, context)
+    judged = judge_topology(Topology.FLEET, design, sum(topology.candidates for topology in by_workload.values()))
+    return _exclude_for_manual_failover(judged, context) if context.answers.survive_site_loss else judged
+
+
+def _size_site(
+    site: Site,
+    groups: tuple[GuestGroup, ...],
+    backup: BackupPlan | None,
+    backup_hardware: BackupConfiguration | None,
+    context: Context,
+) -> JudgedTopology:
+    """Return the cheapest topology of one site, or the first exclusion reason of each topology."""
+    cache, plan = SearchCache(build_site_context(site, groups, context)), site_backup(site, backup, context)
+
+    def evaluate_cluster(cluster: ClusterConfiguration) -> Design:
+        return build_design(Configuration(clusters=(cluster,)), plan, cache.context, cache.placements, backup_hardware)
+
+    judged = rank_by_price(size_cluster(kind, cache, plan, evaluate_cluster) for kind in TOPOLOGY_SPECS)
+    best = next((topology for topology in judged if topology.rank == 1), None)
+    if best is not None:
+        return replace(best, candidates=sum(topology.candidates for topology in judged))
+    reasons = tuple(reason for topology in judged for reason in topology.reasons[:1])
+    return JudgedTopology(Topology.FLEET, Verdict.EXCLUDED, reasons, None)
+
+
+def _exclude_for_manual_failover(judged: JudgedTopology, context: Context) -> JudgedTopology:
+    """Exclude a fleet that must survive a site loss, because its failover is manual; the design is kept."""
+    reason = context.reason(
+        "cluster.stretch_nodes_per_site",
+        Text("The loss of a site must be tolerated; its VMs are restored manually at another site."),
+    )
+    return replace(judged, verdict=Verdict.EXCLUDED, reasons=(*judged.reasons, reason))
+
+
+def _fleet_exclusion_reason(context: Context, has_stretch: bool) -> Reason | None:
+    answers = context.answers
+    sites = len(answers.sites)
+    if sites < 2:
+        return context.reason(
+            "fleet.enterprise_share", Text("A fleet needs at least 2 sites; the project has {n}.", n=sites)
+        )
+    if answers.survive_site_loss and not answers.backup_wanted:
+        return context.reason(
+            "cluster.stretch_nodes_per_site",
+            Text("The loss of 1 site must be tolerated; without a backup at the other site, no VM can be restored."),
+        )
+    if answers.survive_site_loss and has_stretch:
+        return context.reason(
+            "cluster.stretch_nodes_per_site",
+            Text(
+                "The loss of 1 site must be tolerated; VMs do not fail over automatically between independent clusters."
+            ),
+        )
+    return None
+
+
+def _prefix_with_site(site: Site, reasons: tuple[Reason, ...]) -> tuple[Reason, ...]:
+    return tuple(
+        Reason(reason.rule, Text("{site}: {reason}", site=site.name, reason=reason.text), reason.source)
+        for reason in reasons
+    )

@@ -1,0 +1,112 @@
+"""The machines of a configuration as the ``nodes`` of a design."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Literal
+
+from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.demand.context import Context
+from wizard.engine.network.patching import cluster_site_names
+from wizard.engine.storage.figures import drive_groups, drive_sets
+from wizard.engine.topologies.site_pairs import tie_breaker_site
+from wizard.engine.topologies.spec import StorageKind
+from wizard.model.bought import DriveSet, NodeSet, PortSet
+from wizard.model.configuration import Configuration
+from wizard.model.failures import DriveGroups
+from wizard.model.names import short_part_name
+from wizard.model.node_group import NodeGroup
+
+_DRIVE_USE = {StorageKind.CEPH: "osd", StorageKind.ZFS: "zfs", StorageKind.RAID: "raid", StorageKind.SINGLE: "single"}
+_NO_DRIVES = DriveGroups(0, 1, 0, 0, "", 0)
+
+
+def cluster_node_sets(cluster: ResolvedCluster, context: Context) -> Iterator[NodeSet]:
+    """Yield a node set for each node group, then the tie-breaker."""
+    shape, only_site = cluster.shape, cluster_site_names(cluster, context)[0]
+    for (group, capacity), links in zip(cluster.groups, cluster.network.links, strict=True):
+        layouts = (group.pool(pool.medium) for pool in cluster.node_pools)
+        yield replace(
+            _node_set(
+                group,
+                "compute",
+                group.site or None if shape.sites > 1 else only_site,
+                _DRIVE_USE.get(shape.storage, ""),
+            ),
+            ports=tuple(
+                PortSet(need.name, len(kinds), min(kind.gbps for kind in kinds), kinds[-1].connector or "")
+                for need, kinds in zip(shape.networks, links, strict=True)
+            ),
+            guest_cores=capacity.cores,
+            guest_memory_bytes=capacity.memory_bytes,
+            drive_groups=tuple(_NO_DRIVES if layout is None else drive_groups(layout) for layout in layouts),
+        )
+    if shape.tie_breaker and cluster.hardware.tie_breaker is not None:
+        site = tie_breaker_site(context)
+        yield _node_set(cluster.hardware.tie_breaker, "tie-breaker", None if site is None else site.name, "zfs")
+
+
+def auxiliary_node_sets(configuration: Configuration, backup_sites: Sequence[str | None]) -> Iterator[NodeSet]:
+    """Yield the QDevice host, then one node set per backup server; locations beyond ``backup_sites`` have no site."""
+    if (host := configuration.quorum_host) is not None:
+        yield NodeSet(
+            None,
+            "qdevice",
+            1,
+            host.part.id,
+            short_part_name(host.part),
+            None,
+            "",
+            0,
+            0,
+            0,
+            "",
+            (),
+            (),
+            owned=host.owned,
+        )
+    if (backup := configuration.backup) is not None:
+        server = _node_set(backup.servers, "backup", None, "backup")
+        for number in range(backup.server_count):
+            location = number // backup.servers_per_location
+            yield replace(
+                server,
+                count=1,
+                owned=server.owned and number < backup.servers.count,
+                site=backup_sites[location] if location < len(backup_sites) else None,
+            )
+
+
+def _node_set(
+    group: NodeGroup, role: Literal["compute", "tie-breaker", "backup"], site: str | None, use: str
+) -> NodeSet:
+    drives: list[DriveSet] = [*drive_sets(filter(None, (group.boot,)), "boot")]
+    for pool in group.pools:
+        drives += (*drive_sets((*pool.drives, *pool.spares), use), *drive_sets(pool.special, "special"))
+    modules: dict[str, int] = {}
+    for component in group.memory:
+        name = short_part_name(component.part)
+        modules[name] = modules.get(name, 0) + component.count
+    return NodeSet(
+        site=site,
+        role=role,
+        count=group.count,
+        platform=group.chassis.part.id if group.chassis else "",
+        platform_text=short_part_name(group.chassis.part)
+        if group.chassis
+        else group.server.name
+        if group.server
+        else "",
+        cpu=group.cpus.part.id if group.cpus else None,
+        cpu_text=group.cpu_name,
+        sockets=group.sockets or 0,
+        cores=group.cores,
+        memory_bytes=group.memory_bytes,
+        memory_modules=" + ".join(f"{count} × {name}" for name, count in modules.items()),
+        drives=tuple(drives),
+        ports=tuple(
+            PortSet(ports.network, ports.count, ports.gbps, ports.connector or "") for ports in group.connections
+        ),
+        owned=group.owned,
+    )

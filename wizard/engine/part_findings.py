@@ -1,0 +1,139 @@
+"""Findings about the chosen parts: unspecified catalogue data, power supplies and room for expansion."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from fractions import Fraction
+
+from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.compute.chassis import NVME_LANES_RULE, chassis_limits, free_bays, group_power_draw, used_lanes
+from wizard.engine.compute.memory import larger_memory_sets
+from wizard.engine.demand.context import Context
+from wizard.engine.topologies.spec import StorageKind
+from wizard.model.assessment import Finding, Level
+from wizard.model.catalogue import Platform
+from wizard.model.names import short_part_name
+from wizard.model.node_group import Cpus
+from wizard.model.text import Text
+
+
+def check_chassis(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """Warn if the catalogue omits the chassis's CPU cooling limit or its slots with a single processor."""
+    for group, _ in cluster.kinds:
+        if group.chassis is not None and group.cpus is not None:
+            yield from _check_catalogue_gaps(group.chassis.part, group.cpus, context)
+
+
+def _check_catalogue_gaps(chassis: Platform, cpus: Cpus, context: Context) -> Iterator[Finding]:
+    platform = Text("{name:part}", name=short_part_name(chassis))
+    if chassis.maximum_cpu_watts is None:
+        text = Text(
+            "The catalogue does not specify which processors {platform} can cool: check that it supports {watts} W.",
+            platform=platform,
+            watts=cpus.part.tdp_watts,
+        )
+        yield context.finding(Level.WARNING, "choice.parts_checked", text)
+    if cpus.count < chassis.sockets and chassis.pcie_slots_one_cpu is None:
+        text = Text(
+            "The catalogue does not specify which slots in {platform} work with one processor: check that the cards "
+            "can be fitted.",
+            platform=platform,
+        )
+        yield context.finding(Level.WARNING, "choice.parts_checked", text)
+
+
+def check_power_supplies(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """Report the smallest power supply size that can power a node alone."""
+    for group, _ in cluster.kinds:
+        if group.chassis is None or (draw := group_power_draw(group)) is None:
+            continue
+        watts = draw.value(context.rules)
+        size = min((rating for rating in group.chassis.part.supply_watts if rating >= watts), default=None)
+        text = Text("A node draws up to {watts} W: order it with two power supplies of at least {size} W each.")
+        if size is None:
+            text = Text(
+                "A node draws up to {watts} W: check that each of its two power supplies can carry that load alone."
+            )
+        yield context.finding(Level.ADVICE, "choice.parts_checked", text.filled(watts=watts, size=size or 0))
+
+
+def check_expansion_room(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """If growth is planned, report the free memory slots and bays, or how to expand without them."""
+    if context.answers.growth and len(cluster.kinds) == 1:
+        for text in (_describe_memory_slots(cluster, context), _describe_drive_bays(cluster, context)):
+            if text is not None:
+                yield context.finding(Level.ADVICE, "expansion.room_share", text)
+
+
+def _at_node_limit(cluster: ResolvedCluster, context: Context) -> bool:
+    """Return whether the project, the topology or a storage system's ports rule out another node."""
+    shape, array = cluster.shape, cluster.hardware.array
+    if array is not None and (ports := array.chassis.part.ports).medium != "ethernet" and shape.nodes >= ports.count:
+        return True
+    if shape.storage is StorageKind.ZFS and shape.nodes >= context.rules("cluster.replicated_nodes_maximum"):
+        return True
+    return shape.nodes == 1 or shape.nodes >= context.answers.nodes_maximum * shape.sites
+
+
+def _describe_memory_slots(cluster: ResolvedCluster, context: Context) -> Text | None:
+    group = cluster.kinds[0].group
+    if not (sets := larger_memory_sets(group, context.rules)):
+        return None
+    memory, largest = sets[0], sets[-1]
+    if largest is not memory:
+        return Text(
+            "Each node has room for {n:more memory module|more memory modules}, up to {size:size}.",
+            n=largest.count - memory.count,
+            size=largest.bytes,
+        )
+    if _at_node_limit(cluster, context):
+        return Text("The memory slots are full: adding memory means replacing the modules.")
+    return Text("The memory slots are full: adding memory means adding nodes.")
+
+
+def _describe_drive_bays(cluster: ResolvedCluster, context: Context) -> Text | None:
+    array, group = cluster.hardware.array, cluster.kinds[0].group
+    if array is not None:
+        if (free := array.chassis.part.bays - array.occupied_bays) > 0:
+            return Text("The storage system has {n:free bay|free bays}.", n=free)
+        return Text("The storage system’s bays are full: adding capacity means a second system.")
+    if group.chassis is None or not group.pools or cluster.shape.storage is StorageKind.SINGLE:
+        return None
+    drive = max(group.pools, key=lambda pool: pool.raw_bytes).drives[-1].part
+    free = free_bays(group.chassis.part, group, drive)
+    if free and drive.kind == "nvme":
+        per_drive = context.rules.whole(NVME_LANES_RULE)
+        lanes = chassis_limits(group.chassis.part, group.sockets or 1).lanes - used_lanes(group, per_drive)
+        free = max(0, min(free, lanes // per_drive))
+        if not free:
+            return Text("No PCIe lanes are left for the free bays: no NVMe drives can be added.")
+    if free:
+        return Text(
+            "Each node has {n:free bay|free bays} for more drives of the same type.",
+            n=free,
+        )
+    if _at_node_limit(cluster, context):
+        return Text("The drive bays are full: adding capacity means replacing the drives.")
+    return Text("The drive bays are full: adding capacity means adding nodes.")
+
+
+def efficiency_cores_finding(cpu: str, share: Fraction, context: Context) -> Finding:
+    """Return the warning for a processor whose cores each count as a fraction of a full core."""
+    text = Text(
+        "Each {cpu} core counts as {share:percent} of a two-thread core: it suits many small VMs, but not databases."
+    )
+    return context.finding(Level.WARNING, "default.vcpus_per_core", text.filled(cpu=cpu, share=share))
+
+
+def check_core_performance(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """Warn about processors whose cores have no second thread."""
+    for group, _ in cluster.kinds:
+        if group.cpu_name and group.core_share != 1:
+            yield efficiency_cores_finding(group.cpu_name, Fraction(group.core_share), context)
+        elif group.cpus is not None and group.threads == group.cores:
+            text = Text(
+                "The cores of the {cpu} have no second thread, and the catalogue does not rate their performance: "
+                "compare their throughput.",
+                cpu=group.cpu_name,
+            )
+            yield context.finding(Level.WARNING, "choice.parts_checked", text)

@@ -1,0 +1,101 @@
+"""Derive from a stored cluster what the checks and figures need: its shape, networks and node capacities."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.capacity.external import BLOCK_KINDS
+from wizard.engine.cluster import NodeKind, ResolvedCluster
+from wizard.engine.compute.node_capacity import node_capacity
+from wizard.engine.demand.context import Context
+from wizard.engine.network.layout import resolve_network, with_installed_links
+from wizard.engine.storage import rebuild
+from wizard.engine.topologies import SPEC_BY_TOPOLOGY, networks
+from wizard.engine.topologies.racks import distribute_over_racks
+from wizard.engine.topologies.requirements import best_existing_storage
+from wizard.engine.topologies.spec import NetworkNeed, Shape, StorageKind
+from wizard.model.configuration import ClusterConfiguration
+from wizard.model.project import ExternalStorage
+
+
+def resolve_cluster(
+    hardware: ClusterConfiguration, context: Context, backup: BackupPlan | None = None, *, has_quorum_host: bool = False
+) -> ResolvedCluster:
+    """Return a cluster with everything that follows from its hardware and the project's answers.
+
+    Any valid configuration resolves, however unsuitable; :func:`~wizard.engine.violations.violations` judges it.
+    """
+    shape = _derive_shape(hardware, context, has_quorum_host)
+    external = _external_storage(context) if shape.storage is StorageKind.EXTERNAL and not hardware.array else None
+    site_order = {site.name: index for index, site in enumerate(context.answers.sites)}
+    groups = list(hardware.groups)
+    if shape.sites > 1:
+        groups.sort(key=lambda group: (site_order.get(group.site or "", len(site_order)), group.site or ""))
+    needs = (*shape.networks, *_further_networks(hardware, shape, external, backup, context))
+    shape = replace(shape, networks=tuple(with_installed_links(need, groups) for need in needs))
+    return ResolvedCluster(
+        hardware,
+        shape,
+        tuple(NodeKind(group, node_capacity(shape.storage, group, context.rules)) for group in groups),
+        resolve_network(shape, groups, hardware.switch_sets, context),
+        external,
+        backup,
+        has_quorum_host,
+    )
+
+
+def _derive_shape(hardware: ClusterConfiguration, context: Context, has_quorum_host: bool) -> Shape:
+    shape = SPEC_BY_TOPOLOGY[hardware.topology].build_shape(context, hardware.topology, hardware.nodes)
+    has_witness = hardware.tie_breaker is not None
+    max_copies = context.rules.whole("ceph.copies_maximum") if shape.storage is StorageKind.CEPH else shape.nodes
+    shape = replace(
+        shape,
+        failures=min(shape.failures, shape.nodes - 1),
+        copies=min(hardware.copies, max_copies) if shape.has_adjustable_copies else shape.copies,
+        qdevice=shape.qdevice and (has_quorum_host or has_witness or context.answers.quorum_host),
+        tie_breaker=shape.tie_breaker and has_witness,
+        far_tie_breaker=shape.far_tie_breaker and has_witness,
+        array=hardware.array.chassis.part.id if hardware.array else None,
+    )
+    if shape.copies > 1 or shape.storage is not StorageKind.CEPH:
+        shape = next(distribute_over_racks([shape], context), shape)
+    shape = rebuild.with_rebuild_bandwidth(shape, context) or shape
+    nvme_drives = max(
+        sum(drives.count for pool in group.pools for drives in pool.drives if drives.part.kind == "nvme")
+        for group in hardware.groups
+    )
+    return (
+        rebuild.with_fast_ceph_ports(shape, context) if rebuild.needs_fast_ceph_ports(nvme_drives, context) else shape
+    )
+
+
+def _external_storage(context: Context) -> ExternalStorage | None:
+    """Return the customer's largest suitable storage system, even if it is too small."""
+    return best_existing_storage(replace(context, demand=replace(context.demand, disk_bytes=0)))
+
+
+def _further_networks(
+    hardware: ClusterConfiguration,
+    shape: Shape,
+    external: ExternalStorage | None,
+    backup: BackupPlan | None,
+    context: Context,
+) -> list[NetworkNeed]:
+    """Return the network to external storage, and the optional networks that the nodes have ports in."""
+    needs = []
+    if hardware.array is not None:
+        part = hardware.array.chassis.part
+        fits_directly = part.protocol in BLOCK_KINDS and shape.nodes <= part.ports.count
+        needs.append(networks.new_array_network(context, part, direct=fits_directly or part.ports.medium != "ethernet"))
+    elif external is not None:
+        needs.append(networks.existing_storage_network(context, external, shape.networks[0].fabric))
+    ports = {connection.network: connection for group in hardware.groups for connection in group.connections}
+    if "backup" in ports:
+        servers = backup.servers_per_location if backup is not None and backup.server is not None else 0
+        needs.append(
+            networks.backup_network(context, ports["backup"].gbps, ports["backup"].connector, servers, shape.sites)
+        )
+    if "management" in ports:
+        needs.append(networks.management_network(context))
+    return needs

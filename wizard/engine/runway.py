@@ -1,0 +1,156 @@
+"""When a cluster is full: the months that each resource lasts at the project's growth rate."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from calendar import monthrange
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from fractions import Fraction
+
+from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.horizon import MONTHS_LEFT_FORMULA, project_demand
+from wizard.engine.demand.ledger import Ledger
+from wizard.engine.violations.capacity import capacity_violations
+from wizard.model.assessment import Compute, Storage
+from wizard.model.pools import with_pool_name
+from wizard.model.runway import ResourceRunway, resource_title
+from wizard.model.text import Text
+from wizard.model.units import MONTHS_PER_YEAR, floor_exact
+
+
+def resource_runways(compute: Compute, storage: Storage, context: Context, ledger: Ledger) -> Iterator[ResourceRunway]:
+    """Yield the runway of each resource's total, with all nodes up and after the planned failure."""
+    demand = context.demand
+    cases = [
+        (
+            0,
+            demand.weighted_vcpus,
+            compute.cores_needed,
+            compute.cores_available,
+            compute.memory_needed_bytes,
+            compute.memory_available_bytes,
+        )
+    ]
+    if compute.failures_tolerated and demand.surviving_guests:
+        cases.append(
+            (
+                compute.failures_tolerated,
+                demand.surviving_vcpus,
+                compute.cores_needed_after_failure,
+                compute.cores_after_failure,
+                compute.memory_needed_after_failure_bytes,
+                compute.memory_after_failure_bytes,
+            )
+        )
+    space = _storage_runway(storage, context, ledger) if storage.specified else None
+    for failures, vcpus, cores_needed, cores, memory_needed, memory in cases:
+        cores_today = CORES_NEEDED_FORMULA(vcpus=_today(vcpus, context), ratio=demand.vcpus_per_core)
+        for runway in (
+            ResourceRunway("cores", failures, cores_today, cores_needed, cores, None, None),
+            ResourceRunway("memory", failures, _today(memory_needed, context), memory_needed, memory, None, None),
+        ):
+            yield _with_end_date(runway, context, ledger)
+        if space is not None:  # the usable capacity already allows for the planned failure
+            yield replace(
+                space, failures=failures, pools=tuple(replace(pool, failures=failures) for pool in space.pools)
+            )
+
+
+def _today(grown: int, context: Context) -> int:
+    """Return the amount that has grown to ``grown``, rounded up, at the end of the planning period."""
+    return floor_exact(grown / (1 + context.answers.growth) ** context.answers.years)
+
+
+def _storage_runway(storage: Storage, context: Context, ledger: Ledger) -> ResourceRunway:
+    """Return the runway of the storage, with each of two pools. Flash takes what the hard disks have no room for."""
+    demand, sizes = context.demand, {pool.medium: pool.usable_bytes for pool in storage.pools}
+    on_flash = demand.flash.disk_bytes if demand.flash else 0
+    flash_size, disk_size, available = sizes.get("flash", 0), sizes.get("disk", 0), storage.usable_bytes
+    if on_flash and disk_size:
+        inputs = {"flash": flash_size, "disk": disk_size, "all_data": demand.disk_bytes, "on_flash": on_flash}
+        available = ledger.record_figure(
+            "runway.usable_bytes",
+            Text("Usable storage for the VMs’ mix of data"),
+            "min(flash + disk, floor(flash * all_data / on_flash))",
+            "bytes",
+            {name: (size, "bytes") for name, size in inputs.items()},
+        )
+    total = ResourceRunway(
+        "storage", 0, _today(demand.disk_bytes, context), storage.needed_bytes, available, None, None
+    )
+    total = _with_end_date(total, context, ledger)
+    if not flash_size or not disk_size or demand.disk is None:
+        return total
+    on_disk, on_disk_today = demand.disk.disk_bytes, _today(demand.disk.disk_bytes, context)
+    overflows = not total.short_today and on_disk * flash_size > on_flash * disk_size
+    if overflows:
+        on_disk_today, on_disk = min(on_disk_today, disk_size), min(on_disk, disk_size)
+    flash = replace(
+        total, medium="flash", today=total.today - on_disk_today, needed=total.needed - on_disk, available=flash_size
+    )
+    disk = replace(total, medium="disk", today=on_disk_today, needed=on_disk, available=disk_size)
+    if overflows:  # both pools are exhausted on the same day
+        return replace(total, pools=(flash, disk))
+    undated = (replace(pool, months=None, until=None) for pool in (flash, disk))
+    return replace(total, pools=tuple(_with_end_date(pool, context, ledger) for pool in undated))
+
+
+def _with_end_date(runway: ResourceRunway, context: Context, ledger: Ledger) -> ResourceRunway:
+    if runway.short_today or not context.answers.growth or not runway.needed or not runway.available:
+        return runway
+    unit = "cores" if runway.resource == "cores" else "bytes"
+    inputs = {
+        "months": (MONTHS_PER_YEAR, "months"),
+        "years": (context.answers.years, "years"),
+        "available": (runway.available, unit),
+        "needed": (runway.needed, unit),
+        "growth": (context.answers.growth, "share"),
+    }
+    title = Text("Months until exhausted: {resource}", resource=with_pool_name(runway.medium, resource_title(runway)))
+    key = ".".join(filter(None, ("runway", runway.medium, f"{runway.resource}_{runway.failures}_months")))
+    months = ledger.record_figure(key, title, MONTHS_LEFT_FORMULA, "months", inputs)
+    if months > _max_runway_months(context):
+        return runway
+    return replace(runway, months=months, until=runway_end_date(context.growth_start, months))
+
+
+def context_after_months(context: Context, months: int) -> Context:
+    """Return the context with the demand projected ``months`` from the date of the workload figures."""
+    factor = Fraction((1 + context.answers.growth) ** Fraction(months, MONTHS_PER_YEAR))
+    return replace(
+        context, demand=project_demand(replace(context.answers, growth=factor - 1, years=1), Ledger(context.rules))
+    )
+
+
+def runway_months(cluster: ResolvedCluster, context: Context) -> int | None:
+    """Return the whole months for which every guest can be placed: -1 if not even today, None if no end is seen.
+
+    This can be less than the totals of :func:`resource_runways` allow, since a guest cannot be split.
+    """
+
+    def is_too_small(at: Context) -> bool:
+        return any(capacity_violations(cluster, at))
+
+    horizon = context.answers.years * MONTHS_PER_YEAR
+    if not context.answers.growth:
+        return -1 if is_too_small(context) else None
+    limit = max(horizon, _max_runway_months(context))
+    tried = range(horizon) if is_too_small(context) else range(horizon + 1, limit + 2)
+    months = tried.start - 1 + bisect_left(tried, True, key=lambda n: is_too_small(context_after_months(context, n)))
+    return None if months > limit else months
+
+
+def _max_runway_months(context: Context) -> int:
+    return context.rules.whole("existing.years_followed") * MONTHS_PER_YEAR
+
+
+def runway_end_date(start: date, months: int | None) -> date | None:
+    """Return the date ``months`` later, or None if the runway is unlimited or already over."""
+    if months is None or months < 0:
+        return None
+    years, month = divmod(start.month - 1 + months, MONTHS_PER_YEAR)
+    return date(start.year + years, month + 1, min(start.day, monthrange(start.year + years, month + 1)[1]))

@@ -1,0 +1,42 @@
+"""How a built pool grows: by more drives of the same model, in the same kind of group."""
+
+from __future__ import annotations
+
+from wizard.engine.capacity import zfs
+from wizard.engine.compute.node_capacity import local_pool_size
+from wizard.engine.storage.pools import SPECIAL_DEVICE_FORMULA
+from wizard.engine.topologies.spec import StorageKind
+from wizard.model.node_group import PoolLayout, total_count, with_added
+from wizard.model.rulebook import Rulebook
+
+
+def grow_pool(pool: PoolLayout, added: int, rules: Rulebook) -> PoolLayout | None:
+    """Return a pool with more drives and the flash that they need; None if it cannot grow by that number.
+
+    ZFS and Ceph grow by whole groups. A RAID 6 or RAID 10 set is widened; RAID 6 becomes RAID 60 once it is too wide.
+    """
+    total = pool.drive_count + added
+    is_hdd = pool.drives[-1].part.kind == "hdd"
+    max_width = rules.whole(
+        "backup.raidz_width_maximum" if is_hdd and pool.layout == "raid6" else "raid.drives_maximum"
+    )
+    changes: dict[str, object] = {"drives": with_added(pool.drives, added)}
+    if pool.layout in ("raid6", "raid10") and total <= max_width and (pool.layout == "raid6" or total % 2 == 0):
+        changes["width"] = total
+    elif pool.layout in ("raid1", "raid10") or total % pool.width:
+        return None
+    elif pool.layout == "raid6":
+        changes["layout"] = "raid60"
+    grown = pool.model_copy(update=changes)
+    missing = _required_special_drives(grown, rules) - total_count(pool.special) if pool.special else 0
+    return grown.model_copy(update={"special": with_added(pool.special, missing)}) if missing > 0 else grown
+
+
+def _required_special_drives(pool: PoolLayout, rules: Rulebook) -> int:
+    """Return one database drive for each Ceph group, or enough special mirrors for a ZFS pool's metadata."""
+    if pool.layout == "osd":
+        return pool.groups
+    metadata = zfs.zvol_metadata_share(rules.whole("zfs.volblocksize_kib"), rules)
+    usable = local_pool_size(StorageKind.ZFS, pool, rules).usable_bytes
+    needed: int = SPECIAL_DEVICE_FORMULA(data=usable, metadata=metadata, fill=rules("zfs.fill_limit"))
+    return -(-needed // pool.special[-1].part.bytes) * (zfs.tolerated_zfs_failures(pool.layout, pool.width) + 1)

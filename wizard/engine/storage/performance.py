@@ -1,0 +1,67 @@
+"""The planned speed of a cluster's pools: operations per second and the write rate of a restore."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from wizard.engine.cluster import ClusterPool, ResolvedCluster
+from wizard.engine.compute.node_capacity import raid_set_bytes
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.formula import BoundFormula, compile_formula
+from wizard.engine.storage.iops import ceph_seconds_per_io, local_seconds_per_io, raid_effective_writers
+from wizard.engine.storage.pool_capacity import pool_contexts
+from wizard.engine.storage.pools import zfs_data_drives
+from wizard.engine.topologies.spec import StorageKind
+from wizard.model.units import MB, floor_exact
+
+
+def planned_iops(cluster: ResolvedCluster, pool: ClusterPool, context: Context) -> BoundFormula | None:
+    """Return the operations per second that a pool is planned to serve; None if its drives are not rated."""
+    seconds = _seconds_per_io(cluster, pool, context)
+    if seconds is None:
+        return None
+    formula, inputs = f"floor(1 / ({seconds.formula.text}))", dict(seconds.given)
+    if (array := cluster.hardware.array) is not None:
+        formula, inputs["controller"] = f"min(controller, {formula})", (array.chassis.part.iops, "iops")
+    return BoundFormula(compile_formula(formula), inputs, **seconds.rules)
+
+
+def _seconds_per_io(cluster: ResolvedCluster, pool: ClusterPool, context: Context) -> BoundFormula | None:
+    shape, drive = cluster.shape, pool.slowest_drive
+    if shape.storage is StorageKind.CEPH:
+        return ceph_seconds_per_io(shape, drive, pool.drives_per_machine, context)
+    groups = sum(machines * drives.groups for machines, drives in pool.members)
+    if not groups:
+        return None
+    if pool.first.layout.startswith("raidz"):
+        return local_seconds_per_io(drive, groups, groups, context)
+    readers = sum(machines * drives.groups * drives.width for machines, drives in pool.members)
+    if pool.first.layout == "mirror":
+        return local_seconds_per_io(drive, readers, groups, context)
+    writers = groups * raid_effective_writers(pool.first.layout, pool.first.width, context.rules)
+    return local_seconds_per_io(drive, readers, writers, context)
+
+
+def restore_write_rate(cluster: ResolvedCluster, context: Context) -> int | None:
+    """Return the rate at which all guest data can be rewritten [bytes/s], or None if unknown.
+
+    Several pools are written in parallel, so the slowest one sets the time.
+    """
+    rates = {pool.medium: _pool_write_rate(cluster, pool) for pool in cluster.node_pools}
+    if len(rates) <= 1 or not all(rates.values()):
+        return next(iter(rates.values())) or None if len(rates) == 1 else None
+    sizes = {medium: own.demand.disk_bytes for medium, own in pool_contexts(cluster, context).items()}
+    seconds = max(Fraction(sizes[medium], rate) for medium, rate in rates.items())
+    return floor_exact(sum(sizes.values()) / seconds) if seconds else None
+
+
+def _pool_write_rate(cluster: ResolvedCluster, pool: ClusterPool) -> int:
+    """Return a pool's sequential write rate [bytes/s]; 0 if unknown."""
+    rate = (pool.slowest_drive.write_mb_s or 0) * MB
+    if cluster.shape.storage is StorageKind.CEPH:
+        return pool.drive_count * rate // cluster.shape.copies
+    if cluster.shape.storage is StorageKind.RAID:
+        return raid_set_bytes(pool.first)[0] * rate
+    return rate * sum(
+        machines * drives.groups * zfs_data_drives(drives.layout, drives.width) for machines, drives in pool.members
+    )

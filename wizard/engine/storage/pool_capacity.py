@@ -1,0 +1,146 @@
+"""The usable capacity of a cluster's pools, for equal and unequal nodes, and the data that each must hold."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import lru_cache
+from typing import NamedTuple
+
+from wizard.engine.capacity import ceph, external
+from wizard.engine.cluster import ClusterPool, ResolvedCluster
+from wizard.engine.compute.node_capacity import local_pool_size, raid_set_bytes
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.horizon import Demand
+from wizard.engine.storage.options import context_for_medium, demand_by_medium, replica_factor
+from wizard.engine.topologies.requirements import existing_usable_bytes
+from wizard.engine.topologies.spec import StorageKind
+from wizard.model.layout import CephCapacity, CephHost, CephLayout, ReplicatedPool
+from wizard.model.node_group import PoolLayout, StorageMedium
+from wizard.model.rulebook import Rulebook
+from wizard.model.units import floor_exact
+
+_CephHosts = tuple[tuple[str, int, tuple[int, ...]], ...]
+"""The name, failure domain and OSD sizes of each host."""
+
+
+class PoolCapacities(NamedTuple):
+    """The usable capacity of the flash pool and of the hard disk pool. External storage counts as flash."""
+
+    flash_bytes: int
+    disk_bytes: int
+
+    def shortfall(self, demand: Demand) -> int:
+        """Return the bytes that the pools lack; flash takes any data, hard disks only data suited to them."""
+        on_flash = demand.flash.disk_bytes if demand.flash else 0
+        return max(0, demand.disk_bytes - self.flash_bytes - self.disk_bytes, on_flash - self.flash_bytes)
+
+
+def pool_capacities(cluster: ResolvedCluster, context: Context) -> PoolCapacities | None:
+    """Return the usable capacity of each pool; None if the storage is not described."""
+    if not cluster.hardware.storage_specified:
+        return None
+    if cluster.external is not None:
+        return PoolCapacities(existing_usable_bytes(cluster.external, context), 0)
+    usable = {pool.medium: pool_usable_bytes(cluster, pool, context) for pool in cluster.pools}
+    return PoolCapacities(usable.get("flash", 0), usable.get("disk", 0))
+
+
+def pool_usable_bytes(cluster: ResolvedCluster, pool: ClusterPool, context: Context) -> int:
+    """Return the guest data that a pool can safely hold [bytes]."""
+    shape, rules = cluster.shape, context.rules
+    if (array := cluster.hardware.array) is not None:
+        data_drives, size = raid_set_bytes(pool.first)
+        return floor_exact(data_drives * size * external.shared_usable_share(array.chassis.part.protocol, rules))
+    if shape.storage is StorageKind.CEPH:
+        return ceph_pool_capacity(cluster, pool.medium, rules).usable_bytes
+    return floor_exact(sum(replicable_node_bytes(cluster, pool, rules)) / replica_factor(shape, context))
+
+
+def usable_bytes_upper_bound(cluster: ResolvedCluster, pool: ClusterPool, context: Context) -> int:
+    """Return a fast upper bound for :func:`pool_usable_bytes`."""
+    shape = cluster.shape
+    if shape.storage is not StorageKind.CEPH:
+        return pool_usable_bytes(cluster, pool, context)
+    raw = sorted(member.drives.raw_bytes for member in pool.members for _ in range(member.machines))
+    after_host_loss = raw[:-1] if shape.failure_domains == 1 and len(raw) > shape.copies else raw
+    return floor_exact(ceph.replicated_bound(after_host_loss, shape.copies) * context.rules("ceph.full.nearfull"))
+
+
+def replicable_node_bytes(cluster: ResolvedCluster, pool: ClusterPool, rules: Rulebook) -> list[int]:
+    """Return the usable size of each node's local pool, less what the other nodes cannot hold replicas of [bytes]."""
+    storage, copies = cluster.shape.storage, cluster.shape.copies
+    sizes = [
+        size
+        for member in pool.members
+        for size in [local_pool_size(storage, member.drives, rules).usable_bytes] * member.machines
+    ]
+    if len(sizes) >= copies and len(set(sizes)) == 1:
+        return sizes
+    data = ceph.replicated_bound(sizes, copies)
+    return [min(size, data) for size in sizes]
+
+
+def ceph_pool_capacity(cluster: ResolvedCluster, medium: StorageMedium, rules: Rulebook) -> CephCapacity:
+    """Return the capacity of the Ceph pool of one device class."""
+    shape, per_site = cluster.shape, cluster.shape.nodes // cluster.shape.sites
+    layouts = [group.pool(medium) for group, _ in cluster.groups]
+    osds = [
+        sizes
+        for (group, _), layout in zip(cluster.groups, layouts, strict=True)
+        for sizes in [() if layout is None else _failure_unit_sizes(layout)] * group.count
+    ]
+    hosts = tuple(
+        (f"node-{node + 1}", node // per_site if shape.sites > 1 else node % shape.failure_domains, sizes)
+        for node, sizes in enumerate(osds)
+        if sizes
+    )
+    return _cached_ceph_capacity(hosts, shape.copies, shape.failure_domains, shape.host_failures, rules)
+
+
+def _failure_unit_sizes(pool: PoolLayout) -> tuple[int, ...]:
+    """Return the size of each set of OSDs that fail together because they share a database drive [bytes]."""
+    sizes = pool.sizes
+    return tuple(sum(sizes[start : start + pool.width]) for start in range(0, len(sizes), pool.width))
+
+
+@lru_cache(maxsize=1024)
+def _cached_ceph_capacity(hosts: _CephHosts, copies: int, domains: int, failures: int, rules: Rulebook) -> CephCapacity:
+    layout = CephLayout(
+        format="rackwright-layout/1",
+        storage="ceph",
+        hosts=tuple(
+            CephHost.model_construct(name=name, site=chr(ord("A") + domain) if domains > 1 else None, osds=osds)
+            for name, domain, osds in hosts
+        ),
+        pool=ReplicatedPool(
+            copies=copies,
+            min_size=min(copies, rules.whole("ceph.min_size")),
+            copies_per_site=copies // domains if domains > 1 else None,
+        ),
+        host_failures=failures,
+    )
+    return ceph.ceph_capacity(layout, rules)
+
+
+def pool_contexts(cluster: ResolvedCluster, context: Context) -> dict[StorageMedium, Context]:
+    """Return for each pool a context whose storage demand is the data in that pool.
+
+    An only pool gets all data. Of two, flash also takes what the hard disks have no room for, if it fits.
+    """
+    if len(cluster.pools) <= 1:
+        return {pool.medium: context for pool in cluster.pools}
+    demand, media = context.demand, demand_by_medium(context)
+    empty = replace(context, demand=replace(demand, disk_bytes=0, iops=None, largest_disk_bytes=0))
+    contexts = {
+        pool.medium: context_for_medium(pool.medium, context) if pool.medium in media else empty
+        for pool in cluster.pools
+    }
+    flash, disk = (pool_usable_bytes(cluster, pool, context) for pool in cluster.pools)
+    overflow = min(contexts["disk"].demand.disk_bytes - disk, flash - contexts["flash"].demand.disk_bytes)
+    if overflow <= 0:
+        return contexts
+    moved = {"flash": overflow, "disk": -overflow}
+    return {
+        medium: replace(own, demand=replace(own.demand, disk_bytes=own.demand.disk_bytes + moved[medium]))
+        for medium, own in contexts.items()
+    }

@@ -1,0 +1,115 @@
+"""Figures of the ZFS pools of a cluster's nodes, from raw to usable capacity."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from functools import partial
+from typing import Any
+
+from wizard.engine.capacity import zfs
+from wizard.engine.cluster import ClusterPool, PoolMember, ResolvedCluster
+from wizard.engine.compute.node_capacity import vdev_sizes
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.ledger import Ledger
+from wizard.engine.storage.options import replica_factor
+from wizard.engine.storage.pool_capacity import replicable_node_bytes
+from wizard.engine.storage.pools import zfs_data_drives
+from wizard.engine.topologies.spec import StorageKind
+from wizard.model.assessment import Finding
+from wizard.model.calculation import FormulaInputs, WholeFigure
+from wizard.model.layout import ZfsCapacity, ZfsLayout
+from wizard.model.pools import Storage
+from wizard.model.rulebook import Rulebook
+from wizard.model.text import Text
+
+TOO_FEW_DRIVES = Text("there are too few drives")
+
+
+def record_raw_bytes(title: Text, members: Sequence[PoolMember], ledger: Ledger) -> WholeFigure:
+    """Return the total size of a pool's data drives."""
+    sizes = Counter(size for machines, drives in members for size in drives.sizes * machines)
+    if len(sizes) > 1:
+        by_size = [size * number for size, number in sizes.items()]
+        return ledger.record_figure("storage.raw_bytes", title, "sum(drives)", "bytes", {"drives": (by_size, "bytes")})
+    ((size, number),) = sizes.items()
+    inputs = {"drives": (number, "drives"), "drive": (size, "bytes")}
+    return ledger.record_figure("storage.raw_bytes", title, "drives * drive", "bytes", inputs)
+
+
+def zfs_figures(
+    pool: ClusterPool, cluster: ResolvedCluster, context: Context, ledger: Ledger, needed: int
+) -> tuple[Storage, tuple[Finding, ...]]:
+    """Return the figures of one pool over all nodes, and the findings of its layouts."""
+    shape, single = cluster.shape, cluster.shape.storage is StorageKind.SINGLE
+    vdevs = list(_vdev_capacities(pool, shape.storage, context.rules))
+    results: dict[str, Any] = {}
+    for number, capacity in enumerate(vdevs, start=1):
+        rename = partial(_node_key, "node" if pool.is_uniform else f"vdevs_{number}")
+        results = ledger.add_calculations(calculation.renamed(rename) for calculation in capacity.calculations)
+    raw = _record_raw_bytes_of_nodes(pool, ledger)
+    nominal = ledger.record_figure(
+        "storage.nominal_bytes",
+        Text("Raw capacity divided by the replica count"),
+        "floor(raw * data / (width * replicas))",
+        "bytes",
+        {
+            "raw": raw,
+            "data": (zfs_data_drives(pool.first.layout, pool.first.width), "drives"),
+            "width": (pool.first.width, "drives"),
+            "replicas": (shape.copies, "copies"),
+        },
+    )
+    formula = "floor(sum(pools) / held)"
+    inputs: FormulaInputs = {"pools": (replicable_node_bytes(cluster, pool, context.rules), "bytes")}
+    if pool.is_uniform and vdevs:
+        formula, inputs = (
+            "floor(nodes * pool / held)",
+            {"nodes": (shape.nodes, "nodes"), "pool": results["storage.node.usable"]},
+        )
+    inputs = {**inputs, "held": (replica_factor(shape, context), "copies")}
+    usable = ledger.record_figure("storage.usable_bytes", Text("Usable capacity for VM data"), formula, "bytes", inputs)
+    layouts = dict.fromkeys(f"{drives.groups} × {drives.layout} ({drives.width})" for _, drives in pool.members)
+    arrangement = "1 × single" if single else " / ".join(layouts)
+    limited_by = vdevs[0].limited_by if vdevs else TOO_FEW_DRIVES
+    # A single disk was requested, so its lack of redundancy is a finding of the topology, not of the layout.
+    findings = () if single else tuple(finding for capacity in vdevs for finding in capacity.findings)
+    return Storage(
+        shape.storage.value, shape.copies, None, arrangement, raw, nominal, usable, needed, limited_by
+    ), findings
+
+
+def _node_key(prefix: str, key: str) -> str:
+    return f"storage.{prefix}.{key.split('.')[-1]}"
+
+
+def _vdev_capacities(pool: ClusterPool, storage: StorageKind, rules: Rulebook) -> Iterator[ZfsCapacity]:
+    """Yield the capacity of each distinct set of equal vdevs that a node has."""
+    layouts = (
+        ZfsLayout.model_validate(
+            {
+                "format": "rackwright-layout/1",
+                "storage": "zfs",
+                "layout": drives.layout,
+                "disks": drives.width,
+                "vdevs": number,
+                "disk": size,
+                "volblocksize_kib": rules.whole("zfs.volblocksize_kib"),
+            }
+        )
+        for _, drives in pool.members
+        for size, number in vdev_sizes(storage, drives, rules).items()
+    )
+    return (zfs.zfs_capacity(layout, rules) for layout in dict.fromkeys(layouts))
+
+
+def _record_raw_bytes_of_nodes(pool: ClusterPool, ledger: Ledger) -> WholeFigure:
+    title = Text("Raw capacity of all nodes")
+    if not pool.is_uniform:
+        return record_raw_bytes(title, pool.members, ledger)
+    inputs = {
+        "nodes": (pool.machines, "nodes"),
+        "drives": (pool.first.drive_count, "drives"),
+        "drive": (pool.first.sizes[0], "bytes"),
+    }
+    return ledger.record_figure("storage.raw_bytes", title, "nodes * drives * drive", "bytes", inputs)

@@ -1,0 +1,177 @@
+"""Violations of machines that cannot be built from their parts."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+
+from wizard.engine.compute.chassis import (
+    NVME_LANES_RULE,
+    chassis_limits,
+    find_bay_shortage,
+    group_power_draw,
+    occupied_bays,
+    used_lanes,
+    used_slots,
+)
+from wizard.engine.demand.context import Context
+from wizard.engine.storage.bays import count_sata_drives
+from wizard.engine.topologies.spec import StorageKind
+from wizard.model.catalogue import Adapter, Controller, Part, Platform
+from wizard.model.configuration import StorageArray
+from wizard.model.findings import Reason
+from wizard.model.names import short_part_name
+from wizard.model.node_group import Component, Cpus, NodeGroup, total_count
+from wizard.model.servers import Server
+from wizard.model.text import Text
+
+ASSEMBLY_RULE = "choice.parts_checked"
+
+
+def part_text(part: Part) -> Text:
+    """Return a part's name for use in a sentence."""
+    return Text("{name:part}", name=short_part_name(part))
+
+
+def assembly_violations(
+    group: NodeGroup, storage: StorageKind, context: Context, extra_cards: int = 0
+) -> Iterator[Reason]:
+    """Yield the reasons why a machine cannot be built, each prefixed with the name of its chassis."""
+    if group.server is not None:
+        name, faults = Text("{text}", text=group.server.name or "?"), _added_part_faults(group, group.server)
+    elif group.chassis is None or group.cpus is None or not group.memory:
+        yield context.reason(ASSEMBLY_RULE, Text("Each server needs 1 chassis, a processor and memory."))
+        return
+    else:
+        name, faults = (
+            part_text(group.chassis.part),
+            _chassis_faults(group, group.chassis.part, group.cpus, storage, context, extra_cards),
+        )
+    for fault in (*faults, *_port_faults(group), *_subscription_faults(group)):
+        yield context.reason(ASSEMBLY_RULE, Text("{machine}: {fault}.", machine=name, fault=fault))
+
+
+def _too_many_modules(modules: int, slots: int) -> Text:
+    return Text("{n:memory module|memory modules} for {slots:slot|slots}", n=modules, slots=slots)
+
+
+def _too_many_drives(drives: int, bays: int) -> Text:
+    return Text("{n:drive|drives} for {bays:suitable bay|suitable bays}", n=drives, bays=bays)
+
+
+def _too_many_cards(cards: int, slots: int) -> Text:
+    return Text("{n:card|cards} for {slots:suitable slot|suitable slots}", n=cards, slots=slots)
+
+
+def _added_part_faults(group: NodeGroup, server: Server) -> Iterator[Text]:
+    """Yield the additions to an existing server that exceed its free slots, as far as these are known."""
+    texts = {"free_memory_slots": _too_many_modules, "free_bays": _too_many_drives, "free_pcie_slots": _too_many_cards}
+    for kind, added in used_slots(group).items():
+        if (free := getattr(server, kind)) is not None and added > free:
+            yield texts[kind](added, free)
+
+
+def _chassis_faults(
+    group: NodeGroup, platform: Platform, cpus: Cpus, storage: StorageKind, context: Context, extra_cards: int
+) -> Iterator[Text]:
+    yield from _processor_faults(platform, cpus)
+    yield from _memory_faults(group, platform, cpus)
+    yield from _drive_faults(group, platform, storage)
+    limits = chassis_limits(platform, cpus.count)
+    cards: tuple[Component[Adapter | Controller], ...] = (*group.cards, *filter(None, (group.controller,)))
+    only = {slot: sum(card.count for card in cards if card.part.slots == (slot,)) for slot in ("pcie", "ocp")}
+    for number, slots in (
+        (total_count(cards) + extra_cards, limits.pcie_slots + limits.ocp_slots),
+        (only["pcie"] + extra_cards, limits.pcie_slots),
+        (only["ocp"], limits.ocp_slots),
+    ):
+        if number > slots:
+            yield _too_many_cards(number, slots)
+            break
+    if (lanes := used_lanes(group, context.rules.whole(NVME_LANES_RULE))) > limits.lanes:
+        yield Text("drives and cards need {n} PCIe lanes, {there} are available", n=lanes, there=limits.lanes)
+    draw = group_power_draw(group) if platform.supply_watts else None
+    if draw is not None and (watts := draw.value(context.rules)) > max(platform.supply_watts):
+        yield Text("{watts} W for a power supply of {most} W", watts=watts, most=max(platform.supply_watts))
+
+
+def _processor_faults(platform: Platform, cpus: Cpus) -> Iterator[Text]:
+    cpu = cpus.part
+    if cpu.family not in platform.cpu_families:
+        yield Text("{part} does not fit", part=part_text(cpu))
+    if cpus.count > platform.sockets:
+        yield Text("{n:processor|processors} for {sockets:socket|sockets}", n=cpus.count, sockets=platform.sockets)
+    elif cpus.count > cpu.maximum_sockets:
+        yield Text(
+            "{n} × {part}, but a server takes only {most}", n=cpus.count, part=part_text(cpu), most=cpu.maximum_sockets
+        )
+    if platform.maximum_cpu_watts is not None and cpu.tdp_watts > platform.maximum_cpu_watts:
+        yield Text(
+            "a processor of {watts} W with cooling for {most} W", watts=cpu.tdp_watts, most=platform.maximum_cpu_watts
+        )
+
+
+def _memory_faults(group: NodeGroup, platform: Platform, cpus: Cpus) -> Iterator[Text]:
+    limits, modules = chassis_limits(platform, cpus.count), total_count(group.memory)
+    for module in (component.part for component in group.memory if component.part.type != platform.memory_type):
+        yield Text("{part} does not fit", part=part_text(module))
+    if modules > limits.memory_slots:
+        yield _too_many_modules(modules, limits.memory_slots)
+    elif modules < cpus.count:
+        yield Text("{n:memory module|memory modules} for {cpus} processors", n=modules, cpus=cpus.count)
+    if group.memory_bytes > (most := min(limits.memory_bytes, cpus.part.maximum_memory * cpus.count)):
+        yield Text("{size:size} of memory with a maximum of {most:size}", size=group.memory_bytes, most=most)
+
+
+def _drive_faults(group: NodeGroup, platform: Platform, storage: StorageKind) -> Iterator[Text]:
+    if (shortage := find_bay_shortage(platform, occupied_bays(group))) is not None:
+        yield _too_many_drives(*shortage)
+    drives, controller = count_sata_drives(storage, group), group.controller
+    mode = "raid" if storage is StorageKind.RAID else "hba"
+    if drives and (controller is None or controller.part.mode != mode):
+        if mode == "raid":
+            yield Text("{n:drive|drives} without a RAID controller", n=drives)
+        elif drives > platform.sata_ports:
+            yield Text(
+                "{n:SATA drive|SATA drives} for {ports:onboard port|onboard ports} and no HBA",
+                n=drives,
+                ports=platform.sata_ports,
+            )
+    if group.boot is None and storage is not StorageKind.SINGLE:
+        yield Text("no boot drive")
+
+
+def _port_faults(group: NodeGroup) -> Iterator[Text]:
+    """Yield each port type of which the networks use more than the cards provide."""
+    used: Counter[tuple[int, str | None]] = Counter()
+    for connection in group.connections:
+        used[connection.gbps, connection.connector] += connection.count
+    for (gbps, connector), needed in used.items():
+        cards = (card for card in group.cards if (card.part.ports.gbps, card.part.ports.connector) == (gbps, connector))
+        ports = sum(card.count * card.part.ports.count for card in cards)
+        if ports < needed and (connector is not None or group.server is None):
+            text = Text("the networks need {n} × {gbps} Gbit/s {connector}, the cards have {ports}")
+            yield text.filled(n=needed, gbps=gbps, connector=connector or "", ports=ports)
+
+
+def _subscription_faults(group: NodeGroup) -> Iterator[Text]:
+    key, sockets = group.subscription, group.sockets or 0
+    if key is not None and key.part.per == "socket" and key.part.sockets < sockets:
+        text = Text("{n:processor|processors} with a subscription for {covered:socket|sockets}")
+        yield text.filled(n=sockets, covered=key.part.sockets)
+
+
+def array_violations(array: StorageArray, nodes: int, context: Context) -> Iterator[Reason]:
+    """Yield the reasons why a storage system cannot hold its drives or connect the nodes."""
+    part, faults = array.chassis.part, []
+    if array.occupied_bays > part.bays:
+        faults.append(_too_many_drives(array.occupied_bays, part.bays))
+    faults += (
+        Text("{part} does not fit", part=part_text(drive))
+        for drive in dict.fromkeys(drives.part for pool in array.pools for drives in pool.components)
+        if getattr(drive, "family", None) != part.family or drive.form not in (part.form, "2.5in")
+    )
+    if part.ports.medium != "ethernet" and nodes > part.ports.count:
+        faults.append(Text("{n:node|nodes} for {ports:port|ports} per controller", n=nodes, ports=part.ports.count))
+    for fault in faults:
+        yield context.reason(ASSEMBLY_RULE, Text("{machine}: {fault}.", machine=part_text(part), fault=fault))

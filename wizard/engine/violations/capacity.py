@@ -1,0 +1,143 @@
+"""Violations of hardware that is too small or too slow for the guests."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from wizard.engine.cluster import ClusterPool, ComputeCapacity, ComputeResource, ResolvedCluster
+from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
+from wizard.engine.compute.guest_placement import GuestPlacements
+from wizard.engine.compute.node_capacity import local_pool_size
+from wizard.engine.demand.context import Context
+from wizard.engine.storage import rebuild
+from wizard.engine.storage.performance import planned_iops
+from wizard.engine.storage.pool_capacity import pool_capacities, pool_contexts
+from wizard.engine.topologies.spec import StorageKind
+from wizard.model.existing import Shortfall
+from wizard.model.findings import Reason
+from wizard.model.pools import with_pool_name
+from wizard.model.text import Text
+
+
+def required_capacity(cluster: ResolvedCluster, context: Context) -> dict[int, ComputeCapacity]:
+    """Return the required cores and memory, by number of failed nodes."""
+    demand = context.demand
+    required = {0: (demand.weighted_vcpus, demand.memory_bytes)}
+    if cluster.shape.failures and demand.surviving_guests:
+        required[cluster.shape.failures] = (demand.surviving_vcpus, demand.surviving_memory_bytes)
+    return {
+        failures: ComputeCapacity(CORES_NEEDED_FORMULA(vcpus=vcpus, ratio=demand.vcpus_per_core), size)
+        for failures, (vcpus, size) in required.items()
+    }
+
+
+def compute_shortfall(
+    cluster: ResolvedCluster, amounts: Sequence[int], resource: ComputeResource, context: Context
+) -> tuple[int, int]:
+    """Return the worst shortfall of cores or memory [bytes] with these amounts per node, and the nodes down then."""
+    missing, failures = max(
+        (needed.amount(resource) - sum(cluster.surviving_amounts(amounts, failures)), failures)
+        for failures, needed in required_capacity(cluster, context).items()
+    )
+    return max(0, missing), failures
+
+
+def _worst_shortfall(cluster: ResolvedCluster, resource: ComputeResource, context: Context) -> tuple[int, int]:
+    return compute_shortfall(cluster, [node.amount(resource) for node in cluster.node_capacities], resource, context)
+
+
+def total_shortfall(cluster: ResolvedCluster, context: Context) -> Shortfall:
+    """Return the shortfall in total cores, memory and storage."""
+    pools = pool_capacities(cluster, context)
+    return Shortfall(
+        _worst_shortfall(cluster, "cores", context)[0],
+        _worst_shortfall(cluster, "memory", context)[0],
+        0 if pools is None else pools.shortfall(context.demand),
+    )
+
+
+def describe_shortfall(missing: Shortfall) -> Iterator[tuple[str, Text]]:
+    """Yield the rule ID and a description of each resource that is short."""
+    if missing.cores:
+        yield "default.vcpus_per_core", Text("{n:core|cores}", n=missing.cores)
+    if missing.memory_bytes:
+        yield "host.memory", Text("{size:size} of memory", size=missing.memory_bytes)
+    if missing.usable_bytes:
+        yield "existing.storage", Text("{size:size} of usable storage", size=missing.usable_bytes)
+
+
+def capacity_violations(
+    cluster: ResolvedCluster, context: Context, placements: GuestPlacements | None = None
+) -> Iterator[Reason]:
+    """Yield one reason for each resource that is short in total, then the others; expensive checks come last."""
+    missing = total_shortfall(cluster, context)
+    for rule, amount in describe_shortfall(missing):
+        yield context.reason(rule, _describe_missing(cluster, rule, amount, context))
+    exhausted = sum(not node.cores or not node.memory_bytes for node in cluster.node_capacities)
+    if exhausted and cluster.shape.storage is StorageKind.CEPH:
+        text = Text("On {n:server|servers}, the host and its drives alone use all cores or all memory.", n=exhausted)
+        yield context.reason("host.memory", text)
+    if not missing.usable_bytes:
+        yield from storage_violations(cluster, context)
+    if not missing.cores and not missing.memory_bytes:
+        yield from _placement_violations(cluster, context, placements or GuestPlacements(context))
+
+
+def _describe_missing(cluster: ResolvedCluster, rule: str, amount: Text, context: Context) -> Text:
+    text = Text("Short of {what}.", what=amount)
+    if rule != "existing.storage":
+        _, failures = _worst_shortfall(cluster, "memory" if rule == "host.memory" else "cores", context)
+        return Text("Short of {what} with {n:node|nodes} down.", what=amount, n=failures) if failures else text
+    pools, on_flash = pool_capacities(cluster, context), context.demand.flash
+    if pools is None or not pools.disk_bytes or on_flash is None:
+        return text
+    return with_pool_name("flash" if on_flash.disk_bytes > pools.flash_bytes else "disk", text)
+
+
+def storage_violations(cluster: ResolvedCluster, context: Context) -> Iterator[Reason]:
+    """Yield storage problems other than total capacity: a guest too large for a node, or drives that are too slow."""
+    shape, largest = cluster.shape, context.demand.largest_disk_bytes
+    if shape.storage is StorageKind.ZFS and cluster.hardware.storage_specified:
+        large_enough = sum(
+            group.count
+            for group, _ in cluster.groups
+            if sum(local_pool_size(shape.storage, pool, context.rules).usable_bytes for pool in group.pools) >= largest
+        )
+        if large_enough < shape.copies:
+            text = Text("The largest VM needs {size:size} on each of {n:server|servers}.", size=largest, n=shape.copies)
+            yield context.reason("existing.storage", text)
+    if context.demand.iops or context.answers.rebuild_hours is not None:
+        for pool, pool_context in zip(cluster.pools, pool_contexts(cluster, context).values(), strict=True):
+            yield from _speed_violations(cluster, pool, pool_context)
+
+
+def _speed_violations(cluster: ResolvedCluster, pool: ClusterPool, context: Context) -> Iterator[Reason]:
+    shape, needed = cluster.shape, context.demand.iops
+    iops = planned_iops(cluster, pool, context) if needed else None
+    if needed and iops is not None and (planned := iops.value(context.rules)) < needed:
+        text = Text("The drives are sized for {done} IOPS; the VMs need {needed}.", done=planned, needed=needed)
+        yield context.reason("ceph.iops_read_thread" if shape.storage is StorageKind.CEPH else "local.iops_share", text)
+    osds = rebuild.min_osds_for_rebuild(shape, pool.slowest_drive, context) if shape.storage is StorageKind.CEPH else 0
+    if osds and pool.drives_per_machine < osds:
+        text = Text(
+            "A rebuild within {hours:number} h needs {n:OSD|OSDs} per node.",
+            hours=context.answers.rebuild_hours,
+            n=osds,
+        )
+        yield context.reason("ceph.recovery_out_s", text)
+
+
+def _placement_violations(cluster: ResolvedCluster, context: Context, placements: GuestPlacements) -> Iterator[Reason]:
+    threads = [group.threads for group, _ in cluster.groups for _ in range(group.count)]
+    for failures in required_capacity(cluster, context) if min(threads) < context.demand.largest_vcpus else ():
+        widest = max(guests.vcpus for guests in context.demand.classes if guests.ha or not failures)
+        if widest > (most := max(cluster.surviving_amounts(threads, failures))):
+            text = Text("A VM has {n:vCPU|vCPUs}; the largest remaining server for it has {most:thread|threads}.")
+            yield context.reason("host.threads", text.filled(n=widest, most=most))
+            return
+    if (failure := placements.find_failure(cluster)) is not None:
+        text = Text(
+            "Total capacity is sufficient, but a VM cannot be split: with {n:server|servers}, a "
+            "{size:size} VM does not fit."
+        )
+        yield context.reason("placement.steps", text.filled(n=failure.nodes, size=failure.guest.memory_bytes))

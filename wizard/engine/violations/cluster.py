@@ -1,0 +1,95 @@
+"""All violations of a cluster, and those of its topology: node count, replicas, quorum and drive redundancy."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
+from wizard.engine.compute.guest_placement import GuestPlacements
+from wizard.engine.demand.context import Context
+from wizard.engine.network.switching import PortClass
+from wizard.engine.storage import rebuild
+from wizard.engine.storage.figures import drive_groups
+from wizard.engine.topologies import SPEC_BY_TOPOLOGY
+from wizard.engine.topologies.racks import rack_loss_reason
+from wizard.engine.topologies.requirements import check_drive_failures, collect_reasons
+from wizard.engine.topologies.spec import StorageKind
+from wizard.engine.violations.assembly import array_violations, assembly_violations
+from wizard.engine.violations.capacity import capacity_violations
+from wizard.engine.violations.network import cable_violations, network_violations
+from wizard.model.findings import Reason
+from wizard.model.node_group import NodeGroup
+from wizard.model.text import Text
+
+
+def violations(
+    cluster: ResolvedCluster, context: Context, placements: GuestPlacements | None = None
+) -> Iterator[Reason]:
+    """Yield the reasons why a cluster is too small, cannot be built, or misses a requirement of the project."""
+    yield from capacity_violations(cluster, context, placements)
+    yield from hardware_violations(cluster, context)
+    yield from SPEC_BY_TOPOLOGY[cluster.shape.topology].exclusion_reasons(context)
+    yield from _layout_violations(cluster, context)
+
+
+def hardware_violations(cluster: ResolvedCluster, context: Context) -> Iterator[Reason]:
+    """Yield the violations that do not depend on the guests."""
+    hardware, shape = cluster.hardware, cluster.shape
+    for group, _ in cluster.kinds:
+        yield from assembly_violations(group, shape.storage, context)
+    if hardware.array is not None:
+        yield from array_violations(hardware.array, shape.nodes, context)
+    if hardware.tie_breaker is not None:
+        yield from standalone_violations(hardware.tie_breaker, StorageKind.EXTERNAL, context)
+    yield from network_violations(cluster, context)
+    if needs_third_vote(cluster) and not (shape.qdevice or shape.tie_breaker):
+        text = Text(
+            "After the planned failure, only half of the votes remain: a third vote outside the cluster is required."
+        )
+        yield context.reason("cluster.nodes_minimum", text)
+
+
+def needs_third_vote(cluster: ResolvedCluster) -> bool:
+    """Return whether the nodes alone would lose quorum in the planned failure."""
+    return 2 * cluster.shape.survivors <= cluster.shape.nodes
+
+
+def standalone_violations(
+    machine: NodeGroup, storage: StorageKind, context: Context, extra_cards: int = 0
+) -> Iterator[Reason]:
+    """Yield the reasons why a backup server or tie-breaker cannot be built or cabled."""
+    yield from assembly_violations(machine, storage, context, extra_cards)
+    links = (PortClass(ports.gbps, ports.connector) for ports in machine.connections for _ in range(ports.count))
+    yield from cable_violations(links, machine.cables, context)
+
+
+def _layout_violations(cluster: ResolvedCluster, context: Context) -> Iterator[Reason]:
+    shape, answers = cluster.shape, context.answers
+    allowed = SPEC_BY_TOPOLOGY[shape.topology].node_counts(context)
+    if allowed and not allowed[0] <= shape.nodes <= allowed[-1]:
+        text = Text("{n:node|nodes}; this topology meets the requirements with {fewest} to {most}.")
+        yield context.reason("cluster.nodes_minimum", text.filled(n=shape.nodes, fewest=allowed[0], most=allowed[-1]))
+    if shape.has_adjustable_copies:
+        yield from _replica_violations(cluster, context)
+    if answers.survive_rack_loss and shape.sites == 1 and shape.racks == 1:
+        yield rack_loss_reason(shape, context)
+    if not filter_by_anti_affinity([shape], context):
+        yield anti_affinity_reason([shape], context)
+    if shape.storage is StorageKind.CEPH and rebuild.required_rebuild_rate(shape, context) is None:
+        yield from collect_reasons(rebuild.rebuild_time_reason(shape, 1, context))
+    if shape.storage not in (StorageKind.CEPH, StorageKind.SINGLE):
+        layouts = (drive_groups(member.drives) for pool in cluster.pools for member in pool.members)
+        tolerated = min((groups.tolerated for groups in layouts), default=answers.disk_failures)
+        yield from collect_reasons(check_drive_failures(context, tolerated))
+
+
+def _replica_violations(cluster: ResolvedCluster, context: Context) -> Iterator[Reason]:
+    shape, copies = cluster.shape, cluster.hardware.copies
+    required = SPEC_BY_TOPOLOGY[shape.topology].build_shape(context, shape.topology, shape.nodes).copies
+    if copies < required - context.rules("choice.copies_fewer"):
+        text = Text("{n:replica|replicas}; the planned failures require {required}.", n=copies, required=required)
+        yield context.reason("choice.copies_fewer", text)
+    if copies > (most := min(shape.nodes, shape.copies)):
+        text = Text("{n:replica|replicas}; at most {most} are possible on these nodes.", n=copies, most=most)
+        yield context.reason("ceph.copies_maximum", text)

@@ -1,0 +1,102 @@
+"""Violations of networks that lack ports, switches, cables or speed."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+
+from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.demand.context import Context
+from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps
+from wizard.engine.network.patching import cluster_links, find_cable
+from wizard.engine.network.switching import PortClass
+from wizard.engine.storage import rebuild
+from wizard.engine.topologies.spec import Fabric, NetworkNeed
+from wizard.engine.violations.assembly import part_text
+from wizard.model.findings import Reason
+from wizard.model.names import NETWORK_LABELS, join_labels
+from wizard.model.node_group import Cables, NodeGroup, total_count
+from wizard.model.rulebook import Rulebook
+from wizard.model.text import Text
+
+
+def missing_ports(group: NodeGroup, need: NetworkNeed, rules: Rulebook) -> int:
+    """Return how many links of a network a machine is known to lack.
+
+    An existing server may use its own ports. For the nodes' storage these must be fast enough, and direct cabling must
+    leave one for the guests; a new storage system needs new cards.
+    """
+    is_storage = need.name in NODE_STORAGE_NETWORKS
+    gbps = min_storage_gbps(need, rules) if is_storage else 1
+    listed = sum(connection.count for connection in group.connections_to(need.name) if connection.gbps >= gbps)
+    if group.server is None or (need.name == "storage" and need.connector is not None):
+        return max(0, need.links - listed)
+    if not is_storage or not group.server.ports:
+        return 0
+    fast = sum(ports.count for ports in group.server.ports if ports.gbps >= gbps)
+    spare = sum(ports.count for ports in group.server.ports) - (need.fabric is not Fabric.PAIR)
+    return max(0, need.links - listed - min(fast, spare))
+
+
+def network_violations(cluster: ResolvedCluster, context: Context) -> Iterator[Reason]:
+    """Yield the reasons why the nodes cannot be connected as their topology requires."""
+    rules = context.rules
+    for need, kind in cluster.network.ports:
+        is_storage = need.name in NODE_STORAGE_NETWORKS
+        name, gbps = NETWORK_LABELS[need.name], min_storage_gbps(need, rules) if is_storage else need.gbps
+        if lacking := sum(group.count for group, _ in cluster.groups if missing_ports(group, need, rules)):
+            text = Text(
+                "{network} needs {links} × {gbps} Gbit/s per node; {n:server has|servers have} too few such ports."
+            )
+            rule = "network.ceph_gbps_minimum" if is_storage else "network.production_links"
+            yield context.reason(rule, text.filled(network=name, links=need.links, gbps=gbps, n=lacking))
+        if lacks_fast_switches(cluster, need, rules):
+            text = Text("{network} needs {gbps} Gbit/s; the switches provide {there:number}.")
+            text = text.filled(network=name, gbps=min_storage_gbps(need, rules), there=cluster.network.lan_gbps)
+            yield context.reason("network.ceph_gbps_minimum", text)
+        if need.name == rebuild.CEPH_NETWORK and kind.gbps < (
+            fast := rebuild.rebuild_gbps(cluster.shape, context) or 0
+        ):
+            text = Text("A rebuild within {hours:number} h needs {gbps} Gbit/s; the ports have {there}.")
+            text = text.filled(hours=context.answers.rebuild_hours, gbps=fast, there=kind.gbps)
+            yield context.reason("ceph.recovery_link_share", text)
+    yield from _switch_violations(cluster, context)
+    yield from cable_violations(
+        (link.kind for link in cluster_links(cluster, context)), cluster.hardware.cables, context
+    )
+
+
+def lacks_fast_switches(cluster: ResolvedCluster, need: NetworkNeed, rules: Rulebook) -> bool:
+    """Return whether the nodes' storage, or a new storage system, depends on existing switches that are too slow."""
+    is_storage = need.name in NODE_STORAGE_NETWORKS or (need.name == "storage" and need.connector is not None)
+    on_lan = need.fabric is Fabric.PAIR and cluster.network.stack_for(need.name) is None
+    return is_storage and on_lan and cluster.network.lan_gbps < min_storage_gbps(need, rules)
+
+
+def _switch_violations(cluster: ResolvedCluster, context: Context) -> Iterator[Reason]:
+    for switch_set in cluster.hardware.switch_sets:
+        names = [name for name in switch_set.networks if cluster.shape.find_network(name)]
+        if not names:
+            continue
+        count, stack = total_count(switch_set.switches), cluster.network.stack_for(names[0])
+        values = {"switch": part_text(switch_set.model), "networks": join_labels(NETWORK_LABELS, *names)}
+        if stack is None:
+            yield context.reason("network.switches", Text("{switch} has no suitable ports for: {networks}.", **values))
+        elif count < stack.switch_count:
+            text = Text("{networks}: {n} × {switch} are needed; the configuration has {there}.", **values)
+            yield context.reason("network.switches", text.filled(n=stack.switch_count, there=count))
+
+
+def cable_violations(links: Iterable[PortClass], cables: Sequence[Cables], context: Context) -> Iterator[Reason]:
+    """Yield each type of cable of which there are fewer than links."""
+    needed: Counter[tuple[str, Text]] = Counter()
+    for kind, number in Counter(kind for kind in links if kind.connector).items():
+        cable = find_cable(kind, cables)
+        unlisted = Text("{gbps} Gbit/s {connector}", gbps=kind.gbps, connector=kind.connector)
+        needed[("", unlisted) if cable is None else (cable.id, part_text(cable))] += number
+    for (part, name), number in needed.items():
+        if number > (there := sum(cable.count for cable in cables if cable.part.id == part)):
+            text = Text(
+                "Cables: {n} × {cable} are needed; the configuration has {there}.", n=number, cable=name, there=there
+            )
+            yield context.reason("network.production_links", text)

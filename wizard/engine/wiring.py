@@ -1,0 +1,183 @@
+"""Complete a cluster's network after its nodes changed: add the missing ports, cards, switches and cables."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.demand.context import Context
+from wizard.engine.network.cabling import connection_for
+from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps
+from wizard.engine.network.patching import cluster_links, find_cable
+from wizard.engine.network.switching import PortClass, SwitchPlanner, cheapest_cable, stack_request
+from wizard.engine.resolve import resolve_cluster
+from wizard.engine.topologies.spec import NetworkNeed
+from wizard.engine.violations.network import lacks_fast_switches, missing_ports
+from wizard.model.catalogue import Catalogue
+from wizard.model.configuration import ClusterConfiguration, SwitchSet
+from wizard.model.node_group import Cables, Cards, NodeGroup, with_total
+from wizard.model.rulebook import Rulebook
+from wizard.model.units import floor_exact
+
+
+def connect_cluster(
+    hardware: ClusterConfiguration,
+    context: Context,
+    backup: BackupPlan | None = None,
+    further: Sequence[NetworkNeed] = (),
+) -> ClusterConfiguration:
+    """Return a cluster with everything that its networks need, as far as the catalogue has it.
+
+    Nothing that is owned is removed. Whether the cards fit is left to the evaluation.
+
+    Parameters
+    ----------
+    hardware
+        The cluster.
+    context
+        Its context, with the catalogue to choose parts from.
+    backup
+        The backup servers, which need ports on the switches of a backup network.
+    further
+        Optional networks to add.
+    """
+    cluster = resolve_cluster(hardware, context, backup)
+    groups = hardware.groups
+    for need in (*cluster.shape.networks, *further):
+        lacking = [
+            _lacking_links(group, need, cluster, is_optional=need in further, rules=context.rules) for group in groups
+        ]
+        if any(lacking) and (kind := _choose_port_class(need, groups, cluster, context)) is not None:
+            groups = tuple(_with_links(group, need, links, kind) for group, links in zip(groups, lacking, strict=True))
+        if need in further:
+            groups = tuple(_with_own_ports(group, need) for group in groups)
+    hardware = hardware.changed(groups=tuple(_with_cards(group, context.catalogue) for group in groups))
+    hardware = hardware.changed(switch_sets=tuple(_switch_sets(resolve_cluster(hardware, context, backup), context)))
+    return with_cables(hardware, context, backup)
+
+
+def _lacking_links(
+    group: NodeGroup, need: NetworkNeed, cluster: ResolvedCluster, *, is_optional: bool, rules: Rulebook
+) -> int:
+    """Return the links to add. For an optional network, an existing server may have spare ports of an unknown type."""
+    if group.server is None or not is_optional:
+        return missing_ports(group, need, rules)
+    used = sum(other.links for other in cluster.shape.networks if other.medium == "ethernet")
+    ports = sum(ports.count for ports in group.server.ports) + sum(
+        card.count * card.part.ports.count for card in group.cards
+    )
+    return 0 if need.connector is None and ports - used >= need.links else need.links
+
+
+def _with_links(group: NodeGroup, need: NetworkNeed, links: int, kind: PortClass) -> NodeGroup:
+    return group.changed(connections=(*group.connections, connection_for(need.name, links, kind))) if links else group
+
+
+def _with_own_ports(group: NodeGroup, need: NetworkNeed) -> NodeGroup:
+    if group.server is None or group.connections_to(need.name):
+        return group
+    return _with_links(group, need, need.links, PortClass(need.gbps, None))
+
+
+def _choose_port_class(
+    need: NetworkNeed, groups: Sequence[NodeGroup], cluster: ResolvedCluster, context: Context
+) -> PortClass | None:
+    """Return the port type that the network already has, else the cheapest for which there are switches if needed."""
+    catalogue, gbps = context.catalogue, _matching_speed(need, groups, context.rules)
+    for connection in (connection for group in groups for connection in group.connections_to(need.name)):
+        if connection.connector is not None and (connection.gbps >= gbps or need.name not in NODE_STORAGE_NETWORKS):
+            return PortClass(connection.gbps, connection.connector)
+    prices: dict[PortClass, int] = {}
+    for card in catalogue.adapters:
+        kind = PortClass(card.ports.gbps, card.ports.connector)
+        fits = card.ports.medium == need.medium and kind.gbps >= gbps and need.connector in (None, kind.connector)
+        if fits and "pcie" in card.slots and (cable := cheapest_cable(kind, catalogue)) is not None:
+            cents = -(-need.links // card.ports.count) * card.cents + need.links * cable.cents
+            prices[kind] = min(cents, prices.get(kind, cents))
+    kinds = sorted(prices, key=prices.__getitem__)
+    if _needs_switches(cluster, need, context.rules):
+        planner = SwitchPlanner(catalogue, context.rules)
+        kinds = [
+            kind for kind in kinds if planner.cheapest_stack(stack_request(cluster.shape, kind, [need], context.rules))
+        ]
+    return next(iter(kinds), None)
+
+
+def _matching_speed(need: NetworkNeed, groups: Sequence[NodeGroup], rules: Rulebook) -> int:
+    """Limit a network to the slowest existing server's fastest ports, but not below the required minimum."""
+    lowest = min_storage_gbps(need, rules) if need.name in NODE_STORAGE_NETWORKS else 1
+    servers = [group.server for group in groups if group.server is not None and group.server.ports]
+    if need.medium != "ethernet" or need.connector is not None:
+        return need.gbps
+    listed = (connection.gbps for group in groups for connection in group.connections_to(need.name))
+    fastest = (floor_exact(max(ports.gbps for ports in server.ports)) for server in servers)
+    return max(lowest, min((need.gbps, *listed, *fastest)))
+
+
+def _needs_switches(cluster: ResolvedCluster, need: NetworkNeed, rules: Rulebook) -> bool:
+    if need.name == "backup":
+        return cluster.network.stack_for(need.name) is None and need.gbps > cluster.network.lan_gbps
+    return lacks_fast_switches(cluster, need, rules)
+
+
+def _with_cards(group: NodeGroup, catalogue: Catalogue) -> NodeGroup:
+    """Return a group with the cheapest cards for the ports that its connections lack."""
+    lacking: Counter[PortClass] = Counter()
+    for connection in group.connections:
+        lacking[PortClass(connection.gbps, connection.connector)] += connection.count
+    for installed in group.cards:
+        lacking[PortClass(installed.part.ports.gbps, installed.part.ports.connector)] -= (
+            installed.count * installed.part.ports.count
+        )
+    added = []
+    for kind, ports in (+lacking).items():
+        options = (
+            (-(-ports // card.ports.count), card)
+            for card in catalogue.adapters
+            if "pcie" in card.slots and PortClass(card.ports.gbps, card.ports.connector) == kind
+        )
+        if (
+            best := min(options, key=lambda option: (option[0] * option[1].cents, option[0]), default=None)
+        ) is not None:
+            added.append(Cards(part=best[1], count=best[0]))
+    return group.changed(cards=(*group.cards, *added)) if added else group
+
+
+def _switch_sets(cluster: ResolvedCluster, context: Context) -> Iterator[SwitchSet]:
+    """Yield the switches in the number that the nodes need, and new ones where the customer's are too slow."""
+    rules, planner = context.rules, SwitchPlanner(context.catalogue, context.rules)
+    for switch_set in cluster.hardware.switch_sets:
+        stack = next(filter(None, map(cluster.network.stack_for, switch_set.networks)), None)
+        if stack is not None:
+            yield switch_set.changed(switches=with_total(switch_set.switches, stack.switch_count))
+        elif any(switches.owned for switches in switch_set.switches) or any(
+            map(cluster.shape.find_network, switch_set.networks)
+        ):
+            yield switch_set
+    for need, _ in cluster.network.ports:
+        if not _needs_switches(cluster, need, rules):
+            continue
+        kind = _choose_port_class(need, cluster.hardware.groups, cluster, context)
+        if kind is not None and (stack := planner.cheapest_stack(stack_request(cluster.shape, kind, [need], rules))):
+            yield stack.as_configuration()
+
+
+def with_cables(
+    hardware: ClusterConfiguration, context: Context, backup: BackupPlan | None = None
+) -> ClusterConfiguration:
+    """Return a cluster with a cable for each link, keeping the owned cables and the chosen types."""
+    links = cluster_links(resolve_cluster(hardware, context, backup), context)
+    by_part: dict[str, list[Cables]] = {}
+    for cables in hardware.cables:
+        by_part.setdefault(cables.part.id, []).append(cables)
+    needed: Counter[str] = Counter()
+    for kind, number in Counter(link.kind for link in links if link.kind.connector).items():
+        listed = (cables for same_part in by_part.values() for cables in same_part)
+        if (cable := find_cable(kind, listed) or cheapest_cable(kind, context.catalogue)) is not None:
+            by_part.setdefault(cable.id, [Cables(part=cable)])
+            needed[cable.id] += number
+    return hardware.changed(
+        cables=tuple(cables for part, listed in by_part.items() for cables in with_total(listed, needed[part]))
+    )

@@ -1,0 +1,188 @@
+"""A design: the evaluation of a configuration, with its capacity, networks, bill and findings."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal
+
+from wizard.model.backup import BackupDesign
+from wizard.model.bought import BillLine, DesignPrice, DriveSet, NodeSet, Power
+from wizard.model.cabling import CableRun, Contention, DiagramLink, LinkFallback
+from wizard.model.calculation import Calculation
+from wizard.model.configuration import NO_HARDWARE, Configuration
+from wizard.model.failures import Downtime, DriveGroups, Failure
+from wizard.model.findings import Finding
+from wizard.model.judgement import Level
+from wizard.model.pools import Storage
+from wizard.model.runway import ResourceRunway
+from wizard.model.text import Text
+from wizard.model.topology import Topology
+from wizard.model.units import Exact
+
+
+@dataclass(frozen=True, slots=True)
+class Compute:
+    """Cores and memory needed by and available to guests, before and after the planned failure."""
+
+    failures_tolerated: int
+    cores_needed: int
+    cores_available: int
+    cores_after_failure: int
+    memory_needed_bytes: int
+    memory_available_bytes: int
+    memory_after_failure_bytes: int
+    cores_needed_after_failure: int
+    memory_needed_after_failure_bytes: int
+    placement_after_failure: Text
+
+    @property
+    def plans_failure(self) -> bool:
+        """Whether a failure is planned for, meaning that some guests must keep running after it."""
+        return self.cores_needed_after_failure > 0
+
+
+@dataclass(frozen=True, slots=True)
+class StorageSystem:
+    """A purchased storage system with its drives, including hot spares."""
+
+    part: str
+    text: str
+    drives: tuple[DriveSet, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Quorum:
+    """The cluster's votes and the number of node failures it tolerates."""
+
+    votes: int
+    needed: int
+    node_failures_tolerated: int
+    qdevice: bool
+    tie_breaker: bool
+    node_failures_without_witness: int | None = None
+    """Node failures tolerated while the QDevice or tie-breaker is down."""
+    reform_seconds: Exact | None = None
+    """Seconds until Corosync has formed a new membership after a node failure."""
+    monitors: int | None = None
+    """Number of Ceph monitors, each on a separate node; null if the cluster does not run Ceph."""
+
+
+@dataclass(frozen=True, slots=True)
+class Network:
+    """One network, with ``links`` ports per node."""
+
+    name: str
+    links: int
+    gbps: int
+    dedicated: bool
+    redundancy: Text
+    connector: str
+    because: Text
+    fallback: LinkFallback | None = None
+    """Machine-readable form of ``redundancy``."""
+
+
+@dataclass(frozen=True, slots=True)
+class Recovery:
+    """Data loss (RPO) and recovery time (RTO) after a node failure. Unknown values are null."""
+
+    rpo_minutes: Exact | None
+    rto_minutes: int | None
+    site_loss_survived: bool
+    text: Text
+    parts: tuple[RecoveryPart, ...] = ()
+    """Breakdown of the RPO and RTO."""
+
+
+@dataclass(frozen=True, slots=True)
+class RecoveryPart:
+    """One component of the data loss (``rpo``) or of the recovery time (``rto``)."""
+
+    of: Literal["rpo", "rto"]
+    text: Text
+    seconds: Exact
+
+
+@dataclass(frozen=True, slots=True)
+class Traffic:
+    """Network load caused by maintenance and failures. Values that do not apply to the design are null."""
+
+    evacuation_bytes: int
+    """Guest memory that is live-migrated when one node is evacuated."""
+    evacuation_network: str
+    evacuation_gbps: int
+    evacuation_minutes: int
+    text: Text
+    """Description of how the data copies of a failed node are handled."""
+    rebuild_bytes: int | None = None
+    rebuild_minutes: int | None = None
+    rebuild_gbps: Exact | None = None
+    """Rebuild load on the port of each node that receives copies."""
+    rebuild_link_share: Exact | None = None
+    """Rebuild load as a share of the port speed."""
+    write_limit_bytes_per_second: int | None = None
+    """Upper bound on the total client write rate, given the ports and copies. It is not guaranteed."""
+    site_load_gbps: Exact | None = None
+    """Load of guest writes on the link between two sites."""
+    site_gbps_needed: Exact | None = None
+    site_gbps: Exact | None = None
+    """Specified bandwidth between the sites."""
+
+
+@dataclass(frozen=True, slots=True)
+class Design:
+    """A fully sized topology with its nodes, storage, networks, bill and findings."""
+
+    nodes: tuple[NodeSet, ...]
+    compute: Compute
+    storage: Storage
+    quorum: Quorum
+    networks: tuple[Network, ...]
+    ports_per_node: int
+    backup: BackupDesign | None
+    recovery: Recovery
+    power: Power
+    price: DesignPrice
+    bill: tuple[BillLine, ...]
+    findings: tuple[Finding, ...]
+    calculations: tuple[Calculation, ...]
+    links: tuple[DiagramLink, ...] = ()
+    """Topology diagram links between nodes (``node-1`` …), switches (part ID and number), ``qdevice`` …"""
+    per_site: tuple[SiteDesign, ...] = ()
+    """The design of each site of a fleet."""
+    traffic: Traffic | None = None
+    """Null for a single node and for a fleet, whose sites each have their own."""
+    cabling: tuple[CableRun, ...] = ()
+    """One entry for each cable of the configuration. The cables of a fleet's sites are in the site designs."""
+    racks: int = 1
+    """Number of racks over which the nodes are distributed in turn, so that one rack may fail."""
+    storage_system: StorageSystem | None = None
+    contention: tuple[Contention, ...] = ()
+    """Bandwidth contention on shared ports. For a fleet, it is in the site designs."""
+    drive_groups: tuple[DriveGroups, ...] = ()
+    """The drive groups of each pool in ``storage.pools``."""
+    failures: tuple[Failure, ...] = ()
+    """Failure scenarios, least severe first. Like ``downtime``, they are calculated only on request."""
+    downtime: Downtime | None = None
+    topology: Topology | None = None
+    """Null if the design has no nodes, but only a backup server."""
+    configuration: Configuration = NO_HARDWARE
+    """The hardware that was evaluated. A project that stores it as its ``configuration`` offers exactly this."""
+    runway: tuple[ResourceRunway, ...] = ()
+    """How long the totals of cores, memory and storage last; for a fleet, at the site that is full first."""
+    assumed_cabling: tuple[CableRun, ...] = ()
+    """The cables that existing servers are assumed to have. They have no part and are numbered after ``cabling``."""
+
+    @property
+    def blockers(self) -> tuple[Finding, ...]:
+        """The findings that prevent sending: the hardware is too small, cannot be built or misses a requirement."""
+        return tuple(finding for finding in self.findings if finding.level is Level.BLOCKER)
+
+
+@dataclass(frozen=True, slots=True)
+class SiteDesign:
+    """The design and topology of one site of a fleet."""
+
+    site: str
+    topology: Topology
+    design: Design

@@ -1,0 +1,77 @@
+"""A customer's existing servers, as an inventory or the user describes them."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from wizard.model.input_model import InputModel, Name
+from wizard.model.units import CapacitySize, Exact
+
+ASSUMED_SOCKETS = 2
+"""The processors of a server whose number is not known; see ``Server.sockets``."""
+
+
+class ServerDrives(InputModel):
+    """Identical drives of a server."""
+
+    count: Annotated[int, Field(ge=1, le=1000)]
+    """Number of these drives per server."""
+    size: Annotated[CapacitySize, Field(gt=0)]
+    """Capacity of one drive."""
+    kind: Literal["flash", "disk"] | None = None
+    """``flash`` for SSDs, ``disk`` for hard disks. Default: ``flash``."""
+    assumed: bool = False
+    """Whether an import derived these drives from the size of a storage."""
+
+
+class ServerPorts(InputModel):
+    """Identical network ports of a server."""
+
+    count: Annotated[int, Field(ge=1, le=1000)]
+    """Number of these ports per server."""
+    gbps: Annotated[Exact, Field(gt=0)]
+    """Speed of one port in Gbit/s."""
+
+
+class Server(InputModel):
+    """Identical existing servers. Cores, threads and memory are totals for one server."""
+
+    name: Name = ""
+    """Host name or server model. A known model supplies defaults for other fields."""
+    count: Annotated[int, Field(ge=1, le=100_000)]
+    """Number of identical servers."""
+    site: Name | None = None
+    """Name of the entry in ``sites`` where the servers are located."""
+    cpu: Name | None = None
+    """Processor model, such as ``Xeon Gold 6230``."""
+    sockets: Annotated[int, Field(ge=1, le=64)] | None = None
+    """Number of installed processors per server. Default: inferred from ``name`` and ``cpu`` if possible, else 2."""
+    cores: Annotated[int, Field(ge=1, le=100_000)]
+    """Physical cores per server, over all processors."""
+    threads: Annotated[int, Field(ge=1, le=100_000)] | None = None
+    """Hardware threads per server. Default: inferred from ``cpu`` if possible, else one per core."""
+    core_share: Annotated[Exact, Field(gt=0, le=1)] | None = None
+    """Throughput of one core relative to a core with two threads. If unset, it is looked up from ``cpu``."""
+    memory: Annotated[CapacitySize, Field(gt=0)]
+    """Installed memory per server."""
+    memory_type: Name | None = None
+    """Type of the memory modules. Default: inferred from ``name`` and ``cpu`` if possible, else ``DDR4 RDIMM``."""
+    free_memory_slots: Annotated[int, Field(ge=0, le=1000)] | None = None
+    """Free memory slots per server. Default: inferred from the model, else rule ``existing.free_memory_slots``."""
+    drives: Annotated[tuple[ServerDrives, ...], Field(max_length=100)] = ()
+    """The drives of each server."""
+    free_bays: Annotated[int, Field(ge=0, le=1000)] | None = None
+    """Free drive bays per server. Default: rule ``existing.free_bays``."""
+    free_pcie_slots: Annotated[int, Field(ge=0, le=1000)] | None = None
+    """Free PCIe slots per server. Default: inferred from the model, else rule ``existing.free_pcie_slots``."""
+    ports: Annotated[tuple[ServerPorts, ...], Field(max_length=100)] = ()
+    """The network ports of each server; empty if unknown."""
+    typical_watts: Annotated[int, Field(ge=0, le=1_000_000)] | None = None
+    """Typical power draw per server in watts, for the energy costs."""
+    year: Annotated[int, Field(ge=1990, le=2100)] | None = None
+    """Year of manufacture. Default: inferred from ``name`` and ``cpu`` if possible."""
+    support_until: date | None = None
+    """Last day of the manufacturer's support."""

@@ -1,0 +1,20 @@
+"""The topologies: how nodes, storage and sites are arranged."""
+
+from enum import StrEnum
+
+
+class Topology(StrEnum):
+    """The topologies that are assessed, in display order."""
+
+    SINGLE_DISK = "single-disk"
+    SINGLE_RAID = "single-raid"
+    SINGLE_ZFS = "single-zfs"
+    SINGLE_EXTERNAL = "single-external"
+    TWO_NODE_REPLICATED = "two-node-replicated"
+    TWO_NODE_SHARED = "two-node-shared"
+    CLUSTER_SHARED = "cluster-shared"
+    CLUSTER_REPLICATED = "cluster-replicated"
+    HCI_CEPH = "hci-ceph"
+    HCI_CEPH_MESH = "hci-ceph-mesh"
+    STRETCH_CEPH = "stretch-ceph"
+    FLEET = "fleet"
