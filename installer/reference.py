@@ -59,7 +59,7 @@ def render_pages() -> dict[Path, str]:
     sections = {
         "commands.md": _command_sections(),
         "project-file.md": {
-            "project": _object_tables(project["$defs"], "Project"),
+            "project": _project_tables(project["$defs"], catalogue["$defs"]),
             "layout": _object_tables(layout["$defs"], "CephLayout", "ZfsLayout"),
         },
         "catalogue.md": {
@@ -115,13 +115,22 @@ def _argument_help(action: argparse.Action, parser: argparse.ArgumentParser) -> 
     return re.sub(r"(?:prices )?--[a-z-]+", r"`\g<0>`", "; ".join(notes))
 
 
+def _project_tables(definitions: Mapping[str, Schema], catalogue: Mapping[str, Schema]) -> str:
+    """Return the tables of a project. The parts of a configuration link to the catalogue's page."""
+    own = {name: definition for name, definition in definitions.items() if name not in catalogue}
+    tables = _object_tables(own, "Project")
+    for name in catalogue:
+        tables = tables.replace(_link(name), _link(name).replace("(#", "(catalogue.md#"))
+    return tables
+
+
 def _object_tables(definitions: Mapping[str, Schema], *roots: str) -> str:
     """Return a table for each root, then for the objects that they refer to, depth first."""
     names = dict.fromkeys(roots)
 
     def visit(name: str) -> None:
         for target in re.findall(r'#/\$defs/(\w+)"', json.dumps(definitions[name].get("properties", {}))):
-            if target not in names:
+            if target in definitions and target not in names:
                 names[target] = None
                 visit(target)
 

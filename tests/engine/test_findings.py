@@ -19,6 +19,7 @@ from tests.engine.conftest import group, make_project
 from tests.engine.designs import design_for, design_from_catalogue
 from tests.engine.existing.test_compatibility import COMPATIBILITY_PAIRS
 from tests.engine.storage.storage_pairs import STORAGE_PAIRS
+from tests.engine.test_evaluate import EDITED_CASES
 from tests.sentences import sentence_templates, uncovered_templates
 from wizard.engine.backup import copy_rule
 from wizard.model.assessment import Design, Level
@@ -983,6 +984,7 @@ def test_every_finding_has_a_test_case():
         templates, [sentence.removeprefix("Graz: ") for _, sentence, *_ in BACKUP_PAIRS]
     )  # site prefix
     templates = uncovered_templates(templates, [sentence for _, sentence, *_ in COMPATIBILITY_PAIRS])
+    templates = uncovered_templates(templates, [sentence for *_, sentence in EDITED_CASES])
     assert (
         uncovered_templates(
             templates,

@@ -7,6 +7,7 @@ from dataclasses import replace
 from wizard.engine.backup.plan import resolve_backup
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.defaults import with_backup_wanted
 from wizard.engine.design import build_backup_only_design, build_design
 from wizard.engine.fleet.design import build_fleet_design
 from wizard.model.assessment import Design
@@ -30,7 +31,7 @@ def evaluate(configuration: Configuration, context: Context, placements: GuestPl
         Placements of the same demand that were already tried, to avoid repeating them.
     """
     if configuration.backup is not None and not context.answers.backup_wanted:
-        context = replace(context, answers=replace(context.answers, backup_wanted=True))
+        context = replace(context, answers=with_backup_wanted(context.answers, context.rules))
     backup = resolve_backup(configuration.backup, context)
     if configuration.topology is None:
         return build_backup_only_design(configuration, backup, context)

@@ -97,7 +97,7 @@ def _choose_port_class(
             cents = -(-need.links // card.ports.count) * card.cents + need.links * cable.cents
             prices[kind] = min(cents, prices.get(kind, cents))
     kinds = sorted(prices, key=prices.__getitem__)
-    if _needs_switches(cluster, need, context.rules):
+    if _needs_switches(cluster, need, context):
         planner = SwitchPlanner(catalogue, context.rules)
         kinds = [
             kind for kind in kinds if planner.cheapest_stack(stack_request(cluster.shape, kind, [need], context.rules))
@@ -116,10 +116,10 @@ def _matching_speed(need: NetworkNeed, groups: Sequence[NodeGroup], rules: Ruleb
     return max(lowest, min((need.gbps, *listed, *fastest)))
 
 
-def _needs_switches(cluster: ResolvedCluster, need: NetworkNeed, rules: Rulebook) -> bool:
+def _needs_switches(cluster: ResolvedCluster, need: NetworkNeed, context: Context) -> bool:
     if need.name == "backup":
-        return cluster.network.stack_for(need.name) is None and need.gbps > cluster.network.lan_gbps
-    return lacks_fast_switches(cluster, need, rules)
+        return cluster.network.stack_for(need.name) is None and need.gbps > context.answers.switch_gbps
+    return lacks_fast_switches(cluster, need, context.rules)
 
 
 def _with_cards(group: NodeGroup, catalogue: Catalogue) -> NodeGroup:
@@ -157,7 +157,7 @@ def _switch_sets(cluster: ResolvedCluster, context: Context) -> Iterator[SwitchS
         ):
             yield switch_set
     for need, _ in cluster.network.ports:
-        if not _needs_switches(cluster, need, rules):
+        if not _needs_switches(cluster, need, context):
             continue
         kind = _choose_port_class(need, cluster.hardware.groups, cluster, context)
         if kind is not None and (stack := planner.cheapest_stack(stack_request(cluster.shape, kind, [need], rules))):

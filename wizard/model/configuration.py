@@ -18,12 +18,30 @@ from wizard.model.topology import Topology
 MAX_NODES = 256
 """The most nodes of one cluster that are evaluated."""
 
-Switches = Component[Switch]
-Arrays = Component[Array]
-QuorumHosts = Component[QuorumHost]
-TapeDrives = Component[TapeDrive]
-Cartridges = Component[TapeMedia]
-HostedUnits = Component[HostedBackup]
+
+class Switches(Component[Switch]):
+    """Identical switches."""
+
+
+class Arrays(Component[Array]):
+    """A storage system without its drives."""
+
+
+class QuorumHosts(Component[QuorumHost]):
+    """A machine for the QDevice."""
+
+
+class TapeDrives(Component[TapeDrive]):
+    """A tape drive or library."""
+
+
+class Cartridges(Component[TapeMedia]):
+    """Identical tape cartridges."""
+
+
+class HostedUnits(Component[HostedBackup]):
+    """Units of storage rented from a provider."""
+
 
 _Model = TypeVar("_Model", bound=BaseModel)
 

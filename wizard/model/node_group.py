@@ -63,16 +63,40 @@ class Component(InputModel, Generic[PartT_co]):
         return self.model_copy(update=fields)
 
 
-# Pydantic can pickle a parametrised model only if it was created at module level.
-Chassis = Component[Platform]
-Cpus = Component[Cpu]
-Modules = Component[MemoryModule]
-Drives = Component[Drive | ArrayDrive]
-BootDevices = Component[BootDevice]
-Controllers = Component[Controller]
-Adapters = Component[Adapter]
-Cables = Component[Cable]
-Subscriptions = Component[Subscription]
+class Chassis(Component[Platform]):
+    """The server platform of a machine."""
+
+
+class Cpus(Component[Cpu]):
+    """Identical processors."""
+
+
+class Modules(Component[MemoryModule]):
+    """Identical memory modules."""
+
+
+class Drives(Component[Drive | ArrayDrive]):
+    """Identical drives."""
+
+
+class BootDevices(Component[BootDevice]):
+    """Identical boot devices."""
+
+
+class Controllers(Component[Controller]):
+    """Identical storage controllers."""
+
+
+class Adapters(Component[Adapter]):
+    """Identical adapters."""
+
+
+class Cables(Component[Cable]):
+    """Identical cables."""
+
+
+class Subscriptions(Component[Subscription]):
+    """A subscription."""
 
 
 ComponentT = TypeVar("ComponentT", bound=Component[Part])

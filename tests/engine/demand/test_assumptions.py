@@ -370,4 +370,5 @@ def test_every_assumption_has_a_test_case():
         constant.value for constant in constants if isinstance(constant.value, str) and " specified" in constant.value
     ]
     texts += [text for module in (defaults, assess) for text in sentence_templates(module) if "Changed for" not in text]
+    texts = [text for text in texts if "staged expansion" not in text]  # listed among the changed rules
     assert uncovered_templates(texts, [MEMORY_ASSUMPTION, *(sentence for _, sentence, *_ in CASES)]) == []

@@ -54,7 +54,7 @@ def test_the_headline_of_a_fleet_has_the_conditions_of_every_site():
         ({"topology": "cluster-replicated"}, {"availability": {"rpo_minutes": 0}}, "Hyper-converged Ceph"),
         ({"topology": "cluster-replicated", "replication": "none"}, {}, "Cluster with ZFS replication"),
         (SHARED, {"preferences": {"topology": "hci-ceph"}}, "Hyper-converged Ceph"),
-        ({**CEPH, "switch_gbps": 1}, {}, "Hyper-converged Ceph, full mesh"),
+        (CEPH, {"preferences": {"topology": "hci-ceph-mesh"}}, "Hyper-converged Ceph, full mesh"),
     ],
 )
 def test_another_topology_is_a_rebuild(there, parts, name):
@@ -62,6 +62,15 @@ def test_another_topology_is_a_rebuild(there, parts, name):
     result = existing_assessment([existing_server(ports=ports)], there=there, **parts)
     assert (result.verdict, str(result.answer), result.lasts_until) == ("extend", "No, not as they are", None)
     assert str(result.extension.title) == f"Convert to “{name}”"
+    assert any("not the work" in str(finding.text) for finding in result.extension.findings)
+
+
+def test_running_cluster_keeps_its_topology_although_a_conversion_is_cheaper():
+    result = existing_assessment([existing_server(ports=[{"count": 4, "gbps": 25}])], there={**CEPH, "switch_gbps": 1})
+    design = result.extension.design
+    assert (design.topology, str(result.extension.title)) == ("hci-ceph", "Add 2 switches")
+    cables = sum(line.quantity for line in design.bill if line.part.startswith("cable"))
+    assert cables == len(design.cabling) == 3 * 2 + 2, "two per server, and two between the switches"
 
 
 def test_retiring_a_node_is_no_rebuild():

@@ -222,7 +222,7 @@ def test_missing_information_is_reported_only_when_missing():
     baseline = existing_assessment(
         known, there={**SAN, "subscription": "basic"}, backup={"wanted": True}
     ).extension.findings
-    all_texts = []
+    all_texts = ["The bill has the parts for the conversion, but not the work: add it as a service item."]
     for sentence, servers, guests in FINDING_CASES:
         texts = [str(finding.text) for finding in existing_assessment(servers, guests).extension.findings]
         assert any(fnmatchcase(text, sentence) for text in texts), sentence

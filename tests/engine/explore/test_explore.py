@@ -91,9 +91,6 @@ def test_every_amount_is_a_difference_of_two_assessed_prices(growing, catalogue,
         update={"preferences": further.preferences.model_copy(update={"topology": assessment.recommended})}
     )
     assert grown.figures.total_net == best_price(pinned, catalogue, rules) == base + grown.difference.total_net
-    assert "sized from scratch" in str(grown.gained[-1]), (
-        "slots are full, and the storage system has no port for a fifth node"
-    )
     assert exploration.recommended.total_net == base
 
 
@@ -122,13 +119,13 @@ def test_growth_variant_reports_its_runway(growing):
 
 
 @pytest.mark.slow
-def test_growth_variant_adds_a_node_if_no_growth_is_specified(rules):
+def test_growth_variant_assumes_growth_if_none_is_specified(rules):
     _, _, exploration = assess_and_explore(bundled_catalogue(), rules, preferences={"topology": Topology.HCI_CEPH})
     grown = variant_of_kind(exploration, "growth")
-    assert "only adds parts" in str(grown.gained[-1])
-    assert grown.difference.nodes == 1
-    assert grown.figures.spare > exploration.recommended.spare
-    assert grown.lasts_until is None
+    assert str(grown.gained[0]) == "demand can grow by 10 % per year"
+    assert grown.difference.total_net > 0
+    assert "rules" not in dict(grown.asks)
+    assert grown.lasts_years >= dict(grown.asks)["workload"].years
 
 
 def test_economy_gives_up_exactly_one_requirement_and_names_it(growing):

@@ -5,6 +5,7 @@ The minimal catalogue is fast to size, so every step runs a full assessment.
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from fnmatch import fnmatchcase
@@ -21,6 +22,7 @@ from wizard.engine.explore.exploration import explore_alternatives
 from wizard.engine.explore.relaxation import find_relaxations
 from wizard.engine.explore.variants import economy_variant
 from wizard.model.assessment import Assessment
+from wizard.model.existing import ResourceRunway
 from wizard.model.exploration import DesignSummary, Difference
 from wizard.model.project import Project, Topology
 from wizard.model.scenario import ScenarioRunner
@@ -162,15 +164,15 @@ def test_economy_makes_a_design_possible():
 
 
 def test_runway_years_and_date():
-    """21 % headroom lasts two more years at 10 % growth; servers are replaced after ten years."""
+    """Whole years count; servers are replaced after ten."""
     baseline = make_baseline(make_project())
 
-    def runway(spare, sized=3, growth=10):
-        figures = DesignSummary(Topology.HCI_CEPH, 3, 48, GIB, GIB, Decimal(1), Fraction(spare) / 100)
-        return baseline.runway_years(figures, Fraction(growth, 100), sized)
+    def runway(months, sized=3, today=1):
+        lasting = (ResourceRunway("memory", 0, today, 2, 3, months, None),)
+        return baseline.runway_years(replace(baseline.runner.baseline, runway=lasting), sized)
 
-    assert [runway(spare) for spare in ("20.99", 21, 22, "33.1")] == [4, 5, 5, 6]
-    assert (runway(900), runway(900, sized=12), runway(900, growth=0)) == (10, 12, None)
+    assert [runway(months) for months in (59, 60, 71, 72)] == [4, 5, 5, 6]
+    assert (runway(200), runway(None), runway(200, sized=12), runway(None, today=2)) == (10, 10, 12, None)
     assert (baseline.date_after_years(5), baseline.date_after_years(None)) == (date(2031, 11, 22), None)
 
 

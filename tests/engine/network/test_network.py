@@ -68,7 +68,7 @@ def test_ports_per_node(topology, parts, nodes, ethernet, fibre):
 
 def test_ports_of_a_tie_breaker():
     machine = cheapest_tie_breaker(SearchCache(make_context(make_project(sites=SITES))))
-    assert sum(need.links for need, _ in machine.network.ports) == 3
+    assert sum(ports.count for ports in machine.machine.connections) == 3
 
 
 def test_block_storage_is_never_bonded(catalogue, rules):

@@ -9,7 +9,8 @@ from tests.engine.conftest import group, make_context, make_project
 from tests.engine.designs import design_for, judge_with_catalogue
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.storage.options import restore_write_rate
+from wizard.engine.resolve import resolve_cluster
+from wizard.engine.storage.performance import restore_write_rate
 from wizard.model.project import Topology
 from wizard.model.units import TIB
 from wizard.persistence.catalogues import bundled_catalogue
@@ -129,7 +130,8 @@ def test_slowest_pool_determines_the_restore_rate():
     ).candidate
     disk = candidate.storage.pools[1]
     assert (disk.drive.id, disk.drives, disk.layout) == ("hdd-22tb", 6, "raid6")
-    assert restore_write_rate(candidate.shape, candidate.storage, context) == 1_116_000_000
+    cluster = resolve_cluster(candidate.as_configuration((), context.catalogue), context)
+    assert restore_write_rate(cluster, context) == 1_116_000_000
 
 
 def test_small_hard_disks_share_their_bays_with_flash():

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
@@ -233,6 +234,13 @@ def _resolve_site_loss(project: Project, specified: Availability, defaults: _Def
             Text("No requirement specified for the loss of a site: restoring from backup is assumed to be sufficient."),
         )
     return bool(specified.survive_site_loss)
+
+
+def with_backup_wanted(answers: Answers, rules: Rulebook) -> Answers:
+    """Return the answers with the defaults that a backup server needs, for hardware that has one unasked."""
+    requested = Project.model_construct(backup=answers.backup.model_copy(update={"wanted": True}))
+    backup = _resolve_backup(requested, _DefaultTracker(rules))
+    return replace(answers, backup_wanted=True, backup=backup, keep=backup.keep or answers.keep)
 
 
 def _resolve_backup(project: Project, defaults: _DefaultTracker) -> Backup:

@@ -32,7 +32,7 @@ from wizard.model.units import TB
 def group_of_server(server: Server, storage: StorageKind, context: Context) -> NodeGroup:
     """Return existing servers as a node group whose drives are used in the layout with the most capacity."""
     if sum(drives.count for drives in server.drives) > MAX_POOL_DRIVES:
-        raise InputFault(Text("existing.servers: a server can have at most {n} drives", n=MAX_POOL_DRIVES))
+        raise InputFault(Text("existing.servers: a server can have at most {n:drive|drives}", n=MAX_POOL_DRIVES))
     pools = []
     for medium in STORAGE_MEDIA if storage is not StorageKind.EXTERNAL else ():
         matching = [drives for drives in server.drives if (drives.kind or "flash") == medium]

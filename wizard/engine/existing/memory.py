@@ -70,9 +70,5 @@ def _compatible_modules(memory_type: str, context: Context) -> list[MemoryModule
     if matching := [module for module in context.catalogue.memory if set(module.type.upper().split()) <= tokens]:
         return matching
     size = context.rules.whole("existing.module_on_request")
-    part_id = f"memory-on-request-{'-'.join(sorted(tokens)).lower()}"
-    return [
-        MemoryModule(
-            id=part_id, vendor="generic", name=f"{size // GIB} GB {memory_type}", type=memory_type, size=size, mts=0
-        )
-    ]
+    part_id, name = f"memory-on-request-{'-'.join(sorted(tokens)).lower()}", f"{size // GIB} GB {memory_type}"
+    return [MemoryModule(id=part_id, vendor="generic", name=name, sold_as=name, type=memory_type, size=size, mts=0)]

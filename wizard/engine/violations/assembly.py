@@ -118,7 +118,7 @@ def _memory_faults(group: NodeGroup, platform: Platform, cpus: Cpus) -> Iterator
     if modules > limits.memory_slots:
         yield _too_many_modules(modules, limits.memory_slots)
     elif modules < cpus.count:
-        yield Text("{n:memory module|memory modules} for {cpus} processors", n=modules, cpus=cpus.count)
+        yield Text("{n:memory module|memory modules} for {cpus:processor|processors}", n=modules, cpus=cpus.count)
     if group.memory_bytes > (most := min(limits.memory_bytes, cpus.part.maximum_memory * cpus.count)):
         yield Text("{size:size} of memory with a maximum of {most:size}", size=group.memory_bytes, most=most)
 

@@ -28,6 +28,8 @@ ANSWER_NAMES: Mapping[str, Text] = {
     "ha": Text("high availability"),
     "storage": Text("existing storage"),
     "servers": Text("existing servers"),
+    "existing.configuration": Text("existing servers"),
+    "configuration": Text("hardware"),
     "keep_nodes": Text("existing servers kept"),
     "way": Text("type of extension"),
     "retire": Text("servers to retire"),

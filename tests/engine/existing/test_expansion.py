@@ -13,15 +13,14 @@ from tests.engine.choice.choices import SPECS_BY_TOPOLOGY, TWO_SITES
 from tests.engine.choice.test_search import guests_fit
 from tests.engine.conftest import DAY, group, make_context, make_project
 from tests.engine.test_properties import RULES, SMALL_CATALOGUE, groups, property_settings, recommended_price
-from wizard.engine.choice.cheapest import qdevice_cents
+from wizard.engine.choice.cheapest import find_cheapest_design, qdevice_cents
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.sizing import size_expansion, size_new_cluster
-from wizard.engine.stages import ExpansionStage, expansion_topologies
+from wizard.engine.existing.verdict import ExistingInputs, assess_existing
+from wizard.engine.sizing import size_topology
 from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.results.pins import apply_variant
 from wizard.flow.sizing import Sizer, bundled_sizer
-from wizard.model.loads import resource_loads
-from wizard.model.project import Topology
+from wizard.model.hardware import Hardware
+from wizard.model.project import Existing, Topology
 
 SMALL_SIZER, FULL_SIZER = Sizer(SMALL_CATALOGUE, RULES), bundled_sizer()
 NO_HA, REPLICAS = {"availability": {"ha": False}}, {"availability": {"rpo_minutes": 60}}
@@ -47,12 +46,18 @@ def growing_project(topology, guests, growth=10, years=3, pins=None, **overrides
     )
 
 
-def purchased_parts(design):
-    """Count the billed parts except cables, as those of a pair or a mesh may be left over."""
+def owned_parts(configuration):
+    """Count the owned parts of the nodes."""
     counts = Counter()
-    for line in design.bill:
-        counts[line.group, line.part] += 0 if line.part.startswith("cable") else line.quantity
+    for group_ in (group_ for cluster in configuration.clusters for group_ in cluster.groups):
+        for component in group_.components():
+            counts[component.part.id] += group_.count * component.count * component.owned
     return counts
+
+
+def assess_delivered(design, project, sizer=SMALL_SIZER):
+    existing = project.existing.model_copy(update={"configuration": design.configuration})
+    return sizer.size(project.model_copy(update={"existing": existing}), DAY)
 
 
 def offer_for_project(project):
@@ -66,16 +71,17 @@ def offer_for_project(project):
 def test_expansion_keeps_all_parts_and_meets_later_demand(topology, guests, growth, archive):
     guests = guests + [group(name="files", count=1, disk="20 TiB", storage="disk")] * archive
     sold = SMALL_SIZER.size(growing_project(topology, guests, growth, 1), DAY).judged(topology).design
-    later = SMALL_SIZER.size(growing_project(topology, guests, growth, 3, rules={"expansion.first_years": 2}), DAY)
-    for option in map(later.judged, expansion_topologies(topology)):
-        if option.design is None:
-            assert option.reasons
-            continue
-        assert not purchased_parts(sold) - purchased_parts(option.design)
-        assert option.design.compute.memory_needed_bytes >= later.demand.memory_bytes
-        assert all(load.needed <= load.there for load in resource_loads(option.design).values())
-        backup = option.design.backup
-        assert backup.usable_bytes * backup.side_by_side >= backup.stored.typical_bytes
+    if sold is None:
+        return
+    same = assess_delivered(sold, growing_project(topology, guests, growth, 1)).existing
+    assert (same.verdict, same.extension.bill) == ("enough", ())
+    later = assess_delivered(sold, growing_project(topology, guests, growth, 3))
+    for option in later.existing.ways:
+        grown = option.design
+        assert not [finding for finding in grown.blockers if not finding.rule.startswith("backup")]
+        assert owned_parts(grown.configuration) == owned_parts(sold.configuration.all_owned())
+        assert grown.compute.memory_needed_bytes >= later.demand.memory_bytes
+        assert all(runway.needed <= runway.available for runway in grown.runway)
 
 
 @pytest.mark.slow
@@ -87,14 +93,14 @@ def test_expansion_matches_exhaustive_enumeration(guests, growth):
     now, later = (
         make_context(growing_project(Topology.HCI_CEPH, guests, growth, n, pins, existing=existing)) for n in (1, 3)
     )
-    sold = size_new_cluster(SPECS_BY_TOPOLOGY[Topology.HCI_CEPH], SearchCache(now), None)
-    old, prices = sold.candidate, []
+    old = find_cheapest_design(SPECS_BY_TOPOLOGY[Topology.HCI_CEPH].shapes(now), SearchCache(now)).candidate
     if old is None:
         return
-    (pool,), node_cents = old.storage.pools, (old.cents - old.shape.qdevice * qdevice_cents(now)) // old.shape.nodes
-    for shape, drives, modules in product(
-        SPECS_BY_TOPOLOGY[Topology.HCI_CEPH].shapes(later), range(pool.drives, 25), (6, 12)
-    ):
+    (pool,), prices = old.storage.pools, []
+    sold = size_topology(SPECS_BY_TOPOLOGY[Topology.HCI_CEPH], SearchCache(now), None).design
+    node_cents = (old.cents - old.shape.qdevice * qdevice_cents(now)) // old.shape.nodes
+    shapes = SPECS_BY_TOPOLOGY[Topology.HCI_CEPH].shapes(later)
+    for shape, drives, modules in product(shapes, range(pool.drives, 25), (6, 12)):
         host, memory = expected_host_reserve(shape, pool.drive, drives, 0, RULES), modules * old.memory.module.size
         if (
             shape.nodes >= old.shape.nodes
@@ -102,14 +108,11 @@ def test_expansion_matches_exhaustive_enumeration(guests, growth):
             and expected_ceph_usable_bytes(shape, drives, pool.drive.bytes, RULES) >= later.demand.disk_bytes
             and guests_fit(shape, later, old.cpu, 1, memory - host.of(memory), host.threads)
         ):
-            extra_cents = (drives - pool.drives) * pool.drive.cents + (
-                modules - old.memory.count
-            ) * old.memory.module.cents
-            prices.append(
-                shape.nodes * (node_cents + extra_cents) + (shape.qdevice or old.shape.qdevice) * qdevice_cents(later)
-            )
-    candidate = size_expansion(sold, (Topology.HCI_CEPH,), ExpansionStage(later, None)).candidate
-    assert (candidate and candidate.cents) == min(prices, default=None)
+            extra = (drives - pool.drives) * pool.drive.cents + (modules - old.memory.count) * old.memory.module.cents
+            prices.append(shape.nodes * (node_cents + extra) - old.shape.nodes * node_cents)
+    inputs = ExistingInputs(Existing(configuration=sold.configuration), Hardware(), False, None)
+    extension = assess_existing(inputs, later, later.catalogue, None).extension
+    assert (extension and extension.price.total_net * 100) == min(prices, default=None)
 
 
 @pytest.mark.slow
@@ -146,8 +149,8 @@ def test_pair_expands_to_a_cluster_or_explains_why_not():
     )
     assert "from 2 to" in str(unrestricted.remarks[0])
     text = " ".join(map(str, (limited.text, *limited.short)))
-    assert "With 2 nodes, the maximum possible here" in text
-    assert "at most 2 are allowed" in text
+    assert "Adding parts will not make it last" in text
+    assert "they are short of" in text
 
 
 @pytest.mark.parametrize(("growth", "euros", "modules"), [(0, 2000, 6), (1, 2070, 3), (1, 2071, 6)])
@@ -174,28 +177,15 @@ def test_bays_stay_free_if_a_larger_chassis_costs_little_more(growth, euros, tib
         growing_project(Topology.SINGLE_ZFS, guests, growth, pins={"drive": "ssd-sata-ri-3.84tb"}), two_platforms
     )
     assert (
-        size_new_cluster(
-            SPECS_BY_TOPOLOGY[Topology.SINGLE_ZFS], SearchCache(context), None
-        ).candidate.variant.platform.id
+        size_topology(SPECS_BY_TOPOLOGY[Topology.SINGLE_ZFS], SearchCache(context), None).design.nodes[0].platform
         == chassis
     )
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("growth", [0, 20])
-def test_growth_variant_and_its_expansion_only_add_parts(growth):
-    project = growing_project(Topology.HCI_CEPH, [group(count=40)], growth)
-    assessment = FULL_SIZER.explore(project, FULL_SIZER.size(project, DAY))
-    variant = next(option for option in assessment.exploration.variants if option.kind == "growth")
-    offer = offer_for_project(apply_variant(project, variant))
-    assert offer.design.price.total_net == variant.figures.total_net
-    assert purchased_parts(assessment.best.design) < purchased_parts(offer.design)
-    if growth:
-        answers = []
-        build_full_offer(
-            apply_variant(project, variant),
-            offer.assessment,
-            lambda *args: answers.append(FULL_SIZER.size(*args)) or answers[-1],
-            on=DAY,
-        )
-        assert purchased_parts(offer.design) < purchased_parts(answers[-1].best.design)
+def test_rules_of_a_staged_expansion_are_ignored_and_reported():
+    staged, plain = (
+        SMALL_SIZER.size(growing_project(Topology.HCI_CEPH, [group()], 20, 5, rules=rules), DAY)
+        for rules in ({"expansion.first_years": 2}, {})
+    )
+    assert staged.chosen == plain.chosen
+    assert ["sized as one purchase" in str(rule.text) for rule in staged.rules_changed] == [True]

@@ -1,0 +1,348 @@
+"""One evaluation for any configuration: its violations in figures, and its invariants over all topologies."""
+
+import json
+import pickle
+import random
+from collections import Counter
+from fnmatch import fnmatchcase
+from functools import cache
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from tests.engine.choice.choices import TWO_SITES
+from tests.engine.conftest import DAY, group, make_context, make_project
+from tests.engine.designs import design_for
+from tests.engine.test_properties import EXISTING_STORAGE, RULES, SMALL_CATALOGUE, groups, property_settings
+from tests.examples import example_count
+from wizard.engine.assess import assess
+from wizard.engine.evaluate import evaluate
+from wizard.model.assessment import ASSESSMENT_ADAPTER, Level
+from wizard.model.configuration import Configuration, map_components
+from wizard.model.faults import InputFault
+from wizard.model.project import Project
+from wizard.model.units import GIB
+from wizard.persistence.catalogues import bundled_catalogue
+from wizard.persistence.projects import project_text
+
+BACKUP = {"backup": {"wanted": True}}
+NO_HA = {"availability": {"ha": False, "disk_failures": 0}}
+FLEET = {"sites": [{"name": "A"}, {"name": "B"}], "workload": {"groups": [group(), group(site="B")], "years": 0}}
+NEW_NETWORK = {"existing": {"quorum_host": False, "switch_gbps": 1}}
+PINS = {"platform": "sr635-v3", "cpu": "epyc-9354p", "drive": "ssd-sata-ri-1.92tb", "nodes_per_site": 3}
+PROJECTS = {
+    "ceph": (
+        "hci-ceph",
+        {"workload": {"groups": [group(count=40)], "years": 0}, "preferences": PINS, **NEW_NETWORK, **BACKUP},
+    ),
+    "raid": ("single-raid", NO_HA),
+    "pair": ("two-node-replicated", {"availability": {"rpo_minutes": 15}, **NEW_NETWORK}),
+    "array": ("cluster-shared", {"preferences": {"array": "sas"}}),
+    "tape": ("single-zfs", {**NO_HA, "backup": {"wanted": True, "tape": True}}),
+    "fleet": ("fleet", FLEET | BACKUP),
+}
+NODE = "clusters.0.groups.0."
+
+
+@cache
+def proposed(name):
+    return design_for(*PROJECTS[name])
+
+
+def edited(name, changes, answers=None):
+    """Evaluate a proposed configuration after changing its JSON by dotted paths; ``@id`` is a catalogue part."""
+    data = proposed(name).configuration.model_dump(mode="json")
+    for path, value in changes.items():
+        *parents, last = (int(key) if key.isdigit() else key for key in path.split("."))
+        target = data
+        for key in parents:
+            target = target[key]
+        is_part = isinstance(value, str) and value.startswith("@")
+        target[last] = bundled_catalogue().parts[value[1:]].model_dump(mode="json") if is_part else value
+    context = make_context(make_project(**PROJECTS[name][1] | (answers or {})))
+    return evaluate(Configuration.model_validate(data), context)
+
+
+def workload(**guests):
+    return {"workload": {"groups": [group(**guests)], "years": 0}}
+
+
+BLOCKER_CASES = [
+    ("ceph", {NODE + "memory.0.count": 3}, {}, "Short of * GiB of memory with 1 node down."),
+    ("ceph", {NODE + "cpus.part": "@epyc-9124"}, {}, "Short of * cores with 1 node down."),
+    ("ceph", {NODE + "pools.0.drives.0.count": 2}, {}, "Short of * of usable storage."),
+    ("ceph", {NODE + "pools": []}, {}, "Short of 3.91 TiB of usable storage."),
+    ("ceph", {NODE + "memory.0.count": 16}, {}, "*SR635 V3*: 16 memory modules for 12 slots."),
+    ("ceph", {NODE + "memory.0.part": "@ram-udimm-48"}, {}, "*: *48 GB* does not fit."),
+    ("ceph", {NODE + "cpus.count": 2}, {}, "*: 2 processors for 1 socket."),
+    ("ceph", {NODE + "cpus.count": 2}, {}, "*: 2 processors with a subscription for 1 socket."),
+    (
+        "ceph",
+        {NODE + "cpus.count": 2, NODE + "chassis.part": "@sr665-v3"},
+        {},
+        "*: 2 × *9354P, but a server takes only 1.",
+    ),
+    ("ceph", {NODE + "cpus.part": "@epyc-8324p"}, {}, "*: *8324P does not fit."),
+    ("ceph", {NODE + "chassis.part.maximum_cpu_watts": 200}, {}, "*: a processor of 280 W with cooling for 200 W."),
+    ("ceph", {NODE + "chassis.part.maximum_memory": "256 GiB"}, {}, "*: * of memory with a maximum of 256 GiB."),
+    ("ceph", {NODE + "chassis.part.supply_watts": [300]}, {}, "*: * W for a power supply of 300 W."),
+    ("ceph", {NODE + "chassis.part.nvme_lanes": 4}, {}, "*: drives and cards need * PCIe lanes, 4 are available."),
+    ("ceph", {NODE + "chassis.part.sata_ports": 2}, {}, "*: * SATA drives for 2 onboard ports and no HBA."),
+    ("ceph", {NODE + "pools.0.drives.0.count": 11}, {}, "*: 11 drives for 10 suitable bays."),
+    ("ceph", {NODE + "cards.0.count": 9}, {}, "*: * cards for 4 suitable slots."),
+    ("ceph", {NODE + "cards": []}, {}, "*: the networks need * × 25 Gbit/s SFP28, the cards have 0."),
+    ("ceph", {NODE + "boot": None}, {}, "*: no boot drive."),
+    ("ceph", {NODE + "cpus": None}, {}, "Each server needs 1 chassis, a processor and memory."),
+    ("ceph", {NODE + "connections": []}, {}, "Ceph needs 2 × 10 Gbit/s per node; 3 servers have too few such ports."),
+    ("ceph", {NODE + "count": 2}, {}, "2 nodes; this topology meets the requirements with 3 to *."),
+    ("ceph", {NODE + "count": 5}, {}, "Cables: * × * are needed; the configuration has *."),
+    ("ceph", {"clusters.0.switch_sets": []}, {}, "Ceph needs 10 Gbit/s; the switches provide 1."),
+    ("ceph", {"clusters.0.switch_sets.0.switches.0.count": 1}, {}, "*: 2 × * are needed; the configuration has 1."),
+    ("ceph", {"clusters.0.switch_sets.0.switches.0.part": "@sw-fc-32g-8"}, {}, "* has no suitable ports for: *."),
+    ("ceph", {"clusters.0.copies": 1}, {}, "1 replica; the planned failures require 3."),
+    ("ceph", {"clusters.0.copies": 4}, {}, "4 replicas; at most 3 are possible on these nodes."),
+    (
+        "ceph",
+        {"backup.servers.pools.0.drives.0.part": "@ssd-sata-ri-0.48tb"},
+        {},
+        "The backup server is short of * of backup capacity.",
+    ),
+    ("ceph", {"backup.servers.memory": []}, {}, "The backup server is short of * of memory."),
+    ("ceph", {}, workload(count=1, vcpus=65), "A VM has 65 vCPUs; the largest remaining server for it has 64 threads."),
+    (
+        "ceph",
+        {},
+        workload(count=3, memory="200 GiB"),
+        "Total capacity is sufficient, but a VM cannot be split: with 2 *",
+    ),
+    ("ceph", {}, workload(iops=100_000), "The drives are sized for * IOPS; the VMs need 1,000,000."),
+    ("ceph", {}, workload(count=3, apart="db"), "3 VMs must not share a node*"),
+    ("ceph", {}, {"preferences": {"rebuild_hours": 1}}, "A failed node’s replicas must be rebuilt*"),
+    (
+        "ceph",
+        {NODE + "count": 4},
+        {"preferences": {"rebuild_hours": 0.2}},
+        "A rebuild within 0.2 h needs * OSDs per node.",
+    ),
+    (
+        "ceph",
+        {NODE + "count": 4},
+        {"preferences": {"rebuild_hours": 0.2}},
+        "A rebuild within 0.2 h needs * Gbit/s; the *",
+    ),
+    ("raid", {NODE + "controller": None}, {}, "*: * drives without a RAID controller."),
+    ("raid", {}, {"availability": {"ha": True}}, "HA is required*"),
+    ("raid", {}, {"availability": {"ha": False, "disk_failures": 3}}, "Drive failures to be tolerated per node: 3*"),
+    ("pair", {"quorum_host": None}, {}, "After the planned failure, only half of the votes remain*"),
+    ("pair", {}, {"availability": {"rpo_minutes": 0}}, "Data loss must not exceed*"),
+    ("array", {"clusters.0.array.pools.0.drives.0.count": 30}, {}, "*: 31 drives for * suitable bays."),
+    ("array", {NODE + "count": 5}, {}, "*: 5 nodes for 4 ports per controller."),
+    ("tape", {"backup.tape.cartridges.0.count": 1}, {}, "Backup copies: * × * are needed; the configuration has 1."),
+    (
+        "fleet",
+        {},
+        {"sites": [{"name": n} for n in "ABC"], "workload": {"groups": [group(site=n) for n in "ABC"]}},
+        "C has 10 VMs, but no servers.",
+    ),
+]
+WARNING_CASES = [
+    ("ceph", {"backup": None}, {}, "No backup server is included: the VMs still need a backup."),
+    ("ceph", {NODE + "connections.2.gbps": 10}, {}, "Ceph runs at 10 Gbit/s; 25 Gbit/s is recommended."),
+    (
+        "ceph",
+        {},
+        {"preferences": {"management_network": True}},
+        "The separate network “*” is not included: the nodes have no ports for it.",
+    ),
+    (
+        "ceph",
+        {"backup": None},
+        {"backup": {"own_network": True}},
+        "The backup network is not included: it is planned only together with a backup server.",
+    ),
+    (
+        "ceph",
+        {"clusters": []},
+        {"backup": {"own_network": True}},
+        "Separate networks are not included: specify the existing servers, which need ports for them.",
+    ),
+]
+EDITED_CASES = [*BLOCKER_CASES, *WARNING_CASES]
+
+
+@pytest.mark.parametrize("case", EDITED_CASES, ids=[case[-1][:60] for case in EDITED_CASES])
+def test_changed_hardware_or_requirement_is_reported_in_figures(case):
+    name, changes, answers, sentence = case
+    findings = edited(name, changes, answers).findings
+    levels = [finding.level for finding in findings if fnmatchcase(str(finding.text), sentence)]
+    assert levels, [str(finding.text) for finding in findings if finding.level is not Level.ADVICE]
+    assert (levels[0] is Level.BLOCKER) == (case in BLOCKER_CASES)
+    assert not any(fnmatchcase(str(finding.text), sentence) for finding in proposed(name).findings)
+
+
+def test_memory_shortfall_is_the_demand_less_what_the_surviving_nodes_provide():
+    design = edited("ceph", {NODE + "memory.0.part": "@ram-rdimm-32", NODE + "memory.0.count": 8})
+    left = 2 * design.nodes[0].guest_memory_bytes
+    assert design.nodes[0].memory_bytes == 256 * GIB
+    assert design.compute.memory_after_failure_bytes == left
+    assert dict(dict(design.blockers[0].text.values)["what"].values)["size"] == 40 * 16 * GIB - left
+
+
+def test_part_that_the_catalogue_no_longer_lists_keeps_its_capacity_and_is_priced_on_request():
+    design = edited("ceph", {NODE + "cpus.part.id": "discontinued"})
+    assert design.compute == proposed("ceph").compute
+    assert [(line.part, line.net) for line in design.bill if line.on_request] == [("discontinued", 0)]
+
+
+def test_configuration_stores_no_price_or_remark():
+    text = proposed("ceph").configuration.model_dump_json()
+    assert '"price"' not in text
+    assert all(not part.note for part in proposed("ceph").configuration.parts().values())
+
+
+def test_fleet_names_a_site_that_no_longer_exists():
+    with pytest.raises(InputFault, match=r"configuration\.clusters\.1\.site: “Z” is not one of the sites"):
+        edited("fleet", {"clusters.1.site": "Z"})
+
+
+@pytest.mark.parametrize(
+    ("name", "changes", "message"),
+    [
+        ("raid", {NODE + "count": 2}, "not possible with a node count of 2"),
+        ("ceph", {NODE + "count": 257}, "at most 256 nodes"),
+        ("ceph", {NODE + "pools.0.layout": "mirror"}, "not possible with ceph storage"),
+        ("ceph", {NODE + "cpus.part.threads": 0}, "threads: must be greater than 0"),
+        ("ceph", {"clusters.0.topology": "stretch-ceph"}, "two sites with the same number of nodes"),
+    ],
+)
+def test_malformed_configuration_is_refused(name, changes, message):
+    with pytest.raises(ValueError, match=message):
+        edited(name, changes)
+
+
+few_examples = settings(property_settings, max_examples=example_count(5))
+SITUATIONS = [
+    NEW_NETWORK,
+    NO_HA | {"backup": {"wanted": True, "tape": True, "removable": True, "offsite": "hosted"}},
+    {"availability": {"rpo_minutes": 15}, "backup": {"own_network": True}, "preferences": {"management_network": True}},
+    {"existing": {"storage": EXISTING_STORAGE}, "availability": {"node_failures": 2}},
+    {"availability": {"survive_rack_loss": True}, "backup": {"offsite": "one-way"}},
+    {"sites": TWO_SITES, "availability": {"survive_site_loss": True}, **NEW_NETWORK, **BACKUP},
+    {"sites": [{"name": "A"}, {"name": "B"}], "availability": {"rpo_minutes": 15}, **NEW_NETWORK, **BACKUP},
+]
+
+
+def random_project(guests, situation, archive):
+    guests = [*guests, *[group(name="files", count=1, disk="20 TiB", storage="disk")] * archive]
+    if len(situation.get("sites", ())) == 2:
+        guests.append(group(site="B"))
+    preferences = {"max_nodes_per_site": 9, **situation.get("preferences", {})}
+    workload = {"groups": guests, "growth_percent_per_year": 10 * archive, "years": 2}
+    return make_project(**situation | {"workload": workload, "preferences": preferences})
+
+
+def bought_quantities(configuration):
+    """Count the parts that are not owned, independently of the bill."""
+    counts = Counter()
+
+    def visit(value, machines):
+        if isinstance(value, dict) and "part" in value:
+            counts[value["part"]["id"]] += machines * value["count"] * (not value["owned"])
+        elif isinstance(value, dict):
+            for item in value.values():
+                visit(item, machines * value["count"] if "chassis" in value and "count" in value else machines)
+        elif isinstance(value, list | tuple):
+            for item in value:
+                visit(item, machines)
+
+    data = configuration.model_dump()
+    for name in ("tape", "removable", "hosted") if configuration.backup else ():
+        visit(data["backup"].pop(name), 12 if name == "hosted" else configuration.backup.servers_per_location)
+    visit(data, 1)
+    return +counts
+
+
+def billed_quantities(design):
+    counts = Counter()
+    for line in design.bill:
+        counts[line.part] += line.quantity
+    return counts
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("situation", range(len(SITUATIONS)))
+@few_examples
+@given(guests=st.lists(groups, min_size=1, max_size=2), archive=st.integers(0, 1), seed=st.integers(0, 99))
+def test_proposed_designs_survive_saving_and_changes_of_ownership(situation, guests, archive, seed):
+    project = random_project(guests, SITUATIONS[situation], archive)
+    assessment, context = assess(project, SMALL_CATALOGUE, RULES, DAY), make_context(project, SMALL_CATALOGUE)
+    draw = random.Random(seed)
+    for judged in assessment.topologies:
+        if judged.design is None:
+            # The search counts candidates only for a topology it tried, so its winner must not have been rejected.
+            assert not [reason for reason in judged.reasons if reason.rule == "choice.parts_checked"]
+            assert not [reason for reason in judged.reasons if str(reason.text).startswith(("Short of", "Cables"))]
+            continue
+        design = judged.design
+        saved = Project.model_validate_json(
+            project_text(project.model_copy(update={"configuration": design.configuration}))
+        )
+        assert saved.configuration == design.configuration
+        assert evaluate(saved.configuration, context) == design
+        assert billed_quantities(design) == bought_quantities(design.configuration)
+
+        partly = map_components(design.configuration, lambda component: component.changed(owned=draw.random() < 0.5))
+        for owned in (evaluate(partly, context), evaluate(design.configuration.all_owned(), context)):
+            assert (owned.compute, owned.storage, owned.backup, owned.runway) == (
+                design.compute,
+                design.storage,
+                design.backup,
+                design.runway,
+            )
+            assert {f for f in owned.findings if f.level is not Level.ADVICE} == {
+                f for f in design.findings if f.level is not Level.ADVICE
+            }
+            assert billed_quantities(owned) == bought_quantities(owned.configuration)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("situation", range(len(SITUATIONS)))
+@few_examples
+@given(guests=st.lists(groups, min_size=1, max_size=2), other=st.sampled_from(SITUATIONS), seed=st.integers(0, 999))
+def test_any_counts_under_any_requirements_are_evaluated_or_refused(situation, guests, other, seed):
+    proposals = assess(random_project([group()], SITUATIONS[situation], 1), SMALL_CATALOGUE, RULES, DAY)
+    context, draw = make_context(random_project(guests, other, seed % 2), SMALL_CATALOGUE), random.Random(seed)
+
+    def shuffle(value):
+        if isinstance(value, list):
+            return [shuffle(item) for item in value if draw.random() > 0.05]
+        if not isinstance(value, dict):
+            return value
+        changed = {key: item if key == "part" else shuffle(item) for key, item in value.items()}
+        return changed | {"count": draw.randint(1, 13)} if "count" in value and draw.random() < 0.15 else changed
+
+    for design in filter(None, (judged.design for judged in proposals.topologies)):
+        try:
+            configuration = Configuration.model_validate(shuffle(design.configuration.model_dump(mode="json")))
+        except ValueError:
+            continue
+        if configuration.topology == "fleet" and len(context.answers.sites) == 1:
+            continue
+        result = evaluate(configuration, context)
+        is_short = any(runway.needed > runway.available for runway in result.runway)
+        assert result.blockers or not is_short
+        assert billed_quantities(result) == bought_quantities(configuration)
+
+
+def test_chosen_configuration_in_a_project_is_offered_as_it_is():
+    project = make_project(**PROJECTS["ceph"][1])
+    stored = json.loads(ASSESSMENT_ADAPTER.dump_json(assess(project, bundled_catalogue(), RULES, DAY)))["chosen"]
+    fixed = make_project(**PROJECTS["ceph"][1] | workload(count=10) | {"configuration": stored["configuration"]})
+    assessment = assess(fixed, bundled_catalogue(), RULES, DAY)
+    assert (assessment.chosen.topology, str(assessment.chosen.price.total_net)) == (
+        stored["topology"],
+        stored["price"]["total_net"],
+    )
+    assert assessment.best.design.price.total_net < assessment.chosen.price.total_net
+    assert pickle.loads(pickle.dumps(fixed)) == fixed
