@@ -38,6 +38,12 @@ def _add_quote_parser(commands: Any, add_common: AddCommonArguments) -> None:
         action="store_true",
         help="freeze the offer as a sent revision in the project file, or renew an expired one",
     )
+    next_group = quote.add_mutually_exclusive_group()
+    for flag, kind, text in (
+        ("--reprice", "same-hardware", "make the next revision: the sent hardware at today's prices"),
+        ("--size-again", "size-again", "make the next revision: the hardware that is proposed today"),
+    ):
+        next_group.add_argument(flag, dest="next_revision", action="store_const", const=kind, help=text)
     revision_group.add_argument(
         "--revision",
         metavar="LETTER",
@@ -133,6 +139,7 @@ def _run_quote(options: argparse.Namespace) -> int:
     from wizard.flow.export.preparing import build_full_offer
     from wizard.flow.export.sending import write_sent_offer
     from wizard.flow.offer.missing_glyphs import check_glyphs
+    from wizard.flow.offer.revision_labels import with_next_revision
     from wizard.flow.project.opening import open_project
     from wizard.flow.quoting import brand_of, write_order
     from wizard.flow.sizing import bundled_sizer
@@ -144,6 +151,8 @@ def _run_quote(options: argparse.Namespace) -> int:
     version = file_version(options.project)
     if options.revision is not None:
         return _rewrite_revision(project, options)
+    if options.next_revision is not None:
+        project = with_next_revision(project, options.next_revision)
     order = _with_chapters(_order_from_options(options), project, options)
     brand = brand_of(order)
     sizer = bundled_sizer(options.catalogue)

@@ -34,6 +34,7 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.evaluate import evaluate
 from wizard.engine.fleet_sizing import size_fleet
 from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
+from wizard.engine.revisions.sent import with_sent_hardware
 from wizard.engine.sizing import size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.witness_hint import append_witness_hint, size_with_witness
@@ -45,6 +46,7 @@ from wizard.model.existing import ExistingAssessment
 from wizard.model.faults import InputFault
 from wizard.model.money import integer_cents
 from wizard.model.project import GuestGroup, Project, Topology
+from wizard.model.revisions import revision_with_kept_hardware
 from wizard.model.rulebook import RETIRED_RULES, Rulebook
 from wizard.model.text import Text
 
@@ -117,7 +119,7 @@ def assess(
     configured = None
     if project.configuration is not None:
         configured = prices.reprice_design(evaluate(project.configuration, replace(sized.context, catalogue=priced)))
-    return Assessment(
+    assessment = Assessment(
         recommended=recommended,
         recommendation=recommendation,
         choice=choice,
@@ -142,6 +144,13 @@ def assess(
         rules_changed=(*_describe_rule_overrides(rules), *_describe_retired_rules(project)),
         fingerprint=fingerprint(project, catalogue, rules),
     )
+    if (revision := revision_with_kept_hardware(project)) is None:
+        return assessment
+
+    def resize(sold_parts: Catalogue) -> Assessment:
+        return assess(revision.asked, sold_parts, rulebook, on, total, hardware)
+
+    return with_sent_hardware(assessment, project, replace(sized.context, catalogue=priced), prices, resize)
 
 
 def _validate_project(project: Project, currencies: tuple[str, str]) -> None:
@@ -333,7 +342,14 @@ def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
     without_groups = project.model_copy(update={"workload": workload.model_copy(update={"groups": ()})})
     # User text cannot match this marker, because JSON escapes its quotation marks.
     before, marker, after = without_groups.model_dump_json(
-        exclude={"offer": True, "revisions": True, "tender": True, "handover": True, "workload": {"as_of"}}
+        exclude={
+            "offer": True,
+            "revisions": True,
+            "tender": True,
+            "handover": True,
+            "next_revision": True,
+            "workload": {"as_of"},
+        }
     ).partition('"groups":[]')
     digest = hashlib.sha256(f'{{"catalogue":{parts},"project":{before}{marker[:-1]}'.encode())
     for index, chunk in enumerate(batches_with_checkpoints(workload.groups)):

@@ -13,7 +13,7 @@ from fractions import Fraction
 
 from wizard.engine.choice.catalogue_cache import CatalogueCache
 from wizard.engine.demand.ledger import Ledger, build_calculation
-from wizard.model.assessment import BillLine, Design, DesignPrice, JudgedTopology
+from wizard.model.assessment import BillLine, Design, DesignPrice, JudgedTopology, SiteDesign
 from wizard.model.calculation import Calculation, FormulaInputs, with_provenance
 from wizard.model.catalogue import Catalogue, Part, Price
 from wizard.model.commercial import OfferTerms, SizedEdit
@@ -86,6 +86,23 @@ def _net_amount(calculation: Calculation) -> Decimal:
     return net
 
 
+def with_bill(
+    design: Design, lines: tuple[BillLine, ...], currency: str, sites: tuple[SiteDesign, ...] | None = None
+) -> Design:
+    """Return a design with another bill and its totals; ``sites`` replace the site designs of a fleet."""
+    sites = design.per_site if sites is None else sites
+    totals, total_calculations = _calculate_totals(lines, currency, design.price.years)
+    updated = {calculation.key: calculation for calculation in total_calculations}
+    updated |= {
+        f"{number}.{calculation.key}": replace(calculation, key=f"{number}.{calculation.key}")
+        for number, site in enumerate(sites, start=1)
+        for calculation in site.design.calculations
+        if calculation.key in updated
+    }
+    calculations = tuple(updated.get(calculation.key, calculation) for calculation in design.calculations)
+    return replace(design, price=totals, bill=lines, per_site=sites, calculations=calculations)
+
+
 def catalogue_at_selling_prices(stock: CatalogueCache, terms: OfferTerms) -> Catalogue:
     """Return the catalogue at the offer's selling prices, as the search compares them.
 
@@ -149,20 +166,7 @@ class OfferPrices:
         ):
             return design
         sites = tuple(replace(site, design=self.reprice_design(site.design)) for site in design.per_site)
-        totals, total_calculations = _calculate_totals(lines, self.offer_currency, design.price.years)
-        updated = {calculation.key: calculation for calculation in total_calculations}
-        # A fleet also holds the calculations of its sites, each key prefixed with the site number.
-        site_calculations = {
-            f"{number}.{calculation.key}": replace(calculation, key=f"{number}.{calculation.key}")
-            for number, site in enumerate(sites, start=1)
-            for calculation in site.design.calculations
-            if calculation.key in updated
-        }
-        calculations = tuple(
-            updated.get(calculation.key) or site_calculations.get(calculation.key, calculation)
-            for calculation in design.calculations
-        )
-        return replace(design, price=totals, bill=lines, per_site=sites, calculations=calculations)
+        return with_bill(design, lines, self.offer_currency, sites)
 
     def reprice_existing(self, assessment: ExistingAssessment) -> ExistingAssessment:
         """Return an assessment of existing servers with its extensions at these prices."""
@@ -175,6 +179,8 @@ class OfferPrices:
         )
 
     def _reprice_line(self, line: BillLine, edit: SizedEdit) -> BillLine:
+        if line.as_sent:
+            return line
         part = None if self.catalogue is None else self.catalogue.parts.get(line.part)
         catalogue_price: Price | None = None if part is None else part.price
         net = self.convert(line.usual_net if catalogue_price is None else catalogue_price.net)

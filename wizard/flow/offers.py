@@ -12,6 +12,7 @@ from functools import cache
 from wizard import __version__
 from wizard.assets import AssetKind, asset_folder
 from wizard.engine.demand.equality_cache import EqualityCache
+from wizard.engine.revisions.positions import sized_positions
 from wizard.flow.offer.accepted_warnings import accepted_warnings
 from wizard.flow.offer.customer_view import (
     at_offer_prices,
@@ -35,13 +36,8 @@ from wizard.flow.offer.remarks import (
     redact_cost_blockers,
 )
 from wizard.flow.offer.remedy_options import check_remedy_options
-from wizard.flow.offer.revision_labels import (
-    is_last_sent_offer,
-    is_renewable,
-    is_unchanged_since_sent,
-    offer_revision_letter,
-    revision_letter,
-)
+from wizard.flow.offer.revision_labels import is_renewable, revision_letter, with_next_revision
+from wizard.flow.offer.sent_prices import with_sent_prices
 from wizard.flow.offer.sums import (
     NetSums,
     build_bill_groups,
@@ -67,7 +63,8 @@ from wizard.model.offer import (
     default_solution,
     sizing_result_for,
 )
-from wizard.model.project import Project, Topology
+from wizard.model.project import Project, Revision, Topology
+from wizard.model.revisions import is_unchanged_since_sent
 from wizard.model.selling import line_keys
 from wizard.model.text import Text
 
@@ -99,7 +96,7 @@ def make_offer(
     project, assessment
         The requirements and their assessment.
     on
-        Date of a new offer. The unchanged last sent revision keeps its own date and validity.
+        Date of a new offer. The unchanged last sent revision keeps its own hardware, prices, date and validity.
     view
         ``customer`` or ``internal``. The customer view contains no purchase prices, margins or price sources.
     topology
@@ -111,7 +108,7 @@ def make_offer(
     size
         Assesses a project as of a date, so that a sent revision shows prices and findings as of its own date.
     renew
-        If the last revision has expired without an outcome, build the next one even though nothing has changed.
+        If the last revision has expired without an outcome, build the next one: its hardware at today's prices.
 
     Raises
     ------
@@ -122,14 +119,17 @@ def make_offer(
 
     def build() -> Offer:
         if is_unchanged_since_sent(project) and not renew:
-            sent_on = project.revisions[-1].date
-            as_sent = assessment
-            if size is not None and assessment.priced_on != sent_on:
-                as_sent = replace(size(project, sent_on), exploration=assessment.exploration)
-            offer = _build_offer(project, as_sent, sent_on, view, topology, usual, words, may_be_sent=True)
-            if is_last_sent_offer(project, offer):
-                return offer
-        return _build_offer(project, assessment, on, view, topology, usual, words, may_be_sent=False)
+            sent, as_sent = project.revisions[-1], assessment
+            if size is not None and assessment.priced_on != sent.date:
+                as_sent = replace(size(project, sent.date), exploration=assessment.exploration)
+            if _has_sent_positions(project, as_sent, topology):
+                return _build_offer(project, as_sent, sent.date, view, topology, usual, words, sent)
+        current = assessment
+        if renew and size is not None:
+            current = replace(
+                size(with_next_revision(project, "same-hardware"), on), exploration=assessment.exploration
+            )
+        return _build_offer(project, current, on, view, topology, usual, words, None)
 
     # Cached, because every tab and view requests the offer again.
     key = (project, assessment, on, view, topology, usual, words, size is None, renew)
@@ -141,6 +141,18 @@ _OFFER_CACHE = EqualityCache[
 ](maxsize=16)
 
 
+def _has_sent_positions(project: Project, assessment: Assessment, topology: Topology | None) -> bool:
+    """Return whether the design to be offered is that of the last revision, and not of another topology."""
+    sent, solution = project.revisions[-1], topology or default_solution(assessment)
+    design = (
+        None if solution is None or topology not in (None, sent.topology) else sizing_result_for(assessment, solution)
+    )
+    removed = {edit.key for edit in project.offer.edits if edit.removed}
+    return design is not None and set(line_keys(design.bill)) - removed == {
+        position.key for position in sized_positions(sent)
+    }
+
+
 def _build_offer(
     project: Project,
     assessment: Assessment,
@@ -149,18 +161,21 @@ def _build_offer(
     topology: Topology | None,
     defaults: Particulars,
     brand_texts: tuple[str, ...],
-    *,
-    may_be_sent: bool,
+    sent: Revision | None,
 ) -> Offer:
     assessment = at_offer_prices(assessment, project.offer)
+    if sent is not None and sent.indicative is not None:
+        assessment = replace(assessment, catalogue_indicative=sent.indicative, fingerprint=sent.fingerprint)
     skeleton = _offer_skeleton(project, assessment, topology, on)
     country, vat = _country_and_vat(project)
     pricing = PricingContext(project.offer, vat, on)
     lines = price_lines(project, skeleton.sized.bill, pricing)
+    if sent is not None:
+        lines = with_sent_prices(lines, sent)
     offer = _with_totals(skeleton, lines, country, pricing)
-    if may_be_sent:
-        offer = replace(offer, revision=offer_revision_letter(project, offer))
-    sent = project.revisions[-1] if is_last_sent_offer(project, offer) else None
+    if sent is not None:
+        offer = replace(offer, once_net=sent.once_net, per_year_net=sent.per_year_net, total_net=sent.total_net)
+        offer = replace(offer, revision=sent.label, currency=sent.currency)
     offer = made_by(offer, (sent.particulars if sent else None) or defaults)
     offer = replace(offer, number=offer.number or automatic_offer_number(offer))
     terms = project.offer.model_copy(update=dict(offer.particulars))

@@ -120,6 +120,8 @@ class BillLine:
     on_request: bool = False
     """Whether no catalogue has a price for the part. If so, its amounts are zero and the totals exclude it."""
     article: Article = NO_ARTICLE
+    as_sent: Annotated[bool, Field(exclude=True)] = False
+    """Whether the price is that of a sent revision, which no catalogue or term changes."""
     surplus_limit: Annotated[int | None, Field(exclude=True)] = None
     """Extra quantity that can be sold without implying different machines; None is unlimited."""
 

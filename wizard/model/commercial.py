@@ -339,6 +339,29 @@ class OfferTerms(Particulars, Pricing):
         return self
 
 
+class SentTerms(_FrozenModel):
+    """The VAT rate, the discount shown and the reliability of a sent item's price."""
+
+    vat_percent: Percent
+    """VAT rate in percent."""
+    list_net: Money | None = None
+    """Unit price before the discount, if one was shown."""
+    discount_percent: Percent | None = None
+    """The discount that was shown, in percent."""
+    price_date: datetime.date | None = None
+    """Date of the price."""
+    price_valid_until: datetime.date | None = None
+    """Last day on which the price was valid."""
+    price_stale: bool = False
+    """Whether the price had expired on the date of the offer."""
+    price_estimated: bool = False
+    """Whether the price was an estimate."""
+    price_indicative: bool = False
+    """Whether the price came from an indicative catalogue."""
+    on_request: bool = False
+    """Whether the price was not yet known."""
+
+
 class SentPosition(_FrozenModel):
     """An item as it was sent. Its number stays permanently assigned to its key."""
 
@@ -362,6 +385,8 @@ class SentPosition(_FrozenModel):
     """Amount of the line."""
     counted: bool
     """Whether the total includes the item."""
+    terms: SentTerms | None = None
+    """What the offer stated beside the price. Missing in revisions from before configurations were stored."""
 
 
 class SentFile(_FrozenModel):

@@ -47,8 +47,10 @@ Solution = Topology | Literal["extension"]
 
 def default_solution(assessment: Assessment) -> Solution | None:
     """Return the solution offered when no topology is specified, or None if there is none."""
-    if assessment.configured is not None:
-        return assessment.configured.topology or EXTENSION_SOLUTION
+    if (design := assessment.configured) is not None:
+        return (
+            EXTENSION_SOLUTION if design.topology is None or design.configuration.has_owned_nodes else design.topology
+        )
     return assessment.recommended if assessment.extension is None else EXTENSION_SOLUTION
 
 
@@ -317,7 +319,9 @@ class Offer:
         """A short title of the offered solution."""
         if self.extension is not None:
             return self.extension.title
-        return TOPOLOGY_LABELS[self.topology] if self.sized.topology else Text("Backup server")
+        if self.sized.topology is not None:
+            return TOPOLOGY_LABELS[self.sized.topology]
+        return Text("Backup server") if self.sized.backup else Text("Items as sent")
 
     @property
     def packaged(self) -> bool:

@@ -421,6 +421,11 @@ class Project(InputModel):
 
     They are not part of an offer.
     """
+    next_revision: Literal["same-hardware", "size-again"] | None = None
+    """Starts the next revision: with the sent hardware at today's prices, or sized again. Sending clears it.
+
+    If unset, an unchanged project stays the sent revision, and its hardware is kept until a requirement changes.
+    """
     revisions: tuple[Revision, ...] = Field(default=(), max_length=1000)
     """The sent revisions, oldest first. Only their outcome changes after sending."""
 
@@ -453,6 +458,14 @@ class Revision(SentOffer):
 
     asked: Project
     """The project as it was when the offer was sent."""
+    configuration: Configuration | None = None
+    """The hardware that was offered. If missing, as in older revisions, it is rebuilt from ``positions``."""
+    promised: dict[Name, Annotated[str, Field(pattern=r"^\d{1,30}(/[1-9]\d{0,29})?$")]] = Field(
+        default_factory=dict, max_length=100
+    )
+    """The capacity, recovery and power figures of the offer as exact numbers, by their path in a design."""
+    indicative: bool | None = None
+    """Whether the catalogue's prices were only indicative."""
 
     @model_validator(mode="after")
     def _reject_nested_revisions(self) -> Revision:

@@ -238,8 +238,7 @@ def _resolve_site_loss(project: Project, specified: Availability, defaults: _Def
 
 def with_backup_wanted(answers: Answers, rules: Rulebook) -> Answers:
     """Return the answers with the defaults that a backup server needs, for hardware that has one unasked."""
-    requested = Project.model_construct(backup=answers.backup.model_copy(update={"wanted": True}))
-    backup = _resolve_backup(requested, _DefaultTracker(rules))
+    backup = _resolve_backup_details(answers.backup.model_copy(update={"wanted": True}), _DefaultTracker(rules))
     return replace(answers, backup_wanted=True, backup=backup, keep=backup.keep or answers.keep)
 
 
@@ -253,6 +252,10 @@ def _resolve_backup(project: Project, defaults: _DefaultTracker) -> Backup:
             text = Text("No backup server requested: a new design includes one, an extension does not.")
         backup = backup.model_copy(update={"wanted": True})
         defaults.record("backup.wanted", "true", text)
+    return _resolve_backup_details(backup, defaults)
+
+
+def _resolve_backup_details(backup: Backup, defaults: _DefaultTracker) -> Backup:
     if backup.wanted and backup.keep is None:
         daily, weekly = (defaults.rules.whole(f"default.keep_{period}") for period in ("daily", "weekly"))
         backup = backup.model_copy(update={"keep": Keep(daily=daily, weekly=weekly)})

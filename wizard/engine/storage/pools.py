@@ -148,7 +148,7 @@ def _thin_raid_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
 def raid_pools(request: PoolRequest, drive: Drive, usable_of: Callable[[int], int]) -> Iterator[DrivePool]:
     """Yield the smallest RAID set of each level; ``usable_of`` maps its size to guest capacity [bytes]."""
     context, rules = request.context, request.context.rules
-    for level, groups, counts in _raid_layouts(request, drive):
+    for level, groups, counts in raid_layouts(request, drive):
         capacity_of = partial(_raid_capacity, level, groups, drive, usable_of)
 
         def is_sufficient(
@@ -179,7 +179,7 @@ def _meets_iops(drive: Drive, readers: int, writers: Fraction | int, context: Co
     )
 
 
-def _raid_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int, range]]:
+def raid_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int, range]]:
     """Yield each RAID level with its group count and the drive counts that survive the required failures.
 
     A set of several drives survives at least one failure. Single parity is not planned: a rebuild that hits an
@@ -204,7 +204,7 @@ def _zfs_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
     shape, context, rules = request.shape, request.context, request.context.rules
     per_node = -(-request.required_bytes // shape.nodes)
     block = rules.whole("zfs.volblocksize_kib")
-    for layout, width in _vdev_layouts(request, drive):
+    for layout, width in vdev_layouts(request, drive):
         groups_for_iops: int | None = 0
         if context.demand.iops:
             # A parity group reads and writes as fast as one of its drives, regardless of its width.
@@ -236,7 +236,7 @@ def _zfs_capacity(layout: str, width: int, drive: Drive, rules: Rulebook, groups
     ).usable_bytes
 
 
-def _vdev_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int]]:
+def vdev_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int]]:
     """Yield vdev layouts with their widths; parity only for data that tolerates its low IOPS."""
     # A set of several drives is at least a mirror, even if a restore after a drive failure is acceptable.
     failures, rules = request.failures_to_tolerate(drive), request.context.rules

@@ -13,7 +13,7 @@ from wizard.flow.scenarios.expansion import plan_expansion
 from wizard.flow.scenarios.remedies import with_remedies
 from wizard.model.assessment import Assessment
 from wizard.model.commercial import EMPTY_PARTICULARS, Particulars
-from wizard.model.offer import Offer, OfferView, default_solution
+from wizard.model.offer import EXTENSION_SOLUTION, Offer, OfferView, default_solution
 from wizard.model.project import Project, Topology
 from wizard.model.units import months_between
 
@@ -69,7 +69,9 @@ def complete_offer(offer: Offer, full_project: Project, size: Callable[[Project,
         Assesses a project as of a date.
     """
     assessment = size(full_project, offer.date)
-    topology = None if offer.extension or default_solution(assessment) == offer.topology else Topology(offer.topology)
+    topology = (
+        None if offer.topology in (EXTENSION_SOLUTION, default_solution(assessment)) else Topology(offer.topology)
+    )
     return _add_changes_and_expansion(offer, full_project, assessment, size, topology)
 
 
@@ -80,7 +82,8 @@ def _add_changes_and_expansion(
     size: Callable[[Project, date], Assessment],
     topology: Topology | None,
 ) -> Offer:
-    offer = with_remedies(offer, project, size)
+    if not any(line.as_sent for line in offer.sized.bill):  # remedies would mix today's prices with the sent ones
+        offer = with_remedies(offer, project, size)
     # In a tender, pricing an unrequested item would count as a variant bid.
     if offer.sized.topology and not offer.sized.configuration.has_owned_nodes and offer.mode != "tender":
         next_step = plan_expansion(project, offer, size)

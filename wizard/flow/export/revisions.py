@@ -1,33 +1,42 @@
 """Offer revisions: a sent offer is frozen, and the next revision lists its changes by cause.
 
-Changes are derived from assessments. The sent project is reassessed at today's prices, then the changed answers are
-applied one at a time. Each step is priced by a full assessment, so the amounts add up to the difference between the two
-offers to the cent.
+Changes are derived from assessments. The sent hardware is priced at today's prices and, unless it is kept, sized again.
+Then the changed answers are applied one at a time. Each step is priced by a full assessment, so the amounts add up to
+the difference between the two offers to the cent.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from datetime import date
 from decimal import Decimal
 from typing import Any
 
 from pydantic import BaseModel
 
+from wizard.engine.revisions.positions import sized_positions, split_key
 from wizard.flow.offer.customer_view import VENDOR_FIELDS
 from wizard.flow.offer.remarks import group_remarks_by_reason
-from wizard.flow.offer.revision_labels import is_last_sent_offer, is_renewable, without_revisions
+from wizard.flow.offer.revision_labels import is_last_sent_offer, with_next_revision
+from wizard.flow.offer.sent_prices import sent_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answer_names import ANSWER_NAMES
 from wizard.flow.project.answers import validated_copy
 from wizard.model.assessment import Assessment, Design
-from wizard.model.commercial import OfferTerms, SentPosition
+from wizard.model.commercial import KEPT_HEADING, OfferTerms, SentPosition
 from wizard.model.faults import InputFault
 from wizard.model.money import ZERO
 from wizard.model.names import POOL_LABELS, SOLUTION_LABELS, join_texts
 from wizard.model.offer import EXTENSION_SOLUTION, Offer, OfferChange, OfferView, default_solution
 from wizard.model.pools import pool_changes, pool_sizes
 from wizard.model.project import Project, Revision, Topology
+from wizard.model.promised import promised_figures
+from wizard.model.revisions import (
+    is_unchanged_since_sent,
+    project_as_sent,
+    revision_with_kept_hardware,
+    without_revisions,
+)
 from wizard.model.text import Language, Text
 
 AssessFunction = Callable[[Project, date], Assessment]
@@ -45,7 +54,12 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
         blockers = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
         raise InputFault(*(Text("offer: {reason}", reason=text) for text in blockers))
     if is_last_sent_offer(project, offer):
-        raise InputFault(Text("revisions: nothing has changed since the last one was sent"))
+        raise InputFault(
+            Text(
+                "revisions: nothing has changed since the last one was sent; start the next one with the same hardware "
+                "at today’s prices (--reprice), or size again (--size-again)"
+            )
+        )
     number = project.offer.number or offer.number
     project = project.model_copy(update={"offer": validated_copy(project.offer, number=number)})
     revision = Revision(
@@ -64,8 +78,11 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
         particulars=offer.particulars,
         asked=without_revisions(project),
         positions=tuple(_sent_positions(offer, language)),
+        configuration=offer.sized.configuration,
+        promised=promised_figures(offer.sized),
+        indicative=offer.assessment.catalogue_indicative,
     )
-    return project.model_copy(update={"revisions": (*project.revisions, revision)})
+    return project.model_copy(update={"revisions": (*project.revisions, revision), "next_revision": None})
 
 
 def _sent_positions(offer: Offer, language: Language) -> Iterator[SentPosition]:
@@ -82,6 +99,7 @@ def _sent_positions(offer: Offer, language: Language) -> Iterator[SentPosition]:
                 unit_net=line.unit_net,
                 net=line.net,
                 counted=line.counted,
+                terms=sent_terms(line),
             )
 
 
@@ -113,19 +131,24 @@ def changes_since_last_revision(
     last = project.revisions[-1]
     if last.currency != (project.offer.currency.code if project.offer.currency else assess(project, on).currency):
         raise InputFault(Text("revisions: the last one was in another currency, so the amounts cannot be compared"))
-    tracker = _ChangeTracker(assess, on, project.revisions)
-    sent_topology = None if last.topology == EXTENSION_SOLUTION else Topology(last.topology)
-    tracker.start_from(last.topology, last.total_net)
-    changes = [tracker.advance(last.asked, sent_topology, Text("catalogue prices"))]
-    # A manually chosen topology stays in effect until the last step.
-    pinned = tracker.manual_topology(last.asked, sent_topology)
-    current = last.asked
+    tracker, as_sent = _ChangeTracker(assess, on, last), project_as_sent(project, last)
+    current = with_next_revision(as_sent, "same-hardware")
+    changes = [tracker.advance(current, None, Text("catalogue prices"))]
+    pinned = None
+    if revision_with_kept_hardware(project) is None:
+        current = current.model_copy(update={"next_revision": "size-again"})
+        # A manually chosen topology stays in effect until the last step.
+        is_manual = last.topology not in (EXTENSION_SOLUTION, default_solution(assess(current, on)))
+        pinned = Topology(last.topology) if is_manual else None
+        changes.append(tracker.advance(current, pinned, Text("sized again")))
     for update, cause in _answer_changes(last.asked, without_revisions(project), view):
         current = current.model_copy(update=update)
         changes.append(tracker.advance(current, pinned, cause))
+    if is_unchanged_since_sent(project):
+        project = with_next_revision(project, "same-hardware")
     last_cause = Text("other changes") if topology is None else Text("offered topology")
     changes.append(tracker.advance(project, topology, last_cause))
-    if not any(changes) and is_renewable(project, on):
+    if not any(changes) and last.has_expired(on) and without_revisions(project) == last.asked:
         return (OfferChange(Text("renewal"), Text("only the validity was renewed"), ZERO),)
     return tuple(change for change in changes if change is not None)
 
@@ -133,40 +156,47 @@ def changes_since_last_revision(
 class _ChangeTracker:
     """Tracks the difference in price and hardware at each step from one offer to the next."""
 
-    def __init__(self, assess: AssessFunction, on: date, revisions: tuple[Revision, ...]) -> None:
-        self._assess, self._on, self._revisions = assess, on, revisions
-        self._total = Decimal(0)
+    def __init__(self, assess: AssessFunction, on: date, sent: Revision) -> None:
+        self._assess, self._on = assess, on
+        self._total, self._solution = sent.total_net, sent.topology
         self._design: Design | None = None
-        self._solution: str | None = None
-
-    def start_from(self, solution: str, total: Decimal) -> None:
-        """Start from the solution and total of a sent offer."""
-        self._total, self._solution = total, solution
-
-    def manual_topology(self, project: Project, sent: Topology | None) -> Topology | None:
-        """Return the manually chosen topology, or None if the recommended one was sent."""
-        return None if default_solution(self._assess(without_revisions(project), self._on)) is sent else sent
+        self._parts = {position.key: position.quantity for position in sized_positions(sent)}
 
     def advance(self, project: Project, topology: Topology | None, cause: Text) -> OfferChange | None:
         """Assess the next step and return its change, or None if the offer is unaffected."""
         try:
-            assessment = self._assess(without_revisions(project), self._on)
-            with_revisions = project.model_copy(update={"revisions": self._revisions})
-            offer = make_offer(with_revisions, assessment, on=self._on, topology=topology)
+            offer = make_offer(project, self._assess(project, self._on), on=self._on, topology=topology)
         except InputFault:
             return None  # no design at this step; the next step absorbs the difference
         before, self._total = self._total, offer.total_net
-        effect = _describe_hardware_change(self._design, self._solution, offer)
-        same_hardware = self._design is not None and effect is None
-        self._design, self._solution = offer.sized, offer.topology
-        if before == offer.total_net and (same_hardware or effect is None):
+        parts = {line.key: line.quantity for line in offer.lines if not line.own and not line.dropped}
+        effect = _describe_hardware_change(self._design, self._solution, offer) or _describe_part_changes(
+            self._parts, parts, offer
+        )
+        self._design, self._solution, self._parts = offer.sized, offer.topology, parts
+        if before == offer.total_net and effect is None:
             return None
         return OfferChange(cause, effect or Text("hardware unchanged"), offer.total_net - before)
 
 
-def _describe_hardware_change(before: Design | None, solution: str | None, offer: Offer) -> Text | None:
+def _describe_part_changes(before: Mapping[str, Decimal], after: Mapping[str, Decimal], offer: Offer) -> Text | None:
+    """Name the hardware positions whose quantity differs, for a step that leaves the capacity as it is."""
+    names = {line.key: line.text for line in offer.lines}
+    changes = [
+        Text(
+            "{n:+number} × {part}",
+            n=after.get(key, ZERO) - before.get(key, ZERO),
+            part=names.get(key, split_key(key)[1]),
+        )
+        for key in {**before, **after}
+        if before.get(key) != after.get(key) and split_key(key)[0] not in ("subscriptions", KEPT_HEADING)
+    ]
+    return join_texts(changes) if changes else None
+
+
+def _describe_hardware_change(before: Design | None, solution: str, offer: Offer) -> Text | None:
     """Describe how a step changed the hardware, or return None if it did not."""
-    if solution is not None and offer.topology != solution:
+    if offer.topology != solution and offer.sized.topology != solution:
         return Text(
             "{topology} instead of {before}", topology=SOLUTION_LABELS[offer.topology], before=SOLUTION_LABELS[solution]
         )
@@ -205,7 +235,7 @@ def _capacity_totals(design: Design) -> dict[str, int]:
 
 
 _COMPARED_PER_FIELD = ("workload", "availability", "existing", "backup", "budget", "preferences", "offer")
-_IGNORED_FIELDS = {"title", "format", "revisions"}
+_IGNORED_FIELDS = {"title", "format", "revisions", "next_revision"}
 
 
 def describe_project_changes(before: Project, after: Project) -> tuple[Text, ...]:

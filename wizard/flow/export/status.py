@@ -76,5 +76,6 @@ def copy_for_new_customer(project: Project, language: Language) -> Project:
 
 
 def _reset_to_draft(project: Project, suffix: str) -> Project:
+    project = project.model_copy(update={"next_revision": None})
     title = f"{project.title} ({suffix})".strip()[-_MAX_TITLE_LENGTH:]
     return validated_copy(with_answer(with_answer(project, "offer.number", None), "revisions", None), title=title)

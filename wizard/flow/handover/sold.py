@@ -1,25 +1,23 @@
-"""Find the sold design: the accepted revision, else the last undeclined one, else the current design.
-
-A revision stores its answers and positions but no design. It is sized again and must yield the same machines.
-"""
+"""Find the sold design: the accepted revision, else the last undeclined one, else the current design."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
 
+from wizard.engine.revisions.positions import sold_parts
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer
 from wizard.model.as_built import DeliveredItem
+from wizard.model.configuration import NO_HARDWARE
 from wizard.model.faults import InputFault
-from wizard.model.offer import EXTENSION_SOLUTION, Offer
-from wizard.model.project import Project, Revision, Topology
+from wizard.model.offer import Offer
+from wizard.model.project import Project, Revision
+from wizard.model.revisions import project_as_sent
 from wizard.model.selling import line_keys
 from wizard.model.text import Text
-
-_KEY_PART_GROUPS = ("platforms", "cpus", "memory", "drives")
+from wizard.persistence.catalogues import bundled_catalogue
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +44,7 @@ def find_sold_offer(project: Project, sizer: Sizer, on: date) -> SoldOffer:
     Raises
     ------
     InputFault
-        If there is no design, or the catalogue no longer yields the revision's nodes.
+        If there is no design, or the hardware of an older revision cannot be rebuilt from its positions.
     """
     sent = sold_revision(project)
     if sent is None:
@@ -62,7 +60,7 @@ def find_sold_offer(project: Project, sizer: Sizer, on: date) -> SoldOffer:
             goods,
             tuple(_manual_quantity_notes(offer)),
         )
-    offer = _rebuild_offer(sent, sizer)
+    offer = _sent_offer(project, sent, sizer)
     non_goods = {line.key for line in offer.lines if not line.goods}
     goods = tuple(
         DeliveredItem(position.number, Text("{text}", text=position.text), position.quantity)
@@ -76,43 +74,20 @@ def find_sold_offer(project: Project, sizer: Sizer, on: date) -> SoldOffer:
     return SoldOffer(offer, basis, goods, tuple(_manual_quantity_notes(offer)))
 
 
-def _rebuild_offer(sent: Revision, sizer: Sizer) -> Offer:
-    topology = None if sent.topology == EXTENSION_SOLUTION else Topology(sent.topology)
-    groups = sizer.catalogue.groups
-    minor_parts = {part.id for name, parts in groups.items() if name not in _KEY_PART_GROUPS for part in parts}
-
-    def is_key_part(key: str) -> bool:
-        return key.startswith("nodes/") and _part_id(key) not in minor_parts
-
-    expected = {position.key: position.quantity for position in sent.positions if is_key_part(position.key)}
-    for candidate in _candidate_sizers(sent, sizer):
-        with suppress(InputFault):
-            offer = make_offer(sent.asked, candidate.size(sent.asked, sent.date), on=sent.date, topology=topology)
-            if {line.key: line.quantity for line in offer.lines if is_key_part(line.key)} == expected:
-                return replace(offer, vendor=(sent.particulars or offer.particulars).vendor)
-    raise InputFault(
-        Text(
-            "The current catalogue does not reproduce the nodes of revision {label}. Use the catalogue of {day}, or "
-            "send the delivered configuration as a new revision and mark it as accepted.",
-            label=sent.label,
-            day=sent.date,
-        )
-    )
-
-
-def _candidate_sizers(sent: Revision, sizer: Sizer) -> Iterator[Sizer]:
-    """Yield the sizer, then one limited to the sold parts, since other parts may have become cheaper."""
-    yield sizer
-    ids = {_part_id(position.key) for position in sent.positions}
-    groups = sizer.catalogue.groups
-    restricted = {
-        name: tuple(part for part in groups[name] if part.id in ids) or groups[name] for name in _KEY_PART_GROUPS
-    }
-    yield replace(sizer, catalogue=sizer.catalogue.model_copy(update=restricted))
-
-
-def _part_id(key: str) -> str:
-    return key.partition("/")[2].partition("#")[0]
+def _sent_offer(project: Project, sent: Revision, sizer: Sizer) -> Offer:
+    """Return a revision as it was sent. An older one may name parts that only the bundled catalogue still lists."""
+    as_sent, own = project_as_sent(project, sent), sizer.catalogue
+    if sent.configuration is None:
+        sold = {part for _, part, _ in sold_parts(sent)} - own.parts.keys()
+        lists = {
+            name: (*own.groups[name], *(part for part in parts if part.id in sold))
+            for name, parts in bundled_catalogue().groups.items()
+        }
+        sizer = replace(sizer, catalogue=own.model_copy(update=lists)) if sold else sizer
+    offer = make_offer(as_sent, sizer.size(as_sent, sent.date), on=sent.date)
+    if sent.configuration is None and offer.sized.configuration == NO_HARDWARE:
+        raise InputFault(*(finding.text for finding in offer.sized.findings))
+    return offer
 
 
 def _manual_quantity_notes(offer: Offer) -> Iterator[Text]:

@@ -27,7 +27,9 @@ def requirements_only(project: Project) -> Project:
     original = project.offer
     terms = OfferTerms(vendor=original.vendor, contact=original.contact, self_assessment=original.self_assessment)
     dated = project.with_workload_date(project.workload_date)
-    return dated.model_copy(update={"offer": terms, "tender": (), "handover": {}, "revisions": ()})
+    return dated.model_copy(
+        update={"offer": terms, "tender": (), "handover": {}, "revisions": (), "next_revision": None}
+    )
 
 
 def customer_project(project: Project, lines: Sequence[PricedLine] = ()) -> Project:

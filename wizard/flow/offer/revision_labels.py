@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from datetime import date
+from typing import Literal
 
 from wizard.model.offer import Offer
 from wizard.model.project import Project
+from wizard.model.revisions import is_unchanged_since_sent
 
 
 def revision_letter(number: int) -> str:
@@ -24,27 +26,9 @@ def revision_letter(number: int) -> str:
     return name
 
 
-def is_unchanged_since_sent(project: Project) -> bool:
-    """Return whether the project is unchanged since it was last sent."""
-    return bool(project.revisions) and without_revisions(project) == project.revisions[-1].asked
-
-
 def is_renewable(project: Project, on: date) -> bool:
     """Return whether the project is unchanged and its last revision has expired without an outcome."""
     return is_unchanged_since_sent(project) and project.revisions[-1].has_expired(on)
-
-
-def offer_revision_letter(project: Project, offer: Offer) -> str:
-    """Return the last sent revision's letter if the offer is unchanged, otherwise the next letter.
-
-    Different catalogue prices or a different topology make a new revision even if the answers are the same.
-    """
-    if is_unchanged_since_sent(project):
-        last = project.revisions[-1]
-        sent = (last.topology, last.currency, last.once_net, last.per_year_net, last.total_net)
-        if sent == (offer.topology, offer.currency, offer.once_net, offer.per_year_net, offer.total_net):
-            return last.label
-    return revision_letter(len(project.revisions))
 
 
 def is_last_sent_offer(project: Project, offer: Offer) -> bool:
@@ -52,6 +36,7 @@ def is_last_sent_offer(project: Project, offer: Offer) -> bool:
     return bool(project.revisions) and offer.revision == project.revisions[-1].label
 
 
-def without_revisions(project: Project) -> Project:
-    """Return the project without its revisions and handover data, leaving only the inputs of an offer."""
-    return project.model_copy(update={"revisions": (), "handover": {}})
+def with_next_revision(project: Project, kind: Literal["same-hardware", "size-again"]) -> Project:
+    """Return the project with the next revision started. Sizing again also releases hardware that was fixed."""
+    released = {"configuration": None} if kind == "size-again" else {}
+    return project.model_copy(update={"next_revision": kind, **released})

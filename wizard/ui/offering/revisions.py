@@ -4,19 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import date
-from typing import Final
+from typing import Final, Literal
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.export.status import OFFER_STATE_LABELS, revision_state, with_revision_outcome
-from wizard.flow.offer.revision_labels import is_last_sent_offer, is_renewable
+from wizard.flow.offer.revision_labels import is_last_sent_offer, is_renewable, with_next_revision
 from wizard.model.commercial import OfferOutcome, SentPosition
 from wizard.model.money import ZERO
 from wizard.model.names import OFFER_MODE_LABELS, POSITION_KIND_LABELS
 from wizard.model.offer import Offer, OfferChange
 from wizard.model.project import Project, Revision
+from wizard.model.revisions import revision_with_kept_hardware
 from wizard.model.text import Text
 from wizard.ui.models.records import RecordColumn
 from wizard.ui.offering.remarks import RemarkList
@@ -66,9 +67,29 @@ class RevisionsCard(Card):
         row.addWidget(self.state_label, 1)
         row.addWidget(self.send_button)
         self.body.addLayout(row)
+        self.add(self._build_next_revision_row())
         self._add_revision_history()
         session.changes_worker.result_ready.connect(self._on_changes_computed)
         session.state_changed.connect(self._update_blockers)
+
+    def _build_next_revision_row(self) -> QWidget:
+        """Build the buttons that start the next revision of a sent offer."""
+        self.next_row = QWidget()
+        row = QHBoxLayout(self.next_row)
+        row.setContentsMargins(0, 0, 0, 0)
+        row.addStretch(1)
+        self.reprice_button = create_button(tr("Same hardware at today’s prices"), name="reprice")
+        self.reprice_button.clicked.connect(
+            lambda: self._start_next("same-hardware", Text("Same hardware at today’s prices"))
+        )
+        self.size_again_button = create_button(tr("Size again"), name="size-again")
+        self.size_again_button.clicked.connect(lambda: self._start_next("size-again", Text("Size again")))
+        row.addWidget(self.reprice_button)
+        row.addWidget(self.size_again_button)
+        return self.next_row
+
+    def _start_next(self, kind: Literal["same-hardware", "size-again"], name: Text) -> None:
+        self._session.apply_change(with_next_revision(self._session.project, kind), name)
 
     def _add_revision_history(self) -> None:
         columns = _revision_columns(self._session.services.today)
@@ -131,6 +152,8 @@ class RevisionsCard(Card):
         self._offer = renewal or offer
         self._update_blockers()
         self._show_state(offer, renewal)
+        self.next_row.setVisible(revision_with_kept_hardware(project) is not None)
+        self.reprice_button.setVisible(is_last_sent_offer(project, offer) and not expired)
         revisions = tuple(reversed(project.revisions))
         self.revisions.setVisible(bool(revisions))
         self.sent_section.setVisible(bool(revisions))
@@ -148,6 +171,10 @@ class RevisionsCard(Card):
             state = tr("Revision {label} was valid until {day}.", label=offer.revision, day=offer.valid_until)
         elif is_last_sent_offer(self._session.project, offer):
             state = tr("Revision {label} has been sent; nothing has changed since.", label=offer.revision)
+        elif (sent := revision_with_kept_hardware(self._session.project)) is not None:
+            state = tr(
+                "Revision {label} is in progress, with the hardware of {sent}.", label=offer.revision, sent=sent.label
+            )
         else:
             state = tr("Revision {label} is in progress.", label=offer.revision)
         self.send_button.setText(action)

@@ -1,0 +1,195 @@
+"""A sent revision keeps its hardware, prices and figures under any later catalogue, rulebook or date."""
+
+import random
+from dataclasses import replace
+from datetime import date, timedelta
+from decimal import Decimal
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from tests.engine.conftest import make_context
+from wizard.documents.handover.folder import handover_files
+from wizard.engine.revisions.positions import configuration_from_positions
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.handover.sold import find_sold_offer
+from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.revision_labels import with_next_revision
+from wizard.flow.offers import make_offer
+from wizard.flow.quoting import file_content
+from wizard.flow.sizing import Sizer, bundled_sizer
+from wizard.model.faults import InputFault
+from wizard.model.money import to_cents
+from wizard.model.project import Project
+from wizard.model.text import ENGLISH
+from wizard.persistence.projects import project_text, read_project
+
+EXAMPLES = {path.stem: path for path in sorted((Path(__file__).parents[3] / "templates" / "examples").glob("*.json"))}
+RELEASES = Path(__file__).parents[2] / "data" / "releases"
+DAY, SIZER = date(2026, 11, 22), bundled_sizer()
+LATER = DAY + timedelta(days=3)
+
+
+@cache
+def sent_project(name, **terms):
+    project = change_terms(read_project(EXAMPLES[name]), vendor="Systemhaus Beispiel GmbH", **terms)
+    frozen = freeze_revision(project, offer_of(project, SIZER, DAY), ENGLISH)
+    return Project.model_validate_json(project_text(frozen))
+
+
+def offer_of(project, sizer=SIZER, on=LATER):
+    return make_offer(project, sizer.size(project, on), on=on, size=sizer.size)
+
+
+def changed_prices(seed):
+    draw = random.Random(seed)
+    lists = {
+        name: tuple(part.at(to_cents(part.price.net * draw.randint(90, 110) / 100)) for part in parts)
+        for name, parts in SIZER.catalogue.groups.items()
+    }
+    return replace(SIZER, catalogue=SIZER.catalogue.replaced(lists))
+
+
+def without_parts(*ids):
+    lists = {
+        name: tuple(part for part in parts if part.id not in ids) for name, parts in SIZER.catalogue.groups.items()
+    }
+    return replace(SIZER, catalogue=SIZER.catalogue.replaced(lists))
+
+
+def as_older_release(project):
+    """Return a project whose revision has only what earlier releases stored."""
+    (revision,) = project.revisions
+    positions = tuple(position.model_copy(update={"terms": None}) for position in revision.positions)
+    older = {"configuration": None, "promised": {}, "indicative": None, "positions": positions}
+    return project.model_copy(update={"revisions": (revision.model_copy(update=older),)})
+
+
+def handover_of(project, sizer):
+    sold = find_sold_offer(project, sizer, LATER)
+    return sold.goods, handover_files(build_handover_plan(sold.offer, {}, sizer), ENGLISH)
+
+
+def positions_of(offer):
+    return [(line.position, line.key, line.quantity, line.unit_net) for line in offer.lines if not line.dropped]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", EXAMPLES)
+def test_price_changes_alter_neither_a_sent_revision_nor_its_handover(name):
+    project = sent_project(name)
+    before = offer_of(project)
+    for sizer in (changed_prices(name), changed_prices(name[::-1])):
+        after = offer_of(project, sizer)
+        assert (after.revision, after.date, after.valid_until) == ("A", DAY, before.valid_until)
+        assert (after.design.configuration, after.design.storage) == (
+            before.design.configuration,
+            before.design.storage,
+        )
+        assert after.design.price == before.design.price
+        assert file_content(after, "csv", ENGLISH) == file_content(before, "csv", ENGLISH)
+        if before.extension is None:
+            assert handover_of(project, sizer) == handover_of(project, SIZER)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", EXAMPLES)
+def test_hardware_of_an_older_revision_is_rebuilt_from_its_positions(name):
+    project = sent_project(name)
+    (revision,) = project.revisions
+    offer = offer_of(as_older_release(project), changed_prices(name))
+    assert (offer.revision, offer.total_net) == ("A", revision.total_net)
+    assert positions_of(offer) == positions_of(offer_of(project))
+    if revision.topology not in ("fleet", "extension"):
+        rebuilt = configuration_from_positions(revision, make_context(revision.asked))
+        assert rebuilt.clusters[0].groups == revision.configuration.clusters[0].groups
+        assert rebuilt.backup == revision.configuration.backup
+        assert (offer.design.blockers, offer.design.storage) == ((), offer_of(project).design.storage)
+
+
+@pytest.mark.parametrize("release", ["0f5372f", "76cffc3"])
+def test_revision_sent_by_an_earlier_release_stays_as_it_was(release):
+    project = read_project(RELEASES / release / "sent.rackwright")
+    sent = project.revisions[-1]
+    offer = find_sold_offer(project, changed_prices(1), LATER).offer
+    assert (offer.revision, offer.date, offer.total_net) == (sent.label, sent.date, sent.total_net)
+    assert positions_of(offer) == [(item.number, item.key, item.quantity, item.unit_net) for item in sent.positions]
+    assert offer.design.topology == sent.topology
+
+
+def test_part_that_left_the_catalogue_stays_in_the_sent_offer_and_is_on_request_in_the_next():
+    project = sent_project("small-company-ha")
+    cpu = project.revisions[0].configuration.clusters[0].groups[0].cpus.part.id
+    assert positions_of(offer_of(project, without_parts(cpu))) == positions_of(offer_of(project))
+    repriced = offer_of(with_next_revision(project, "same-hardware"), without_parts(cpu))
+    assert (repriced.revision, {line.part for line in repriced.lines if line.on_request}) == ("B", {cpu})
+    assert find_sold_offer(as_older_release(project), without_parts(cpu), LATER).offer.design.nodes[0].cpu == cpu
+
+
+def test_older_revision_that_cannot_be_rebuilt_keeps_its_positions_and_says_so():
+    project = as_older_release(sent_project("small-company-ha"))
+    cpu = offer_of(project).design.nodes[0].cpu
+    project = Project.model_validate_json(project_text(project).replace(cpu, "discontinued"))
+    offer = offer_of(project)
+    assert (offer.revision, offer.total_net) == ("A", project.revisions[0].total_net)
+    assert len(offer.lines) == len(project.revisions[0].positions)
+    assert "cannot be rebuilt from its items" in str(offer.design.findings[0].text)
+    assert file_content(offer, "pdf", ENGLISH).startswith(b"%PDF")
+    with pytest.raises(InputFault, match="cannot be rebuilt"):
+        find_sold_offer(project, SIZER, LATER)
+
+
+def test_later_rules_do_not_change_the_promised_figures():
+    project = sent_project("small-company-ha")
+    stricter = Sizer(SIZER.catalogue, SIZER.rulebook.with_changes({"zfs.fill_limit": "0.1", "lvm.fill_limit": "0.1"}))
+    before, after = offer_of(project).design, offer_of(project, stricter).design
+    assert (after.storage.usable_bytes, after.blockers) == (before.storage.usable_bytes, ())
+    assert "rates the hardware differently" in str(after.findings[0].text)
+    assert offer_of(with_next_revision(project, "same-hardware"), stricter).design.blockers
+
+
+def dearer_memory(project):
+    module = project.revisions[0].configuration.clusters[0].groups[0].memory[0].part.id
+    memory = tuple(part.at(part.price.net * 3) if part.id == module else part for part in SIZER.catalogue.memory)
+    return replace(SIZER, catalogue=SIZER.catalogue.replaced({"memory": memory}))
+
+
+@pytest.mark.slow
+def test_next_revision_keeps_the_hardware_until_it_is_sized_again():
+    project = sent_project("small-company-ha")
+    sizer, sent = dearer_memory(project), project.revisions[0]
+
+    def next_offer(changed):
+        offer = build_full_offer(changed, sizer.size(changed, LATER), sizer.size, on=LATER)
+        assert offer.revision == "B"
+        assert sum(change.net for change in offer.changes) == offer.total_net - sent.total_net
+        return offer, {str(change.cause): str(change.effect) for change in offer.changes}
+
+    repriced, changes = next_offer(with_next_revision(project, "same-hardware"))
+    assert (repriced.design.configuration, changes) == (sent.configuration, {"catalogue prices": "hardware unchanged"})
+    assert next_offer(change_terms(project, discount_percent=Decimal(3)))[0].design.configuration == sent.configuration
+    resized, changes = next_offer(with_next_revision(project, "size-again"))
+    assert resized.total_net < repriced.total_net
+    assert changes["sized again"] != "hardware unchanged"
+
+    frozen = freeze_revision(with_next_revision(project, "size-again"), resized, ENGLISH)
+    assert (frozen.next_revision, offer_of(frozen).revision, offer_of(frozen).total_net) == (
+        None,
+        "B",
+        resized.total_net,
+    )
+
+
+def test_unchanged_offer_is_not_sent_twice_whatever_the_catalogue():
+    project = sent_project("small-company-ha")
+    with pytest.raises(InputFault, match=r"nothing has changed.*--reprice.*--size-again"):
+        freeze_revision(project, offer_of(project, changed_prices(1)), ENGLISH)
+
+
+def test_discounts_on_list_prices_stay_as_sent():
+    project = sent_project("small-company-ha", discount_percent=Decimal(5))
+    before, after = offer_of(project), offer_of(project, changed_prices(2))
+    assert (after.total_net, after.vat, after.discounts) == (before.total_net, before.vat, before.discounts)

@@ -1,0 +1,188 @@
+"""Evaluate a sent revision's hardware, at today's prices or exactly as it was sent."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from wizard.engine.demand.context import Context
+from wizard.engine.evaluate import evaluate
+from wizard.engine.pricing import OfferPrices, with_bill
+from wizard.engine.revisions.positions import configuration_from_positions, sized_positions, sold_parts, split_key
+from wizard.model.assessment import Assessment, BillLine, Design, Level
+from wizard.model.catalogue import Cable, Catalogue
+from wizard.model.commercial import KEPT_HEADING, SentPosition
+from wizard.model.configuration import NO_HARDWARE, Configuration
+from wizard.model.faults import InputFault
+from wizard.model.money import to_cents
+from wizard.model.offer import EXTENSION_SOLUTION
+from wizard.model.project import Project, Revision
+from wizard.model.promised import differing_figures, with_promised_figures
+from wizard.model.revisions import is_unchanged_since_sent
+from wizard.model.selling import NO_EDIT, line_keys
+from wizard.model.text import Text
+
+_RULE = "choice.parts_checked"
+
+
+def with_sent_hardware(
+    assessment: Assessment,
+    project: Project,
+    context: Context,
+    prices: OfferPrices,
+    resize: Callable[[Catalogue], Assessment],
+) -> Assessment:
+    """Return an assessment whose chosen design has the hardware of the project's last revision.
+
+    If the project is unchanged, the design also has the revision's prices and figures. A revision whose hardware cannot
+    be rebuilt keeps its positions until the project changes; then it is sized again.
+    """
+    revision, is_unchanged = project.revisions[-1], is_unchanged_since_sent(project)
+    configuration = sent_configuration(revision, all_designs(assessment), context, resize)
+    if configuration is None:
+        design = positions_only_design(revision, context) if is_unchanged else assessment.chosen
+    else:
+        proposed = (design for design in all_designs(assessment) if design.configuration == configuration)
+        design = next(proposed, None) or prices.reprice_design(evaluate(configuration, context))
+    if design is not None and is_unchanged:
+        design = as_sent(design, revision, context)
+    if design is None or design is assessment.chosen:
+        return assessment
+    used = {finding.rule for finding in design.findings} | {
+        rule for calculation in design.calculations for rule in calculation.rules
+    }
+    sources = assessment.rule_sources | {rule: context.rules[rule].source for rule in used if rule in context.rules}
+    return replace(assessment, configured=design, rule_sources=dict(sorted(sources.items())))
+
+
+def sent_configuration(
+    revision: Revision, proposals: Iterable[Design], context: Context, resize: Callable[[Catalogue], Assessment]
+) -> Configuration | None:
+    """Return the hardware of a revision; None if it has none stored and its positions do not determine it.
+
+    Without a stored configuration, hardware counts only if it has exactly the sold parts: a design of today, the
+    cluster that the positions describe, or else what ``resize`` proposes from a catalogue of the sold parts.
+    """
+    if revision.configuration is not None:
+        return revision.configuration
+    sold = sold_parts(revision)
+
+    def has_sold_parts(design: Design) -> bool:
+        is_same_kind = design.topology == revision.topology or revision.topology == EXTENSION_SOLUTION
+        return is_same_kind and _hardware_of(
+            ((line.group, line.part, line.quantity) for line in design.bill), context
+        ) == _hardware_of(sold, context)
+
+    if (design := next(filter(has_sold_parts, proposals), None)) is not None:
+        return design.configuration
+    if (rebuilt := configuration_from_positions(revision, context)) is not None:
+        return rebuilt
+    ids = {part for _, part, _ in sold}
+    lists = {
+        name: tuple(part for part in parts if part.id in ids) or parts
+        for name, parts in context.catalogue.groups.items()
+    }
+    with suppress(InputFault):
+        design = next(filter(has_sold_parts, all_designs(resize(context.catalogue.model_copy(update=lists)))), None)
+    return None if design is None else design.configuration
+
+
+def all_designs(assessment: Assessment) -> Iterator[Design]:
+    """Yield the chosen design, then the other proposals."""
+    ways = assessment.existing.ways if assessment.existing else ()
+    return filter(
+        None, (assessment.chosen, *(way.design for way in ways), *(judged.design for judged in assessment.topologies))
+    )
+
+
+def _hardware_of(parts: Iterable[tuple[str, str, int]], context: Context) -> Counter[tuple[str, str]]:
+    """Count parts by heading and id, without cables, which earlier releases counted differently."""
+    counts: Counter[tuple[str, str]] = Counter()
+    for heading, part, quantity in parts:
+        if heading not in (KEPT_HEADING, "subscriptions") and not isinstance(context.catalogue.parts.get(part), Cable):
+            counts[heading, part] += quantity
+    return +counts
+
+
+def positions_only_design(revision: Revision, context: Context) -> Design:
+    """Return a design without hardware for a revision whose configuration cannot be rebuilt."""
+    text = Text(
+        "Revision {label} stores no configuration, and it cannot be rebuilt from its items with this catalogue. The "
+        "items and the total are as sent; capacity figures are not available.",
+        label=revision.label,
+    )
+    return replace(evaluate(NO_HARDWARE, context), findings=(context.finding(Level.WARNING, _RULE, text),))
+
+
+def as_sent(design: Design, revision: Revision, context: Context) -> Design:
+    """Return a revision's design with its sent positions, prices and figures; the same object if nothing differs."""
+    bill = tuple(_sent_bill(design.bill, revision))
+    if [(line.part, line.quantity, line.unit_net) for line in bill] != [
+        (line.part, line.quantity, line.unit_net) for line in design.bill
+    ]:
+        design = with_bill(design, bill, revision.currency)
+    if not revision.promised or not (design.blockers or any(differing_figures(design, revision.promised))):
+        return design
+    text = Text(
+        "This version of the program rates the hardware differently. The figures are those that revision {label} "
+        "promised; the calculations are today’s.",
+        label=revision.label,
+    )
+    findings = (
+        replace(finding, level=Level.WARNING) if finding.level is Level.BLOCKER else finding
+        for finding in design.findings
+    )
+    design = replace(design, findings=(context.finding(Level.WARNING, _RULE, text), *findings))
+    return with_promised_figures(design, revision.promised)
+
+
+def _sent_bill(bill: Sequence[BillLine], revision: Revision) -> Iterator[BillLine]:
+    """Yield a line for each sized position at its sent price, and the lines that an edit had removed."""
+    positions = {position.key: position for position in sized_positions(revision)}
+    edits = {edit.key: edit for edit in revision.asked.offer.edits}
+    lines = dict(zip(line_keys(bill), bill, strict=True))
+    for key in (*lines, *(key for key in positions if key not in lines)):
+        edit, sent = edits.get(key, NO_EDIT), positions.get(key)
+        if sent is None:
+            yield from [lines[key]] * edit.removed
+            continue
+        line = lines.get(key) or _line_of_position(sent, revision)
+        is_counted_as_sized = edit.quantity is None and sent.kind not in ("lump-sum", "text", "subtotal")
+        quantity = int(sent.quantity) if is_counted_as_sized else line.quantity
+        unit_net = (
+            sent.unit_net if sent.kind != "lump-sum" else to_cents(sent.net / (edit.quantity or line.quantity or 1))
+        )
+        if sent.kind in ("text", "subtotal"):
+            unit_net = line.unit_net
+        is_on_request = line.on_request and not unit_net
+        yield replace(
+            line,
+            quantity=quantity,
+            unit_net=unit_net,
+            net=to_cents(quantity * unit_net),
+            on_request=is_on_request,
+            as_sent=True,
+        )
+
+
+def _line_of_position(sent: SentPosition, revision: Revision) -> BillLine:
+    heading, part = split_key(sent.key)
+    return BillLine(
+        position=sent.number,
+        part=part,
+        text=Text("{text}", text=sent.text),
+        quantity=int(sent.quantity),
+        unit_net=sent.unit_net,
+        net=sent.net,
+        per=sent.per,
+        because=Text("As in revision {label}", label=revision.label),
+        group=heading,
+        price_date=revision.date,
+        price_valid_until=revision.valid_until,
+        price_source="",
+        price_confidence="A",
+        price_stale=False,
+        price_estimated=False,
+    )

@@ -1,0 +1,36 @@
+"""What a project's last sent revision still determines: the whole offer, only its hardware, or nothing."""
+
+from __future__ import annotations
+
+from wizard.model.project import Project, Revision
+
+_NO_EFFECT_ON_HARDWARE = frozenset(
+    ("title", "customer", "offer", "tender", "survey", "unknown", "handover", "revisions", "next_revision", "budget")
+)
+
+
+def without_revisions(project: Project) -> Project:
+    """Return the project without its revisions and handover data, leaving only the inputs of an offer."""
+    return project.model_copy(update={"revisions": (), "handover": {}, "next_revision": None})
+
+
+def is_unchanged_since_sent(project: Project) -> bool:
+    """Return whether the project is unchanged since it was last sent, and no next revision was started."""
+    if not project.revisions or project.next_revision is not None:
+        return False
+    return without_revisions(project) == project.revisions[-1].asked
+
+
+def revision_with_kept_hardware(project: Project) -> Revision | None:
+    """Return the last sent revision, unless a requirement has changed since or the project is sized again."""
+    if not project.revisions or project.next_revision == "size-again":
+        return None
+    sent = project.revisions[-1]
+    is_same = all(value == getattr(sent.asked, name) for name, value in project if name not in _NO_EFFECT_ON_HARDWARE)
+    return sent if is_same else None
+
+
+def project_as_sent(project: Project, revision: Revision) -> Project:
+    """Return the project as it was just after one of its revisions was sent."""
+    earlier = project.revisions[: project.revisions.index(revision) + 1]
+    return revision.asked.model_copy(update={"revisions": earlier})
