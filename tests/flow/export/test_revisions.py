@@ -22,7 +22,6 @@ from wizard.flow.export.revisions import (
 )
 from wizard.flow.offer import positions
 from wizard.flow.offer.position_numbers import assign_position_numbers
-from wizard.flow.offer.revision_labels import offer_revision_letter
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answer_names import ANSWER_NAMES
 from wizard.flow.sizing import bundled_sizer
@@ -47,13 +46,13 @@ def sent():
 
 
 def test_a_sent_revision_is_kept_and_the_next_gets_a_letter(sent, tmp_path):
-    assert offer_revision_letter(PROJECT, build_internal_offer(PROJECT)) == "A"
+    assert build_internal_offer(PROJECT).revision == "A"
     assert [revision.label for revision in sent.revisions] == ["A"]
-    assert offer_revision_letter(sent, build_internal_offer(sent)) == "A"
+    assert build_internal_offer(sent).revision == "A"
     write_project(sent, tmp_path / "p.json")
     assert read_project(tmp_path / "p.json") == sent
     changed = positions.change_terms(sent, discount_percent=Decimal(2))
-    assert offer_revision_letter(changed, build_internal_offer(changed)) == "B"
+    assert build_internal_offer(changed).revision == "B"
     assert changed.revisions == sent.revisions
     assert build_internal_offer(changed).number == sent.revisions[0].number
     with pytest.raises(InputFault, match="nothing has changed"):
