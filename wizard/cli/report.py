@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import date
 from typing import TYPE_CHECKING
 
 from wizard.flow.results import verdict
@@ -11,7 +10,7 @@ from wizard.model.assessment import Assessment, Design, DesignPrice, Finding, Ju
 from wizard.model.existing import ExistingAssessment
 from wizard.model.loads import used_share
 from wizard.model.measured import total_measured_use
-from wizard.model.names import LEVEL_LABELS, POOL_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, VERDICT_LABELS
+from wizard.model.names import LEVEL_LABELS, NETWORK_LABELS, POOL_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, VERDICT_LABELS
 from wizard.model.pools import stated_pools
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
@@ -22,43 +21,60 @@ if TYPE_CHECKING:
 
 
 def assessment_lines(project: Project, assessment: Assessment, language: Language) -> Iterator[str]:
-    """Yield the assessment: demand, recommended design, other topologies and assumptions."""
+    """Yield the assessment: demand, chosen design, other topologies and assumptions."""
 
     def render(text: Text) -> str:
         return text.render(language)
 
-    demand = assessment.demand
+    chosen, best = assessment.chosen, assessment.best
+    is_recommended = chosen is (best and best.design)
     yield project.title
-    yield render(
-        Text(
-            "Current VMs: {guests}. Required at the end of the planning period: {vcpus:vCPU|vCPUs}, {memory:size} "
-            "memory, {disk:size} of disk space",
-            guests=demand.guests,
-            vcpus=demand.vcpus,
-            memory=demand.memory_bytes,
-            disk=demand.disk_bytes,
-        )
-    )
-    if demand.reserve_percent is not None:
-        yield render(Text("Sized on measured usage, with {reserve} % headroom", reserve=demand.reserve_percent))
-    if usage := total_measured_use(project.workload.groups):
-        yield render(usage.text)
-    yield ""
+    if chosen is not None and assessment.configured is not None:
+        yield from _configured_lines(chosen, assessment, language)
+    if project.workload.groups:
+        yield from (render(text) for text in _describe_demand(project, assessment))
+        yield ""
     if assessment.existing is not None:
         yield f"{render(verdict.verdict_question(project))} {render(assessment.existing.answer)}"
         yield from (f"  {line}" for line in _existing_server_lines(assessment, assessment.existing, language))
         yield ""
         yield from _upgrade_option_lines(assessment, language)
-    if assessment.extension is None:
+    if is_recommended:
         yield from _recommendation_lines(assessment, language)
+    if is_recommended or assessment.configured is not None:
+        yield from _topology_lines(assessment, language)
     yield render(Text("Assumptions:"))
     for assumption in (*assessment.assumptions, *assessment.rules_changed):
         yield f"  {assumption.text.render(language)}"
-        if assumption.saves is not None and assessment.extension is None:
+        if assumption.saves is not None and is_recommended:
             yield f"    {assumption.saves.render(language)}"
     yield ""
     yield language.translate(assessment.catalogue_label)
     yield render(Text("Fingerprint: {print}", print=assessment.fingerprint))
+
+
+def _describe_demand(project: Project, assessment: Assessment) -> Iterator[Text]:
+    demand = assessment.demand
+    yield Text(
+        "Current VMs: {guests}. Required at the end of the planning period: {vcpus:vCPU|vCPUs}, {memory:size} "
+        "memory, {disk:size} of disk space",
+        guests=demand.guests,
+        vcpus=demand.vcpus,
+        memory=demand.memory_bytes,
+        disk=demand.disk_bytes,
+    )
+    if demand.reserve_percent is not None:
+        yield Text("Sized on measured usage, with {reserve} % headroom", reserve=demand.reserve_percent)
+    if usage := total_measured_use(project.workload.groups):
+        yield usage.text
+
+
+def _configured_lines(design: Design, assessment: Assessment, language: Language) -> Iterator[str]:
+    yield Text("Specified hardware: {topology}", topology=design.topology or "–").render(language)
+    yield from (f"  {line}" for line in _design_lines(design, assessment, language))
+    if assessment.best is not None:
+        yield Text("Recommended: {topology}", topology=assessment.best.id).render(language)
+    yield ""
 
 
 def _existing_server_lines(assessment: Assessment, existing: ExistingAssessment, language: Language) -> Iterator[str]:
@@ -99,10 +115,13 @@ def _recommendation_lines(assessment: Assessment, language: Language) -> Iterato
     if best is not None and best.design is not None:
         yield f"  {TOPOLOGY_LABELS[best.id].render(language)}"
         yield f"  {assessment.recommendation.render(language)}"
-        yield from (f"  {line}" for line in _design_lines(best.design, assessment.priced_on, language))
+        yield from (f"  {line}" for line in _design_lines(best.design, assessment, language))
     else:
         yield f"  {assessment.recommendation.render(language)}"
     yield ""
+
+
+def _topology_lines(assessment: Assessment, language: Language) -> Iterator[str]:
     yield Text("All topologies:").render(language)
     for judged in assessment.topologies:
         yield f"  {_topology_line(judged, assessment.currency, language)}"
@@ -120,7 +139,41 @@ def _price_line(price: DesignPrice, language: Language) -> str:
     ).render(language)
 
 
-def _design_lines(design: Design, on: date, language: Language) -> Iterator[str]:
+def _design_lines(design: Design, assessment: Assessment, language: Language) -> Iterator[str]:
+    yield from (_finding_line(finding, language) for finding in design.blockers)
+    yield from _node_lines(design, language)
+    has_guests = bool(assessment.demand.guests)
+    for pool in stated_pools(design.storage) if design.storage.specified else ():
+        yield (_storage_line(pool) if has_guests else _capacity_line(pool)).render(language)
+    if not has_guests:
+        yield from (text.render(language) for text in _describe_hardware(design))
+    yield _price_line(design.price, language)
+    yield Text(
+        "Prices: {n:line|lines}, {estimated} estimated, {stale} no longer valid on {day}",
+        n=len(design.bill),
+        estimated=sum(line.price_estimated for line in design.bill),
+        stale=sum(line.price_stale for line in design.bill),
+        day=assessment.priced_on,
+    ).render(language)
+    yield from (_finding_line(finding, language) for finding in design.findings if finding not in design.blockers)
+
+
+def _describe_hardware(design: Design) -> Iterator[Text]:
+    """Yield what the hardware provides, for a project without guests."""
+    if design.topology is not None:
+        yield Text(
+            "Available to VMs: {cores:core|cores} and {memory:size} of memory",
+            cores=design.compute.cores_available,
+            memory=design.compute.memory_available_bytes,
+        )
+    for network in design.networks:
+        text = Text("{network}: {links} × {gbps} Gbit/s per node")
+        yield text.filled(network=NETWORK_LABELS[network.name], links=network.links, gbps=network.gbps)
+    power = design.power
+    yield Text("Power: {typical} W typical, {most} W maximum", typical=power.typical_watts, most=power.maximum_watts)
+
+
+def _node_lines(design: Design, language: Language) -> Iterator[str]:
     backups = [nodes for nodes in design.nodes if nodes.role == "backup"]
     offsite = () if design.backup is None else backups[design.backup.side_by_side :]
     for nodes in design.nodes:
@@ -146,16 +199,16 @@ def _design_lines(design: Design, on: date, language: Language) -> Iterator[str]
             cpu=nodes.cpu_text or "–",
             memory=nodes.memory_bytes,
         ).render(language)
-    yield from (_storage_line(pool).render(language) for pool in stated_pools(design.storage))
-    yield _price_line(design.price, language)
-    yield Text(
-        "Prices: {n:line|lines}, {estimated} estimated, {stale} no longer valid on {day}",
-        n=len(design.bill),
-        estimated=sum(line.price_estimated for line in design.bill),
-        stale=sum(line.price_stale for line in design.bill),
-        day=on,
-    ).render(language)
-    yield from (_finding_line(finding, language) for finding in design.findings)
+
+
+def _capacity_line(pool: Storage) -> Text:
+    return Text(
+        "{pool}: {raw:size} raw, {usable:size} usable; {limit}",
+        pool=POOL_LABELS[pool.medium] if pool.medium else Text("Storage"),
+        raw=pool.raw_bytes,
+        usable=pool.usable_bytes,
+        limit=pool.limited_by,
+    )
 
 
 def _storage_line(pool: Storage) -> Text:

@@ -14,7 +14,7 @@ from pydantic import TypeAdapter
 from wizard.checkpoint import batches_with_checkpoints
 from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
-from wizard.engine.choice.pins import validate_pinned_parts
+from wizard.engine.choice.pin_validation import parts_required_by_pins, validate_pins
 from wizard.engine.choice.ranking import (
     TotalPriceFunction,
     apply_budget,
@@ -26,13 +26,13 @@ from wizard.engine.choice.ranking import (
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.default_savings import RelaxedDefault, annotate_savings, find_relaxed_defaults
 from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.context import Context
+from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.equality_cache import EqualityCache
-from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.evaluate import evaluate
 from wizard.engine.fleet_sizing import size_fleet
+from wizard.engine.pinned_design import design_for_pins
 from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
 from wizard.engine.revisions.sent import with_sent_hardware
 from wizard.engine.sizing import size_topology
@@ -67,7 +67,7 @@ def assess(
     Parameters
     ----------
     project
-        The requirements, with at least one guest group.
+        The requirements, with guests or with a description of the hardware.
     catalogue
         Parts and prices.
     rulebook
@@ -88,17 +88,15 @@ def assess(
     ------
     InputFault
         If there is nothing to size, the budget is in a currency that no price has, a changed rule does not exist or is
-        not of kind ``practice``, or a pinned part is not in the catalogue. The message begins with the field's path.
+        not of kind ``practice``, or the catalogue cannot meet a pin. The message begins with the field's path.
     """
     rules = rulebook.with_changes(project.rules)
     prices = OfferPrices(project.offer, catalogue.currency, catalogue)
     _validate_project(project, (catalogue.currency, prices.offer_currency))
-    validate_pinned_parts(project.preferences, catalogue)
+    validate_pins(project.preferences, catalogue)
     answers = resolve_answers(project, rules)
     priced = catalogue_at_selling_prices(catalogue_cache_for(catalogue, rules), project.offer)
-    pinned_parts = frozenset(
-        part_id for part_id in (answers.platform, answers.cpu, answers.drive) if part_id is not None
-    )
+    pinned_parts = parts_required_by_pins(project.preferences, catalogue)
     sized = _size_topologies(answers, catalogue_cache_for(priced, rules).without_dominated(pinned_parts), rules, on)
     # Manual edits to a bill line change the totals but never the design.
     ranked_without_edits = rank_by_price(map(replace(prices, apply_edits=False).reprice_topology, sized.judged))
@@ -119,6 +117,8 @@ def assess(
     configured = None
     if project.configuration is not None:
         configured = prices.reprice_design(evaluate(project.configuration, replace(sized.context, catalogue=priced)))
+    elif not (existing and any(way.chosen for way in existing.ways)) and sized.pinned is not None:
+        configured = prices.reprice_design(sized.pinned)
     assessment = Assessment(
         recommended=recommended,
         recommendation=recommendation,
@@ -155,7 +155,7 @@ def assess(
 
 def _validate_project(project: Project, currencies: tuple[str, str]) -> None:
     """Raise InputFault if the project cannot be sized; ``currencies`` are the catalogue's and the offer's."""
-    if not project.workload.groups:
+    if not project.can_be_sized:
         raise InputFault(Text("workload.groups: there are no VMs to size"))
     if project.budget.currency not in currencies:
         raise InputFault(
@@ -187,6 +187,8 @@ class _SizingResult:
     relaxed_defaults: tuple[RelaxedDefault, ...]
     with_witness: JudgedTopology | None
     """The stretch cluster that would be feasible if the two sites had a witness site."""
+    pinned: Design | None
+    """The pinned hardware, if no topology fits with it."""
 
 
 _SIZING_CACHE = EqualityCache[tuple[Answers, CatalogueCache, date], _SizingResult](maxsize=16)
@@ -198,7 +200,7 @@ def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
 
     def compute() -> _SizingResult:
         ledger = Ledger(rules)
-        context = Context(sizing_answers, project_demand(sizing_answers, ledger), catalogue, rules, on)
+        context = build_context(sizing_answers, catalogue, ledger, on)
         cache = SearchCache(context)
         backup = plan_backup(cache)
         clusters = [size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS]
@@ -211,6 +213,7 @@ def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
             tuple(ledger.calculations),
             find_relaxed_defaults(context, backup),
             size_with_witness(context, backup),
+            design_for_pins(judged, cache, backup),
         )
 
     return _SIZING_CACHE.get_or_compute((sizing_answers, catalogue_cache_for(catalogue, rules), on), compute)

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from wizard.engine.backup.plan import BackupPlan, backup_configuration
 from wizard.engine.choice.ranking import judge_topology, rank_by_price
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.design import build_design
 from wizard.engine.evaluate import evaluate
@@ -17,56 +19,65 @@ from wizard.engine.fleet.sites import (
     with_fleet_locations,
     workload_key,
 )
-from wizard.engine.sizing import explain_missing_backup, size_cluster
+from wizard.engine.sizing import ClusterSearch, explain_missing_backup, size_cluster
 from wizard.engine.tie_breaker import with_quorum_host
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.quorum import needs_qdevice
 from wizard.model.assessment import Design, JudgedTopology, Reason, Verdict
-from wizard.model.configuration import BackupConfiguration, ClusterConfiguration, Configuration
+from wizard.model.configuration import ClusterConfiguration, Configuration
 from wizard.model.project import GuestGroup, Site, Topology
 from wizard.model.text import Text
 
 
 def size_fleet(context: Context, backup: BackupPlan | None, *, has_stretch: bool = False) -> JudgedTopology:
     """Size a fleet and return its verdict; ``has_stretch`` is whether a stretch cluster meets the requirements."""
-    if (reason := _fleet_exclusion_reason(context, has_stretch)) is not None:
+    if (reason := fleet_exclusion_reason(context, has_stretch)) is not None:
         return JudgedTopology(Topology.FLEET, Verdict.EXCLUDED, (reason,), None)
     backup = with_fleet_locations(backup, context.answers)
-    configuration = Configuration(backup=backup_configuration(backup, context))
     clusters: list[ClusterConfiguration] = []
     by_workload: dict[object, JudgedTopology] = {}
-    for site, groups in guests_by_site(context.answers):
-        if not groups:
-            continue
+    for site, groups in occupied_sites(context.answers):
         key = workload_key(site, groups, context.answers)
         if key not in by_workload:
-            by_workload[key] = _size_site(site, groups, backup, configuration.backup, context)
+            by_workload[key] = size_site(site_search(site, groups, backup, context))
         if (design := by_workload[key].design) is None:
             reasons = _prefix_with_site(site, by_workload[key].reasons)
             return replace(by_workload[key], id=Topology.FLEET, reasons=reasons)
         clusters.append(design.configuration.clusters[0].changed(site=site.name))
-    configuration = configuration.changed(clusters=tuple(clusters))
-    if any(needs_qdevice(cluster.nodes) for cluster in clusters):
-        configuration = with_quorum_host(configuration, context)
-    design = explain_missing_backup(evaluate(configuration, context), backup, context)
+    design = evaluate_fleet(clusters, backup, context)
     judged = judge_topology(Topology.FLEET, design, sum(topology.candidates for topology in by_workload.values()))
     return _exclude_for_manual_failover(judged, context) if context.answers.survive_site_loss else judged
 
 
-def _size_site(
-    site: Site,
-    groups: tuple[GuestGroup, ...],
-    backup: BackupPlan | None,
-    backup_hardware: BackupConfiguration | None,
-    context: Context,
-) -> JudgedTopology:
-    """Return the cheapest topology of one site, or the first exclusion reason of each topology."""
+def occupied_sites(answers: Answers) -> list[tuple[Site, tuple[GuestGroup, ...]]]:
+    """Return the sites that get servers, with their guests: those with guests, or all in a project without any."""
+    return [(site, groups) for site, groups in guests_by_site(answers) if groups or not answers.groups]
+
+
+def evaluate_fleet(clusters: Sequence[ClusterConfiguration], backup: BackupPlan | None, context: Context) -> Design:
+    """Evaluate the proposed clusters of all sites together with the backup servers and, if needed, a QDevice host."""
+    configuration = Configuration(backup=backup_configuration(backup, context)).changed(clusters=tuple(clusters))
+    if any(needs_qdevice(cluster.nodes) for cluster in clusters):
+        configuration = with_quorum_host(configuration, context)
+    return explain_missing_backup(evaluate(configuration, context), backup, context)
+
+
+def site_search(
+    site: Site, groups: tuple[GuestGroup, ...], backup: BackupPlan | None, context: Context
+) -> ClusterSearch:
+    """Return the search for the cluster of one site."""
     cache, plan = SearchCache(build_site_context(site, groups, context)), site_backup(site, backup, context)
+    backup_hardware = backup_configuration(backup, context)
 
     def evaluate_cluster(cluster: ClusterConfiguration) -> Design:
         return build_design(Configuration(clusters=(cluster,)), plan, cache.context, cache.placements, backup_hardware)
 
-    judged = rank_by_price(size_cluster(kind, cache, plan, evaluate_cluster) for kind in TOPOLOGY_SPECS)
+    return ClusterSearch(cache, plan, evaluate_cluster)
+
+
+def size_site(search: ClusterSearch) -> JudgedTopology:
+    """Return the cheapest topology of one site, or the first exclusion reason of each topology."""
+    judged = rank_by_price(size_cluster(kind, *search) for kind in TOPOLOGY_SPECS)
     best = next((topology for topology in judged if topology.rank == 1), None)
     if best is not None:
         return replace(best, candidates=sum(topology.candidates for topology in judged))
@@ -83,7 +94,8 @@ def _exclude_for_manual_failover(judged: JudgedTopology, context: Context) -> Ju
     return replace(judged, verdict=Verdict.EXCLUDED, reasons=(*judged.reasons, reason))
 
 
-def _fleet_exclusion_reason(context: Context, has_stretch: bool) -> Reason | None:
+def fleet_exclusion_reason(context: Context, has_stretch: bool) -> Reason | None:
+    """Return the reason why the requirements rule out a fleet, if they do."""
     answers = context.answers
     sites = len(answers.sites)
     if sites < 2:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
+from typing import NamedTuple
 
 from wizard.engine.backup.findings import backups_too_large_finding
 from wizard.engine.backup.plan import BackupPlan, backup_configuration, with_separate_networks
@@ -11,6 +13,7 @@ from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.exclusion_reasons import no_design_reason, slow_restart_reason
 from wizard.engine.choice.pins import pin_exclusion_reasons, pinned_parts_reason, pinned_shapes
+from wizard.engine.choice.port_pins import with_pinned_ports
 from wizard.engine.choice.ranking import judge_topology
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
@@ -27,16 +30,25 @@ from wizard.model.configuration import ClusterConfiguration, Configuration
 from wizard.model.project import Topology
 
 
+class ClusterSearch(NamedTuple):
+    """The inputs of the search for one cluster, and the function that evaluates a proposal."""
+
+    cache: SearchCache
+    backup: BackupPlan | None
+    evaluate_cluster: Callable[[ClusterConfiguration], Design]
+
+
 def size_topology(kind: TopologySpec, cache: SearchCache, backup: BackupPlan | None) -> JudgedTopology:
     """Size one topology and return its verdict."""
+    return size_cluster(kind, cache, backup, partial(evaluate_proposal, cache, backup))
 
-    def evaluate_cluster(cluster: ClusterConfiguration) -> Design:
-        configuration = Configuration(clusters=(cluster,), backup=backup_configuration(backup, cache.context))
-        if needs_qdevice(cluster.nodes) and kind.id is not Topology.STRETCH_CEPH:
-            configuration = with_quorum_host(configuration, cache.context)
-        return explain_missing_backup(evaluate(configuration, cache.context, cache.placements), backup, cache.context)
 
-    return size_cluster(kind, cache, backup, evaluate_cluster)
+def evaluate_proposal(cache: SearchCache, backup: BackupPlan | None, cluster: ClusterConfiguration) -> Design:
+    """Evaluate a proposed cluster together with the backup servers and, if needed, a QDevice host."""
+    configuration = Configuration(clusters=(cluster,), backup=backup_configuration(backup, cache.context))
+    if needs_qdevice(cluster.nodes) and cluster.topology is not Topology.STRETCH_CEPH:
+        configuration = with_quorum_host(configuration, cache.context)
+    return explain_missing_backup(evaluate(configuration, cache.context, cache.placements), backup, cache.context)
 
 
 def size_cluster(
@@ -54,7 +66,7 @@ def size_cluster(
     if not shapes:
         return _excluded(kind.id, slow_restart_reason(allowed, context))
     witness = cheapest_tie_breaker(cache) if shapes[0].tie_breaker else None
-    result = find_cheapest_design(shapes, cache, 0 if witness is None else witness.cents)
+    result = find_cheapest_design(with_pinned_ports(shapes, context), cache, 0 if witness is None else witness.cents)
     if result.candidate is None:
         reason = pinned_parts_reason(shapes[-1], cache) or no_design_reason(result, shapes[-1], cache)
         return _excluded(kind.id, reason, candidates=result.evaluated)

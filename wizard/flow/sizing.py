@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from wizard.engine.assess import assess
+from wizard.engine.choice.pin_validation import PART_PINS, pinnable_parts, server_makers
 from wizard.engine.pricing import OfferPrices
 from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
@@ -49,14 +50,15 @@ class Sizer:
         return assess(project, self.catalogue, self.rulebook, on, partial(offered_total, project, on), hardware)
 
     def parts(self) -> dict[str, dict[str, str]]:
-        """Return the display name of each platform, processor and drive that a project can pin, by kind and id."""
-        by_kind = {"platform": self.catalogue.platforms, "cpu": self.catalogue.cpus, "drive": self.catalogue.drives}
-        return {kind: {part.id: f"{part.vendor} {part.name}" for part in parts} for kind, parts in by_kind.items()}
+        """Return the display name of each part and manufacturer that a project can pin, by field and value."""
+        names = {
+            field: {part.id: f"{part.vendor} {part.name}" for part in pinnable_parts(self.catalogue, field)}
+            for field in PART_PINS
+        }
+        return {**names, "vendor": {maker: maker for maker in server_makers(self.catalogue)}}
 
     def offered(self, project: Project, kind: PartKind) -> tuple[Part, ...]:
         """Return the parts of a kind that a project can pin, priced with its offer terms."""
-        from wizard.engine.explore.part_feasibility import pinnable_parts
-
         prices = OfferPrices(project.offer, self.catalogue.currency)
         return tuple(map(prices.reprice_part, pinnable_parts(self.catalogue, kind)))
 

@@ -239,6 +239,19 @@ class Platform(Part):
     roles: tuple[Literal["compute", "backup"], ...] = ("compute", "backup")
     """Whether the platform may be used for nodes (``compute``), for backup servers (``backup``), or both."""
 
+    @property
+    def makers(self) -> tuple[str, ...]:
+        """The manufacturer of the product that is sold; for a product class, those that ``vendor`` lists."""
+        named = () if self.vendor == "generic" else tuple(name.strip() for name in self.vendor.split("/"))
+        if not self.sold_as.strip():
+            return named
+        sold = tuple(name for name in named if self.sold_as.casefold().startswith(name.casefold()))
+        return sold or (self.sold_as.split()[0],)
+
+    def is_made_by(self, vendor: str) -> bool:
+        """Return whether ``vendor`` is one of the makers, ignoring letter case."""
+        return vendor.strip().casefold() in map(str.casefold, self.makers)
+
 
 class Cpu(Part):
     """A processor."""
@@ -384,6 +397,11 @@ class Switch(Part):
     """Whether two switches can act as one partner of a bond (MLAG)."""
     role: Literal["ethernet", "fc"] = "ethernet"
     """Whether this is an Ethernet or a Fibre Channel switch."""
+
+    @property
+    def main_ports(self) -> Ports | None:
+        """The most numerous ports; the others are uplinks."""
+        return max(self.ports, key=lambda ports: ports.count, default=None)
 
 
 class Cable(Part):

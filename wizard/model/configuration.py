@@ -135,8 +135,7 @@ class ClusterConfiguration(_Changeable):
             raise ValueError("topology: a cluster cannot be a fleet; list one cluster for each site")
         if self.nodes > MAX_NODES:
             raise ValueError(f"groups: a cluster can have at most {MAX_NODES} nodes")
-        fixed = 1 if self.topology.startswith("single") else 2 if self.topology.startswith("two-node") else None
-        if self.nodes != fixed if fixed else self.nodes == 1:
+        if not allows_node_count(self.topology, self.nodes):
             raise ValueError(f"groups: the topology {self.topology} is not possible with a node count of {self.nodes}")
         storage = _STORAGE_BY_TOPOLOGY.get(self.topology, "zfs")
         if self.array is not None and storage != "external":
@@ -152,6 +151,12 @@ class ClusterConfiguration(_Changeable):
     def nodes(self) -> int:
         """Number of nodes that run VMs."""
         return sum(group.count for group in self.groups)
+
+
+def allows_node_count(topology: Topology, nodes: int) -> bool:
+    """Return whether a cluster of a topology can be formed from this many nodes, whatever the requirements."""
+    fixed = 1 if topology.startswith("single") else 2 if topology.startswith("two-node") else None
+    return nodes == fixed if fixed else nodes > 1
 
 
 def _require_layouts(pools: tuple[PoolLayout, ...], storage: str) -> None:

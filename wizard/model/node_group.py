@@ -33,6 +33,7 @@ NetworkName = Literal["production", "corosync", "ceph", "replication", "storage"
 
 MAX_MACHINES = 1000
 MAX_POOL_DRIVES = 500
+MAX_COMPONENTS = 100_000
 
 MIN_GROUP_WIDTH = {"raidz1": 2, "raidz2": 3, "raidz3": 4, "raid1": 2, "raid6": 4, "raid10": 4, "raid60": 4}
 """The fewest drives with which a group of each layout can be created."""
@@ -45,7 +46,7 @@ class Component(InputModel, Generic[PartT_co]):
 
     part: PartT_co
     """The part's specification, in the form of a catalogue entry. Its price is looked up by ``id``."""
-    count: Annotated[int, Field(ge=1, le=100_000)] = 1
+    count: Annotated[int, Field(ge=1, le=MAX_COMPONENTS)] = 1
     """Quantity."""
     owned: bool = False
     """Whether the customer already has these parts, so that they are not in the bill."""

@@ -128,8 +128,8 @@ class GuestGroup(InputModel):
 class Workload(InputModel):
     """The VMs that must run today, and their expected growth."""
 
-    groups: tuple[GuestGroup, ...] = Field(max_length=100_000)
-    """The VMs, grouped by size."""
+    groups: tuple[GuestGroup, ...] = Field(default=(), max_length=100_000)
+    """The VMs, grouped by size. May be empty if pins or ``configuration`` describe the hardware."""
     obstacles: Annotated[tuple[Obstacle, ...], Field(max_length=100)] = ()
     """Obstacles to migration, usually found by an import."""
     vcpus_per_core: Annotated[Exact, Field(gt=0, le=100)] | None = None
@@ -340,6 +340,27 @@ class Budget(InputModel):
     """Subscription term in years. Default: rule ``default.subscription_years``."""
 
 
+NODE_PINS = (
+    "topology",
+    "nodes_per_site",
+    "platform",
+    "vendor",
+    "cpu",
+    "sockets",
+    "memory_per_node",
+    "drive",
+    "drive_kind",
+    "drives_per_node",
+    "copies",
+    "vm_gbps",
+    "storage_gbps",
+    "switch",
+)
+BACKUP_PINS = ("backup_platform", "backup_drive")
+HARDWARE_PINS = (*NODE_PINS, *BACKUP_PINS)
+"""The fields of :class:`Preferences` that fix hardware."""
+
+
 class Preferences(InputModel):
     """Choices that narrow the search. An unset field leaves the choice to the sizing."""
 
@@ -366,14 +387,38 @@ class Preferences(InputModel):
     """Catalogue ID of the drive for VM storage."""
     copies: Annotated[int, Field(ge=1, le=100)] | None = None
     """Number of replicas of the VM data."""
+    sockets: Annotated[int, Field(ge=1, le=8)] | None = None
+    """Exact number of processors per node."""
+    memory_per_node: Annotated[CapacitySize, Field(gt=0)] | None = None
+    """Exact memory per node; a multiple of a module size in the catalogue."""
+    drives_per_node: Annotated[int, Field(ge=1, le=200)] | None = None
+    """Exact number of data drives per node in the first pool, which is the flash pool if there are two."""
+    drive_kind: Literal["nvme", "sata-ssd", "hdd"] | None = None
+    """Type of the nodes' drives for VM storage."""
+    vm_gbps: Annotated[int, Field(ge=1, le=10_000)] | None = None
+    """Exact port speed of the VM network in Gbit/s. Switches are added if the existing ones are slower."""
+    storage_gbps: Annotated[int, Field(ge=1, le=10_000)] | None = None
+    """Exact port speed in Gbit/s of the Ceph, replication or storage network, if the topology has one."""
+    switch: Name | None = None
+    """Catalogue ID of the switches for the storage and VM networks."""
+    vendor: Name | None = None
+    """Manufacturer of all new servers, in any letter case."""
+    backup_platform: Name | None = None
+    """Catalogue ID of the backup server's platform."""
+    backup_drive: Name | None = None
+    """Catalogue ID of the backup server's data drives."""
     array: Literal["iscsi", "fc", "sas", "nfs", "none"] | None = None
     """The protocol of a new storage system, or ``none`` to rule out buying one."""
     management_network: bool = False
     """Whether each node has dedicated ports for its web interface and SSH, not shared with VMs."""
 
+    def pinned(self, names: tuple[str, ...] = HARDWARE_PINS) -> tuple[str, ...]:
+        """Return the names of the pins that are set."""
+        return tuple(name for name in names if getattr(self, name) is not None)
+
 
 class Project(InputModel):
-    """All input of a project. ``format`` and ``workload`` are required."""
+    """All input of a project. It needs ``format``, and VMs or a description of the hardware."""
 
     format: Literal["rackwright-project/1"]
     """Name and version of the file format."""
@@ -381,7 +426,7 @@ class Project(InputModel):
     """Title of the project, as printed in the offer."""
     customer: Customer = Customer()
     """The customer's details."""
-    workload: Workload
+    workload: Workload = Workload()
     """The VMs and their growth."""
     sites: tuple[Site, ...] = Field(default=(), max_length=1000)
     """The sites. If empty, everything is planned at a single site."""
@@ -428,6 +473,11 @@ class Project(InputModel):
     """
     revisions: tuple[Revision, ...] = Field(default=(), max_length=1000)
     """The sent revisions, oldest first. Only their outcome changes after sending."""
+
+    @property
+    def can_be_sized(self) -> bool:
+        """Whether the project has VMs, or pins or a configuration that describe the hardware."""
+        return bool(self.workload.groups or self.configuration is not None or self.preferences.pinned())
 
     @property
     def workload_date(self) -> date | None:

@@ -22,6 +22,7 @@ from wizard.documents.formatting import MAX_SENTENCE_LENGTH
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.measured import total_measured_use
 from wizard.model.names import OFFSITE_LABELS, ROLE_LABELS, STORAGE_LABELS, abbreviate_names
+from wizard.model.pin_names import describe_pinned_properties
 from wizard.model.project import Backup, GuestGroup, Keep, SiteLink
 from wizard.model.text import Text
 
@@ -320,6 +321,8 @@ def _backup_copy_facts(backup: Backup, source: DocumentSource) -> Iterable[Fact]
 
 def _extra_requirement_facts(source: DocumentSource) -> Iterable[Fact]:
     project, formatter, render = source.offer.project, source.formatter, source.formatter.render
+    if pins := describe_pinned_properties(project.preferences, source.offer.design.configuration.parts()):
+        yield Fact(render(Text("Specified hardware")), render(pins))
     if project.preferences.management_network:
         yield Fact(render(Text("Separate management network")), formatter.yes_no(True))
     if project.air_gapped:

@@ -9,7 +9,7 @@ from fractions import Fraction
 from wizard.engine.backup.datastore import datastore_of, datastore_usable_bytes
 from wizard.engine.backup.datastore_usage import estimate_stored_bytes
 from wizard.engine.backup.media import BackupMedia, RemovableChoice, TapeChoice, choose_backup_media
-from wizard.engine.backup.server import BackupServer, cheapest_backup_server
+from wizard.engine.backup.server import BackupServer, cheapest_backup_server, closest_pinned_server
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
@@ -93,7 +93,8 @@ def plan_backup(search_cache: SearchCache) -> BackupPlan | None:
     Returns
     -------
     BackupPlan or None
-        The plan has no server if even the maximum number of servers per location is too small.
+        If even the maximum number of servers per location is too small, the plan has no server, or the closest one
+        with the pinned parts.
     """
     context = search_cache.context
     if not context.answers.backup_wanted:
@@ -110,14 +111,9 @@ def plan_backup(search_cache: SearchCache) -> BackupPlan | None:
             server = cheapest_backup_server(plan.bytes_per_server, search_cache, backup_media)
         if server is not None:
             return replace(plan, server=server, media=backup_media)
-    return BackupPlan(
-        None,
-        locations,
-        1,
-        stored_range,
-        calculations,
-        choose_backup_media(stored_range.typical_bytes, context),
-    )
+    backup_media = choose_backup_media(stored_range.typical_bytes, context)
+    server = closest_pinned_server(stored_range.typical_bytes, search_cache)
+    return BackupPlan(server, locations, 1, stored_range, calculations, backup_media, hosted=hosted if server else None)
 
 
 def separate_networks(shape: Shape, plan: BackupPlan | None, context: Context) -> tuple[NetworkNeed, ...]:

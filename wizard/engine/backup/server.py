@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from dataclasses import dataclass, replace
+from typing import Any
 
 from wizard.engine.backup.datastore import (
     Datastore,
@@ -73,7 +75,7 @@ def _match_new_switch_ports(need: NetworkNeed, context: Context) -> NetworkNeed:
     switches = sorted(
         (switch for switch in catalogue.switches if switch.role == "ethernet"), key=lambda switch: switch.cents
     )
-    main_ports = (max(switch.ports, key=lambda ports: ports.count) for switch in switches)
+    main_ports = filter(None, (switch.main_ports for switch in switches))
     best = min(
         (ports for ports in main_ports if (ports.gbps, ports.connector) in card_port_types),
         key=lambda ports: ports.gbps,
@@ -131,6 +133,30 @@ def cheapest_backup_server(
                         or best
                     )
     return best
+
+
+def closest_pinned_server(typical_bytes: int, search_cache: SearchCache) -> BackupServer | None:
+    """Return the largest backup server with the pinned platform and drive, although it does not suffice.
+
+    If the platform has no bays for the drive, it gets the datastore that another platform would have.
+    """
+    context, answers = search_cache.context, search_cache.context.answers
+    if answers.backup_platform is None and answers.backup_drive is None:
+        return None
+
+    def largest(**unpinned: Any) -> BackupServer | None:
+        cache = SearchCache(replace(context, answers=replace(answers, **unpinned)))
+        steps = range(typical_bytes, -TIB, -TIB)
+        index = bisect_left(steps, True, key=lambda size: cheapest_backup_server(max(0, size), cache) is not None)
+        return cheapest_backup_server(max(0, steps[index]), cache) if index < len(steps) else None
+
+    if (server := largest()) is not None:
+        return server
+    chassis = largest(backup_drive=None)
+    drives = largest(backup_platform=None, vendor=None)
+    if chassis is None or drives is None:
+        return None
+    return replace(drives, machine=chassis.machine.changed(pools=drives.machine.pools))
 
 
 def build_backup_server(

@@ -13,7 +13,7 @@ from wizard.engine.storage.options import StorageOption
 from wizard.engine.topologies.spec import Shape
 from wizard.model.catalogue import Catalogue, Cpu
 from wizard.model.configuration import ClusterConfiguration
-from wizard.model.node_group import BootDevices, Controllers
+from wizard.model.node_group import BootDevices, Controllers, NodeGroup
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,18 +39,22 @@ class Candidate:
         """Memory per node available to guests [bytes]."""
         return self.storage.guest_memory(self.memory.bytes)
 
-    def as_configuration(self, site_names: Sequence[str], catalogue: Catalogue) -> ClusterConfiguration:
-        """Return the cluster with one node group for each of its sites."""
-        shape, option = self.shape, self.storage
-        group = self.variant.node_group(
+    def node_group(self) -> NodeGroup:
+        """Return the nodes of one site."""
+        option = self.storage
+        return self.variant.node_group(
             self.cpu,
             self.memory,
             self.network,
-            count=shape.nodes // shape.sites,
+            count=self.shape.nodes // self.shape.sites,
             pools=tuple(pool.as_layout() for pool in option.pools),
             controller=option.controller and Controllers(part=option.controller),
             boot=option.boot and BootDevices(part=option.boot, count=option.boot_count),
         )
+
+    def as_configuration(self, site_names: Sequence[str], catalogue: Catalogue) -> ClusterConfiguration:
+        """Return the cluster with one node group for each of its sites."""
+        shape, group = self.shape, self.node_group()
         return ClusterConfiguration(
             topology=shape.topology,
             groups=tuple(group.changed(site=name) for name in site_names[: shape.sites])

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from difflib import get_close_matches
 from operator import itemgetter
 
 from wizard.engine.choice.platforms import PlatformVariant
@@ -20,45 +19,21 @@ from wizard.engine.storage.pools import DrivePool, max_platform_bays
 from wizard.engine.topologies.requirements import collect_reasons
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
 from wizard.model.assessment import Reason
-from wizard.model.catalogue import Catalogue, Cpu, Drive, Part, Platform
-from wizard.model.faults import InputFault
-from wizard.model.project import Preferences
+from wizard.model.catalogue import Cpu, Drive, Platform
+from wizard.model.pin_names import describe_pinned_properties
+from wizard.model.project import Topology
 from wizard.model.text import Text
 
+SHARED_STORAGE_TOPOLOGIES = (Topology.SINGLE_EXTERNAL, Topology.TWO_NODE_SHARED, Topology.CLUSTER_SHARED)
 
-def validate_pinned_parts(preferences: Preferences, catalogue: Catalogue) -> None:
-    """Reject pinned parts that are not in the catalogue.
 
-    Raises
-    ------
-    InputFault
-        With the field's path and the closest known id.
-    """
-    pinnable: Mapping[str, tuple[Text, Sequence[Part]]] = {
-        "platform": (Text("platform"), catalogue.platforms),
-        "cpu": (Text("processor"), catalogue.cpus),
-        "drive": (Text("drive"), catalogue.drives),
-    }
-    for field, (label, parts) in pinnable.items():
-        pinned_id = getattr(preferences, field)
-        ids = [part.id for part in parts]
-        if pinned_id is None or pinned_id in ids:
-            continue
-        matches = get_close_matches(pinned_id[:100], ids, n=1)
-        hint = Text("did you mean “{near}”?", near=matches[0]) if matches else Text("it lists {n} others", n=len(ids))
-        raise InputFault(
-            Text(
-                "preferences.{field}: the catalogue has no {what} “{asked}”; {hint}",
-                field=field,
-                what=label,
-                asked=pinned_id[:40],
-                hint=hint,
-            )
-        )
+def needs_local_drives(context: Context) -> bool:
+    """Return whether the project pins the number or kind of the nodes' own drives."""
+    return context.answers.drives_per_node is not None or context.answers.drive_kind is not None
 
 
 def pin_exclusion_reasons(kind: TopologySpec, context: Context) -> tuple[Reason, ...]:
-    """Return the reasons why the pinned node count or copies exclude a topology.
+    """Return the reasons why the pinned node count, copies or drives exclude a topology.
 
     Parameters
     ----------
@@ -68,6 +43,9 @@ def pin_exclusion_reasons(kind: TopologySpec, context: Context) -> tuple[Reason,
         Answers with the pins.
     """
     answers = context.answers
+    if needs_local_drives(context) and kind.id in SHARED_STORAGE_TOPOLOGIES:
+        text = Text("The project specifies the nodes’ drives; in this topology, the nodes have 0 data drives.")
+        return (context.reason("choice.guest_drives", text),)
     if answers.nodes_per_site is None and answers.copies is None:
         return ()
     shapes = list(kind.shapes(context))
@@ -176,6 +154,13 @@ def pinned_parts_reason(largest: Shape, search_cache: SearchCache) -> Reason | N
         Parts and rules.
     """
     answers, parts = search_cache.context.answers, search_cache.context.catalogue.parts
+    if pins := describe_pinned_properties(answers, parts):
+        text = Text(
+            "No design with up to {n:node|nodes} meets the requirements with the pinned hardware ({pins}).",
+            n=largest.nodes,
+            pins=pins,
+        )
+        return search_cache.context.reason("choice.parts_checked", text)
     cpu = parts.get(answers.cpu or "")
     drive = parts.get(answers.drive or "")
     if isinstance(cpu, Cpu) and not search_cache.compute_variants:

@@ -11,7 +11,7 @@ from itertools import accumulate
 from typing import Any
 
 from wizard.engine.compute.chassis import BayKind, chassis_limits, find_bay_shortage
-from wizard.engine.compute.memory import MemorySet, platform_memory_sets
+from wizard.engine.compute.memory import MemorySet, exact_memory_set, platform_memory_sets
 from wizard.engine.network.cabling import Cabling
 from wizard.model.catalogue import Catalogue, Cpu, Drive, Platform, Subscription
 from wizard.model.node_group import Chassis, Cpus, Modules, NodeGroup, Subscriptions
@@ -33,6 +33,11 @@ class PlatformFilter:
     platform: str | None = None
     cpu_vendor: str | None = None
     cpu: str | None = None
+    vendor: str | None = None
+    sockets: int | None = None
+    memory: int | None = None
+    must_fit: bool = True
+    """If false, pinned parts are combined even if they are incompatible, so that the evaluation can report it."""
     room: bool = False
     """Whether to leave slots and bays free if that costs little.
 
@@ -143,13 +148,15 @@ def _capacity_limits(variant: PlatformVariant) -> tuple[int, ...]:
 
 
 def _build_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFilter) -> Iterator[PlatformVariant]:
-    for platform in catalogue.platforms:
-        if not set(criteria.roles) & set(platform.roles) or criteria.platform not in (None, platform.id):
-            continue
-        for sockets in range(1, platform.sockets + 1):
-            cpus = _undominated_cpus(_compatible_cpus(platform, sockets, catalogue.cpus, criteria))
-            memories = platform_memory_sets(platform, sockets, catalogue, rules, leave_room=criteria.room)
+    for platform in (platform for platform in catalogue.platforms if _is_allowed(platform, criteria)):
+        for sockets in _socket_counts(platform, criteria):
+            cpus = _undominated_cpus(_allowed_cpus(platform, sockets, catalogue.cpus, criteria))
+            memories = _allowed_memory(platform, sockets, catalogue, rules, criteria)
             subscription = cheapest_covering_subscription(catalogue, criteria.product, criteria.subscription, sockets)
+            if subscription is None and not criteria.must_fit:
+                subscription = cheapest_covering_subscription(
+                    catalogue, criteria.product, criteria.subscription, platform.sockets
+                )
             if not cpus or not memories or subscription is None:
                 continue
             limits = chassis_limits(platform, sockets)
@@ -170,6 +177,30 @@ def _build_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFil
             )
 
 
+def _is_allowed(platform: Platform, criteria: PlatformFilter) -> bool:
+    has_role = bool(set(criteria.roles) & set(platform.roles))
+    if criteria.platform is not None:
+        return criteria.platform == platform.id and (has_role or not criteria.must_fit)
+    return has_role and (criteria.vendor is None or platform.is_made_by(criteria.vendor))
+
+
+def _socket_counts(platform: Platform, criteria: PlatformFilter) -> Iterable[int]:
+    if criteria.sockets is None:
+        return range(1, platform.sockets + 1)
+    return (criteria.sockets,) if criteria.sockets <= platform.sockets or not criteria.must_fit else ()
+
+
+def _allowed_memory(
+    platform: Platform, sockets: int, catalogue: Catalogue, rules: Rulebook, criteria: PlatformFilter
+) -> tuple[MemorySet, ...]:
+    if criteria.memory is None:
+        return platform_memory_sets(
+            platform, min(sockets, platform.sockets), catalogue, rules, leave_room=criteria.room
+        )
+    exact = exact_memory_set(criteria.memory, platform, sockets, catalogue, rules, must_fit=criteria.must_fit)
+    return () if exact is None else (exact,)
+
+
 def _count_bays(platform: Platform) -> Counter[BayKind]:
     counts: Counter[BayKind] = Counter()
     for bay in platform.bays:
@@ -178,16 +209,13 @@ def _count_bays(platform: Platform) -> Counter[BayKind]:
     return counts
 
 
-def _compatible_cpus(platform: Platform, sockets: int, cpus: Iterable[Cpu], criteria: PlatformFilter) -> Iterator[Cpu]:
-    return (
-        cpu
-        for cpu in cpus
-        if cpu.family in platform.cpu_families
-        and sockets <= cpu.maximum_sockets
-        and (platform.maximum_cpu_watts is None or cpu.tdp_watts <= platform.maximum_cpu_watts)
-        and criteria.cpu_vendor in (None, cpu.vendor)
-        and criteria.cpu in (None, cpu.id)
-    )
+def _allowed_cpus(platform: Platform, sockets: int, cpus: Iterable[Cpu], criteria: PlatformFilter) -> list[Cpu]:
+    """Return the processors that the pins allow and that fit; without ``must_fit``, else those that come closest."""
+    allowed = [cpu for cpu in cpus if criteria.cpu_vendor in (None, cpu.vendor) and criteria.cpu in (None, cpu.id)]
+    same_family = [cpu for cpu in allowed if cpu.family in platform.cpu_families]
+    cooled = [cpu for cpu in same_family if cpu.tdp_watts <= (platform.maximum_cpu_watts or cpu.tdp_watts)]
+    fitting = [cpu for cpu in cooled if sockets <= cpu.maximum_sockets]
+    return fitting if criteria.must_fit else fitting or cooled or same_family or allowed
 
 
 def _undominated_cpus(cpus: Iterable[Cpu]) -> tuple[Cpu, ...]:

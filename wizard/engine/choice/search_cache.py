@@ -28,11 +28,21 @@ class SearchCache:
     @cached_property
     def compute_variants(self) -> tuple[PlatformVariant, ...]:
         """Platform variants for compute nodes, including backup platforms if some data suits hard disks."""
+        return self.node_variants(must_fit=True)
+
+    def node_variants(self, *, must_fit: bool) -> tuple[PlatformVariant, ...]:
+        """Return the variants with the pinned parts; see :attr:`PlatformFilter.must_fit`."""
         answers = self.context.answers
-        roles = ("compute",) if self.context.demand.disk is None else ("compute", "backup")
-        leave_room = bool(answers.growth and answers.years)
         return self._matching_variants(
-            roles, "pve", room=leave_room, platform=answers.platform, cpu_vendor=answers.cpu_vendor, cpu=answers.cpu
+            ("compute",) if self.context.demand.disk is None else ("compute", "backup"),
+            "pve",
+            room=must_fit and bool(answers.growth and answers.years),
+            platform=answers.platform,
+            cpu_vendor=answers.cpu_vendor,
+            cpu=answers.cpu,
+            sockets=answers.sockets,
+            memory=answers.memory_per_node,
+            must_fit=must_fit,
         )
 
     @cached_property
@@ -47,12 +57,15 @@ class SearchCache:
     @cached_property
     def backup_variants(self) -> tuple[PlatformVariant, ...]:
         """Platform variants for a backup server."""
-        return self._matching_variants(("backup",), "pbs")
+        platform = self.context.answers.backup_platform
+        # A pinned platform is used even if no processor fits it; the evaluation then reports that.
+        return self._matching_variants(("backup",), "pbs", platform=platform, must_fit=platform is None)
 
     @property
     def backup_drives(self) -> tuple[Drive, ...]:
         """Drives for backups; see :attr:`CatalogueCache.backup_drives`."""
-        return self._catalogue_cache.backup_drives
+        pinned = self.context.catalogue.parts.get(self.context.answers.backup_drive or "")
+        return (pinned,) if isinstance(pinned, Drive) else self._catalogue_cache.backup_drives
 
     @cached_property
     def tie_breaker_variants(self) -> tuple[PlatformVariant, ...]:
@@ -69,7 +82,9 @@ class SearchCache:
     def _matching_variants(self, roles: tuple[str, ...], product: str, **criteria: Any) -> tuple[PlatformVariant, ...]:
         answers = self.context.answers
         return self._catalogue_cache.variants_for(
-            PlatformFilter(roles, product, answers.subscription, answers.subscription_years, **criteria)
+            PlatformFilter(
+                roles, product, answers.subscription, answers.subscription_years, vendor=answers.vendor, **criteria
+            )
         )
 
     def best_case_cabling(self, shape: Shape) -> Cabling | None:
@@ -90,7 +105,7 @@ def _networks_key(shape: Shape) -> tuple[object, ...]:
         shape.topology,
         shape.nodes,
         shape.array,
-        tuple((need.name, need.gbps, need.backup_servers) for need in shape.networks),
+        tuple((need.name, need.gbps, need.backup_servers, need.pin) for need in shape.networks),
     )
 
 

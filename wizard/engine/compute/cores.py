@@ -62,7 +62,8 @@ def node_requirement(shape: Shape, demand: Demand) -> NodeRequirement:
         nodes=shape.nodes,
         largest=demand.largest_memory_bytes,
     )
-    return NodeRequirement(cores, memory, demand.largest_vcpus)
+    # Even in a project without guests, the host must leave something for them.
+    return NodeRequirement(max(1, cores), max(1, memory), demand.largest_vcpus)
 
 
 RESERVED_CEPH_FORMULA = Formula("host + osds * osd_threads + monitor + manager")

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache
 
+from wizard.engine.compute.chassis import chassis_limits
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.catalogue import Catalogue, MemoryModule, Platform
@@ -122,6 +123,38 @@ def platform_memory_sets(
             if option.bytes not in best or weight < best[option.bytes][0]:
                 best[option.bytes] = weight, option
     return tuple(sorted((option for _, option in best.values()), key=lambda option: (option.cents, option.bytes)))
+
+
+def exact_memory_set(
+    size: int, platform: Platform, sockets: int, catalogue: Catalogue, rules: Rulebook, *, must_fit: bool = True
+) -> MemorySet | None:
+    """Return identical modules with exactly ``size`` bytes: the cheapest of the most evenly populated sets.
+
+    If no set fits the platform and ``must_fit`` is false, return the one with the fewest modules.
+    """
+    limits = chassis_limits(platform, sockets)
+    sets = [
+        MemorySet(module, size // module.size, size, size // module.size * module.cents)
+        for module in catalogue.memory
+        if size % module.size == 0
+    ]
+    fitting = [
+        option
+        for option in sets
+        if option.module.type == platform.memory_type and sockets <= option.count <= limits.memory_slots
+    ]
+    if fitting and (size <= limits.memory_bytes or not must_fit):
+        return min(
+            fitting,
+            key=lambda option: (
+                option not in _sets_for_module(option.module, platform, sockets, rules),
+                option.count % sockets > 0,
+                option.cents,
+            ),
+        )
+    if must_fit:
+        return None
+    return min(sets, key=lambda option: (option.module.type != platform.memory_type, option.count), default=None)
 
 
 def larger_memory_sets(group: NodeGroup, rules: Rulebook) -> tuple[MemorySet, ...]:

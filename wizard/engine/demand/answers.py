@@ -83,6 +83,16 @@ class Answers:
     cpu: str | None
     drive: str | None
     copies: int | None
+    sockets: int | None
+    memory_per_node: int | None
+    drives_per_node: int | None
+    drive_kind: str | None
+    vm_gbps: int | None
+    storage_gbps: int | None
+    switch: str | None
+    vendor: str | None
+    backup_platform: str | None
+    backup_drive: str | None
     array: str | None
     management_network: bool
     write_share: Fraction
@@ -93,13 +103,18 @@ class Answers:
         """The first data site, or else the first site. Guests without a site are counted there."""
         return next((site for site in self.sites if site.role == "data"), self.sites[0])
 
+    def has_pins(self, names: tuple[str, ...]) -> bool:
+        """Return whether any of these fields of the preferences is set."""
+        return any(getattr(self, "pinned" if name == "topology" else name) is not None for name in names)
+
     def for_site(self, site: Site, groups: tuple[GuestGroup, ...]) -> Answers:
         """Return the answers for one site of a fleet: its guests, and no other site."""
         site_answers = replace(self, groups=groups, obstacles=(), sites=(site,), occupied=1, witnesses=(), links=())
         return site_answers.without_unused_ha()
 
     def without_unused_ha(self) -> Answers:
-        """Return the answers with HA turned off if no guest uses it."""
-        if not self.ha or any(self.ha_unset if group.ha is None else group.ha for group in self.groups):
+        """Return the answers with HA turned off if there are guests and none uses it."""
+        uses_ha = (self.ha_unset if group.ha is None else group.ha for group in self.groups)
+        if not self.ha or not self.groups or any(uses_ha):
             return self
         return replace(self, ha=False, node_failures=0, survive_rack_loss=False, rpo_minutes=self.rpo_stated)

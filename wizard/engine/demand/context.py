@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 
 from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.horizon import Demand
+from wizard.engine.demand.horizon import Demand, project_demand
+from wizard.engine.demand.ledger import Ledger
 from wizard.model.assessment import Finding, Level, Reason
-from wizard.model.catalogue import Catalogue
+from wizard.model.catalogue import Catalogue, Drive
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
@@ -35,3 +36,10 @@ class Context:
     def finding(self, level: Level, rule_id: str, text: Text) -> Finding:
         """Build a finding with the source of its rule."""
         return Finding(level, rule_id, text, self.rules[rule_id].source)
+
+
+def build_context(answers: Answers, catalogue: Catalogue, ledger: Ledger, on: date) -> Context:
+    """Return the context of an assessment. Without guests, the pinned drive decides the storage medium."""
+    drive = catalogue.parts.get(answers.drive or "")
+    medium_answers = replace(answers, drive_kind=drive.kind) if isinstance(drive, Drive) else answers
+    return Context(answers, project_demand(medium_answers, ledger), catalogue, ledger.rules, on)

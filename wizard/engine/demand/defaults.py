@@ -15,6 +15,8 @@ from wizard.model.assessment import Assumption
 from wizard.model.measured import total_measured_use
 from wizard.model.money import to_cents
 from wizard.model.project import (
+    BACKUP_PINS,
+    HARDWARE_PINS,
     Availability,
     Backup,
     Existing,
@@ -116,7 +118,15 @@ def resolve_answers(project: Project, rules: Rulebook) -> Answers:
         **availability,
         assumptions=tuple(defaults.assumptions),
     )
-    return answers.without_unused_ha()
+    return answers.without_unused_ha() if workload.groups else _without_workload_assumptions(answers)
+
+
+def _without_workload_assumptions(answers: Answers) -> Answers:
+    """Return the answers of a project without VMs: nothing grows, and nothing is assumed about VMs."""
+    about_guests = ("workload.", "backup.daily_change_percent")
+    kept = (assumption for assumption in answers.assumptions if not assumption.key.startswith(about_guests))
+    text = Text("No VMs specified: the hardware is described, but not checked against a workload.")
+    return replace(answers, growth=Fraction(0), assumptions=(Assumption("workload.groups", "none", text), *kept))
 
 
 def _default_ratio_text(groups: tuple[GuestGroup, ...]) -> Text:
@@ -163,7 +173,7 @@ def _resolve_sites(project: Project) -> tuple[tuple[Site, ...], int]:
     names = {default_site if group.site is None else group.site for group in project.workload.groups}
     if len(names) == 1:
         sites = tuple(sorted(sites, key=lambda site: site.name not in names))
-    return sites, len(names)
+    return sites, len(names) or 1
 
 
 def _resolve_availability(project: Project, defaults: _DefaultTracker) -> dict[str, Any]:
@@ -244,6 +254,11 @@ def with_backup_wanted(answers: Answers, rules: Rulebook) -> Answers:
 
 def _resolve_backup(project: Project, defaults: _DefaultTracker) -> Backup:
     backup = project.backup or Backup()
+    is_pinned = bool(project.preferences.pinned(BACKUP_PINS))
+    if is_pinned and backup.wanted is None:
+        backup = backup.model_copy(update={"wanted": True})
+    if not is_pinned and not project.workload.groups:
+        backup = backup.model_copy(update={"wanted": False})
     if backup.wanted is None:
         text = Text("Backup not specified: a backup server is included.")
         if backup != Backup():
@@ -385,17 +400,13 @@ def _resolve_preferences(project: Project, defaults: _DefaultTracker) -> dict[st
         ),
         "subscription": _resolve_subscription(project, defaults),
         "cpu_vendor": preferences.cpu_vendor,
-        "platform": preferences.platform,
         "nodes_maximum": min(
             preferences.max_nodes_per_site or defaults.rules.whole("cluster.nodes_reported"),
             defaults.rules.whole("cluster.nodes_reported"),
         ),
         "pinned": preferences.topology,
         "rebuild_hours": preferences.rebuild_hours,
-        "nodes_per_site": preferences.nodes_per_site,
-        "cpu": preferences.cpu,
-        "drive": preferences.drive,
-        "copies": preferences.copies,
+        **{name: getattr(preferences, name) for name in HARDWARE_PINS if name != "topology"},
         "array": preferences.array,
     }
 

@@ -35,7 +35,7 @@ class GuestSummary:
     """Operations per second; None where no group states them."""
     iops_by_write_percent: dict[Fraction | None, int]
     """Operations per second by their groups' write share [%], with None for an unspecified share."""
-    largest: GuestGroup
+    largest: GuestGroup | None
     """The first group whose guests have the most memory, then the most vCPUs."""
     max_vcpus: int
     max_disk_bytes: int
@@ -50,7 +50,7 @@ _SUMMARY_CACHE = EqualityCache[tuple[GuestGroup, ...], GuestSummary](maxsize=8)
 
 
 def summarise_guests(groups: tuple[GuestGroup, ...]) -> GuestSummary:
-    """Return the cached summary of one or more guest groups."""
+    """Return the cached summary of guest groups."""
     return _SUMMARY_CACHE.get_or_compute(groups, lambda: _build_summary(groups))
 
 
@@ -73,9 +73,11 @@ def _build_summary(groups: tuple[GuestGroup, ...]) -> GuestSummary:
         disk_bytes=sum(group.count * group.disk for group in groups),
         iops=sum(iops_by_share.values()) if with_iops else None,
         iops_by_write_percent=iops_by_share,
-        largest=max((guests.first_group for guests in identical), key=lambda group: (group.memory, group.vcpus)),
-        max_vcpus=max(guests.first_group.vcpus for guests in identical),
-        max_disk_bytes=max(map(_GET_DISK, groups)),
+        largest=max(
+            (guests.first_group for guests in identical), key=lambda group: (group.memory, group.vcpus), default=None
+        ),
+        max_vcpus=max((guests.first_group.vcpus for guests in identical), default=0),
+        max_disk_bytes=max(map(_GET_DISK, groups), default=0),
         identical=identical,
     )
 

@@ -201,11 +201,11 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
         ),
         surviving_guests=ceil_exact(factor * sum(number for number, _ in surviving)),
         weighted_vcpus=weighted,
-        largest_weighted_vcpus=max(guest.weighted_vcpus for guest in classes),
+        largest_weighted_vcpus=max((guest.weighted_vcpus for guest in classes), default=Fraction(0)),
         largest_vcpus=guests.max_vcpus,
-        largest_memory_bytes=guests.largest.memory,
+        largest_memory_bytes=guests.largest.memory if guests.largest else 0,
         largest_disk_bytes=guests.max_disk_bytes,
-        largest_guest=guests.largest.name,
+        largest_guest=guests.largest.name if guests.largest else "",
         vcpus_per_core=vcpus_per_core,
         reserve_percent=answers.reserve_percent,
         classes=classes,
@@ -238,6 +238,8 @@ def _split_by_medium(
     total: StorageDemand, answers: Answers, ledger: Ledger
 ) -> tuple[StorageDemand | None, StorageDemand | None]:
     """Return the flash and hard disk demand; they are grown separately only if both exist."""
+    if not answers.groups and answers.drive_kind == "hdd":
+        return None, total
     by_medium = classify_by_medium(answers.groups, ledger.rules)
     if not by_medium.disk:
         return total, None

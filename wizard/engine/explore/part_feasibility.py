@@ -11,6 +11,7 @@ from wizard.checkpoint import with_checkpoints
 from wizard.engine.assess import assess
 from wizard.engine.backup.plan import BackupPlan, plan_backup
 from wizard.engine.choice.catalogue_cache import catalogue_cache_for
+from wizard.engine.choice.pin_validation import pinnable_parts
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
@@ -22,7 +23,7 @@ from wizard.engine.pricing import catalogue_at_selling_prices
 from wizard.engine.sizing import size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.assessment import JudgedTopology
-from wizard.model.catalogue import Catalogue, Part
+from wizard.model.catalogue import Catalogue
 from wizard.model.project import Project, Topology
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
@@ -31,11 +32,6 @@ PartKind = Literal["platform", "cpu", "drive"]
 """A kind of part that a project can pin, named like the field of its preferences."""
 
 _UNUSABLE_AT_A_SITE: Final = Text("At one or more sites, no design can use it.")
-
-
-def pinnable_parts(catalogue: Catalogue, kind: PartKind) -> Sequence[Part]:
-    """Return the catalogue's parts of the given kind."""
-    return {"platform": catalogue.platforms, "cpu": catalogue.cpus, "drive": catalogue.drives}[kind]
 
 
 def evaluate_parts(

@@ -145,6 +145,16 @@ _PIN_LABELS = {
     "cpu_vendor": Text("processor vendor"),
     "drive": Text("drive"),
     "copies": Text("replicas"),
+    "vendor": Text("server manufacturer"),
+    "sockets": Text("processors per node"),
+    "memory_per_node": Text("memory per node"),
+    "drives_per_node": Text("drives per node"),
+    "drive_kind": Text("drive type"),
+    "vm_gbps": Text("VM network speed"),
+    "storage_gbps": Text("storage network speed"),
+    "switch": Text("switch"),
+    "backup_platform": Text("backup server"),
+    "backup_drive": Text("backup drive"),
 }
 
 

@@ -8,8 +8,7 @@ from dataclasses import replace
 from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.horizon import project_demand
+from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.faults import InputFault
 from wizard.model.project import GuestGroup, Site
@@ -56,7 +55,7 @@ def build_site_context(
         air_gapped=False,
         mail_gateways=0,
     )
-    return replace(context, answers=site_answers, demand=project_demand(site_answers, Ledger(context.rules)))
+    return build_context(site_answers, context.catalogue, Ledger(context.rules), context.on)
 
 
 def workload_key(site: Site, groups: tuple[GuestGroup, ...], answers: Answers) -> object:

@@ -187,7 +187,8 @@ def _suitable_port_classes(need: NetworkNeed, existing_gbps: int, catalogue: Cat
     port_types = set()
     for adapter in catalogue.adapters:
         ports = adapter.ports
-        if ports.medium != need.medium or ports.gbps < need.gbps or need.connector not in (None, ports.connector):
+        has_speed = ports.gbps >= need.gbps if need.pin.gbps is None else ports.gbps == need.pin.gbps
+        if ports.medium != need.medium or not has_speed or need.connector not in (None, ports.connector):
             continue
         if _is_port_compatible(need, ports.connector, existing_gbps, catalogue, ports.gbps):
             port_types.add(PortClass(ports.gbps, ports.connector))

@@ -96,7 +96,7 @@ def _arrange_switches(
     listed = [PortClass(connection.gbps, connection.connector) for connection in connections if connection.connector]
     if not listed and not switch.ports:
         return None
-    main_ports = max(switch.ports, key=lambda ports: ports.count, default=None)
+    main_ports = switch.main_ports
     kind = listed[0] if listed or main_ports is None else PortClass(main_ports.gbps, main_ports.connector)
     peer_port = PortClass(switch_set.peer_gbps or 0, switch_set.peer_connector)
     layouts = stack_layouts(stack_request(shape, kind, needs, rules), switch)

@@ -122,7 +122,7 @@ class ClusterNetwork:
 
 def uses_existing_switches(need: NetworkNeed, gbps: int, existing_gbps: int) -> bool:
     """Return whether a network's ports of this speed connect to the customer's own switches."""
-    return need.gbps <= gbps <= existing_gbps
+    return not need.pin.new_switches and (need.pin.gbps or need.gbps) <= gbps <= existing_gbps
 
 
 class StackRequest(NamedTuple):
@@ -139,6 +139,8 @@ class StackRequest(NamedTuple):
     server_ports: int
     """Ports per switch for backup servers."""
     uplinks: tuple[tuple[str, int], ...]
+    switch: str | None
+    """Id of the pinned model."""
 
 
 def stack_request(shape: Shape, kind: PortClass, needs: Sequence[NetworkNeed], rules: Rulebook) -> StackRequest:
@@ -164,6 +166,7 @@ def stack_request(shape: Shape, kind: PortClass, needs: Sequence[NetworkNeed], r
             )
             for target in targets
         ),
+        next((need.pin.switch for need in needs if need.pin.switch), None),
     )
 
 
@@ -243,7 +246,8 @@ class SwitchPlanner:
             options = (
                 replace(stack, peer_cable_cents=cable.cents)
                 for switch in self.catalogue.switches
-                if switch.role == "ethernet" and _count_ports(switch, request.kind)
+                if switch.role == "ethernet" and request.switch in (None, switch.id)
+                if _count_ports(switch, request.kind)
                 for stack in stack_layouts(request, switch)
                 if (cable := self.cable_for_port(stack.peer_port or stack.kind)) is not None
             )

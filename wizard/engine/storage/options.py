@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from itertools import product
@@ -191,26 +191,25 @@ def _count_drives_needing_ports(shape: Shape, node_pools: tuple[DrivePool, ...])
 def _pool_combinations(shape: Shape, context: Context, max_drives: int, budget: int) -> Iterator[tuple[DrivePool, ...]]:
     """Yield a node's pool sets: one pool for all guests, and one per medium if both are needed."""
     media = demand_by_medium(context)
-    pinned = context.catalogue.parts.get(context.answers.drive or "")
-    if "flash" in media and not (isinstance(pinned, Drive) and pinned.kind == "hdd"):
-        yield from ((pool,) for pool in _sufficient_pools("flash", shape, context, max_drives, budget))
+    exact = context.answers.drives_per_node
+    if "flash" in media and pinned_drive_kind(context) != "hdd":
+        yield from ((pool,) for pool in _sufficient_pools("flash", shape, context, max_drives, budget, exact))
     if "disk" in media and (len(media) == 1 or (shape.storage is not StorageKind.SINGLE and shape.sites == 1)):
         per_medium = [
             _undominated_pools(
-                list(_sufficient_pools(medium, shape, context_for_medium(medium, context), max_drives, budget))
+                _sufficient_pools(medium, shape, context_for_medium(medium, context), max_drives, budget, count)
             )
-            for medium in media
+            for medium, count in zip(media, (exact, None), strict=False)
         ]
         yield from product(*per_medium)
 
 
 def _sufficient_pools(
-    medium: StorageMedium, shape: Shape, context: Context, max_drives: int, budget: int
+    medium: StorageMedium, shape: Shape, context: Context, max_drives: int, budget: int, exact_drives: int | None
 ) -> Iterator[DrivePool]:
     """Yield, for each drive model, the pools that hold the context's whole demand."""
-    request = PoolRequest(
-        shape, context, medium, required_storage_bytes(shape, context), min_raw_bytes(shape, context), max_drives
-    )
+    required, max_drives = required_storage_bytes(shape, context), exact_drives or max_drives
+    request = PoolRequest(shape, context, medium, required, min_raw_bytes(shape, context), max_drives, exact_drives)
     for drive in with_checkpoints(context.catalogue.drives):
         if not request.accepts_drive(drive) or not _allowed_by_pin(drive, medium, context):
             continue
@@ -219,14 +218,20 @@ def _sufficient_pools(
             yield from smallest_pools(request, drive)
 
 
+def pinned_drive_kind(context: Context) -> str | None:
+    """Return the kind of drive that the project pins, directly or by a drive model."""
+    pinned = context.catalogue.parts.get(context.answers.drive or "")
+    return pinned.kind if isinstance(pinned, Drive) else context.answers.drive_kind
+
+
 def _allowed_by_pin(drive: Drive, medium: StorageMedium, context: Context) -> bool:
-    """Return whether the project allows a drive; a pinned drive excludes all others of its medium."""
-    if context.answers.drive in (None, drive.id):
+    """Return whether the project allows a drive; a pinned model or kind excludes all others of its medium."""
+    answers = context.answers
+    if answers.drive in (None, drive.id) and answers.drive_kind in (None, drive.kind):
         return True
-    pinned = context.catalogue.parts.get(context.answers.drive)
     is_hdd = drive.kind == "hdd"
-    other_kind = isinstance(pinned, Drive) and (pinned.kind == "hdd") != is_hdd
-    return other_kind and is_hdd == (medium == "disk") and len(demand_by_medium(context)) > 1
+    other_medium = (pinned_drive_kind(context) == "hdd") != is_hdd
+    return other_medium and is_hdd == (medium == "disk") and len(demand_by_medium(context)) > 1
 
 
 def build_storage_option(
@@ -286,7 +291,7 @@ def _dominates(other: StorageOption, option: StorageOption) -> bool:
     )
 
 
-def _undominated_pools(candidates: list[DrivePool]) -> list[DrivePool]:
+def _undominated_pools(candidates: Iterable[DrivePool]) -> list[DrivePool]:
     """Drop pools that are no better than a cheaper one in combination with any other pool.
 
     At equal price and drive count, prefer the pools that need the least memory, then those that hold the most.

@@ -109,6 +109,12 @@ class PoolRequest:
     required_bytes: int
     min_raw_bytes: int
     max_drives: int
+    exact_drives: int | None = None
+    """The pinned number of data drives, which is then also ``max_drives``."""
+
+    def min_groups(self, width: int) -> int:
+        """Return the fewest groups of ``width`` drives that reach the pinned number of drives."""
+        return -(-(self.exact_drives or 1) // width)
 
     def min_drives(self, drive: Drive) -> int:
         """Return a lower bound on the number of these drives per node."""
@@ -130,7 +136,8 @@ class PoolRequest:
 
 def smallest_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
     """Yield the smallest sufficient pool of a drive model for each layout."""
-    return _POOL_BUILDERS[request.shape.storage](request, drive)
+    pools = _POOL_BUILDERS[request.shape.storage](request, drive)
+    return (pool for pool in pools if request.exact_drives in (None, pool.drives))
 
 
 def _single_disk_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
@@ -148,7 +155,8 @@ def _thin_raid_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
 def raid_pools(request: PoolRequest, drive: Drive, usable_of: Callable[[int], int]) -> Iterator[DrivePool]:
     """Yield the smallest RAID set of each level; ``usable_of`` maps its size to guest capacity [bytes]."""
     context, rules = request.context, request.context.rules
-    for level, groups, counts in raid_layouts(request, drive):
+    for level, groups, allowed in raid_layouts(request, drive):
+        counts = allowed if request.exact_drives is None else [n for n in allowed if n == request.exact_drives]
         capacity_of = partial(_raid_capacity, level, groups, drive, usable_of)
 
         def is_sufficient(
@@ -190,6 +198,8 @@ def raid_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int,
     mirror_width = max(lvm.min_raid_drives("raid1", rules), failures + 1)
     if drive.kind != "hdd" or failures == 1:  # not every controller mirrors three drives; parity costs one disk more
         yield "raid1", 1, range(mirror_width, mirror_width + 1)  # the minimum width only
+    if request.exact_drives and mirror_width < request.exact_drives < lvm.min_raid_drives("raid6", rules):
+        yield "raid1", 1, range(request.exact_drives, request.exact_drives + 1)
     min_raid6 = lvm.min_raid_drives("raid6", rules)
     max_width = rules.whole("backup.raidz_width_maximum") if drive.kind == "hdd" else max_drives
     if lvm.tolerated_raid_failures("raid6", min_raid6) >= failures:
@@ -213,7 +223,8 @@ def _zfs_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
         if groups_for_iops is None:
             return
         # A group holds less than its raw size, which gives a lower bound to start from.
-        min_groups = max(1, -(-request.min_drives(drive) // (1 if layout == "mirror" else width)), groups_for_iops)
+        groups_for_size = -(-request.min_drives(drive) // (1 if layout == "mirror" else width))
+        min_groups = max(request.min_groups(width), groups_for_size, groups_for_iops)
 
         capacity_of = partial(_zfs_capacity, layout, width, drive, rules)
         groups = find_smallest(min_groups, request.max_drives // width, partial(_has_capacity, capacity_of, per_node))
@@ -240,9 +251,15 @@ def vdev_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int]
     """Yield vdev layouts with their widths; parity only for data that tolerates its low IOPS."""
     # A set of several drives is at least a mirror, even if a restore after a drive failure is acceptable.
     failures, rules = request.failures_to_tolerate(drive), request.context.rules
-    yield "mirror", max(2, failures + 1)
+    mirror_width, parity = max(2, failures + 1), max(2, failures)
+    yield "mirror", mirror_width
+    if (pinned := request.exact_drives) and pinned % mirror_width:
+        # A pinned number that such mirrors cannot divide forms a single vdev.
+        if pinned >= parity + 2:
+            yield f"raidz{parity}", pinned
+        elif pinned > failures:
+            yield "mirror", pinned
     if request.medium == "disk":
-        parity = max(2, failures)
         for width in range(rules.whole("backup.raidz_width_minimum"), rules.whole("backup.raidz_width_maximum") + 1):
             yield f"raidz{parity}", width
 
@@ -294,8 +311,7 @@ def _ceph_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
         return
     for database, disks in _database_drive_options(drive, context):
         min_groups = max(
-            1,
-            min_guest_drives(shape, context),
+            request.min_groups(disks) if request.exact_drives else _min_osds_per_node(shape.nodes, context.rules),
             -(-max(osds_for_rebuild, request.min_drives(drive), osds_for_iops) // disks),
         )
 
@@ -349,7 +365,7 @@ def min_guest_drives(shape: Shape, context: Context) -> int:
         return 0
     if shape.storage is not StorageKind.CEPH:
         return 1
-    return _min_osds_per_node(shape.nodes, context.rules)
+    return context.answers.drives_per_node or _min_osds_per_node(shape.nodes, context.rules)
 
 
 @lru_cache(maxsize=1024)

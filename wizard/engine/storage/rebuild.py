@@ -97,6 +97,8 @@ def with_rebuild_bandwidth(shape: Shape, context: Context) -> Shape | None:
         return shape
     if (gbps := rebuild_gbps(shape, context)) is None:
         return None
+    if any(need.name == CEPH_NETWORK and (need.pin.gbps or gbps) < gbps for need in shape.networks):
+        return None
     reason = Text(
         "A rebuild within {hours:number} h needs {gbps} Gbit/s.", hours=context.answers.rebuild_hours, gbps=gbps
     )

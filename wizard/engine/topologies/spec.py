@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import NamedTuple
 
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Reason
@@ -41,6 +42,20 @@ class Fabric(StrEnum):
     """Directly to a new storage system, or to the fabric of an existing one."""
 
 
+class PortPin(NamedTuple):
+    """What the project's pins demand of a network. Only the search reads it."""
+
+    gbps: int | None = None
+    """Exact port speed, which replaces the recommended minimum."""
+    switch: str | None = None
+    """Id of the model to use for new switches."""
+    new_switches: bool = False
+    """Whether new switches are bought even if the existing ones are fast enough."""
+
+
+NO_PORT_PIN = PortPin()
+
+
 @dataclass(frozen=True, slots=True)
 class NetworkNeed:
     """One network of a topology. ``links`` is ports per node, ``gbps`` the minimum speed of each."""
@@ -65,6 +80,7 @@ class NetworkNeed:
     fallback: LinkFallback = "bond"
     backup_servers: int = 0
     """Number of backup servers per site that are connected alongside the nodes, with identical ports."""
+    pin: PortPin = NO_PORT_PIN
 
 
 @dataclass(frozen=True, slots=True)

@@ -144,6 +144,8 @@ def _storage_summary(project: Project, assessment: Assessment | None) -> Text | 
 def _backup_summary(project: Project, assessment: Assessment | None) -> Text | None:
     if assessment is not None and assessment.extension is not None and assessment.extension.backup is None:
         return Text("remains unchanged")
+    if not project.workload.groups and assessment is not None and assessment.chosen and not assessment.chosen.backup:
+        return Text("no backup")
     if project.backup is None:
         return Text("default settings")
     if project.backup.wanted is False:
@@ -182,7 +184,7 @@ def _customer_problems(project: Project, assessment: Assessment | None) -> list[
 
 
 def _workload_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
-    if not project.workload.groups:
+    if not project.can_be_sized:
         return [
             StepProblem(
                 "workload.groups", Text("VMs: none yet"), blocking=True, plain_text=Text("Applications: none yet")
@@ -248,6 +250,8 @@ def _backup_problems(project: Project, assessment: Assessment | None) -> list[St
 def _recommendation_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     if assessment is None:
         return []
+    if assessment.configured is not None and (blockers := assessment.configured.blockers):
+        return [StepProblem("recommendation", Text("Hardware: {n:blocker|blockers}", n=len(blockers)))]
     if offered_solution(assessment) is None:
         return [StepProblem("recommendation", Text("Topology: none meets every requirement"))]
     if (missing := budget_shortfall(assessment)) is not None:

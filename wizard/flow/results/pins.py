@@ -5,15 +5,12 @@ from __future__ import annotations
 from wizard.flow.project.answers import validated_copy
 from wizard.model.assessment import Assessment, Reason
 from wizard.model.exploration import Variant
-from wizard.model.project import Preferences, Project
-
-PINNABLE_FIELDS = ("topology", "platform", "cpu", "drive", "nodes_per_site", "copies")
-"""The preference fields that can be pinned."""
+from wizard.model.project import HARDWARE_PINS, Preferences, Project
 
 
 def pinned_fields(project: Project) -> tuple[str, ...]:
     """Return the names of the project's pinned preferences."""
-    return tuple(name for name in PINNABLE_FIELDS if getattr(project.preferences, name) is not None)
+    return project.preferences.pinned()
 
 
 def apply_variant(project: Project, variant: Variant) -> Project:
@@ -26,18 +23,20 @@ def clear_pins(project: Project) -> Project:
     kept = {
         name: getattr(project.preferences, name)
         for name in project.preferences.model_fields_set
-        if name not in PINNABLE_FIELDS
+        if name not in HARDWARE_PINS
     }
     return validated_copy(project, preferences=Preferences.model_validate(kept))
 
 
 def pin_conflicts(project: Project, assessment: Assessment) -> tuple[Reason, ...]:
-    """Return why no design fits the pins: the pinned topology's reasons, or those of the closest topologies.
+    """Return why no design fits the pins: the blockers of the pinned hardware, else the topologies' reasons.
 
     Empty if a design was found or nothing is pinned. If the pinned topology is infeasible, its reasons are returned
     even when another topology is recommended.
     """
     topology = project.preferences.topology
+    if assessment.configured is not None and project.configuration is None:
+        return tuple(Reason(blocker.rule, blocker.text, blocker.source) for blocker in assessment.configured.blockers)
     if topology is not None:
         judged = assessment.judged(topology)
         return judged.reasons if judged.design is None else ()

@@ -284,10 +284,10 @@ class Session(Undoable[Project, str], QObject):
         self._worker.shut_down()
 
     def sizing_error_text(self) -> str:
-        """Return why the project cannot be sized; empty if it simply has no guests yet."""
+        """Return why the project cannot be sized; empty if it simply has no guests or hardware yet."""
         return (
             "\n".join(describe_field_error(line, i18n.current_language()) for line in self.faults)
-            if self.project.workload.groups
+            if self.project.can_be_sized
             else ""
         )
 

@@ -12,8 +12,8 @@ from wizard.ui.widgets.base import Card, create_button, create_label
 
 
 def is_first_result_pending(session: Session) -> bool:
-    """Return whether the project has a workload and its first assessment is still being computed."""
-    return session.assessment is None and session.busy and not session.faults and bool(session.project.workload.groups)
+    """Return whether the project can be sized and its first assessment is still being computed."""
+    return session.assessment is None and session.busy and not session.faults and session.project.can_be_sized
 
 
 def explain_missing_result(session: Session, fallback: str) -> str:

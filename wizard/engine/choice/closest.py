@@ -1,0 +1,213 @@
+"""Propose the cluster that keeps every pin and comes closest to the demand, when the search finds none.
+
+Nothing here decides whether the result suffices: the evaluation does, and reports its blockers.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from fractions import Fraction
+from typing import NamedTuple, TypeVar
+
+from wizard.checkpoint import with_checkpoints
+from wizard.engine.choice.candidate import Candidate
+from wizard.engine.choice.cheapest import find_unplaced_guest, has_enough_cores, storage_fits_platform
+from wizard.engine.choice.platforms import PlatformVariant
+from wizard.engine.choice.port_pins import with_any_switch
+from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.compute.cores import node_requirement
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.horizon import StorageDemand
+from wizard.engine.network.cabling import Cabling
+from wizard.engine.storage import rebuild
+from wizard.engine.storage.arrays import PopulatedArray
+from wizard.engine.storage.options import StorageOption, find_storage_options, pinned_drive_kind
+from wizard.engine.storage.pools import max_platform_bays
+from wizard.engine.topologies.spec import Shape, StorageKind
+from wizard.engine.violations.assembly import assembly_violations
+from wizard.model.units import GIB, floor_exact
+
+_Found = TypeVar("_Found")
+
+
+class _Distance(NamedTuple):
+    """How far a candidate is from a design that fits; less is closer."""
+
+    assembly_faults: int
+    shortfall: Fraction
+    """Sum of the missing shares of cores, memory and storage."""
+    cents: int
+
+
+def find_closest_candidate(
+    shapes: Iterable[Shape], cache: SearchCache, arrays: Sequence[PopulatedArray]
+) -> Candidate | None:
+    """Return the candidate with the fewest assembly faults, then the least shortfall, then the lowest price.
+
+    ``shapes`` ascend by node count. The search stops once two more nodes per site brought no improvement.
+    """
+    variants = cache.node_variants(must_fit=False)
+    best: tuple[_Distance, Candidate] | None = None
+    for shape in with_checkpoints(shapes):
+        if best is not None and shape.nodes > best[1].shape.nodes + 2 * shape.sites:
+            break
+        share, options = _closest_storage(shape, variants, cache.context)
+        array = next((array for array in arrays if array.part.id == shape.array), None)
+        for variant in variants if options else ():
+            candidate = _build_candidate(shape, variant, options, array, cache)
+            if candidate is None:
+                continue
+            distance = _measure(candidate, 1 - share, cache.context)
+            if best is None or distance < best[0]:
+                best = distance, candidate
+    return None if best is None else _enlarge_for_placement(best[1], cache)
+
+
+def for_largest_share(
+    context: Context, find: Callable[[Context], Sequence[_Found]]
+) -> tuple[Fraction, Sequence[_Found]]:
+    """Return the largest share of the storage demand for which ``find`` has results, and those results."""
+    if found := find(context):
+        return Fraction(1), found
+    steps = context.demand.disk_bytes // GIB + 1
+
+    def find_for(step: int) -> Sequence[_Found]:
+        return find(_with_storage_share(context, Fraction(step, steps)))
+
+    if not find_for(0):
+        return Fraction(0), ()
+    largest = bisect_left(range(1, steps), True, key=lambda step: not find_for(step))
+    return Fraction(largest, steps), find_for(largest)
+
+
+def _with_storage_share(context: Context, share: Fraction) -> Context:
+    def scale(stored: StorageDemand) -> StorageDemand:
+        size, largest = floor_exact(stored.disk_bytes * share), floor_exact(stored.largest_bytes * share)
+        return StorageDemand(size, stored.iops and floor_exact(stored.iops * share), stored.write_share, largest)
+
+    demand = context.demand
+    total = scale(_total_storage(context))
+    scaled = replace(
+        demand,
+        disk_bytes=total.disk_bytes,
+        iops=total.iops,
+        largest_disk_bytes=total.largest_bytes,
+        flash=demand.flash and scale(demand.flash),
+        disk=demand.disk and scale(demand.disk),
+    )
+    return replace(context, demand=scaled)
+
+
+def _total_storage(context: Context) -> StorageDemand:
+    demand = context.demand
+    return StorageDemand(demand.disk_bytes, demand.iops, demand.write_share, demand.largest_disk_bytes)
+
+
+def _closest_storage(
+    shape: Shape, variants: Sequence[PlatformVariant], context: Context
+) -> tuple[Fraction, Sequence[StorageOption]]:
+    """Return the drive sets that hold the largest share of the demand, in the platforms' bays if possible."""
+    bays = max_platform_bays(context.catalogue)
+    if shape.storage is StorageKind.CEPH:  # a pool with more replicas than nodes holds nothing
+        copies = min(shape.copies, shape.nodes, context.rules.whole("ceph.copies_maximum"))
+        shape = replace(shape, copies=copies, failures=shape.failures if copies == shape.copies else 0)
+
+    def any_options(relaxed: Context) -> list[StorageOption]:
+        return find_storage_options(shape, relaxed, bays)
+
+    def fitting_options(relaxed: Context) -> list[StorageOption]:
+        return [option for option in any_options(relaxed) if any(_has_room(variant, option) for variant in variants)]
+
+    for find in (fitting_options, any_options):
+        for relaxed in _relax_storage_requirements(context):
+            share, options = for_largest_share(relaxed, find)
+            if options:
+                return share, options
+    return Fraction(0), ()
+
+
+def _relax_storage_requirements(context: Context) -> Iterator[Context]:
+    """Yield the context, then one without the requirements that no drive set with the pins may be able to meet."""
+    if pinned_drive_kind(context) == "hdd" and context.demand.disk is None:
+        context = replace(context, demand=replace(context.demand, flash=None, disk=_total_storage(context)))
+    yield context
+    yield replace(context, answers=replace(context.answers, disk_failures=0, rebuild_hours=None))
+
+
+def _has_room(variant: PlatformVariant, option: StorageOption) -> bool:
+    """Return whether a platform takes a set of drives, whatever role it is meant for."""
+    if "compute" in variant.platform.roles or option.has_hard_disks:
+        return storage_fits_platform(variant, option)
+    return variant.has_bays_for(option.bays) and option.onboard_drives <= variant.platform.sata_ports
+
+
+def _build_candidate(
+    shape: Shape,
+    variant: PlatformVariant,
+    options: Sequence[StorageOption],
+    array: PopulatedArray | None,
+    cache: SearchCache,
+) -> Candidate | None:
+    """Return a node with the cheapest sufficient part of each kind, or else with the largest."""
+    context = cache.context
+    option = min(
+        options, key=lambda other: (not _has_room(variant, other), other.onboard_drives > variant.platform.sata_ports)
+    )
+    shape = rebuild.with_rebuild_bandwidth(shape, context) or shape
+    if rebuild.needs_fast_ceph_ports(option.nvme_drives, context):
+        shape = rebuild.with_fast_ceph_ports(shape, context)
+    if (network := _closest_cabling(shape, variant, option, cache)) is None:
+        return None
+    need, sockets = node_requirement(shape, context.demand), variant.sockets
+    sufficient_cpus = (cpu for cpu in variant.cpus if has_enough_cores(cpu, sockets, need, option))
+    cpu = next(sufficient_cpus, None) or max(variant.cpus, key=lambda cpu: cpu.full_cores)
+    memories = [kit for kit in variant.memories if kit.bytes <= cpu.maximum_memory * sockets] or variant.memories
+    sufficient_memory = (kit for kit in memories if option.guest_memory(kit.bytes) >= need.memory)
+    memory = next(sufficient_memory, None) or max(memories, key=lambda kit: kit.bytes)
+    node_cents = variant.cents + sockets * cpu.cents + memory.cents + option.cents
+    cents = shape.nodes * node_cents + network.cents + (array.cents if array else 0)
+    return Candidate(shape, variant, cpu, memory, option, network, cents, array)
+
+
+def _closest_cabling(
+    shape: Shape, variant: PlatformVariant, option: StorageOption, cache: SearchCache
+) -> Cabling | None:
+    """Return the cheapest cabling; if there is none, ignore the limit on slots and then the switch model."""
+    pcie = variant.pcie_slots - (option.controller is not None)
+    unlimited = sum(need.links for need in shape.networks)
+    for wired in (shape, with_any_switch(shape)):
+        wiring = cache.wiring_for(wired)
+        if cabling := wiring.cheapest_cabling(pcie, variant.ocp_slots) or wiring.cheapest_cabling(unlimited, 0):
+            return cabling
+    return None
+
+
+def _measure(candidate: Candidate, missing_storage: Fraction, context: Context) -> _Distance:
+    shape = candidate.shape
+    need = node_requirement(shape, context.demand)
+    amounts = (
+        (need.cores, candidate.guest_cores),
+        (need.memory, candidate.guest_memory),
+        (need.threads, candidate.cpu.threads * candidate.variant.sockets),
+    )
+    shortfall = sum((Fraction(needed - there, needed) for needed, there in amounts if needed > there), missing_storage)
+    faults = sum(1 for _ in assembly_violations(candidate.node_group(), shape.storage, context))
+    return _Distance(faults, shortfall, candidate.cents)
+
+
+def _enlarge_for_placement(candidate: Candidate, cache: SearchCache) -> Candidate:
+    """Return the candidate with the cheapest processor and memory on which the guests can be placed, if any."""
+    variant, need = candidate.variant, node_requirement(candidate.shape, cache.context.demand)
+    if candidate.guest_cores < need.cores or candidate.guest_memory < need.memory:
+        return candidate
+    larger = (
+        replace(candidate, cpu=cpu, memory=memory)
+        for cpu in variant.cpus
+        if cpu.full_cores >= candidate.cpu.full_cores and cpu.threads >= candidate.cpu.threads
+        for memory in variant.memories
+        if candidate.memory.bytes <= memory.bytes <= cpu.maximum_memory * variant.sockets
+    )
+    by_price = sorted(larger, key=lambda other: other.memory.cents + variant.sockets * other.cpu.cents)
+    return next((other for other in by_price if find_unplaced_guest(other, cache) is None), candidate)

@@ -1,0 +1,67 @@
+"""Apply the pinned port speeds and switch model to the networks that the search builds."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from wizard.engine.demand.context import Context
+from wizard.engine.network.layout import NODE_STORAGE_NETWORKS
+from wizard.engine.topologies.spec import Fabric, NetworkNeed, PortPin, Shape
+from wizard.model.catalogue import Switch
+
+_STORAGE_NETWORKS = (*NODE_STORAGE_NETWORKS, "storage")
+
+
+def with_pinned_ports(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
+    """Yield the shapes with pins on their networks, except those whose new storage system has another speed."""
+    answers = context.answers
+    if (answers.vm_gbps, answers.storage_gbps, answers.switch) == (None, None, None):
+        yield from shapes
+        return
+    for shape in shapes:
+        storage = next((need for need in shape.networks if need.name in _STORAGE_NETWORKS), None)
+        if storage is not None and storage.connector is not None and answers.storage_gbps not in (None, storage.gbps):
+            continue
+        pinned = {"production": _pin_production(shape.networks[0], storage, context)}
+        if storage is not None:
+            pinned[storage.name] = _pin_storage(storage, context)
+        yield replace(shape, networks=tuple(pinned.get(need.name, need) for need in shape.networks))
+
+
+def _pin_storage(need: NetworkNeed, context: Context) -> NetworkNeed:
+    gbps, switch = context.answers.storage_gbps, context.answers.switch
+    if switch is not None and need.fabric is Fabric.PAIR:
+        gbps = gbps or (need.gbps if need.connector else _switch_gbps(context))
+        return replace(need, pin=PortPin(gbps, switch, new_switches=True))
+    return _with_speed(need, gbps, context)
+
+
+def _pin_production(need: NetworkNeed, storage: NetworkNeed | None, context: Context) -> NetworkNeed:
+    """Return the VM network. It may stay on fast enough existing switches if the storage uses the pinned ones."""
+    answers = context.answers
+    if answers.switch is None:
+        return _with_speed(need, answers.vm_gbps, context)
+    if storage is not None and storage.fabric is Fabric.PAIR and (answers.vm_gbps or need.gbps) <= answers.switch_gbps:
+        return replace(need, pin=PortPin(answers.vm_gbps, answers.switch))
+    pin = PortPin(answers.vm_gbps or _switch_gbps(context), answers.switch, new_switches=True)
+    return replace(need, fabric=Fabric.PAIR, pin=pin)
+
+
+def _with_speed(need: NetworkNeed, gbps: int | None, context: Context) -> NetworkNeed:
+    """Return a network with an exact speed, on new switches if the customer's are slower."""
+    if gbps is None:
+        return need
+    outgrows_lan = need.fabric is Fabric.LAN and gbps > context.answers.switch_gbps
+    return replace(need, fabric=Fabric.PAIR if outgrows_lan else need.fabric, pin=PortPin(gbps))
+
+
+def _switch_gbps(context: Context) -> int | None:
+    switch = context.catalogue.parts[context.answers.switch or ""]
+    ports = switch.main_ports if isinstance(switch, Switch) else None
+    return ports.gbps if ports is not None and ports.medium == "ethernet" else None
+
+
+def with_any_switch(shape: Shape) -> Shape:
+    """Return a shape that keeps its pinned speeds but accepts any switch model."""
+    return replace(shape, networks=tuple(replace(need, pin=need.pin._replace(switch=None)) for need in shape.networks))
