@@ -13,6 +13,7 @@ from wizard.engine.choice.closest import find_closest_candidate, for_largest_sha
 from wizard.engine.choice.pins import SHARED_STORAGE_TOPOLOGIES, needs_local_drives
 from wizard.engine.choice.port_pins import with_pinned_ports
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.demand.context import Context
 from wizard.engine.design import as_blockers
 from wizard.engine.evaluate import evaluate
@@ -103,7 +104,7 @@ def _closest_clusters(kinds: Iterable[TopologySpec], search: ClusterSearch) -> I
     """Yield a design for each topology that can be formed with the pins."""
     cache, context = search.cache, search.cache.context
     for kind in kinds:
-        shapes = list(_formable_shapes(kind, context))
+        shapes = _prefer_allowed_layouts(list(_formable_shapes(kind, context)), context)
         arrays: Sequence[PopulatedArray] = ()
         if kind.id in SHARED_STORAGE_TOPOLOGIES:
             shapes, arrays = _with_closest_external_storage(shapes, context)
@@ -124,6 +125,13 @@ def _can_hold_replicas(shape: Shape) -> bool:
     return shape.copies <= shape.nodes
 
 
+def _prefer_allowed_layouts(shapes: list[Shape], context: Context) -> list[Shape]:
+    """Return the shapes that meet the rack and anti-affinity requirements, as far as there are any."""
+    can_span_racks = (shape for shape in shapes if shape.copies > 1 or shape.storage is not StorageKind.CEPH)
+    shapes = list(distribute_over_racks(can_span_racks, context)) or shapes
+    return list(filter_by_anti_affinity(shapes, context)) or shapes
+
+
 def _formable_shapes(kind: TopologySpec, context: Context) -> Iterator[Shape]:
     """Yield the shapes with the pinned node count and replicas, whether or not they meet the requirements."""
     answers = context.answers
@@ -142,8 +150,7 @@ def _formable_shapes(kind: TopologySpec, context: Context) -> Iterator[Shape]:
             if not answers.nodes_per_site and nodes < answers.copies <= allowed.stop - 1:
                 continue
         if answers.copies in (None, shape.copies):
-            spans_racks = shape.copies > 1 or shape.storage is not StorageKind.CEPH
-            yield next(distribute_over_racks([shape], context), shape) if spans_racks else shape
+            yield shape
 
 
 def _with_closest_external_storage(

@@ -19,10 +19,12 @@ from wizard.assets import AssetKind, asset_folder
 from wizard.checkpoint import checkpoint
 from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
-from wizard.model.project import Project
+from wizard.model.project import Project, Workload
+from wizard.model.text import Text
 from wizard.persistence.projects import read_project
 from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.pages.variants import VariantCard
+from wizard.ui.state import step_status
 
 pytestmark = pytest.mark.slow
 
@@ -253,6 +255,19 @@ def test_a_pin_changes_the_design_and_undo_reverts_it(open_window: OpenWindow) -
     person.wait()
     assert person.session.project.preferences.topology is None
     assert person.window.view.panel.price.text() == before
+
+
+@pytest.mark.slow
+def test_pinned_hardware_without_vms_has_a_result(open_window: OpenWindow) -> None:
+    person = open_recommendation(open_window, "vmware-replacement")
+    person.fill("preferences.memory_per_node", "256")
+    person.choose("preferences.vendor", "Lenovo")
+    person.session.apply_change(person.session.project.model_copy(update={"workload": Workload()}), Text("VMs"))
+    person.wait()
+    nodes = person.session.assessment.chosen.configuration.clusters[0].groups[0]
+    assert (nodes.memory_bytes, nodes.chassis.part.vendor) == (256 * 2**30, "Lenovo")
+    assert step_status.first_blocked_step(person.session) is None
+    assert person.figure("nodes") == "3"
 
 
 def test_an_infeasible_pin_shows_the_reason(open_window: OpenWindow) -> None:

@@ -11,6 +11,7 @@ from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
 from wizard.engine.network.cabling import Cabling, CablingPlanner
 from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays
+from wizard.engine.storage.options import pinned_drive_kind
 from wizard.engine.topologies.spec import Shape
 from wizard.model.catalogue import Drive, Subscription
 from wizard.model.units import floor_exact
@@ -33,8 +34,9 @@ class SearchCache:
     def node_variants(self, *, must_fit: bool) -> tuple[PlatformVariant, ...]:
         """Return the variants with the pinned parts; see :attr:`PlatformFilter.must_fit`."""
         answers = self.context.answers
+        uses_hard_disks = self.context.demand.disk is not None or pinned_drive_kind(self.context) == "hdd"
         return self._matching_variants(
-            ("compute",) if self.context.demand.disk is None else ("compute", "backup"),
+            ("compute", "backup") if uses_hard_disks else ("compute",),
             "pve",
             room=must_fit and bool(answers.growth and answers.years),
             platform=answers.platform,

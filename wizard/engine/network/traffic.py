@@ -356,7 +356,7 @@ def check_traffic(cluster: ResolvedCluster, figures: Traffic | None, context: Co
 def _check_cluster_traffic(cluster: ResolvedCluster, figures: Traffic, context: Context) -> Iterator[Finding]:
     if figures.evacuation_bytes:
         yield _evacuation_finding(cluster, figures, context)
-    else:
+    elif context.demand.guests:
         text = Text("All VMs are tied to their node: they are shut down during node maintenance.")
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
     if cluster.shape.storage is StorageKind.CEPH and figures.rebuild_minutes is not None:

@@ -45,7 +45,11 @@ def create_pin_fields(session: Session) -> list[FormField]:
         fields.append(LineField(session, f"preferences.{pin}", name, NumberCodec(whole=True), placeholder=automatic))
     fields += [
         LineField(
-            session, "preferences.memory_per_node", Text("Memory per node"), SizeCodec(binary=True, default_unit="GiB"), placeholder=automatic
+            session,
+            "preferences.memory_per_node",
+            Text("Memory per node"),
+            SizeCodec(binary=True, default_unit="GiB"),
+            placeholder=automatic,
         ),
         ChoiceField(session, "preferences.drive_kind", Text("Drive type"), (_AUTOMATIC, *DRIVE_KIND_LABELS.items())),
     ]
