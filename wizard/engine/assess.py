@@ -109,7 +109,7 @@ def assess(
     )
     existing = None
     has_nodes = bool(project.existing.servers or (project.existing.configuration or NO_HARDWARE).clusters)
-    if has_nodes or project.existing.keep_nodes:
+    if project.workload.groups and (has_nodes or project.existing.keep_nodes):
         existing = _assess_existing_servers(project, hardware, sized, priced, prices)
         if not has_nodes:
             recommended, recommendation, choice = None, existing.because, existing.because

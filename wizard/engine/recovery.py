@@ -39,7 +39,7 @@ class RestoreSource:
 
 def ha_restarts_guests(shape: Shape, context: Context) -> bool:
     """Return whether HA restarts a failed node's guests: there are HA guests and spare capacity for them."""
-    return context.answers.ha and shape.failures > 0 and context.demand.surviving_guests > 0
+    return context.answers.ha and shape.failures > 0 and context.demand.uses_ha
 
 
 def meets_rto(shape: Shape, context: Context) -> bool:

@@ -160,6 +160,12 @@ PINS = [
         {"drive": "ssd-sata-ri-3.84tb"},
         {},
     ),
+    (
+        "No design with up to 1 node meets the requirements with the pinned hardware (4 processors per node).",
+        {"sockets": 4},
+        {"sockets": 1},
+        {},
+    ),
     # Five mirrors hold 13 TiB, six 14
     (
         "14 TiB on 1 node requires 12 × * per node; * has 10 bays for them.",
@@ -182,6 +188,13 @@ def test_unusable_pinned_part_is_the_exclusion_reason(sentence, asked, possible,
     assert reasons_for(possible, "1 TiB") == []
 
 
+NO_LOCAL_DRIVES = "The project specifies the nodes’ drives; in this topology, the nodes have 0 data drives."
+
+
+def test_pinned_drives_exclude_shared_storage():
+    assert exclusion_texts("cluster-shared", {"preferences": {"drives_per_node": 4}}) == [NO_LOCAL_DRIVES]
+
+
 @pytest.mark.parametrize("missing", ["switches", "adapters"])
 def test_missing_switches_or_adapters_exclude_the_topology(missing):
     assert exclusion_texts("hci-ceph", {}, **{missing: ()}) == [NO_PORTS]
@@ -197,4 +210,4 @@ def test_every_exclusion_reason_has_a_test_case():
     shape_prefixes = ("{asked:node per site", "{asked:replica")  # also tested with the topology exclusions
     templates = [template for template in sentence_templates(pins) if not template.startswith(shape_prefixes)]
     assert len(templates) > 6
-    assert uncovered_templates(templates, [sentence for sentence, *_ in PINS]) == []
+    assert uncovered_templates(templates, [NO_LOCAL_DRIVES, *(sentence for sentence, *_ in PINS)]) == []

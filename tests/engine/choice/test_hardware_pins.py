@@ -176,6 +176,25 @@ def test_an_impossible_value_names_the_field_and_the_nearest_value(size, pins, m
         size(pins)
 
 
+@pytest.mark.slow
+def test_the_new_nodes_of_an_extension_keep_the_pins(catalogue, rules):
+    servers = {
+        "count": 3,
+        "cores": 32,
+        "memory": "128 GiB",
+        "drives": [{"count": 4, "size": "3.84 TB", "kind": "flash"}],
+    }
+    project = make_project(
+        workload={"groups": [group(count=40, disk="400 GiB")], "years": 0},
+        existing={"servers": [servers], "keep_nodes": True, "way": "nodes", "topology": "hci-ceph"},
+        preferences={"sockets": 2, "vendor": "lenovo", "memory_per_node": "768 GiB", "drive_kind": "nvme"},
+    )
+    (cluster,) = assess(project, catalogue, rules, DAY).chosen.configuration.clusters
+    (new,) = (nodes for nodes in cluster.groups if not nodes.owned)
+    assert (new.sockets, new.chassis.part.vendor, new.memory_bytes) == (2, "Lenovo", 768 * GIB)
+    assert new.pools[0].drives[0].part.kind == "nvme"
+
+
 def without_vms(catalogue, rules, **fields):
     return assess(Project.model_validate({"format": "rackwright-project/1", **fields}), catalogue, rules, DAY)
 
@@ -183,13 +202,13 @@ def without_vms(catalogue, rules, **fields):
 @pytest.mark.parametrize("drive", ["ssd-nvme-ri-3.84tb", "hdd-20tb"])
 def test_pinned_hardware_is_described_without_vms(catalogue, rules, drive):
     pins = {**THREE_NODES, "drive": drive, "drives_per_node": 4, "memory_per_node": "256 GiB"}
-    assessment = without_vms(catalogue, rules, preferences=pins, **BACKUP)
+    assessment = without_vms(catalogue, rules, preferences=pins, availability={"rto_minutes": 10}, **BACKUP)
     design = assessment.chosen
     assert (assessment.configured, design.backup, design.blockers) == (None, None, ())
     assert design.storage.raw_bytes == 12 * catalogue.parts[drive].bytes
     assert 0 < design.compute.memory_available_bytes < 3 * 256 * GIB
     assert not any("All VMs" in str(finding.text) for finding in design.findings)
-    stored = without_vms(catalogue, rules, configuration=design.configuration).chosen
+    stored = without_vms(catalogue, rules, configuration=design.configuration, availability={"rto_minutes": 10}).chosen
     assert replace(stored, calculations=()) == replace(design, calculations=())
 
 

@@ -117,6 +117,11 @@ class Demand:
     """Storage demand of the guests for which hard disks are fast enough."""
 
     @property
+    def uses_ha(self) -> bool:
+        """Whether HA, if it is on, restarts guests. Without any guests, it is assumed to restart future ones."""
+        return self.surviving_guests > 0 or not self.guests
+
+    @property
     def summary(self) -> DemandSummary:
         """The figures that an assessment reports."""
         return DemandSummary(

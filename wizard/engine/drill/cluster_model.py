@@ -159,7 +159,7 @@ class ClusterModel:
     @property
     def has_ha(self) -> bool:
         """Whether HA restarts guests."""
-        return self.design.compute.failures_tolerated > 0 and self.demand.surviving_guests > 0
+        return self.design.compute.failures_tolerated > 0 and self.demand.uses_ha
 
     @cached_property
     def witness(self) -> str | None:

@@ -80,7 +80,7 @@ class ClusterSimulator:
         checkpoint()
         model, off = self.model, self.model.propagate_failure(failed)
         connectivity, nodes = self._networks.connectivity(off), frozenset(model.nodes)
-        lost = nodes - connectivity.quorate_nodes if model.demand.surviving_guests else nodes & off
+        lost = nodes - connectivity.quorate_nodes if model.demand.uses_ha else nodes & off
         pools = pool_states(
             model,
             failed,

@@ -13,6 +13,7 @@ from wizard.engine.existing.inventory import largest_layout
 from wizard.engine.existing.plan import ExtensionPlan, free_slots
 from wizard.engine.storage.bays import with_controller
 from wizard.engine.storage.growth import grow_pool
+from wizard.engine.storage.options import is_allowed_by_pins, pinned_drive_kind
 from wizard.engine.storage.pool_capacity import PoolCapacities, pool_capacities, usable_bytes_upper_bound
 from wizard.engine.storage.pools import min_guest_drives
 from wizard.engine.topologies.spec import StorageKind
@@ -36,6 +37,8 @@ def drive_upgrades(plan: ExtensionPlan, limit: int, *, upgrade_existing: bool) -
     if storage is StorageKind.EXTERNAL and plan.hardware.array is None:
         return []
     choices = _drive_choices(plan)
+    if plan.new and plan.servers and pinned_drive_kind(plan.context) == "nvme":
+        upgrade_existing = False  # the free bays of an inventory's servers are not known to take NVMe
 
     def plans_by_price(start: ExtensionPlan, medium: StorageMedium, required: Demand) -> list[ExtensionPlan]:
         attempts = (
@@ -54,11 +57,15 @@ def drive_upgrades(plan: ExtensionPlan, limit: int, *, upgrade_existing: bool) -
 
 
 def _drive_choices(plan: ExtensionPlan) -> list[_DriveChoice]:
-    """Return each pool's own drive model or, if that is unknown, the cheapest SATA drive of each size."""
+    """Return each pool's own drive model or, if that is unknown, the cheapest SATA or pinned drive of each size."""
     if not plan.servers or plan.hardware.array is not None:
         return [(pool.medium, pool.first.drives[-1].part) for pool in plan.cluster.pools]
     by_price = sorted(plan.context.catalogue.drives, key=lambda drive: -drive.cents)
-    flash = {drive.bytes: drive for drive in by_price if drive.kind == "sata-ssd" and drive.power_loss_protection}
+    flash_kinds = {"sata-ssd"}
+    if plan.new and pinned_drive_kind(plan.context) not in (None, "hdd"):
+        flash_kinds.add("nvme")
+        by_price = [part for part in by_price if part.kind == "hdd" or is_allowed_by_pins(part, "flash", plan.context)]
+    flash = {drive.bytes: drive for drive in by_price if drive.kind in flash_kinds and drive.power_loss_protection}
     disks = {drive.bytes: drive for drive in by_price if drive.kind == "hdd"}
     return [*(("flash", drive) for drive in flash.values()), *(("disk", drive) for drive in disks.values())]
 

@@ -211,7 +211,7 @@ def _sufficient_pools(
     required, max_drives = required_storage_bytes(shape, context), exact_drives or max_drives
     request = PoolRequest(shape, context, medium, required, min_raw_bytes(shape, context), max_drives, exact_drives)
     for drive in with_checkpoints(context.catalogue.drives):
-        if not request.accepts_drive(drive) or not _allowed_by_pin(drive, medium, context):
+        if not request.accepts_drive(drive) or not is_allowed_by_pins(drive, medium, context):
             continue
         min_drives = request.min_drives(drive)
         if min_drives <= max_drives and min_drives * drive.cents <= budget:
@@ -224,7 +224,7 @@ def pinned_drive_kind(context: Context) -> str | None:
     return pinned.kind if isinstance(pinned, Drive) else context.answers.drive_kind
 
 
-def _allowed_by_pin(drive: Drive, medium: StorageMedium, context: Context) -> bool:
+def is_allowed_by_pins(drive: Drive, medium: StorageMedium, context: Context) -> bool:
     """Return whether the project allows a drive; a pinned model or kind excludes all others of its medium."""
     answers = context.answers
     if answers.drive in (None, drive.id) and answers.drive_kind in (None, drive.kind):

@@ -93,7 +93,7 @@ def _check_site_bandwidth(context: Context) -> Reason | None:
 def _check_guests_restart(context: Context) -> Reason | None:
     """Return a reason if a site loss must be survived but no guest would restart at the other site."""
     demand, answers = context.demand, context.answers
-    if not answers.survive_site_loss or (answers.ha and (demand.surviving_guests or not demand.guests)):
+    if not answers.survive_site_loss or (answers.ha and demand.uses_ha):
         return None
     text = Text("The loss of 1 site must be tolerated; without HA, no VM restarts at the other site.")
     if answers.ha:
