@@ -9,10 +9,10 @@ from functools import partial
 from wizard.engine.backup.plan import BackupPlan, backup_configuration, with_separate_networks
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.cheapest import find_cheapest_design
-from wizard.engine.choice.closest import find_closest_candidate, for_largest_share
 from wizard.engine.choice.pins import SHARED_STORAGE_TOPOLOGIES, needs_local_drives
 from wizard.engine.choice.port_pins import with_pinned_ports
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.closest_candidate import find_closest_candidate, for_largest_share
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.demand.context import Context
 from wizard.engine.design import as_blockers
