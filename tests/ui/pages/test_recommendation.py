@@ -278,7 +278,7 @@ def test_an_infeasible_pin_shows_the_reason(open_window: OpenWindow) -> None:
     labels = recommendation_page(person).whatif.findChildren(QLabel)
     text = "\n".join(label.text() for label in labels if label.isVisible())
     assert "This cannot be built" in text
-    assert "40 nodes per site are specified" in text
+    assert "40 nodes; this topology meets the requirements with 3 to" in text
     person.click(person.found(QPushButton, "whatif-undo"))
     person.wait()
     assert person.window.view.panel.topology.text() == "Hyper-converged Ceph, full mesh"
