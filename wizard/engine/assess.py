@@ -45,7 +45,7 @@ from wizard.model.configuration import NO_HARDWARE
 from wizard.model.existing import ExistingAssessment
 from wizard.model.faults import InputFault
 from wizard.model.money import integer_cents
-from wizard.model.project import GuestGroup, Project, Topology
+from wizard.model.project import HARDWARE_PINS, GuestGroup, Project, Topology
 from wizard.model.revisions import revision_with_kept_hardware
 from wizard.model.rulebook import RETIRED_RULES, Rulebook
 from wizard.model.text import Text
@@ -93,10 +93,10 @@ def assess(
     rules = rulebook.with_changes(project.rules)
     prices = OfferPrices(project.offer, catalogue.currency, catalogue)
     _validate_project(project, (catalogue.currency, prices.offer_currency))
-    validate_pins(project.preferences, catalogue)
-    answers = resolve_answers(project, rules)
+    searched = _with_possible_pins(project, catalogue)
+    answers = resolve_answers(searched, rules)
     priced = catalogue_at_selling_prices(catalogue_cache_for(catalogue, rules), project.offer)
-    pinned_parts = parts_required_by_pins(project.preferences, catalogue)
+    pinned_parts = parts_required_by_pins(searched.preferences, catalogue)
     sized = _size_topologies(answers, catalogue_cache_for(priced, rules).without_dominated(pinned_parts), rules, on)
     # Manual edits to a bill line change the totals but never the design.
     ranked_without_edits = rank_by_price(map(replace(prices, apply_edits=False).reprice_topology, sized.judged))
@@ -151,6 +151,19 @@ def assess(
         return assess(revision.asked, sold_parts, rulebook, on, total, hardware)
 
     return with_sent_hardware(assessment, project, replace(sized.context, catalogue=priced), prices, resize)
+
+
+def _with_possible_pins(project: Project, catalogue: Catalogue) -> Project:
+    """Return the project to search for. Stored hardware stays valid when its pinned parts leave the catalogue."""
+    try:
+        validate_pins(project.preferences, catalogue)
+    except InputFault:
+        if project.configuration is None and revision_with_kept_hardware(project) is None:
+            raise
+        kept = ("topology", "nodes_per_site", "copies")
+        released = dict.fromkeys(name for name in HARDWARE_PINS if name not in kept)
+        return project.model_copy(update={"preferences": project.preferences.model_copy(update=released)})
+    return project
 
 
 def _validate_project(project: Project, currencies: tuple[str, str]) -> None:

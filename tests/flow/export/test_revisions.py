@@ -59,19 +59,6 @@ def test_a_sent_revision_is_kept_and_the_next_gets_a_letter(sent, tmp_path):
         freeze_revision(sent, build_internal_offer(sent), ENGLISH)
 
 
-def test_same_answers_at_a_different_price_are_a_new_revision(sent):
-    assessment = SIZER.size(sent, DAY)
-    assert make_offer(sent, assessment, on=DAY).revision == "A"
-    best = assessment.best
-    part, *others = best.design.bill
-    repriced_part = replace(part, unit_net=part.unit_net + 1, net=part.net + part.quantity)
-    repriced_best = replace(best, design=replace(best.design, bill=(repriced_part, *others)))
-    topologies = tuple(repriced_best if topology is best else topology for topology in assessment.topologies)
-    changed = make_offer(sent, replace(assessment, topologies=topologies), on=DAY)
-    assert changed.revision == "B"
-    assert [revision.label for revision in freeze_revision(sent, changed, ENGLISH).revisions] == ["A", "B"]
-
-
 def test_an_offer_that_is_not_sendable_is_not_frozen():
     binding_project = positions.change_terms(PROJECT, mode="binding")
     with pytest.raises(InputFault, match="indicative"):

@@ -144,7 +144,7 @@ def test_older_revision_that_cannot_be_rebuilt_keeps_its_positions_and_says_so()
 
 def test_later_rules_do_not_change_the_promised_figures():
     project = sent_project("small-company-ha")
-    stricter = Sizer(SIZER.catalogue, SIZER.rulebook.with_changes({"zfs.fill_limit": "0.1", "lvm.fill_limit": "0.1"}))
+    stricter = Sizer(SIZER.catalogue, SIZER.rulebook.with_changes({"zfs.fill_limit": 0.1, "lvm.fill_limit": 0.1}))
     before, after = offer_of(project).design, offer_of(project, stricter).design
     assert (after.storage.usable_bytes, after.blockers) == (before.storage.usable_bytes, ())
     assert "rates the hardware differently" in str(after.findings[0].text)
@@ -193,3 +193,12 @@ def test_discounts_on_list_prices_stay_as_sent():
     project = sent_project("small-company-ha", discount_percent=Decimal(5))
     before, after = offer_of(project), offer_of(project, changed_prices(2))
     assert (after.total_net, after.vat, after.discounts) == (before.total_net, before.vat, before.discounts)
+
+
+def test_pinned_part_that_left_the_catalogue_does_not_strand_a_sent_offer():
+    draft = change_terms(read_project(EXAMPLES["small-company-ha"]), vendor="Systemhaus Beispiel GmbH")
+    draft = draft.model_copy(update={"preferences": draft.preferences.model_copy(update={"cpu": "epyc-8324p"})})
+    project, sizer = freeze_revision(draft, offer_of(draft, on=DAY), ENGLISH), without_parts("epyc-8324p")
+    assert positions_of(offer_of(project, sizer)) == positions_of(offer_of(project))
+    with pytest.raises(InputFault, match=r"preferences\.cpu"):
+        offer_of(with_next_revision(project, "size-again"), sizer)

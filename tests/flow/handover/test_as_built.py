@@ -115,8 +115,8 @@ def test_price_changes_do_not_alter_the_sold_design():
     sizer = replace(SIZER, catalogue=SIZER.catalogue.replaced({"cpus": (*others, expensive_cpu)}))
     assert find_sold_offer(project, sizer, DAY).offer.design.nodes[0] != offer.design.nodes[0]
     assert find_sold_offer(sent_project(), sizer, DAY).offer.design.nodes[0] == offer.design.nodes[0]
-    with pytest.raises(InputFault, match="nodes of revision A"):
-        find_sold_offer(sent_project(), replace(SIZER, catalogue=SIZER.catalogue.replaced({"cpus": others})), DAY)
+    without_cpu = replace(SIZER, catalogue=SIZER.catalogue.replaced({"cpus": others}))
+    assert find_sold_offer(sent_project(), without_cpu, DAY).offer.design.nodes[0] == offer.design.nodes[0]
 
 
 @pytest.mark.slow

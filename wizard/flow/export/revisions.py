@@ -133,13 +133,13 @@ def changes_since_last_revision(
         raise InputFault(Text("revisions: the last one was in another currency, so the amounts cannot be compared"))
     tracker, as_sent = _ChangeTracker(assess, on, last), project_as_sent(project, last)
     current = with_next_revision(as_sent, "same-hardware")
-    changes = [tracker.advance(current, None, Text("catalogue prices"))]
+    sent_topology = None if last.topology == EXTENSION_SOLUTION else Topology(last.topology)
+    changes = [tracker.advance(current, sent_topology, Text("catalogue prices"))]
     pinned = None
     if revision_with_kept_hardware(project) is None:
         current = current.model_copy(update={"next_revision": "size-again"})
         # A manually chosen topology stays in effect until the last step.
-        is_manual = last.topology not in (EXTENSION_SOLUTION, default_solution(assess(current, on)))
-        pinned = Topology(last.topology) if is_manual else None
+        pinned = None if sent_topology is default_solution(assess(current, on)) else sent_topology
         changes.append(tracker.advance(current, pinned, Text("sized again")))
     for update, cause in _answer_changes(last.asked, without_revisions(project), view):
         current = current.model_copy(update=update)
