@@ -71,3 +71,9 @@ def test_newer_format_gives_a_single_error(tmp_path: Path) -> None:
         'format: is "rackwright-catalogue/9"; this version supports "rackwright-catalogue/1"; the file was written by '
         "a newer version"
     ]
+
+
+def test_copy_of_a_part_forgets_the_old_price() -> None:
+    part = bundled_catalogue().drives[0]
+    doubled = part.price.model_copy(update={"net": part.price.net * 2})
+    assert part.cents * 2 == part.model_copy(update={"price": doubled}).cents

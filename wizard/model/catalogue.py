@@ -35,6 +35,13 @@ Confidence = Literal["A", "B", "C"]
 class _FrozenModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
+    def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
+        """Return a copy without the cached properties, which pydantic would carry over from the old values."""
+        copy = super().model_copy(update=update, deep=deep)
+        for name in copy.__dict__.keys() - type(self).model_fields.keys():
+            del copy.__dict__[name]
+        return copy
+
 
 class Price(_FrozenModel):
     """A net unit price and its source, in the catalogue's currency."""
@@ -152,17 +159,13 @@ class Part(_FrozenModel):
 
     def at(self, net: Decimal) -> Self:
         """Return a copy of the part with another net price."""
-        repriced = self.model_copy(update={"price": self.price.model_copy(update={"net": net})})
-        repriced.__dict__.pop("cents", None)  # model_copy also copies cached properties
-        return repriced
+        return self.model_copy(update={"price": self.price.model_copy(update={"net": net})})
 
     def specification(self) -> Self:
         """Return the part without its price, remark and availability, which belong to the vendor's catalogue."""
         if self.price is NO_PRICE and not self.note and self.available:
             return self
-        unpriced = self.model_copy(update={"price": NO_PRICE, "note": "", "available": True})
-        unpriced.__dict__.pop("cents", None)
-        return unpriced
+        return self.model_copy(update={"price": NO_PRICE, "note": "", "available": True})
 
 
 class Bay(_FrozenModel):
@@ -515,13 +518,6 @@ class Catalogue(_FrozenModel):
     def parts(self) -> Mapping[str, Part]:
         """Every part by its id."""
         return {part.id: part for group in self.groups.values() for part in group}
-
-    def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
-        """Return a copy without the cached properties derived from the old parts."""
-        copy = super().model_copy(update=update, deep=deep)
-        for name in ("groups", "parts", "on_sale"):
-            copy.__dict__.pop(name, None)
-        return copy
 
     def replaced(self, groups: Mapping[str, tuple[Part, ...]], **words: object) -> Catalogue:
         """Return a revalidated catalogue with the given part lists and other fields replaced."""
