@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from fractions import Fraction
 
-from wizard.model.failures import Answer, Cause, Failure
+from wizard.model.design import Design
+from wizard.model.failures import ASSUMED_CABLING_NOTICE, Answer, Cause, Failure
 from wizard.model.text import Text
 
 DRILL_TITLE, FAILURE_HEADING, REMEDY_HEADING = (
@@ -36,3 +38,11 @@ def format_cause_minutes(cause: Cause) -> Text:
     if 0 < cause.minutes < _MINUTES_RESOLUTION:
         return Text("below {n:number}", n=_MINUTES_RESOLUTION)
     return Text("{n:number}", n=round(Fraction(cause.minutes), 1))
+
+
+def drill_notices(design: Design) -> Iterator[Text]:
+    """Yield the limits of a design's simulation."""
+    if design.blockers:
+        yield Text("The hardware has blockers and may not run at all; these results are not a promise.")
+    if design.has_assumed_cabling:
+        yield ASSUMED_CABLING_NOTICE

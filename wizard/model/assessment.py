@@ -124,6 +124,8 @@ class Assessment:
     """Date of the workload figures; null means ``priced_on``."""
     configured: Annotated[Design | None, Field(exclude=True)] = None
     """The design of hardware that the user fixed, which is offered instead of a proposal. Read :attr:`chosen`."""
+    configured_by_revision: Annotated[bool, Field(exclude=True)] = False
+    """Whether ``configured`` is a proposal that a sent revision keeps, rather than hardware that the user fixed."""
     format: Literal["rackwright-assessment/1"] = field(default="rackwright-assessment/1")
 
     @property
@@ -138,8 +140,17 @@ class Assessment:
     @property
     def extension(self) -> Extension | None:
         """The extension offered instead of a new design, if the project keeps its servers."""
-        options = () if self.existing is None else self.existing.ways
-        return next((option for option in options if option.chosen), None)
+        options = () if self.existing is None or self.is_specified else self.existing.ways
+        chosen = next((option for option in options if option.chosen), None)
+        if chosen is None or self.configured is None:
+            return chosen
+        is_sent = chosen.design is not None and chosen.design.configuration == self.configured.configuration
+        return chosen.with_design(self.configured) if is_sent else None
+
+    @property
+    def is_specified(self) -> bool:
+        """Whether the user fixed the hardware."""
+        return self.configured is not None and not self.configured_by_revision
 
     @computed_field  # type: ignore[prop-decorator]
     @property
@@ -150,6 +161,11 @@ class Assessment:
         if (extension := self.extension) is not None:
             return extension.design
         return None if self.best is None else self.best.design
+
+    @property
+    def offers_recommendation(self) -> bool:
+        """Whether the recommendation applies, as neither fixed hardware nor an extension takes its place."""
+        return self.configured is None and self.extension is None
 
     def with_designs(self, change: Callable[[Design], Design]) -> Assessment:
         """Return the assessment with a change applied to every design: proposed, extended or fixed."""

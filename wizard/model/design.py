@@ -174,6 +174,31 @@ class Design:
     """The cables that existing servers are assumed to have. They have no part and are numbered after ``cabling``."""
 
     @property
+    def has_nodes(self) -> bool:
+        """Whether the design describes the nodes that run VMs, and not only a backup server."""
+        return any(nodes.role == "compute" for nodes in self.nodes)
+
+    @property
+    def retained_nodes(self) -> int:
+        """Number of nodes that the customer already has."""
+        return sum(nodes.count for nodes in self.nodes if nodes.role == "compute" and nodes.owned)
+
+    @property
+    def keeps_servers(self) -> bool:
+        """Whether VMs stay on servers that the customer already has, whether these are described or not."""
+        return bool(self.retained_nodes) or not (self.has_nodes or self.has_items_only)
+
+    @property
+    def has_items_only(self) -> bool:
+        """Whether this is the bill of a sent revision whose hardware is unknown."""
+        return not self.nodes and any(line.as_sent for line in self.bill)
+
+    @property
+    def has_assumed_cabling(self) -> bool:
+        """Whether some connections, at any site, use existing cables that are not known."""
+        return bool(self.assumed_cabling) or any(site.design.assumed_cabling for site in self.per_site)
+
+    @property
     def blockers(self) -> tuple[Finding, ...]:
         """The findings that prevent sending: the hardware is too small, cannot be built or misses a requirement."""
         return tuple(finding for finding in self.findings if finding.level is Level.BLOCKER)

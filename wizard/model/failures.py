@@ -160,4 +160,5 @@ class Downtime:
     calculations: tuple[Calculation, ...]
 
 
-NO_DRILL_NOTICE = Text("Failures are not simulated for existing servers because their cabling is unknown.")
+NO_PROMISE_NOTICE = Text("Failover and recovery cannot be promised until the blockers are resolved.")
+ASSUMED_CABLING_NOTICE = Text("The existing cabling is not known; its connections are assumed.")

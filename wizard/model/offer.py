@@ -41,6 +41,7 @@ RemarkLevel = Literal["blocker", "note"]
 EXTENSION_SOLUTION: Final = "extension"
 PACKAGE_HEADING: Final = "package"
 """Heading of a package price."""
+SPECIFIED_NOTICE: Final = Text("This is the specified configuration. It was checked, not selected by price.")
 Solution = Topology | Literal["extension"]
 """The offered solution: a new design of a topology, or an extension of the existing servers."""
 
@@ -52,6 +53,24 @@ def default_solution(assessment: Assessment) -> Solution | None:
             EXTENSION_SOLUTION if design.topology is None or design.configuration.has_owned_nodes else design.topology
         )
     return assessment.recommended if assessment.extension is None else EXTENSION_SOLUTION
+
+
+def solution_title(assessment: Assessment, solution: Solution) -> Text:
+    """Return a short title of a solution: its topology, or what it adds to the existing servers."""
+    if solution != EXTENSION_SOLUTION:
+        return TOPOLOGY_LABELS[solution]
+    if (extension := assessment.extension) is not None:
+        return extension.title
+    design = assessment.chosen
+    if design is not None and design.topology is not None:
+        return TOPOLOGY_LABELS[design.topology]
+    return Text("Backup server") if design is not None and design.backup else Text("Items as sent")
+
+
+def blocker_notice(design: Design) -> Text | None:
+    """Return the notice shown beside the total of a design with blockers."""
+    text = Text("This hardware has {n:blocker|blockers} and cannot be ordered as it is.", n=len(design.blockers))
+    return text if design.blockers else None
 
 
 def sizing_result_for(assessment: Assessment, solution: Solution) -> Design | None:
@@ -303,11 +322,24 @@ class Offer:
     @property
     def extension(self) -> Extension | None:
         """The extension of the customer's servers, if it is offered instead of a new design."""
-        return (
-            self.assessment.extension
-            if self.topology == EXTENSION_SOLUTION and not self.assessment.configured
-            else None
-        )
+        return self.assessment.extension if self.topology == EXTENSION_SOLUTION else None
+
+    @property
+    def is_configured(self) -> bool:
+        """Whether the hardware was fixed by the user or by a sent revision, so that no search selected it."""
+        return self.assessment.configured is not None and self.topology == default_solution(self.assessment)
+
+    @property
+    def is_specified(self) -> bool:
+        """Whether the user fixed the offered hardware."""
+        return self.is_configured and self.assessment.is_specified
+
+    @property
+    def lasts_until(self) -> datetime.date | None:
+        """The date until which the capacity suffices, if it runs out and that was calculated."""
+        if self.extension is not None:
+            return self.extension.lasts_until
+        return None if self.expansion is None else self.expansion.until
 
     @property
     def design(self) -> Design:
@@ -317,11 +349,7 @@ class Offer:
     @property
     def title(self) -> Text:
         """A short title of the offered solution."""
-        if self.extension is not None:
-            return self.extension.title
-        if self.sized.topology is not None:
-            return TOPOLOGY_LABELS[self.sized.topology]
-        return Text("Backup server") if self.sized.backup else Text("Items as sent")
+        return solution_title(self.assessment, self.topology)
 
     @property
     def packaged(self) -> bool:
@@ -331,7 +359,7 @@ class Offer:
     @property
     def check_only(self) -> bool:
         """Whether the offer is only a verdict on the customer's servers, with nothing to order."""
-        return self.extension is not None and not self.groups
+        return self.sized.keeps_servers and not self.groups
 
     @property
     def lacking(self) -> Text | None:
@@ -341,7 +369,9 @@ class Offer:
 
     @property
     def caveat(self) -> Text | None:
-        """The notice printed beside the total if prices are missing or the bill differs from the design."""
+        """The notice printed beside the total if it has blockers, lacks prices or differs from the design."""
+        if (blocked := blocker_notice(self.sized)) is not None:
+            return join_texts(filter(None, (blocked, self.lacking)), " ")
         if self.matches_design:
             return self.lacking
         mismatch = Text(

@@ -10,6 +10,7 @@ from wizard.model.names import POOL_LABELS, join_texts
 from wizard.model.text import Text
 
 PoolMedium = Literal["", "flash", "disk", "bulk", "existing"]
+UNSPECIFIED_STORAGE_NOTICE = Text("The storage of the existing servers is not specified; its capacity is unknown.")
 
 
 @dataclass(frozen=True, slots=True)

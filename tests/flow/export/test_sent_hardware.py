@@ -1,6 +1,7 @@
 """A sent revision keeps its hardware, prices and figures under any later catalogue, rulebook or date."""
 
 import random
+import re
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -11,6 +12,7 @@ import pytest
 
 from tests.engine.conftest import make_context
 from wizard.documents.handover.folder import handover_files
+from wizard.documents.offer.document import offer_document
 from wizard.engine.revisions.positions import configuration_from_positions
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
@@ -138,8 +140,19 @@ def test_older_revision_that_cannot_be_rebuilt_keeps_its_positions_and_says_so()
     assert len(offer.lines) == len(project.revisions[0].positions)
     assert "cannot be rebuilt from its items" in str(offer.design.findings[0].text)
     assert file_content(offer, "pdf", ENGLISH).startswith(b"%PDF")
+    assert not re.search("servers are retained|existing backup|not include backup", str(offer_document(offer, ENGLISH)))
     with pytest.raises(InputFault, match="cannot be rebuilt"):
         find_sold_offer(project, SIZER, LATER)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["server-check", "small-company-ha"])
+def test_sent_proposal_keeps_its_title_and_is_not_compared_at_later_prices(name):
+    project = sent_project(name)
+    offer = offer_of(project, changed_prices(1))
+    assert offer.is_configured
+    assert offer.title == offer_of(project).title
+    assert not re.search("specified configuration|For comparison|Full replacement", str(offer_document(offer, ENGLISH)))
 
 
 def test_later_rules_do_not_change_the_promised_figures():

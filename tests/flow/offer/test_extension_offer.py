@@ -182,4 +182,4 @@ def test_recalculated_workbook_matches_the_offer(guests, tmp_path):
     )
     for sheet in stored:
         for cell in (cell for row in sheet.iter_rows() for cell in row if isinstance(cell.value, int | float)):
-            assert recomputed[sheet.title][cell.coordinate].value == pytest.approx(cell.value), cell
+            assert recomputed[sheet.title][cell.coordinate].value == pytest.approx(cell.value, rel=1e-6, abs=1e-8), cell

@@ -72,7 +72,7 @@ def test_an_explanation_has_the_source_of_every_rule() -> None:
     assessment = assessment_for(sample.design())
     assert assessment.best is not None
     for figure in ("nodes", "cores", "memory", "storage", "price"):
-        explanation = explain_figure(assessment, assessment.best, figure)
+        explanation = explain_figure(assessment, figure)
         for step in explanation.steps:
             assert [rule for rule, _ in step.rules] == list(dict.fromkeys(step.calculation.rules))
 
@@ -80,7 +80,7 @@ def test_an_explanation_has_the_source_of_every_rule() -> None:
 def test_explanation_lists_the_figure_first_and_then_its_inputs() -> None:
     assessment = assess_example(next(path for path in EXAMPLES if path.stem == "vmware-replacement"))[1]
     assert assessment.best is not None
-    keys = [step.calculation.key for step in explain_figure(assessment, assessment.best, "memory").steps]
+    keys = [step.calculation.key for step in explain_figure(assessment, "memory").steps]
     assert keys == [
         "compute.memory_needed_after_failure_bytes",
         "compute.memory_after_failure_bytes",

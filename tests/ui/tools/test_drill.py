@@ -18,7 +18,7 @@ from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.flow.results.drill import build_drill
-from wizard.model.failures import NO_DRILL_NOTICE
+from wizard.model.failures import ASSUMED_CABLING_NOTICE
 from wizard.persistence.projects import read_project
 from wizard.ui.drill.board import DeviceButton
 from wizard.ui.drill.layout import site_number
@@ -165,7 +165,7 @@ def test_a_remedy_is_listed_and_downtime_follows_edited_rules(play: OpenDrill) -
     assert page.range_label.text() == before
 
 
-def test_existing_servers_are_not_shown_as_new_ones(play: OpenDrill) -> None:
+def test_existing_servers_are_drilled_with_assumed_cabling(play: OpenDrill) -> None:
     drill = play("server-check")
-    assert str(NO_DRILL_NOTICE) in drill.words()
-    assert not drill.tool.failure_view.isVisible()
+    assert str(ASSUMED_CABLING_NOTICE) in drill.words()
+    assert drill.tool.failure_view.isVisible()

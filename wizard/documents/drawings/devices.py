@@ -22,8 +22,8 @@ _MIN_STACKED_HEIGHT = 20.0
 
 def draw_device(device: DiagramDevice, measure: TextMeasurer) -> list[Shape]:
     """Draw a device, with a dashed outline if it is not rack-mounted or its height is unknown."""
-    edge: ColourRole = "accent" if device.kind == "node" else "slate"
-    fill: ColourRole = "surface" if device.kind in _NAME_ONLY_KINDS else "paper"
+    edge: ColourRole = "accent" if device.kind == "node" and not device.owned else "slate"
+    fill: ColourRole = "surface" if device.kind in _NAME_ONLY_KINDS or device.owned else "paper"
     bounds = (device.x, device.y, device.width, device.height)
     dash = () if device.units else (3.0, 2.0)
     shapes: list[Shape] = []

@@ -51,7 +51,7 @@ class RackElevation:
 
 
 def build_rack_elevations(design: Design, formatter: Formatter) -> list[RackElevation]:
-    """Return the racks of a design: switches on top, backup below, nodes between.
+    """Return the racks with the purchased equipment: switches on top, backup below, nodes between.
 
     Machines are mounted at their site; those without a site go to the first one.
     """
@@ -60,7 +60,7 @@ def build_rack_elevations(design: Design, formatter: Formatter) -> list[RackElev
     sites = list(dict.fromkeys(nodes.site or "" for nodes in design.nodes)) or [""]
     mounted: dict[str, list[MountedDevice]] = {site: [] for site in sites}
     for nodes in sorted(design.nodes, key=lambda node_set: node_set.role == "compute"):
-        if (line := rack_lines.get(nodes.platform)) is None:
+        if nodes.owned or (line := rack_lines.get(nodes.platform)) is None:
             continue
         role = formatter.label_for(ROLE_LABELS, nodes.role)
         name = f"{role}: {formatter.part_name(nodes.platform_text)[:MAX_NAME_LENGTH]}"

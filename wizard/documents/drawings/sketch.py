@@ -129,11 +129,12 @@ def _draw_direct_cables(wires: Sequence[Wire], colours: dict[str, ColourRole]) -
 
 def _draw_machine(device: DiagramDevice, measure: TextMeasurer) -> Iterator[Shape]:
     is_node = device.kind == "node"
-    edge: ColourRole = "accent" if is_node else "slate"
+    edge: ColourRole = "accent" if is_node and not device.owned else "slate"
+    fill: ColourRole = "paper" if not is_node else "copies" if device.owned else "accent-soft"
     height = device.height if is_node else device.height * 0.6
     for shift in (4.0, 2.0) if device.multiplicity > 1 else ():
         yield Rect(device.x + shift, device.y - shift, device.width, height, "paper", edge, 2, 0.8)
-    yield Rect(device.x, device.y, device.width, height, "accent-soft" if is_node else "paper", edge, 2, 0.9)
+    yield Rect(device.x, device.y, device.width, height, fill, edge, 2, 0.9)
     if device.multiplicity > 1:
         text = f"{device.multiplicity} ×"
         if measure(text, 8, "semibold") <= device.width - 2:

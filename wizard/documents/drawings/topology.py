@@ -52,6 +52,7 @@ class _SceneLayers:
     areas: list[HoverArea] = field(default_factory=list)
     has_witness_link: bool = False
     """Whether a third site is linked to the others over existing networks."""
+    has_owned_devices: bool = False
 
     def add_site(self, layout: SiteLayout) -> None:
         """Add the shapes of a laid-out site."""
@@ -102,6 +103,7 @@ def _draw_topology(
     grouped: bool,
 ) -> Scene:
     layers = _SceneLayers(width)
+    layers.has_owned_devices = any(device.owned for site in graph.sites for device in site.devices)
     wires = list(graph.wires)
     line_styles = network_styles(wire.network for wire in wires)
     is_fleet = len(graph.sites) > 1 and any(site.note for site in graph.sites)
@@ -127,13 +129,13 @@ def _draw_scale_note(
 ) -> float:
     """Draw the notes on scale and on merged machines or sites; return their bottom edge."""
     layers.foreground.append(Rect(0.5, y - RACK_UNIT_HEIGHT + 4, 6, RACK_UNIT_HEIGHT, "surface", "slate", 0, 0.8))
-    lines = [
-        formatter.render(
-            Text(
-                "Heights to scale; the box on the left is one rack unit. Small square: port. Dashed: not rack-mounted."
-            )
+    note = Text("Heights to scale; the box on the left is one rack unit. Small square: port. Dashed: not rack-mounted.")
+    if layers.has_owned_devices:
+        note = Text(
+            "Heights to scale; the box on the left is one rack unit. Small square: port. Dashed: existing or not "
+            "rack-mounted."
         )
-    ]
+    lines = [formatter.render(note)]
     if grouped:
         lines.append(formatter.render(Text("Identical machines and sites are drawn once, with their quantity.")))
     for line in lines:

@@ -35,6 +35,7 @@ class DiagramDevice:
     parts: tuple[str, ...] = ()
     drives: int = 0
     multiplicity: int = 1
+    owned: bool = False
     x: float = 0.0
     y: float = 0.0
     width: float = 0.0
@@ -139,12 +140,12 @@ def _machine_devices(
         if not compute and number == 1:
             keys = (*keys, nodes.role)
         title = role if is_only else f"{role} {number}"
-        yield DiagramDevice(keys, title, "node" if compute else "extra", units, parts, data_drives)
+        yield DiagramDevice(keys, title, "node" if compute else "extra", units, parts, data_drives, owned=nodes.owned)
 
 
 def node_part_lines(nodes: NodeSet, formatter: Formatter) -> tuple[str, ...]:
     """Return one short line for each main part of a machine."""
-    lines = []
+    lines = [formatter.render(Text("existing"))] if nodes.owned else []
     if nodes.cpu_text and nodes.sockets:
         lines.append(f"{nodes.sockets} × {nodes.cpu_text[:MAX_NAME_LENGTH]}")
     elif nodes.platform_text:

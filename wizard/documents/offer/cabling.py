@@ -33,7 +33,8 @@ def traffic_section(source: DocumentSource) -> Iterable[Block]:
     if figures is not None:
         title = render(Text("Node evacuation and failure"))
         yield Heading(2, title, "traffic") if source.site is None else Paragraph(title, "strong")
-        yield Paragraph(source.format_sentence(figures.text))
+        if not source.has_blockers:
+            yield Paragraph(source.format_sentence(figures.text))
         yield FactList((*_maintenance_facts(figures, source), *_port_load_facts(figures, source)))
 
 
@@ -168,6 +169,8 @@ def cabling_chapter(source: DocumentSource) -> Iterable[Block]:
             Text("One row per cable in the bill of materials. Nodes and switches are named as in the design diagram.")
         )
     )
+    if source.offer.design.has_assumed_cabling:
+        yield Paragraph(render(Text("Existing cables are not known and are not listed.")))
     rows_left = MAX_CABLE_ROWS
     for number, (names, runs) in enumerate(_group_identical_sites(by_site, source), start=1):
         name = render(abbreviate_names([truncate_line(site, _MAX_NAME_LENGTH) for site in names]))

@@ -40,21 +40,16 @@ def comparison_chapter(source: DocumentSource) -> Iterator[Block]:
 
 def _resource_loads(source: DocumentSource) -> dict[str, Load]:
     """Return the highest load on each resource; several storage pools are listed by medium."""
-    extension = source.offer.extension
-    if extension is None:
-        design = source.offer.design
-        loads = (*resource_loads(design).items(), *(("storage", load) for load in pool_loads(design)))
-        return {load.medium or resource: load for resource, load in loads}
-    runways = (pool for runway in extension.lasting for pool in runway.stated_pools)
-    by_utilisation = sorted(runways, key=lambda runway: used_share(runway.needed, runway.available) or 0)
-    return {runway.medium or runway.resource: Load(runway.needed, runway.available) for runway in by_utilisation}
+    design = source.offer.design
+    loads = (*resource_loads(design).items(), *(("storage", load) for load in pool_loads(design)))
+    return {load.medium or resource: load for resource, load in loads}
 
 
 def _explain_headroom(source: DocumentSource) -> Iterator[Text]:
     offer = source.offer
     shares = {key: used_share(load.needed, load.there) for key, load in _resource_loads(source).items()}
     used = [template.filled(share=shares[key]) for key, template in _USAGE_TEXTS.items() if shares.get(key)]
-    if not used:
+    if not used or source.has_blockers:
         return
     if len(used) > 1:
         used = [Text("{others} and {last}", others=join_texts(used[:-1]), last=used[-1])]
@@ -64,16 +59,14 @@ def _explain_headroom(source: DocumentSource) -> Iterator[Text]:
         yield template.filled(n=years, rate=rate, used=join_texts(used))
     else:
         yield Text("No growth is planned. The VMs use {used}.", used=join_texts(used))
-    extension = offer.extension
-    if extension is None and offer.design.per_site:
+    if offer.design.per_site:
         yield Text("Each figure is for the site with the least headroom.")
-    elif source.plans_failure if extension is None else any(runway.failures for runway in extension.lasting):
+    elif source.plans_failure:
         yield Text("The reserve for a server failure has already been deducted.")
-    if extension is None and not offer.design.per_site and source.plans_failure:
         compute = offer.design.compute
         if compute.memory_needed_after_failure_bytes < compute.memory_needed_bytes:
             yield Text("It covers only the VMs that must restart automatically (HA).")
-    until = extension.lasts_until if extension else offer.expansion.until if offer.expansion else None
+    until = offer.lasts_until
     if has_ended(until, offer.date):
         yield Text("At this rate the capacity was exhausted after {day:month}.", day=until)
     elif until:
@@ -82,14 +75,20 @@ def _explain_headroom(source: DocumentSource) -> Iterator[Text]:
 
 
 def _explain_core_count(source: DocumentSource) -> Iterator[Text]:
-    if source.offer.extension is not None:
+    design, compute = source.offer.design, source.offer.design.compute
+    if not design.has_nodes:
         return
-    design = source.offer.design
-    compute = design.compute
-    yield Text(
+    text = Text(
         "You are buying {bought:core|cores} to run VMs. After system overhead, that leaves {available} for the VMs, "
-        "which need {needed}.",
-        bought=sum(nodes.count * nodes.cores for nodes in design.nodes if nodes.role == "compute"),
+        "which need {needed}."
+    )
+    if design.retained_nodes:
+        text = Text(
+            "The nodes have {bought:core|cores} in total. After system overhead, that leaves {available} for the VMs, "
+            "which need {needed}."
+        )
+    yield text.filled(
+        bought=source.offer.licensable_cores,
         available=compute.cores_available,
         needed=compute.cores_needed,
     )
@@ -114,7 +113,7 @@ def _explain_restore_time(source: DocumentSource) -> Iterator[Text]:
         everything=minutes(backup.restore_all_minutes),
         largest=minutes(backup.restore_largest_minutes),
     )
-    if source.offer.extension is None and source.offer.design.per_site:
+    if source.offer.design.per_site:
         yield Text("Restoring to another site is also limited by the link to that site.")
     yield from _finding_texts(source, "backup.link_share")
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from wizard.documents.blocks import (
+    UNKNOWN_MARK,
     Block,
     Cell,
     Column,
@@ -24,16 +25,15 @@ from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.documents.offer.bill import discount_label
 from wizard.documents.offer.cost import price_range_figures
 from wizard.documents.offer.design import machine_blocks
-from wizard.documents.offer.existing_servers import describe_existing_verdict
+from wizard.documents.offer.existing_servers import describe_existing_verdict, describe_work
 from wizard.documents.offer.parties import address_lines, reference_facts, sender_lines
 from wizard.documents.offer.price import SUMS_ANCHOR, indicative_price_notes, totals_table, validity_notes
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import eyebrow_text, format_contact, format_offer_number
 from wizard.model.assessment import Level
-from wizard.model.existing import Extension
 from wizard.model.loads import used_share
 from wizard.model.names import LEVEL_LABELS, POOL_LABELS, SHORT_POSITION_KIND_LABELS, TOPOLOGY_LABELS
-from wizard.model.offer import BillGroup
+from wizard.model.offer import SPECIFIED_NOTICE, BillGroup
 from wizard.model.pools import describe_pools, stated_pools
 from wizard.model.project import Topology
 from wizard.model.text import Text
@@ -86,11 +86,10 @@ def _cover_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
     if source.edition == "annex":
         return ()
     if source.offer.check_only:
-        texts = (
-            Text("Are your servers sufficient?"),
-            source.existing_assessment.answer,
-            source.existing_assessment.because,
-        )
+        verdict = source.offer.assessment.existing
+        if verdict is None or source.offer.is_specified:
+            return ()
+        texts = (Text("Are your servers sufficient?"), verdict.answer, verdict.because)
         return (KeyFigure(*map(source.format_sentence, texts)),)
     return price_range_figures(source) if source.is_self_assessment else _total_figures(source)
 
@@ -112,31 +111,34 @@ def glance_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the “At a glance” chapter: the offered topology and its key figures."""
     offer, render = source.offer, source.formatter.render
     yield Heading(1, render(Text("At a glance")), "glance")
+    if not source.has_decision_pages:
+        yield from blocker_notes(source)
     yield Paragraph(source.topology_title(), "lead")
-    if offer.extension is None:
-        if not source.is_bid:
-            yield Paragraph(_explain_topology_choice(source))
-        yield from map(Paragraph, describe_existing_verdict(source))
-        if source.has_chapter("topologies"):
-            yield from sizing_price_note(source)
-        yield from _key_figures(source)
-        if source.has_decision_pages:
-            conversion = Text("{size:size} of storage is about {size:sold}.")
-            sentences = (describe_pools([pool], conversion) for pool in stated_pools(offer.design.storage))
-            yield Paragraph(" ".join(map(render, sentences)), "small")
-        if not source.has_chapter("design"):
-            yield from machine_blocks(source)
-    else:
-        yield from _extension_summary(source, offer.extension)
+    if not source.is_bid:
+        yield from map(Paragraph, _explain_choice(source))
+    if existing := " ".join((*describe_existing_verdict(source), *describe_work(source))):
+        yield Paragraph(existing)
+    if source.has_chapter("topologies") and source.is_search_result:
+        yield from sizing_price_note(source)
+    yield from _key_figures(source)
+    if source.has_decision_pages and offer.design.storage.specified:
+        conversion = Text("{size:size} of storage is about {size:sold}.")
+        sentences = (describe_pools([pool], conversion) for pool in stated_pools(offer.design.storage))
+        yield Paragraph(" ".join(map(render, sentences)), "small")
+    if not source.has_chapter("design") and offer.design.nodes:
+        yield from machine_blocks(source)
     if source.has_decision_pages and not source.has_chapter("request"):
         basis = Text(
             "Sized for {n:VM|VMs} as you described them. The technical annex, with the requirements, assumptions and "
             "calculations behind these figures, is available on request.",
             n=offer.assessment.demand.guests,
         )
+        if offer.is_specified:
+            basis = Text(
+                "Checked against {n:VM|VMs} as you described them. The technical annex is available on request.",
+                n=offer.assessment.demand.guests,
+            )
         yield Paragraph(render(basis))
-    if not source.has_decision_pages:
-        yield from blocker_notes(source)
     if not source.is_self_assessment and not offer.check_only and not offer.packaged and source.has_chapter("design"):
         yield _group_summary_table(source)
 
@@ -150,26 +152,15 @@ def blocker_notes(source: DocumentSource) -> Iterable[NoteBlock]:
             )
 
 
-def _extension_summary(source: DocumentSource, extension: Extension) -> Iterable[Block]:
-    offer, formatter, render = source.offer, source.formatter, source.formatter.render
-    yield from map(Paragraph, describe_existing_verdict(source))
-    work = Text("Nothing needs to be ordered.") if offer.check_only else extension.work
-    yield Paragraph(f"{source.format_sentence(work).rstrip('.')}.")
-    anchor = "design" if extension.bill else "servers"
-    counts = (
-        (Text("Servers retained"), sum(server.count for server in extension.kept)),
-        (Text("New machines"), sum(nodes.count for nodes in extension.nodes)),
-    )
-    figures = [KeyFigure(render(title), formatter.number(count), link=anchor) for title, count in counts if count]
-    if extension.lasts_until is not None:
-        figures.append(KeyFigure(render(Text("Sufficient until")), formatter.month(extension.lasts_until), link=anchor))
-    if not offer.check_only:
-        total = render(Text("Total over {years:year|years}, net", years=offer.years))
-        figures.append(KeyFigure(total, formatter.money(offer.total_net), _budget_note(source), SUMS_ANCHOR))
-    if figures:
-        yield KeyFigures(tuple(figures))
-    if offer.caveat is not None:
-        yield Paragraph(render(offer.caveat), "strong")
+def _explain_choice(source: DocumentSource) -> Iterable[str]:
+    """Yield how the design was selected: by the user, by the existing servers or by the search."""
+    topology, render = source.offer.design.topology, source.formatter.render
+    if source.offer.is_specified:
+        yield render(SPECIFIED_NOTICE)
+    elif source.is_search_result:
+        yield _explain_topology_choice(source)
+    elif topology is not None and source.offer.design.keeps_servers:
+        yield render(Text("Calculated for: {topology}.", topology=TOPOLOGY_LABELS[topology]))
 
 
 def _explain_topology_choice(source: DocumentSource) -> str:
@@ -200,28 +191,31 @@ def sizing_price_note(source: DocumentSource) -> Iterable[Paragraph]:
 
 
 def _key_figures(source: DocumentSource) -> Iterable[Block]:
-    offer, formatter, render = source.offer, source.formatter, source.formatter.render
-    design = offer.design
+    if source.offer.design.has_nodes:
+        yield KeyFigures((_node_figure(source), *_compute_figures(source), *_storage_figures(source)))
+    if figures := (*_recovery_figures(source), *_cost_figures(source)):
+        yield KeyFigures(figures)
+    if source.offer.caveat is not None:
+        yield Paragraph(source.formatter.render(source.offer.caveat), "strong")
+
+
+def _node_figure(source: DocumentSource) -> KeyFigure:
+    design, formatter, render = source.offer.design, source.formatter, source.formatter.render
     count = sum(nodes.count for nodes in design.nodes if nodes.role == "compute")
     sites = len({nodes.site for nodes in design.nodes if nodes.role == "compute"})
-    yield KeyFigures(
-        (
-            KeyFigure(
-                render(Text("Nodes")),
-                formatter.number(count),
-                render(Text("at {n:site|sites}", n=sites)) if sites > 1 else render(Text("at one site")),
-                source.link_to(design.compute.cores_after_failure),
-            ),
-            *_compute_figures(source),
-            *_storage_figures(source),
-        )
-    )
-    yield _service_figures(source)
+    notes = [Text("at {n:site|sites}", n=sites) if sites > 1 else Text("at one site")]
+    if design.retained_nodes:
+        notes.append(Text("{n:retained|retained}", n=design.retained_nodes))
+    link = source.link_to(design.compute.cores_after_failure)
+    return KeyFigure(render(Text("Nodes")), formatter.number(count), ", ".join(map(render, notes)), link)
 
 
 def _storage_figures(source: DocumentSource) -> Iterable[KeyFigure]:
     """Yield the usable capacity of each pool."""
     formatter, render = source.formatter, source.formatter.render
+    if not source.offer.design.storage.specified:
+        yield KeyFigure(render(Text("Usable storage")), UNKNOWN_MARK, render(Text("not specified")))
+        return
     for pool in stated_pools(source.offer.design.storage):
         label = Text("Usable storage")
         note = Text("{n:size} required at the end of the planning period", n=pool.needed_bytes)
@@ -267,35 +261,33 @@ def _compute_figures(source: DocumentSource) -> Iterable[KeyFigure]:
     )
 
 
-def _service_figures(source: DocumentSource) -> KeyFigures:
+def _recovery_figures(source: DocumentSource) -> Iterable[KeyFigure]:
+    """Yield the data loss and recovery time or, for a backup server alone, its capacity and restore time."""
+    design, formatter, render = source.offer.design, source.formatter, source.formatter.render
+    if design.has_nodes and not design.blockers:
+        for title, minutes in (
+            (Text("Data loss on node failure"), design.recovery.rpo_minutes),
+            (Text("Back in service after"), design.recovery.rto_minutes),
+        ):
+            yield KeyFigure(render(title), formatter.minutes(minutes), link=source.link_to(minutes))
+    elif not design.has_nodes and design.backup is not None:
+        size, restore = design.backup.usable_bytes, design.backup.restore_all_minutes
+        yield KeyFigure(render(Text("Usable backup capacity")), formatter.size(size), link=source.link_to(size))
+        yield KeyFigure(render(Text("Full restore")), formatter.minutes(restore), link=source.link_to(restore))
+
+
+def _cost_figures(source: DocumentSource) -> Iterable[KeyFigure]:
     offer, formatter, render = source.offer, source.formatter, source.formatter.render
-    design = offer.design
-    return KeyFigures(
-        (
-            KeyFigure(
-                render(Text("Data loss on node failure")),
-                formatter.minutes(design.recovery.rpo_minutes),
-                link=source.link_to(design.recovery.rpo_minutes),
-            ),
-            KeyFigure(
-                render(Text("Back in service after")),
-                formatter.minutes(design.recovery.rto_minutes),
-                link=source.link_to(design.recovery.rto_minutes),
-            ),
-            KeyFigure(
-                render(Text("Typical power draw")),
-                f"{formatter.number(design.power.typical_watts)}\u00a0W",
-                formatter.quantity(design.power.rack_units, "U"),
-                source.link_to(design.power.typical_watts),
-            ),
-            KeyFigure(
-                render(Text("Total over {years:year|years}, net", years=offer.years)),
-                formatter.money(offer.total_net),
-                _budget_note(source),
-                SUMS_ANCHOR,
-            ),
+    if (power := offer.design.power).typical_watts:
+        yield KeyFigure(
+            render(Text("Additional power draw") if offer.design.keeps_servers else Text("Typical power draw")),
+            f"{formatter.number(power.typical_watts)}\u00a0W",
+            formatter.quantity(power.rack_units, "U") if power.rack_units else "",
+            source.link_to(power.typical_watts),
         )
-    )
+    if not offer.check_only:
+        total = render(Text("Total over {years:year|years}, net", years=offer.years))
+        yield KeyFigure(total, formatter.money(offer.total_net), _budget_note(source), SUMS_ANCHOR)
 
 
 def _group_summary_table(source: DocumentSource) -> Table:

@@ -24,6 +24,7 @@ from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH
 from wizard.documents.offer.choices import OfferChoice, choice_blocks, list_choices
 from wizard.documents.offer.cover import blocker_notes
 from wizard.documents.offer.deliverables import deliverables_blocks
+from wizard.documents.offer.existing_servers import describe_replacement_price
 from wizard.documents.offer.failure_table import failure_table_blocks
 from wizard.documents.offer.parties import address_lines, contact_notice
 from wizard.documents.offer.price import SUMS_ANCHOR, indicative_price_notes, tax_notes
@@ -40,8 +41,8 @@ def decision_pages(source: DocumentSource, title: str, *, has_terms: bool) -> It
     offer_choices = list_choices(source)
     yield Paragraph(eyebrow_text(source), "eyebrow")
     yield Heading(1, title, "front", front_matter=True)
-    yield from deliverables_blocks(source)
     yield from blocker_notes(source)
+    yield from deliverables_blocks(source)
     yield from _price_section(source)
     yield from failure_table_blocks(source, offer_choices)
     yield PageBreak(soft=True)
@@ -74,7 +75,8 @@ def _price_section(source: DocumentSource) -> Iterator[Block]:
     total = Text(
         "Over {years:year|years}, this comes to {net} excluding VAT.", years=offer.years, net=money(offer.total_net)
     )
-    notes = [*([render(total)] if offer.per_year_net else []), *tax_notes(source), *indicative_price_notes(source)]
+    totals = (*([total] if offer.per_year_net else []), *describe_replacement_price(source))
+    notes = [*map(render, totals), *tax_notes(source), *indicative_price_notes(source)]
     if notes:
         yield Paragraph(" ".join(notes), "small")
     if offer.caveat is not None:
@@ -122,7 +124,7 @@ def _order_section(source: DocumentSource, choices: Sequence[OfferChoice], *, ha
         yield Heading(2, render(Text("Next step")), "order", front_matter=True)
         step = Text("Tell us what you would like to change or add. We will then send you a binding offer to sign.")
         yield Paragraph(" ".join((render(step), *contact_notice(source))))
-    elif not source.is_internal:
+    elif not source.is_internal and not source.has_blockers:
         accepted = Text(
             "We accept offer {number} dated {day} at {once} one-off and {yearly} per year, excluding VAT.",
             number=format_offer_number(source),

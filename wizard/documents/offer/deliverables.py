@@ -8,13 +8,12 @@ from collections.abc import Iterator
 from wizard.documents.blocks import Block, Figure, Paragraph, truncate_line
 from wizard.documents.drawings.overview import MachineGroup, overview_scene
 from wizard.documents.formatting import MAX_NAME_LENGTH
-from wizard.documents.offer.existing_servers import describe_existing_verdict
+from wizard.documents.offer.existing_servers import describe_addition, describe_existing_verdict, describe_service_life
 from wizard.documents.offer.failure_table import misses_site_failover
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.existing import Extension, has_ended
 from wizard.model.loads import growth_parameters
 from wizard.model.offer import Offer
-from wizard.model.pools import describe_room
+from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, describe_room
 from wizard.model.text import Text
 
 _MAX_NAMED_SITES = 2
@@ -24,16 +23,14 @@ _GroupEntry = tuple[int, Text, Text]
 def deliverables_blocks(source: DocumentSource) -> Iterator[Block]:
     """Yield a short summary and a drawing of the machines it mentions."""
     offer, render = source.offer, source.formatter.render
-    sentences = (
-        map(render, _describe_new_design(offer))
-        if offer.extension is None
-        else _describe_extension(source, offer.extension)
-    )
-    yield Paragraph(" ".join(sentences), "opening")
+    verdict = describe_existing_verdict(source, brief=True) if offer.design.keeps_servers else ()
+    sentences = (*verdict, *map(render, (*describe_addition(source), *_describe_design(source))))
+    if sentences:
+        yield Paragraph(" ".join(sentences), "opening")
     groups = [
         MachineGroup(count, render(name), render(purpose), main)
         for entries, main in (
-            (_kept_server_groups(offer), not offer.sized.nodes),
+            (_kept_server_groups(offer), all(nodes.owned for nodes in offer.design.nodes)),
             (_new_server_groups(offer), True),
             (_auxiliary_groups(offer), not _count_nodes_by_site(offer)),
         )
@@ -47,20 +44,35 @@ def deliverables_blocks(source: DocumentSource) -> Iterator[Block]:
 
 def _count_nodes_by_site(offer: Offer) -> Counter[str]:
     """Count the new compute nodes at each site."""
-    return Counter(
-        nodes.site or "" for nodes in offer.sized.nodes if nodes.role == "compute" for _ in range(nodes.count)
-    )
+    bought = (nodes for nodes in offer.design.nodes if nodes.role == "compute" and not nodes.owned)
+    return Counter(nodes.site or "" for nodes in bought for _ in range(nodes.count))
 
 
-def _describe_new_design(offer: Offer) -> Iterator[Text]:
-    design, sites = offer.design, _count_nodes_by_site(offer)
-    count = sites.total()
+def _describe_design(source: DocumentSource) -> Iterator[Text]:
+    offer, design = source.offer, source.offer.design
+    if offer.is_specified:
+        yield Text("This offer is for the specified configuration.")
+    if design.blockers:
+        return
+    if design.has_nodes:
+        yield from _describe_nodes(offer)
+    if design.backup is not None:
+        yield Text("Your data is backed up every day.")
+    if design.has_nodes:
+        yield _describe_capacity(offer)
+    if design.retained_nodes:
+        yield from describe_service_life(source)
+
+
+def _describe_nodes(offer: Offer) -> Iterator[Text]:
+    design = offer.design
+    count = sum(nodes.count for nodes in design.nodes if nodes.role == "compute")
     if design.per_site:
         yield Text(
             "Your applications run on {n:server|servers} at {sites:site|sites}. Each site operates independently, and "
             "all are managed centrally.",
             n=count,
-            sites=len(sites),
+            sites=len(design.per_site),
         )
     elif design.recovery.site_loss_survived:
         yield Text("Your applications run on {n:server|servers} at two sites that store the same data.", n=count)
@@ -72,13 +84,14 @@ def _describe_new_design(offer: Offer) -> Iterator[Text]:
         yield Text("Your applications run on {n:server|servers}.", n=count)
     if misses_site_failover(offer):
         yield Text("This does not meet your requirement to keep working when a site fails.")
-    if design.backup is not None:
-        yield Text("Your data is backed up every day.")
-    yield _describe_capacity(offer)
 
 
 def _describe_capacity(offer: Offer) -> Text:
     (rate, years), storage = growth_parameters(offer.assessment), offer.design.storage
+    if not storage.specified:
+        return UNSPECIFIED_STORAGE_NOTICE
+    if offer.design.retained_nodes and offer.lasts_until is not None:
+        years = 0  # The next sentence states the date.
     if len(storage.pools) > 1:
         template = (
             Text("There is room for about {room}: enough for {n:year|years} at {rate:percent} annual growth.")
@@ -97,35 +110,16 @@ def _describe_capacity(offer: Offer) -> Text:
     return Text("There is room for about {size:sold} of data.", size=size)
 
 
-def _describe_extension(source: DocumentSource, extension: Extension) -> Iterator[str]:
-    render = source.formatter.render
-    if source.offer.project.existing.servers:
-        answer = source.format_sentence(source.existing_assessment.answer).rstrip(".")
-        yield render(Text("Are the existing servers sufficient as they are? {answer}.", answer=answer))
-    else:
-        yield from describe_existing_verdict(source)
-    if extension.bill:
-        yield render(Text("Our recommendation: {what}.", what=source.format_sentence(extension.title).rstrip(".")))
-    if has_ended(extension.lasts_until, source.offer.date):
-        yield render(
-            Text("At the planned growth, this was sufficient only until {day:month}.", day=extension.lasts_until)
-        )
-    elif extension.lasts_until is not None:
-        yield render(Text("This is sufficient until {day:month}.", day=extension.lasts_until))
-    if extension.backup is not None:
-        yield render(Text("Your data is backed up every day."))
-
-
 def _kept_server_groups(offer: Offer) -> Iterator[_GroupEntry]:
-    if offer.extension is not None:
-        count = sum(server.count for server in offer.extension.kept)
+    if offer.design.keeps_servers:
+        count = offer.design.retained_nodes
         name = Text("{n:existing server|existing servers}", n=count) if count else Text("Your servers")
         yield count or 1, name, Text("still in use")
 
 
 def _new_server_groups(offer: Offer) -> Iterator[_GroupEntry]:
     sites = _count_nodes_by_site(offer)
-    if len(sites) == 1:
+    if len(sites) <= 1:
         yield sites.total(), Text("{n:new server|new servers}", n=sites.total()), Text("for your applications")
         return
     named_sites = sites.most_common(_MAX_NAMED_SITES if len(sites) <= _MAX_NAMED_SITES else 1)
@@ -141,14 +135,11 @@ def _new_server_groups(offer: Offer) -> Iterator[_GroupEntry]:
 
 def _auxiliary_groups(offer: Offer) -> Iterator[_GroupEntry]:
     roles = Counter(nodes.role for nodes in offer.sized.nodes for _ in range(nodes.count))
-    if offer.extension is None:
-        stores = [site.design.storage for site in offer.design.per_site] or [offer.design.storage]
-        if external := [storage for storage in stores if storage.kind == "external"]:
-            name = (
-                Text("Your storage system") if all(storage.existing for storage in external) else Text("Storage system")
-            )
-            yield len(external), name, Text("for your data")
-        # Count a QDevice even if none is bought.
-        roles["qdevice"] = roles["qdevice"] or int(offer.design.quorum.qdevice)
+    stores = [site.design.storage for site in offer.design.per_site] or [offer.design.storage]
+    if external := [storage for storage in stores if storage.kind == "external"]:
+        name = Text("Your storage system") if all(storage.existing for storage in external) else Text("Storage system")
+        yield len(external), name, Text("for your data")
+    # Count a QDevice even if none is bought.
+    roles["qdevice"] = roles["qdevice"] or int(offer.design.quorum.qdevice)
     yield roles["qdevice"] + roles["tie-breaker"], Text("Witness"), Text("decides on failover")
     yield roles["backup"], Text("{n:backup server|backup servers}", n=roles["backup"]), Text("for daily backups")

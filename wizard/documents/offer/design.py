@@ -1,4 +1,4 @@
-"""Chapters on the recommended design: topology, nodes, storage, compute, network, racks and backup."""
+"""Chapters on the offered design: topology, nodes, storage, compute, network, racks and backup."""
 
 from __future__ import annotations
 
@@ -33,6 +33,7 @@ from wizard.documents.offer.backup import backup_chapter
 from wizard.documents.offer.network import network_chapter, recovery_chapter
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import DriveSet, NodeSet, Storage, StorageSystem
+from wizard.model.failures import ASSUMED_CABLING_NOTICE
 from wizard.model.loads import resource_loads
 from wizard.model.money import ZERO
 from wizard.model.names import (
@@ -44,7 +45,7 @@ from wizard.model.names import (
     TOPOLOGY_LABELS,
     abbreviate_names,
 )
-from wizard.model.pools import describe_pools, pool_sizes, stated_pools, with_pool_name
+from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, describe_pools, pool_sizes, stated_pools, with_pool_name
 from wizard.model.text import Text
 
 _MAX_NAME_LENGTH = 80
@@ -57,24 +58,32 @@ _PLACEMENT_TEXTS = {
 
 
 def design_chapters(source: DocumentSource) -> Iterable[Block]:
-    """Yield all chapters that describe a new design."""
-    yield from _overview_chapter(source)
-    yield from _storage_chapter(source)
-    yield from _compute_chapter(source)
-    yield from network_chapter(source)
-    yield from recovery_chapter(source)
+    """Yield all chapters that describe the design."""
+    if source.offer.design.nodes:
+        yield from _overview_chapter(source)
+    if source.offer.design.has_nodes:
+        yield from _storage_chapter(source)
+        yield from _compute_chapter(source)
+        yield from network_chapter(source)
+        yield from recovery_chapter(source)
     yield from rack_chapter(source)
-    yield from backup_chapter(source)
+    if source.offer.design.backup is not None or (
+        source.offer.design.has_nodes and not source.offer.design.keeps_servers
+    ):
+        yield from backup_chapter(source)
 
 
 def _overview_chapter(source: DocumentSource) -> Iterable[Block]:
     design, formatter, render = source.offer.design, source.formatter, source.formatter.render
     yield Heading(1, render(Text("The design")), "design")
+    name = source.topology_title() if design.topology is None else TOPOLOGY_LABELS[design.topology]
     yield Figure(
         topology_scene(design, formatter, source.measure),
-        render(Text("{topology}: machines and connections", topology=source.topology_title())),
+        render(Text("{topology}: machines and connections", topology=name)),
         topology_alt_text(build_topology_graph(design, formatter), formatter),
     )
+    if design.has_assumed_cabling:
+        yield Paragraph(render(ASSUMED_CABLING_NOTICE), "small")
     yield Heading(2, render(Text("Machines")), "machines")
     yield from machine_blocks(source)
     if design.per_site:
@@ -83,7 +92,7 @@ def _overview_chapter(source: DocumentSource) -> Iterable[Block]:
 
 
 def machine_blocks(source: DocumentSource) -> Iterable[Block]:
-    """Yield the table of machines to be bought."""
+    """Yield the table of machines; existing ones are shown with the parts added to them."""
     groups, render = _group_identical_nodes(source.offer.sized.nodes), source.formatter.render
     rows = [_machine_row(nodes, source) for nodes in groups[:MAX_DESIGN_ROWS]]
     columns = (
@@ -100,8 +109,6 @@ def machine_blocks(source: DocumentSource) -> Iterable[Block]:
 
 
 def _storage_system_rows(source: DocumentSource) -> Iterable[Row]:
-    if source.offer.extension is not None:
-        return
     design, formatter = source.offer.design, source.formatter
     sites_by_system: dict[StorageSystem, list[str]] = {}
     for site_design in [entry.design for entry in design.per_site] or [design]:
@@ -144,10 +151,10 @@ def _machine_row(group: list[NodeSet], source: DocumentSource) -> Row:
         if nodes.sockets and nodes.cpu_text
         else cores
     )
-    name = (
-        f"{formatter.label_for(ROLE_LABELS, nodes.role)}: "
-        f"{truncate_line(formatter.part_name(nodes.platform_text), _MAX_NAME_LENGTH)}"
-    )
+    role = formatter.label_for(ROLE_LABELS, nodes.role)
+    if nodes.owned:
+        role = formatter.render(Text("{role} (existing)", role=role))
+    name = ": ".join(filter(None, (role, truncate_line(formatter.part_name(nodes.platform_text), _MAX_NAME_LENGTH))))
     memory = nodes.memory_bytes or None  # An unspecified size is unknown, not zero.
     sites = formatter.render(
         abbreviate_names([truncate_line(node_set.site or "–", _MAX_NAME_LENGTH) for node_set in group])
@@ -160,15 +167,13 @@ def _machine_row(group: list[NodeSet], source: DocumentSource) -> Row:
 
 def _machine_links(nodes: NodeSet, source: DocumentSource) -> tuple[str | None, str | None]:
     """Return links to the calculations that use the machine count and the memory size."""
-    if source.offer.extension is not None:
-        return "bill", "bill"
     design = source.offer.design
     match nodes.role:
         case "compute":
             site = next((n for n, entry in enumerate(design.per_site, 1) if entry.site == nodes.site), None)
             site_source = source if site is None else source.for_site(site)
             cores = site_source.link_to(site_source.offer.design.compute.cores_after_failure)
-            return cores, site_source.calculation_link("compute.guest_memory_per_node")
+            return cores, site_source.link_to(nodes.guest_memory_bytes) or cores
         case "backup" if design.backup is not None:
             return source.link_to(design.backup.side_by_side), source.link_to(design.backup.memory_needed_bytes)
     return source.link_to(design.quorum.votes), source.link_to(design.quorum.votes)
@@ -212,6 +217,8 @@ def _fleet_table(source: DocumentSource) -> Table:
 
 def _usable_cell(storage: Storage, source: DocumentSource) -> Cell:
     """Return the usable capacity of a site or fleet, by pool if the fleet has several kinds."""
+    if not storage.specified:
+        return None
     if not source.offer.design.storage.pools:
         return storage.usable_bytes
     return source.formatter.render(describe_pools(pool_sizes(storage), Text("{size:size}")))
@@ -240,6 +247,9 @@ def _fleet_total_rows(source: DocumentSource) -> Iterable[Row]:
 def _storage_chapter(source: DocumentSource) -> Iterable[Block]:
     storage, formatter, render = source.offer.design.storage, source.formatter, source.formatter.render
     yield Heading(1, render(Text("Storage: raw and usable capacity")), "storage")
+    if not storage.specified:
+        yield Paragraph(render(UNSPECIFIED_STORAGE_NOTICE))
+        return
     yield Figure(
         capacity_scene(storage, formatter, source.measure),
         render(_storage_caption(source)),
@@ -349,7 +359,8 @@ def _compute_chapter(source: DocumentSource) -> Iterable[Block]:
     )
     columns = (Column("", weight=2), *(Column(render(heading), "number") for heading in headings[:column_count]))
     yield Table(columns, rows)
-    yield Paragraph(_describe_failure_reserve(source))
+    if not source.has_blockers:
+        yield Paragraph(_describe_failure_reserve(source))
 
 
 def _describe_failure_reserve(source: DocumentSource) -> str:
@@ -391,9 +402,12 @@ def rack_chapter(source: DocumentSource) -> Iterable[Block]:
     if not all_racks:
         return
     yield Heading(2, render(Text("Rack layout")), "rack")
+    caption = Text("Machines in the rack, heights to scale; mounting positions can be changed")
+    if source.offer.design.keeps_servers:
+        caption = Text("New equipment in the rack, heights to scale; existing machines are not shown")
     yield Figure(
         rack_scene(all_racks, formatter, source.measure),
-        render(Text("Machines in the rack, heights to scale; mounting positions can be changed")),
+        render(caption),
         rack_alt_text(all_racks, formatter),
     )
     if len(all_racks) > MAX_DRAWN_RACKS:

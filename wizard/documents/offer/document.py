@@ -33,8 +33,8 @@ from wizard.documents.offer.decision_pages import decision_pages
 from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.drill import drill_chapter
 from wizard.documents.offer.editions import OFFER_EDITIONS, Edition
+from wizard.documents.offer.existing_servers import existing_servers_chapter, extension_options_chapter
 from wizard.documents.offer.exploration import exploration_chapter
-from wizard.documents.offer.extension import extension_chapters, extension_options_chapter
 from wizard.documents.offer.growth import growth_chapter
 from wizard.documents.offer.parties import build_opening
 from wizard.documents.offer.plain_summary import plain_summary_chapter
@@ -56,10 +56,10 @@ _ChapterBuilder = Callable[[DocumentSource], Iterable[Block]]
 def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple[_ChapterBuilder, object], ...]:
     """Return each chapter's builder and whether to include it, commercial chapters before technical ones."""
     offer, has, is_report = source.offer, source.has_chapter, source.edition == "self-assessment"
-    is_new, is_offer, is_annex = offer.extension is None, source.edition in OFFER_EDITIONS, source.edition == "annex"
+    is_offer, is_annex = source.edition in OFFER_EDITIONS, source.edition == "annex"
     is_sale = is_offer and not offer.check_only
     return (
-        (plain_summary_chapter, is_report and is_new),
+        (plain_summary_chapter, is_report),
         (glance_chapter, has("glance") or (offer.check_only and not is_annex)),
         (scope_chapter, is_sale),
         (price_chapters, is_sale),
@@ -71,22 +71,22 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
         (partial(_free_software_chapter, brand), source.has_decision_pages and has("software")),
         # Sizing by measured use and changed rules are always disclosed.
         (requirements_chapter, has("request") or offer.assessment.demand.reserve_percent is not None),
-        (design_chapters, is_new and has("design")),
-        (extension_chapters, has("design") or has("glance") or offer.check_only),
+        (existing_servers_chapter, has("design") or has("glance") or offer.check_only),
+        (design_chapters, has("design")),
         (drill_chapter, has("drill")),
-        (growth_chapter, is_new and has("growth")),
+        (growth_chapter, has("growth")),
         (technical_data_chapter, is_offer),
         (extension_options_chapter, has("topologies") and not is_annex and not offer.check_only),
         (price_range_chapter, is_report and not offer.check_only),
-        (exploration_chapter, not is_annex and not source.is_bid),
+        (exploration_chapter, not (is_annex or source.is_bid or offer.is_configured)),
         (findings_chapter, not is_annex),
-        (topologies_chapter, is_new and has("topologies")),
+        (topologies_chapter, source.is_search_result and has("topologies")),
         (assumptions_chapter, has("assumptions") or offer.check_only or offer.assessment.rules_changed),
         (calculation_chapter, has("calculations")),
         (rules_chapter, has("calculations")),
-        (cabling_chapter, is_new and has("cabling")),
+        (cabling_chapter, has("cabling")),
         (price_validity_chapter, is_offer and has("prices") and any(line.quoted for line in offer.lines)),
-        (search_chapter, is_new and has("calculations")),
+        (search_chapter, source.is_search_result and has("calculations")),
     )
 
 

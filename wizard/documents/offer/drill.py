@@ -15,10 +15,11 @@ from wizard.documents.drill_labels import (
     FAILURE_HEADING,
     REMEDY_HEADING,
     drill_answers,
+    drill_notices,
     format_cause_minutes,
 )
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.failures import NO_DRILL_NOTICE, SERVICE_STATE_LABELS, Downtime, Failure
+from wizard.model.failures import SERVICE_STATE_LABELS, Downtime, Failure
 from wizard.model.names import join_texts
 from wizard.model.text import Text
 
@@ -29,14 +30,12 @@ _COLUMN_WEIGHTS = (1.72, 1.12, 1.1, 1.5, 1.26)
 def drill_chapter(source: DocumentSource) -> Iterator[Block]:
     """Yield the failure drill chapter, if failures were simulated."""
     render = source.formatter.render
-    if source.offer.extension is not None:
-        yield Paragraph(render(NO_DRILL_NOTICE), "small")
-        return
-    failures = source.offer.design.failures
+    failures = source.failures
     if not failures:
         return
     yield PageBreak()
     yield Heading(1, render(DRILL_TITLE), DRILL_ANCHOR)
+    yield from (Paragraph(render(notice)) for notice in drill_notices(source.offer.design))
     rows = []
     for state, group in groupby(failures, lambda failure: failure.state):
         rows.append(Row((render(SERVICE_STATE_LABELS[state]), *[""] * (len(_COLUMN_WEIGHTS) - 1)), "group"))

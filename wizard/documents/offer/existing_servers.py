@@ -1,17 +1,21 @@
-"""Texts and tables on the assessment of existing servers, shared by documents and the workbook."""
+"""What is specific to existing servers: the verdict on them, what is added, and the other options."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from fractions import Fraction
 
-from wizard.documents.blocks import UNKNOWN_MARK, Column, Row, Table, truncate_line
-from wizard.documents.drawings.extension import format_server_drives
-from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.blocks import UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
+from wizard.documents.offer.design import MAX_DESIGN_ROWS
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.existing import ResourceRunway
-from wizard.model.names import POOL_LABELS
-from wizard.model.project import Server
+from wizard.model.existing import ResourceRunway, has_ended
+from wizard.model.loads import growth_parameters
+from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS
+from wizard.model.project import Server, Topology
 from wizard.model.text import Text
+from wizard.model.units import TB
 
 _RESOURCE_LABELS: Mapping[str, Text] = {
     "cores": Text("Cores"),
@@ -27,23 +31,108 @@ RUNWAY_HEADINGS = (
 )
 
 
-def describe_existing_verdict(source: DocumentSource) -> Iterator[str]:
-    """Yield the verdict on the existing servers, if the project lists or keeps any."""
-    assessment = source.offer.assessment.existing
-    if assessment is None or not source.offer.project.existing.servers:
-        if source.offer.extension is not None:
-            yield source.format_sentence(
-                Text("The existing servers are retained. Their capacity has not been checked.")
-            )
+def describe_existing_verdict(source: DocumentSource, *, brief: bool = False) -> Iterator[str]:
+    """Yield the verdict on the existing servers, if the project lists or keeps any; ``brief`` omits the reason."""
+    offer = source.offer
+    verdict = offer.assessment.existing
+    if offer.design.has_items_only:
         return
-    answer = source.format_sentence(assessment.answer).rstrip(".")
-    sentences = [Text("Are the existing servers sufficient as they are? {answer}.", answer=answer), assessment.because]
-    if source.offer.extension is None:
-        sentences.append(Text("This design does not use them."))
-    yield " ".join(map(source.format_sentence, sentences))
+    if not offer.design.has_nodes:
+        yield source.format_sentence(Text("The existing servers are retained. Their capacity has not been checked."))
+    elif verdict is not None and (offer.project.existing.servers or verdict.tried):
+        answer = source.format_sentence(verdict.answer).rstrip(".")
+        sentences = [Text("Are the existing servers sufficient as they are? {answer}.", answer=answer)]
+        if not brief:
+            sentences.append(verdict.because)
+        if not offer.design.retained_nodes:
+            sentences.append(Text("This design does not use them."))
+        yield " ".join(map(source.format_sentence, sentences))
 
 
-def servers_table(servers: Sequence[Server], source: DocumentSource) -> Table:
+def describe_work(source: DocumentSource) -> Iterator[str]:
+    """Yield the work that the extension of the existing servers requires."""
+    if source.offer.check_only:
+        yield source.format_sentence(Text("Nothing needs to be ordered."))
+    elif (extension := source.offer.extension) is not None:
+        yield f"{source.format_sentence(extension.work).rstrip('.')}."
+
+
+def describe_addition(source: DocumentSource) -> Iterator[Text]:
+    """Yield what is added to the existing servers, if anything."""
+    extension = source.offer.extension
+    if extension is not None and extension.bill:
+        yield Text("Our recommendation: {what}.", what=source.format_sentence(extension.title).rstrip("."))
+
+
+def describe_service_life(source: DocumentSource) -> Iterator[Text]:
+    """Yield how long the retained servers suffice, and a warning if their support ends earlier."""
+    offer, until = source.offer, source.offer.lasts_until
+    if has_ended(until, offer.date):
+        yield Text("At the planned growth, this was sufficient only until {day:month}.", day=until)
+    elif until is not None:
+        yield Text("This is sufficient until {day:month}.", day=until)
+    servers = (group.server for cluster in offer.design.configuration.clusters for group in cluster.groups)
+    end = min((server.support_until for server in servers if server and server.support_until), default=None)
+    start, (_, years) = offer.assessment.growth_start, growth_parameters(offer.assessment)
+    if has_ended(end, offer.date):
+        yield Text("Support for existing servers ended in {day:month}; a renewal is not included.", day=end)
+    elif has_ended(end, until or date(start.year + years, start.month, 1)):
+        yield Text("Support for existing servers ends earlier, in {day:month}; a renewal is not included.", day=end)
+
+
+def describe_replacement_price(source: DocumentSource) -> Iterator[Text]:
+    """Yield the price of all-new hardware, for comparison with retaining servers."""
+    offer, replacement = source.offer, source.offer.assessment.best
+    if not offer.design.retained_nodes or replacement is None or replacement.design is None or source.is_bid:
+        return
+    if offer.is_configured and not offer.is_specified:  # Today's prices do not belong in a sent revision.
+        return
+    text = Text("For comparison, all-new hardware with subscriptions costs {net} over {years:year|years}.")
+    if replacement.design.backup and not offer.design.backup:
+        text = Text(
+            "For comparison, all-new hardware with subscriptions and backup costs {net} over {years:year|years}."
+        )
+    yield text.filled(net=source.formatter.money(replacement.design.price.total_net), years=offer.years)
+
+
+def existing_servers_chapter(source: DocumentSource) -> Iterable[Block]:
+    """Yield the existing servers as entered, and how long they would suffice unchanged."""
+    assessment, existing, render = source.existing_verdict, source.offer.project.existing, source.formatter.render
+    if assessment is None:
+        return
+    yield Heading(1, render(Text("Your existing servers")), "servers")
+    yield Paragraph(
+        render(Text("The assessment is based on this description; the servers themselves were not inspected."))
+    )
+    if existing.servers:
+        yield _servers_table(existing.servers[:MAX_DESIGN_ROWS], source)
+    if len(existing.servers) > MAX_DESIGN_ROWS:
+        yield Paragraph(render(Text("and {n:more row|more rows}", n=len(existing.servers) - MAX_DESIGN_ROWS)), "small")
+    if existing.retire:
+        yield Paragraph(render(Text("{n:server is|servers are} retired, oldest first.", n=existing.retire)))
+    if assessment.lasting:
+        yield Heading(2, render(Text("Capacity outlook without changes")), "lasting")
+        yield from _topology_note(assessment.topology, source)
+        yield capacity_outlook_table(assessment.lasting, source)
+
+
+def _topology_note(topology: Topology | None, source: DocumentSource) -> Iterable[Block]:
+    if topology is Topology.FLEET:
+        yield Paragraph(source.formatter.render(Text("The figures are for the site that runs out of capacity first.")))
+    elif topology is not None:
+        yield Paragraph(
+            source.formatter.render(Text("Calculated for: {topology}.", topology=TOPOLOGY_LABELS[topology]))
+        )
+
+
+def _format_server_drives(server: Server, formatter: Formatter) -> str:
+    """Format a server's drives by count and size in decimal TB, as sold."""
+    return ", ".join(
+        f"{drives.count} × {formatter.number(Fraction(drives.size, TB))}\u00a0TB" for drives in server.drives
+    )
+
+
+def _servers_table(servers: Sequence[Server], source: DocumentSource) -> Table:
     """Return the table of existing servers as entered."""
     render = source.formatter.render
     columns = (
@@ -61,7 +150,7 @@ def servers_table(servers: Sequence[Server], source: DocumentSource) -> Table:
             for part in (server.name, server.cpu, server.year, server.site)
             if part
         )
-        drives = truncate_line(format_server_drives(server, source.formatter), MAX_NAME_LENGTH) or UNKNOWN_MARK
+        drives = truncate_line(_format_server_drives(server, source.formatter), MAX_NAME_LENGTH) or UNKNOWN_MARK
         rows.append(
             Row(
                 (
@@ -98,7 +187,7 @@ def format_runway_end(runway: ResourceRunway, source: DocumentSource) -> str:
     )
 
 
-def existing_runway_table(runways: Iterable[ResourceRunway], source: DocumentSource) -> Table:
+def capacity_outlook_table(runways: Iterable[ResourceRunway], source: DocumentSource) -> Table:
     """Return the table of demand against capacity, highlighting shortfalls within the planning period."""
     formatter, rows = source.formatter, []
     for runway in (pool for total in runways for pool in total.stated_pools):
@@ -113,3 +202,50 @@ def existing_runway_table(runways: Iterable[ResourceRunway], source: DocumentSou
     return Table(
         (Column(name, weight=2), *(Column(title, "number") for title in others)), tuple(rows), keep_together=True
     )
+
+
+def extension_options_chapter(source: DocumentSource) -> Iterable[Block]:
+    """Yield the comparison of the chosen extension with the alternatives and with a full replacement."""
+    offer, render = source.offer, source.formatter.render
+    rows = tuple(_extension_option_rows(source)) if source.extension_options else ()
+    if len(rows) < 2:
+        return
+    yield Heading(1, render(Text("Comparison of options")), "ways")
+    intro = Text(
+        "Machines, parts and subscriptions over {years:year|years}, excluding services and discounts on totals.",
+        years=offer.years,
+    )
+    yield Paragraph(render(intro))
+    columns = (
+        Column(render(Text("Approach")), weight=2),
+        Column(render(Text("Work involved")), weight=2.4),
+        Column(render(Text("Sufficient until")), weight=1.3),
+        Column(render(Text("Total, net ({currency})", currency=offer.currency)), "money"),
+    )
+    yield Table(columns, rows, keep_together=True)
+
+
+def _extension_option_rows(source: DocumentSource) -> Iterator[Row]:
+    formatter, render = source.formatter, source.formatter.render
+    for option in source.extension_options:
+        title = Text("{way} (chosen)", way=option.title) if option.chosen else option.title
+        price_missing = source.offer.lacking if option.chosen else any(line.on_request for line in option.bill)
+        until = render(Text("no limit reached")) if option.lasts_until is None else formatter.month(option.lasts_until)
+        total = source.extension_total(option)
+        price = render(Text("on request")) if price_missing else source.money_cell(total)
+        cells = (source.format_sentence(title), source.format_sentence(option.work), until, price)
+        yield Row(cells, "total" if option.chosen else "body", links=(None, None, None, source.link_to(total)))
+    best = source.offer.assessment.best
+    if best is not None and (replacement_total := source.topology_total(best)) is not None:
+        title = Text("Full replacement: {topology}", topology=TOPOLOGY_LABELS[best.id])
+        if best.design is not None and best.design.backup and not source.offer.sized.backup:
+            title = Text("{way}; the only option that includes backup", way=title)
+        texts = (
+            title,
+            Text("All VMs migrate to the new servers"),
+            Text("at least the end of the planning period"),
+        )
+        yield Row(
+            (*map(render, texts), source.money_cell(replacement_total)),
+            links=(None, None, None, source.link_to(replacement_total)),
+        )

@@ -6,12 +6,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from math import ceil
 
-from wizard.documents.blocks import Block, Column, Heading, Row, Table, truncate_line
+from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table, truncate_line
 from wizard.documents.offer.choices import CHOICES_ANCHOR, OfferChoice, assign_letters, remedy_label
 from wizard.documents.offer.plain_language import approximate_duration
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import Design
-from wizard.model.existing import Extension
+from wizard.model.failures import NO_PROMISE_NOTICE
 from wizard.model.names import abbreviate_names
 from wizard.model.offer import Offer
 from wizard.model.remedy import RemedyKey
@@ -51,7 +51,12 @@ def failure_table_blocks(source: DocumentSource, choices: Sequence[OfferChoice])
         for number, scenario in enumerate(candidate for candidate in scenarios if candidate.outcome == outcome)
     ]
     columns = (Column("", weight=92, strong=True), Column("", weight=128), Column("", weight=270))
+    if source.offer.design.has_items_only:
+        return
     yield Heading(2, render(Text("Failure scenarios")), "mishaps", front_matter=True)
+    if source.has_blockers:
+        yield Paragraph(render(NO_PROMISE_NOTICE))
+        return
     rows = tuple(
         Row(line[:-1], note=line[-1], links=(None, None, CHOICES_ANCHOR if line[-1] else None)) for line in lines
     )
@@ -60,14 +65,20 @@ def failure_table_blocks(source: DocumentSource, choices: Sequence[OfferChoice])
 
 def failure_scenarios(offer: Offer) -> Iterator[FailureScenario]:
     """Yield the scenarios that the sizing can assess; existing backups and storage systems are not assessed."""
-    if offer.extension is not None:
-        yield from _extension_scenarios(offer.extension)
-        if offer.sized.backup is not None:
-            yield from _data_loss_scenarios(offer)
-        else:
-            consequence = Text("You rely on your existing backup, which we have not checked.")
-            yield FailureScenario(NOT_COVERED, Text("Deletion, fire, ransomware"), (consequence,), "backup")
+    if offer.design.blockers or offer.design.has_items_only:
         return
+    if offer.design.has_nodes:
+        yield from _hardware_scenarios(offer)
+    if offer.design.backup is None and offer.design.keeps_servers:
+        if offer.design.recovery.site_loss_survived:
+            yield _fire_scenario(offer)
+        consequence = Text("You rely on your existing backup, which we have not checked.")
+        yield FailureScenario(NOT_COVERED, Text("Deletion, fire, ransomware"), (consequence,), "backup")
+    else:
+        yield from _data_loss_scenarios(offer)
+
+
+def _hardware_scenarios(offer: Offer) -> Iterator[FailureScenario]:
     designs = [site.design for site in offer.design.per_site] or [offer.design]
     yield from _drive_scenarios(offer, designs)
     yield from _server_scenarios(offer, designs)
@@ -78,20 +89,6 @@ def failure_scenarios(offer: Offer) -> Iterator[FailureScenario]:
         yield FailureScenario(
             WORK_STOPS, Text("The power fails"), (Text("Without a UPS, work stops until power is restored."),)
         )
-    yield from _data_loss_scenarios(offer)
-
-
-def _extension_scenarios(extension: Extension) -> Iterator[FailureScenario]:
-    if any(runway.failures for runway in extension.lasting):
-        yield FailureScenario(
-            WORK_CONTINUES,
-            _SERVER_FAILS,
-            (Text("The others have capacity for the applications that must keep running."),),
-        )
-    elif extension.lasting:
-        yield FailureScenario(
-            WORK_STOPS, _SERVER_FAILS, (Text("Its applications are down until it is repaired."),), "failover"
-        )
 
 
 def _drive_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[FailureScenario]:
@@ -99,6 +96,8 @@ def _drive_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failur
     if any(design.storage.kind == "single-disk" for design in designs):
         outcome = NOT_COVERED if offer.sized.backup is None else WORK_STOPS
         yield FailureScenario(outcome, event, (Text("Its data is lost unless it has been backed up."),), "drives")
+    elif not all(design.storage.specified for design in designs):
+        yield FailureScenario(NOT_COVERED, event, (Text("Not checked: the existing storage is not specified."),))
     elif not any(design.storage.existing for design in designs) and (
         availability is None or availability.disk_failures != 0
     ):
@@ -169,12 +168,12 @@ def misses_site_failover(offer: Offer) -> bool:
     """Return whether a fleet stands in for the site failover that the project requires."""
     availability = offer.project.availability
     required = availability is not None and bool(availability.survive_site_loss)
-    return required and offer.extension is None and bool(offer.design.per_site)
+    return required and bool(offer.design.per_site)
 
 
 def _fire_scenario(offer: Offer) -> FailureScenario:
     backup, fire = offer.sized.backup, Text("Fire or theft")
-    if offer.extension is None and offer.design.recovery.site_loss_survived:
+    if offer.design.recovery.site_loss_survived:
         return FailureScenario(
             WORK_CONTINUES, Text("A whole site fails"), (Text("The other site takes over after a brief interruption."),)
         )

@@ -7,6 +7,7 @@ from fractions import Fraction
 
 from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, Row, Table
 from wizard.documents.drawings.charts import GrowthSeries, growth_alt_text, growth_scene, growth_title
+from wizard.documents.offer.existing_servers import capacity_outlook_table, describe_service_life
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.existing import has_ended
 from wizard.model.loads import growth_parameters, resource_loads
@@ -28,6 +29,10 @@ def growth_chapter(source: DocumentSource) -> Iterable[Block]:
         return
     yield Heading(1, render(Text("Growth and capacity outlook")), "growth")
     intro = Text("Demand grows by {rate:percent} a year; the design is sized for {n:year|years}.", rate=rate, n=horizon)
+    if source.has_blockers or source.offer.is_specified:
+        intro = Text(
+            "Demand grows by {rate:percent} a year; the planning period is {n:year|years}.", rate=rate, n=horizon
+        )
     fleet_notes = (
         Text("Sites do not share resources, so the site with the highest utilisation is shown for each resource."),
     )
@@ -40,6 +45,8 @@ def growth_chapter(source: DocumentSource) -> Iterable[Block]:
     )
     if source.offer.expansion is not None:
         yield _runway_table(source, source.offer.expansion)
+    elif source.offer.design.retained_nodes:  # No next expansion is planned for existing servers.
+        yield capacity_outlook_table(source.offer.design.runway, source)
     if room_notes := [
         render(finding.text) for finding in source.offer.design.findings if finding.rule == "expansion.room_share"
     ]:
@@ -49,6 +56,8 @@ def growth_chapter(source: DocumentSource) -> Iterable[Block]:
 def _describe_runway(source: DocumentSource) -> Iterable[str]:
     """State which resource runs out first and when, or why there is no forecast."""
     expansion, render = source.offer.expansion, source.formatter.render
+    if source.offer.design.retained_nodes and not source.has_blockers:
+        yield from map(render, describe_service_life(source))
     if expansion is None:
         return
     if expansion.first is not None and expansion.until is not None:
@@ -74,6 +83,8 @@ def _runway_table(source: DocumentSource, expansion: Expansion) -> Table:
 def _runway_row(source: DocumentSource, runway: Runway) -> Row:
     formatter, render = source.formatter, source.formatter.render
     duration = render(Text("more than 20 years")) if runway.months is None else _format_months(source, runway.months)
+    if runway.needed > runway.available and not runway.months:
+        duration = render(Text("already insufficient"))
 
     def format_value(value: int) -> str:
         return formatter.number(value) if runway.key == "cores" else formatter.size(value)

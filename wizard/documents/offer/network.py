@@ -10,6 +10,7 @@ from wizard.documents.offer.cabling import traffic_section
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import Power, Quorum, Recovery
 from wizard.model.cabling import Contention
+from wizard.model.failures import NO_PROMISE_NOTICE
 from wizard.model.names import NETWORK_LABELS, TRAFFIC_LABELS, abbreviate_names, join_labels
 from wizard.model.text import Text
 
@@ -34,7 +35,7 @@ def _network_blocks(source: DocumentSource) -> Iterable[Block]:
                 formatter.label_for(NETWORK_LABELS, network.name),
                 network.links,
                 network.gbps,
-                network.connector,
+                network.connector or "–",
                 formatter.yes_no(network.dedicated),
                 source.format_sentence(network.redundancy),
                 source.format_sentence(network.because),
@@ -87,14 +88,19 @@ def recovery_chapter(source: DocumentSource) -> Iterable[Block]:
     if not design.per_site:
         yield from _recovery_blocks(source)
         return
-    yield Paragraph(source.format_sentence(design.recovery.text))
+    yield _recovery_summary(source)
     yield FactList((*_recovery_facts(design.recovery, source), *_power_facts(design.power, source)))
     yield from _site_sections(source, "recovery", _recovery_blocks)
 
 
+def _recovery_summary(source: DocumentSource) -> Paragraph:
+    text = NO_PROMISE_NOTICE if source.has_blockers else source.offer.design.recovery.text
+    return Paragraph(source.format_sentence(text))
+
+
 def _recovery_blocks(source: DocumentSource) -> Iterable[Block]:
     design = source.offer.design
-    yield Paragraph(source.format_sentence(design.recovery.text))
+    yield _recovery_summary(source)
     yield FactList(
         (
             *_quorum_facts(design.quorum, source),
@@ -156,6 +162,8 @@ def _quorum_facts(quorum: Quorum, source: DocumentSource) -> Iterable[Fact]:
 
 def _recovery_facts(recovery: Recovery, source: DocumentSource) -> Iterable[Fact]:
     """Yield the data loss (RPO) and downtime (RTO), each with its breakdown."""
+    if source.has_blockers:
+        return
     render, formatter = source.formatter.render, source.formatter
     rpo_link = source.link_to(recovery.rpo_minutes)
     rto_link = source.link_to(recovery.rto_minutes)
@@ -175,9 +183,14 @@ def _recovery_facts(recovery: Recovery, source: DocumentSource) -> Iterable[Fact
 
 def _power_facts(power: Power, source: DocumentSource) -> Iterable[Fact]:
     render, number = source.formatter.render, source.formatter.number
+    if source.offer.design.keeps_servers:
+        yield Fact(render(Text("Existing servers")), render(Text("not included in power, heat and rack space")))
+    if not power.maximum_watts:
+        return
     watts = f"{number(power.typical_watts)}\u00a0W, {number(power.maximum_watts)}\u00a0W"
     yield Fact(render(Text("Power, typical and maximum")), watts, source.link_to(power.typical_watts))
     heat = source.formatter.heat(power.maximum_watts, power.heat_btu_per_hour)
     yield Fact(render(Text("Heat output")), heat, source.link_to(power.heat_btu_per_hour))
-    height = source.formatter.quantity(power.rack_units, "U")
-    yield Fact(render(Text("Rack space")), height, source.link_to(power.rack_units))
+    if power.rack_units:
+        height = source.formatter.quantity(power.rack_units, "U")
+        yield Fact(render(Text("Rack space")), height, source.link_to(power.rack_units))

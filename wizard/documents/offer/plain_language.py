@@ -16,7 +16,9 @@ from typing import Final
 from wizard.assets import AssetKind, asset_folder
 from wizard.model.assessment import Design, Storage
 from wizard.model.backup import BackupDesign
-from wizard.model.pools import describe_room
+from wizard.model.failures import NO_PROMISE_NOTICE
+from wizard.model.offer import blocker_notice
+from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, describe_room
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
@@ -66,6 +68,15 @@ def describe_topology_plainly(topology: Topology) -> Text:
     return _TOPOLOGY_DESCRIPTIONS[topology]
 
 
+def describe_design_plainly(design: Design) -> Text:
+    """Return a short, jargon-free description of a design, or say that it has blockers."""
+    if (notice := blocker_notice(design)) is not None:
+        return notice
+    if design.topology is None:
+        return Text("Items as sent") if design.has_items_only else Text("Your existing servers stay as they are.")
+    return describe_topology_plainly(design.topology)
+
+
 @cache
 def price_range_percent() -> int:
     """Return the tolerance on either side of the computed price, in per cent."""
@@ -100,6 +111,38 @@ def approximate_duration(minutes: Fraction | int) -> Text:
 
 def describe_consequences(design: Design) -> list[Text]:
     """Return plain-language statements on how a design affects its users."""
+    if design.blockers:
+        return [NO_PROMISE_NOTICE]
+    if design.has_items_only:
+        return []
+    statements = _describe_server_failure(design) if design.has_nodes else []
+    if design.recovery.site_loss_survived:
+        statements.append(Text("Even if a whole site is lost, work is only briefly interrupted."))
+    elif design.backup is None and design.keeps_servers:
+        statements.append(Text("You rely on your existing backup, which we have not checked."))
+    else:
+        statements.append(_describe_fire_outcome(design.backup))
+    if design.has_nodes:
+        statements.append(_describe_capacity(design.storage))
+    if design.power.rack_units or not design.keeps_servers:
+        statements.append(_describe_power(design))
+    return statements
+
+
+def _describe_power(design: Design) -> Text:
+    text = Text(
+        "In total, the equipment uses about {watts:watt|watts} and takes up {units:rack unit|rack units} (4.45 cm "
+        "each) in a server rack."
+    )
+    if design.keeps_servers:
+        text = Text(
+            "The new equipment uses about {watts:watt|watts} and takes up {units:rack unit|rack units} (4.45 cm each) "
+            "in a server rack."
+        )
+    return text.filled(watts=design.power.typical_watts, units=design.power.rack_units)
+
+
+def _describe_server_failure(design: Design) -> list[Text]:
     nodes = sum(node.count for node in design.nodes if node.role == "compute")
     statements = [
         Text("Your applications run on one server.")
@@ -120,23 +163,12 @@ def describe_consequences(design: Design) -> list[Text]:
         statements.append(
             Text("The most recent changes are lost: at most {time} of work.", time=approximate_duration(rpo_minutes))
         )
-    if recovery.site_loss_survived:
-        statements.append(Text("Even if a whole site is lost, work is only briefly interrupted."))
-    else:
-        statements.append(_describe_fire_outcome(design.backup))
-    statements.append(_describe_capacity(design.storage))
-    statements.append(
-        Text(
-            "In total, the equipment uses about {watts:watt|watts} and takes up {units:rack unit|rack units} (4.45 cm "
-            "each) in a server rack.",
-            watts=design.power.typical_watts,
-            units=design.power.rack_units,
-        )
-    )
     return statements
 
 
 def _describe_capacity(storage: Storage) -> Text:
+    if not storage.specified:
+        return UNSPECIFIED_STORAGE_NOTICE
     if len(storage.pools) > 1:
         return Text(
             "There is room for {room}, enough for the whole planning period including growth.",

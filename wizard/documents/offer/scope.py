@@ -88,10 +88,10 @@ def _shared_service_level(source: DocumentSource, lines: Iterable[OfferLine]) ->
 
 def _customer_obligations(source: DocumentSource) -> Iterator[Fact]:
     power, formatter, render = source.offer.sized.power, source.formatter, source.formatter.render
-    if source.offer.extension is not None:
+    if source.offer.design.keeps_servers:
         condition = Text("in working order and as described; their space, power and cooling are not included here")
         yield Fact(render(Text("Servers retained")), render(condition))
-    if power.rack_units or source.offer.extension is None:
+    if power.rack_units:
         yield Fact(
             render(Text("Space in the rack")),
             formatter.quantity(power.rack_units, "U"),
@@ -102,10 +102,7 @@ def _customer_obligations(source: DocumentSource) -> Iterator[Fact]:
         yield Fact(render(Text("Power")), watts, source.link_to(power.maximum_watts))
         heat = formatter.heat(power.maximum_watts, power.heat_btu_per_hour)
         yield Fact(render(Text("Cooling")), heat, source.link_to(power.heat_btu_per_hour))
-    if source.offer.extension is None:
-        yield from _connection_facts(source)
-    elif source.offer.extension.nodes:
-        yield Fact(render(Text("Free ports in the existing network")), render(Text("for each new machine")))
+    yield from _connection_facts(source)
 
 
 def _connection_facts(source: DocumentSource) -> Iterator[Fact]:
@@ -151,7 +148,9 @@ def _excluded_items(source: DocumentSource) -> Iterator[Text]:
     for group, label in (
         (
             "services",
-            Text("Installation") if source.offer.extension else Text("Installation and migration of your applications"),
+            Text("Installation")
+            if source.offer.design.keeps_servers
+            else Text("Installation and migration of your applications"),
         ),
         ("training", Text("Training")),
         ("other", Text("Server rack, power distribution, UPS")),
@@ -161,5 +160,5 @@ def _excluded_items(source: DocumentSource) -> Iterator[Text]:
             yield Text("{what} (see options)", what=label) if group_lines and group != "other" else label
     if _has_forum_support_only(source):
         yield Text("Proxmox support, other than the forum")
-    if source.offer.sized.backup is None:
+    if source.offer.design.backup is None and not source.offer.design.has_items_only:
         yield Text("Backup")

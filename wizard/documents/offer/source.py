@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -17,7 +17,7 @@ from wizard.documents.offer.same_sites import find_representative_sites, represe
 from wizard.model.assessment import JudgedTopology
 from wizard.model.calculation import Calculation, TracedNumber, calculation_of, rename_provenance
 from wizard.model.existing import ExistingAssessment, Extension
-from wizard.model.failures import Downtime
+from wizard.model.failures import Downtime, Failure
 from wizard.model.faults import InputFault
 from wizard.model.names import BILL_GROUP_LABELS, TOPOLOGY_LABELS
 from wizard.model.offer import Offer, OfferLine
@@ -88,36 +88,32 @@ class DocumentSource:
         return (*sizing, *downtime, *costs, *expansion, *self._alternative_price_calculations(), *what_if)
 
     @property
-    def downtime(self) -> Downtime | None:
-        """The expected downtime; omitted from a bid, where it would be read as a commitment."""
-        return None if self.is_bid or self.offer.extension else self.offer.design.downtime
+    def failures(self) -> tuple[Failure, ...]:
+        """The simulated failures; omitted with blockers, as the hardware may not run at all."""
+        return () if self.has_blockers else self.offer.design.failures
 
-    def _sizing_calculations(self) -> Iterable[Calculation]:
-        """Return the offered system's calculations; for an extension, those before and after it."""
-        extension = self.offer.extension
-        if extension is None:
-            return self.offer.sized.calculations
-        before = self.existing_assessment.calculations
-        if not extension.bill:
-            return before
-        return (
-            *(
-                replace(calculation, title=Text("Before the extension · {figure}", figure=calculation.title))
-                for calculation in before
-            ),
-            *extension.calculations,
-        )
+    @property
+    def downtime(self) -> Downtime | None:
+        """The expected downtime; omitted from a bid, where it would be read as a commitment, and with blockers."""
+        return None if self.is_bid or self.has_blockers else self.offer.design.downtime
+
+    def _sizing_calculations(self) -> Iterator[Calculation]:
+        """Yield the calculations of the unchanged existing servers, then those of the offered design."""
+        for calculation in () if self.existing_verdict is None else self.existing_verdict.calculations:
+            yield replace(calculation, title=Text("Existing servers, unchanged · {figure}", figure=calculation.title))
+        yield from self.offer.design.calculations
 
     def _alternative_price_calculations(self) -> Iterator[Calculation]:
         """Yield the price calculations of the other topologies and extension options."""
         if self.offer.check_only or self.is_bid:
             return
         assessment = self.offer.assessment
-        for option in self.existing_assessment.ways if self.offer.extension else ():
+        for option in self.extension_options:
             if not option.chosen and (calculation := calculation_of(option.price.total_net, option.calculations)):
                 title = Text("{topology}: full-term total", topology=option.title)
                 yield replace(calculation.renamed(_key_prefixer(option.way)), title=title)
-        for judged in filter(None, [assessment.best]) if self.offer.extension else assessment.topologies:
+        replacement = [assessment.best] if self.extension_options and assessment.best else []
+        for judged in assessment.topologies if self.is_search_result else replacement:
             design = None if judged.id == self.offer.topology else judged.design
             calculation = None if design is None else calculation_of(design.price.total_net, design.calculations)
             if calculation is not None:
@@ -141,10 +137,25 @@ class DocumentSource:
         return total
 
     @property
-    def existing_assessment(self) -> ExistingAssessment:
-        """The assessment of the customer's servers, which every extension offer has."""
-        assert self.offer.assessment.existing is not None
-        return self.offer.assessment.existing
+    def existing_verdict(self) -> ExistingAssessment | None:
+        """The assessment of the customer's unchanged servers, if the design retains some."""
+        return self.offer.assessment.existing if self.offer.design.retained_nodes else None
+
+    @property
+    def extension_options(self) -> tuple[Extension, ...]:
+        """All options for extending the existing servers, if one of them is offered at today's prices."""
+        existing = self.offer.assessment.existing
+        return () if existing is None or self.offer.extension is None or self.offer.is_configured else existing.ways
+
+    @property
+    def is_search_result(self) -> bool:
+        """Whether the design is one of the all-new proposals that the assessment compares."""
+        return not (self.offer.is_configured or self.offer.design.keeps_servers)
+
+    @property
+    def has_blockers(self) -> bool:
+        """Whether the design has blockers; nothing is then promised about failover, recovery or headroom."""
+        return bool(self.offer.design.blockers)
 
     def link_to(self, figure: object) -> str | None:
         """Return the anchor of the calculation that produced a figure, if there is one."""
@@ -169,8 +180,6 @@ class DocumentSource:
     @cached_property
     def representative_sites(self) -> dict[int, int]:
         """Maps each site number to the site whose calculations and cables represent it."""
-        if self.offer.extension is not None:
-            return {}
         design = self.offer.design
         return (
             find_representative_sites(design)

@@ -7,6 +7,7 @@ from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.documents.offer.editions import EDITIONS
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.names import OFFER_MODE_LABELS, SOLUTION_LABELS
+from wizard.model.offer import EXTENSION_SOLUTION
 from wizard.model.text import Text
 
 _SERVER_CHECK_TITLE = Text("Server check")
@@ -42,8 +43,8 @@ def format_document_name(source: DocumentSource) -> str:
 
 def default_title(source: DocumentSource) -> Text:
     """Return the title for a project that has none."""
-    if source.offer.extension is not None:
-        return Text("Your existing servers") if source.offer.check_only else SOLUTION_LABELS[source.offer.topology]
+    if source.offer.design.keeps_servers:
+        return Text("Your existing servers") if source.offer.check_only else SOLUTION_LABELS[EXTENSION_SOLUTION]
     if source.edition == "self-assessment":
         return Text("Initial estimate of your server requirements")
     return Text("Infrastructure offer")
@@ -74,6 +75,6 @@ def page_stamp(source: DocumentSource) -> str:
         return render(Text("Self-assessment, non-binding"))
     if source.edition == "annex" or offer.check_only:
         return ""
-    if offer.mode == "indication":
+    if offer.mode == "indication" and not source.has_blockers:
         return render(Text("Budgetary quote, non-binding"))
     return "" if offer.sendable else render(Text("Draft, do not send"))

@@ -11,7 +11,7 @@ from wizard.documents.offer.growth import growth_series
 from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, Worksheet, cell_ref
 from wizard.model.loads import growth_parameters, resource_loads
 from wizard.model.names import POOL_LABELS, STORAGE_LABELS
-from wizard.model.pools import stated_pools
+from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, stated_pools
 from wizard.model.text import Text
 from wizard.model.units import GIB, TIB
 
@@ -22,6 +22,8 @@ _CHART_OFFSETS = {"x_offset": 6, "y_offset": 10}
 
 
 def write_capacity_sheet(book: WorkbookWriter) -> None:
+    if not book.source.offer.design.has_nodes:
+        return
     sheet = book.add_sheet(Text("Capacity"), _WIDTHS)
     row = _write_storage(sheet, book, 2)
     row = _write_compute(sheet, book, row + 1)
@@ -34,6 +36,9 @@ def write_capacity_sheet(book: WorkbookWriter) -> None:
 def _write_storage(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
     """Write the steps from raw to usable capacity in bytes, the derived sizes and shares, and the chart."""
     storage, render, formatter = book.source.offer.design.storage, book.render, book.source.formatter
+    if not storage.specified:
+        book.write_text(sheet, row, 0, render(UNSPECIFIED_STORAGE_NOTICE), book.cell_format())
+        return row + 1
     layout = formatter.drive_layout(formatter.label_for(STORAGE_LABELS, storage.layout))
     raw, nominal = Text("Raw: total of all drives"), Text("Nominal: raw divided by the redundancy factor")
     if storage.existing:

@@ -23,7 +23,7 @@ from wizard.documents.workbook.calculations import add_calculation_sheet, write_
 from wizard.documents.workbook.capacity import write_capacity_sheet
 from wizard.documents.workbook.costing import write_costing_sheet
 from wizard.documents.workbook.drill import write_drill_sheets
-from wizard.documents.workbook.extension import write_extension_sheets
+from wizard.documents.workbook.existing_servers import write_existing_server_sheets
 from wizard.documents.workbook.network import write_network_sheets
 from wizard.documents.workbook.options import OPTION_WIDTHS, write_options_sheet
 from wizard.documents.workbook.running_costs import write_running_costs_sheet
@@ -72,12 +72,10 @@ def workbook(offer: Offer, language: Language, tell: ProgressCallback | None = N
     bill_refs = write_bill_sheet(book.add_sheet(Text("Bill"), tuple(column.width for column in BillColumn)), book)
     write_options_sheet(book.add_sheet(Text("Options"), OPTION_WIDTHS), book, bill_refs)
     write_summary_sheet(summary, book, bill_refs)
-    if offer.extension is None:
-        write_capacity_sheet(book)
-        write_network_sheets(book)
-        write_drill_sheets(book)
-    else:
-        write_extension_sheets(book, offer.extension)
+    write_capacity_sheet(book)
+    write_network_sheets(book)
+    write_drill_sheets(book)
+    write_existing_server_sheets(book)
     write_backup_sheet(book)
     write_running_costs_sheet(book, bill_refs)
     write_assumptions_sheet(book)
@@ -86,6 +84,7 @@ def workbook(offer: Offer, language: Language, tell: ProgressCallback | None = N
     write_prices_sheet(book)
     if source.is_internal:
         write_costing_sheet(book, bill_refs)
+    if source.is_internal and not offer.is_configured:
         write_search_sheet(book)
     summary.activate()
     progress.begin_stage(1 - _WRITING_SHARE, 1)

@@ -12,6 +12,7 @@ from wizard.documents.drill_labels import (
     FAILURE_HEADING,
     REMEDY_HEADING,
     drill_answers,
+    drill_notices,
 )
 from wizard.documents.workbook.cell_index import HEADER_ROW
 from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter
@@ -30,7 +31,7 @@ _NUMERIC_HEADINGS = (
 
 def write_drill_sheets(book: WorkbookWriter) -> None:
     """Write the failure and downtime sheets, if failures were simulated."""
-    if failures := book.source.offer.design.failures:
+    if failures := book.source.failures:
         _write_failures(book, failures)
     if book.source.downtime is not None:
         _write_downtime(book, book.source.downtime)
@@ -39,6 +40,8 @@ def write_drill_sheets(book: WorkbookWriter) -> None:
 def _write_failures(book: WorkbookWriter, failures: tuple[Failure, ...]) -> None:
     text_headings = (FAILURE_HEADING, *DRILL_QUESTIONS, REMEDY_HEADING, Text("In detail"))
     sheet = book.add_sheet(Text("Failures"), (24, 17, 17, 19, 22, 22, 64, *[13] * len(_NUMERIC_HEADINGS)))
+    if notices := " ".join(map(book.render, drill_notices(book.source.offer.design))):
+        book.write_text(sheet, 1, 0, notices, book.cell_format())
     end = len(text_headings) + len(_NUMERIC_HEADINGS)
     book.write_header_row(
         sheet,

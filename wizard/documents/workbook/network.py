@@ -17,7 +17,8 @@ _HEADER_ROW = 2
 
 def write_network_sheets(book: WorkbookWriter) -> None:
     """Write the network and cabling sheets."""
-    _write_network_sheet(book)
+    if book.source.offer.design.has_nodes:
+        _write_network_sheet(book)
     _write_cabling_sheet(book)
 
 
@@ -107,6 +108,9 @@ def _write_cabling_sheet(book: WorkbookWriter) -> None:
     sheet.autofilter(_HEADER_ROW, 0, last, len(titles) - 1)
     for column, title in ((8, Text("Cable")), (9, Text("Count"))):
         book.write_text(sheet, _HEADER_ROW, column, book.render(title), book.header_format(right=column == 9))
+    if book.source.offer.design.has_assumed_cabling:
+        notice = book.render(Text("Existing cables are not known and are not listed."))
+        book.write_text(sheet, 1, 0, notice, book.cell_format())
     kinds = Counter(cable.description for _, cable in cables)
     cable_range = f"{cell_ref(_HEADER_ROW + 1, 6, True, True)}:{cell_ref(last, 6, True, True)}"
     for row, (kind, count) in enumerate(kinds.items(), start=_HEADER_ROW + 1):

@@ -24,8 +24,6 @@ from openpyxl.worksheet.worksheet import Worksheet
 
 from wizard.documents.offer.bill import describe_line, unit_label
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.assessment import Design
-from wizard.model.existing import Extension
 from wizard.model.faults import FileFault
 from wizard.model.offer import OfferLine
 from wizard.model.text import Text
@@ -123,15 +121,9 @@ def _named_values(source: DocumentSource) -> Mapping[str, CellValue]:
         "Total_net": offer.total_net,
         "VAT": offer.vat.vat,
         "Total_gross": offer.vat.gross,
-        "Usable_bytes": _usable_bytes(offer.sized),
+        "Usable_bytes": offer.design.storage.usable_bytes if offer.design.storage.specified else "",
         "Fingerprint": offer.assessment.fingerprint,
     }
-
-
-def _usable_bytes(sized: Design | Extension) -> CellValue:
-    if isinstance(sized, Design):
-        return sized.storage.usable_bytes
-    return min((runway.available for runway in sized.lasting if runway.resource == "storage"), default="")
 
 
 def _fill_names(book: openpyxl.Workbook, values: Mapping[str, CellValue]) -> int:

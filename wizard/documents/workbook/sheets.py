@@ -17,7 +17,7 @@ from wizard.documents.offer.titles import format_contact
 from wizard.documents.workbook.bill import BillReferences, gross_total_label, net_total_label
 from wizard.documents.workbook.bill_columns import BillColumn
 from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter, Worksheet
-from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS
+from wizard.model.names import LEVEL_LABELS, TOPOLOGY_LABELS, VERDICT_LABELS
 from wizard.model.offer import Offer
 from wizard.model.text import Text
 
@@ -26,6 +26,7 @@ def write_summary_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
     """Write the cover's information, with totals that refer to the bill."""
     offer, render, source = book.source.offer, book.render, book.source
     facts = (
+        *((LEVEL_LABELS[blocker.level], render(blocker.text)) for blocker in offer.design.blockers),
         (Text("Project"), offer.project.title),
         (Text("Customer"), offer.project.customer.name),
         (Text("Offered by"), offer.vendor),
@@ -33,7 +34,7 @@ def write_summary_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
         (Text("Offer number"), offer.number),
         (Text("Date"), source.format_date(offer.date)),
         (Text("Binding until") if source.is_bid else Text("Valid until"), source.format_date(offer.valid_until)),
-        (Text("Offered solution") if offer.extension else Text("Topology"), source.topology_title()),
+        (Text("Offered solution") if offer.design.keeps_servers else Text("Topology"), source.topology_title()),
         *((Text("Existing servers"), verdict) for verdict in describe_existing_verdict(source)),
         *((title, text) for title, text in _reference_and_terms(offer) if text),
         (Text("Fingerprint"), offer.assessment.fingerprint),

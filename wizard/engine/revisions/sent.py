@@ -54,7 +54,12 @@ def with_sent_hardware(
         rule for calculation in design.calculations for rule in calculation.rules
     }
     sources = assessment.rule_sources | {rule: context.rules[rule].source for rule in used if rule in context.rules}
-    return replace(assessment, configured=design, rule_sources=dict(sorted(sources.items())))
+    return replace(
+        assessment,
+        configured=design,
+        configured_by_revision=project.configuration is None,
+        rule_sources=dict(sorted(sources.items())),
+    )
 
 
 def sent_configuration(

@@ -16,8 +16,8 @@ from wizard.flow.guided.questions import (
     option_changes,
 )
 from wizard.flow.results.changes import count_compute_nodes
-from wizard.flow.results.outcome import budget_shortfall, offered_solution
-from wizard.model.assessment import Assessment, Design
+from wizard.flow.results.outcome import budget_shortfall, offered_solution, offered_solution_name
+from wizard.model.assessment import Assessment
 from wizard.model.project import Project
 from wizard.model.scenario import Scenario, ScenarioRunner, feasible_design
 from wizard.model.text import Text
@@ -33,11 +33,9 @@ def running_estimate(assessment: Assessment | None, before: Assessment | None = 
         return None
     currency = design.price.currency
     band = price_range(design.price.total_net)
-    servers = (
-        Text("{n:new server|new servers}", n=count_compute_nodes(design))
-        if isinstance(design, Design)
-        else design.title
-    )
+    servers = Text("{n:new server|new servers}", n=count_compute_nodes(design))
+    if design.keeps_servers and assessment is not None:
+        servers = offered_solution_name(assessment) or servers
     if not design.price.total_net:
         return Text("So far: {servers}", servers=servers)
     summary = Text(

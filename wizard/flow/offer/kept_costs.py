@@ -10,21 +10,21 @@ from wizard.model.text import Text
 
 def kept_server_watts(offer: Offer) -> int | None:
     """Return the power draw of the kept servers; None if none are kept or the draw of any is unknown."""
-    if offer.extension is None:
+    if not offer.design.keeps_servers:
         return None
-    kept, project = offer.extension.kept, offer.project
+    project = offer.project
+    kept = [group for cluster in offer.design.configuration.clusters for group in cluster.groups if group.owned]
     if project.offer.costs.today_watts is not None and not project.existing.retire:
         return project.offer.costs.today_watts
-    if not kept or any(server.typical_watts is None for server in kept):
-        return None
-    return sum(server.count * (server.typical_watts or 0) for server in kept)
+    draws = [group.count * group.server.typical_watts for group in kept if group.server and group.server.typical_watts]
+    return sum(draws) if kept and len(draws) == len(kept) else None
 
 
 def kept_server_assumptions(offer: Offer) -> Iterator[Text]:
     """Yield notes on which costs of the kept servers are included."""
-    if offer.extension is None:
+    if not offer.design.keeps_servers:
         return
-    costs, watts, until = offer.project.offer.costs, kept_server_watts(offer), offer.extension.lasts_until
+    costs, watts, until = offer.project.offer.costs, kept_server_watts(offer), offer.lasts_until
     if watts is None:
         yield Text("The power draw of the retained servers is unknown; their energy costs are not included.")
     else:

@@ -51,7 +51,7 @@ def calculate_yearly_costs(offer: Offer, costs: RunningCosts, defaults: Mapping[
     kwh = Decimal(watts) * HOURS_PER_DAY * _DAYS_PER_YEAR / _WATTS_PER_KW * pue
     factors = [(1 + rise / 100) ** year for year in range(costs.years)]
     rows = list(_cost_rows(offer, factors, kwh * price, life))
-    if offer.extension is not None and costs.kept_support_net:
+    if offer.design.keeps_servers and costs.kept_support_net:
         rows.append(CostRow("today", Text("Support for retained servers"), _escalate(costs.kept_support_net, factors)))
     result = YearlyCosts(
         years=costs.years,

@@ -1,30 +1,32 @@
-"""Signed differences in the recommended design's figures after the answers changed."""
+"""Signed differences in the chosen design's figures after the answers changed."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from decimal import ROUND_HALF_UP, Decimal
 
+from wizard.flow.results.outcome import budget_shortfall
 from wizard.model.assessment import Assessment, Design, Storage, Verdict
 from wizard.model.money import ZERO, to_cents
-from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS
+from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS, join_texts
+from wizard.model.offer import blocker_notice
 from wizard.model.pools import PoolSize, pool_changes, pool_sizes, stated_pools
 from wizard.model.text import Text
 
 
 def figure_changes(before: Assessment, after: Assessment, price_delta: Decimal | None = None) -> dict[str, Text]:
-    """Return the differences between two recommended designs by panel figure; empty if either is missing.
+    """Return the differences between two chosen designs by panel figure; empty if either is missing.
 
     ``price_delta`` is the increase in the total; it defaults to the difference of the designs' prices.
     """
-    old, new = before.best, after.best
-    if old is None or new is None or old.design is None or new.design is None:
+    old, new = before.chosen, after.chosen
+    if old is None or new is None:
         return {}
-    differences = _design_differences(old.design, new.design)
-    if old.id is not new.id:
-        differences["topology"] = Text("previously: {topology}", topology=TOPOLOGY_LABELS[old.id])
+    differences = _design_differences(old, new) if old.has_nodes and new.has_nodes else {}
+    if old.topology is not None and old.topology is not new.topology:
+        differences["topology"] = Text("previously: {topology}", topology=TOPOLOGY_LABELS[old.topology])
     if price_delta is None:
-        price_delta = new.design.price.total_net - old.design.price.total_net
+        price_delta = new.price.total_net - old.price.total_net
     if price_delta and before.currency == after.currency:
         differences["price"] = signed_money(price_delta, after.currency)
     return differences
@@ -35,8 +37,8 @@ def announce_result(assessment: Assessment, total: Decimal, before: tuple[Assess
 
     ``total`` is the offer total; ``before`` is the assessment to compare with, and its total.
     """
-    best = assessment.best
-    if best is None or best.design is None:
+    design = assessment.chosen
+    if design is None:
         return Text("No topology fits. {why}", why=assessment.recommendation)
     text = Text("{amount:number} {currency}", amount=_round_to_units(total), currency=assessment.currency)
     earlier, earlier_total = before or (assessment, total)
@@ -45,11 +47,14 @@ def announce_result(assessment: Assessment, total: Decimal, before: tuple[Assess
         text = Text("{price}, {amount:number} more", price=text, amount=delta)
     elif delta:
         text = Text("{price}, {amount:number} less", price=text, amount=-delta)
-    text = Text("{price}; {n:node|nodes}", price=text, n=count_compute_nodes(best.design))
-    if earlier.best is not None and earlier.best.id is not best.id:
-        text = Text("{result}; now {topology}", result=text, topology=TOPOLOGY_LABELS[best.id])
-    if best.verdict is Verdict.OVER_BUDGET:
-        text = Text("{result}; {verdict}", result=text, verdict=VERDICT_LABELS[best.verdict])
+    if design.has_nodes:
+        text = Text("{price}; {n:node|nodes}", price=text, n=count_compute_nodes(design))
+    if design.topology is not None and earlier.chosen is not None and earlier.chosen.topology is not design.topology:
+        text = Text("{result}; now {topology}", result=text, topology=TOPOLOGY_LABELS[design.topology])
+    if budget_shortfall(assessment) is not None:
+        text = Text("{result}; {verdict}", result=text, verdict=VERDICT_LABELS[Verdict.OVER_BUDGET])
+    if (notice := blocker_notice(design)) is not None:
+        text = join_texts((text, notice), ". ")
     return text
 
 
@@ -92,7 +97,8 @@ def _design_differences(old: Design, new: Design) -> dict[str, Text]:
         text = _capacity_change(needed_now - needed, available_now - available, formatter)
         if text is not None:
             differences[key] = text
-    differences |= _storage_differences(old.storage, new.storage)
+    if old.storage.specified and new.storage.specified:
+        differences |= _storage_differences(old.storage, new.storage)
     if old.ports_per_node != new.ports_per_node:
         differences["ports"] = signed_number(new.ports_per_node - old.ports_per_node)
     rto, rto_now = old.recovery.rto_minutes, new.recovery.rto_minutes

@@ -24,9 +24,10 @@ def build_drill(project: Project, design: Design) -> FailureDrill:
     return _DRILL_CACHE.get_or_compute((rules, design, answers), lambda: FailureDrill(design, answers, rules))
 
 
-def _has_cabling(design: Design) -> bool:
-    """Return whether a design has cabling; one that a script built may have none."""
-    return any(site.cabling or site.assumed_cabling for site in (design, *(site.design for site in design.per_site)))
+def can_drill(design: Design) -> bool:
+    """Return whether a design has nodes and cabling; one that a script built may have no cabling."""
+    sites = (design, *(site.design for site in design.per_site))
+    return design.has_nodes and any(site.cabling or site.assumed_cabling for site in sites)
 
 
 def with_drill_results(project: Project, assessment: Assessment, only: Design | None = None) -> Assessment:
@@ -36,7 +37,7 @@ def with_drill_results(project: Project, assessment: Assessment, only: Design | 
 
     def drilled(design: Design) -> Design:
         is_wanted = not any(design is other for other in unchosen) if only is None else design is only
-        if not is_wanted or not _has_cabling(design):
+        if not is_wanted or not can_drill(design):
             return design
         drill = build_drill(project, design)
         downtime = drill.downtime.calculations if drill.downtime else ()
@@ -52,7 +53,7 @@ def with_drill_results(project: Project, assessment: Assessment, only: Design | 
 def offer_with_drill_results(offer: Offer) -> Offer:
     """Return the offer with failure scenarios and downtime added to its design."""
     design = sizing_result_for(offer.assessment, offer.topology)
-    if design is None or offer.sized.failures or not _has_cabling(offer.sized):
+    if design is None or offer.sized.failures or not can_drill(offer.sized):
         return offer
     assessment = with_drill_results(offer.project, offer.assessment, design)
     design = sizing_result_for(assessment, offer.topology) or design

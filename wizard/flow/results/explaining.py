@@ -6,12 +6,11 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from wizard.flow.results.changes import storage_figure_key
-from wizard.flow.results.verdict import shortest_runway
-from wizard.model.assessment import Assessment, Design, JudgedTopology, Storage
+from wizard.flow.results.outcome import describe_choice
+from wizard.model.assessment import Assessment, Design, Storage
 from wizard.model.calculation import Calculation, TracedNumber
-from wizard.model.existing import ExistingAssessment, Extension, ResourceRunway
-from wizard.model.names import POOL_LABELS
-from wizard.model.pools import stated_pools
+from wizard.model.existing import ExistingAssessment, ResourceRunway
+from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, stated_pools
 from wizard.model.text import Text
 
 
@@ -31,41 +30,28 @@ class FigureExplanation:
     steps: tuple[ExplanationStep, ...]
 
 
-def explain_figure(assessment: Assessment, judged: JudgedTopology, figure: str) -> FigureExplanation:
-    """Return the derivation of a panel figure (``nodes``, ``cores``, ``price`` and so on)."""
-    design = judged.design
+def explain_figure(assessment: Assessment, figure: str) -> FigureExplanation:
+    """Return the derivation of a panel figure of the chosen design (``nodes``, ``cores``, ``price`` and so on)."""
+    design = assessment.chosen
     if design is None:
         return FigureExplanation(None, ())
+    if figure == "storage" and not design.storage.specified:
+        return FigureExplanation(UNSPECIFIED_STORAGE_NOTICE, ())
     for pool in stated_pools(design.storage):
         if figure == storage_figure_key(pool.medium):
             sizes = pool.needed_bytes, pool.usable_bytes, pool.nominal_bytes
             steps = _explanation_steps(assessment, design.calculations, sizes)
             return FigureExplanation(describe_capacity_limit(pool), steps)
     return FigureExplanation(
-        _summary_sentence(judged, figure),
+        _summary_sentence(assessment, design, figure),
         _explanation_steps(assessment, design.calculations, _values_for_figure(design, figure)),
     )
 
 
-def explain_runway(
-    assessment: Assessment, servers: ExistingAssessment | Extension, runway: ResourceRunway
-) -> FigureExplanation:
-    """Return the derivation of a resource's runway on existing or extended servers."""
+def explain_runway(assessment: Assessment, servers: ExistingAssessment, runway: ResourceRunway) -> FigureExplanation:
+    """Return the derivation of a resource's runway on the existing servers."""
     figures = runway.months, runway.available, runway.today, runway.needed
     return FigureExplanation(None, _explanation_steps(assessment, servers.calculations, figures))
-
-
-def explain_extension(assessment: Assessment, extension: Extension, figure: str) -> FigureExplanation:
-    """Return the derivation of a panel figure for an extension of the existing servers."""
-    resource = "storage" if figure in map(storage_figure_key, POOL_LABELS) else figure
-    if (scarcest := shortest_runway(runway for runway in extension.lasting if runway.resource == resource)) is not None:
-        return explain_runway(assessment, extension, scarcest)
-    return FigureExplanation(
-        None,
-        _explanation_steps(
-            assessment, extension.calculations, (extension.price.total_net,) if figure == "price" else ()
-        ),
-    )
 
 
 def _explanation_steps(
@@ -135,12 +121,13 @@ def describe_capacity_limit(storage: Storage) -> Text | None:
     return Text("Capacity limited by: {limit}", limit=storage.limited_by) if str(storage.limited_by) else None
 
 
-def _summary_sentence(judged: JudgedTopology, figure: str) -> Text | None:
-    design = judged.design
-    if design is None:
+def _summary_sentence(assessment: Assessment, design: Design, figure: str) -> Text | None:
+    if figure == "nodes" and assessment.configured is not None:
+        return describe_choice(assessment)
+    if figure == "nodes" and assessment.offers_recommendation and assessment.best is not None:
+        return Text("The lowest-cost design that fits all VMs; candidates checked: {n}.", n=assessment.best.candidates)
+    if design.blockers:
         return None
-    if figure == "nodes":
-        return Text("The lowest-cost design that fits all VMs; candidates checked: {n}.", n=judged.candidates)
     if figure == "cores":
         return design.compute.placement_after_failure
     return design.recovery.text if figure == "recovery" else None

@@ -1,4 +1,4 @@
-"""The outcome of an assessment: the chosen extension of the existing servers, else the recommended design."""
+"""The outcome of an assessment: its chosen design, with name and budget gap."""
 
 from __future__ import annotations
 
@@ -6,30 +6,40 @@ from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.offer import SPECIFIED_NOTICE, default_solution, solution_title
 from wizard.model.text import Text
 
 if TYPE_CHECKING:
     from wizard.model.assessment import Assessment, Design
-    from wizard.model.existing import Extension
 
 
-def offered_solution(assessment: Assessment | None) -> Extension | Design | None:
-    """Return the extension or design that an offer would contain."""
-    if assessment is None:
-        return None
-    return assessment.extension or (None if assessment.best is None else assessment.best.design)
+def offered_solution(assessment: Assessment | None) -> Design | None:
+    """Return the chosen design, if there is an assessment."""
+    return None if assessment is None else assessment.chosen
 
 
 def offered_solution_name(assessment: Assessment) -> Text | None:
-    """Return the display name of the offered extension or topology."""
-    if assessment.extension is not None:
-        return assessment.extension.title
-    return None if assessment.recommended is None else TOPOLOGY_LABELS[assessment.recommended]
+    """Return the display name of the chosen design."""
+    solution = default_solution(assessment)
+    return None if solution is None else solution_title(assessment, solution)
+
+
+def describe_choice(assessment: Assessment) -> Text | None:
+    """Return how the chosen design was selected: by the user, by the existing servers or by the search."""
+    if assessment.configured is not None:
+        return SPECIFIED_NOTICE if assessment.is_specified else Text("This is the hardware of the last sent revision.")
+    if (extension := assessment.extension) is None:
+        return assessment.recommendation
+    if extension.topology is None:
+        return None
+    return Text("Calculated for: {topology}.", topology=TOPOLOGY_LABELS[extension.topology])
 
 
 def budget_shortfall(assessment: Assessment) -> Decimal | None:
-    """Return the amount by which the offered solution exceeds the budget, or None if it fits."""
-    extension, budget = assessment.extension, assessment.budget_net
-    if extension is None:
+    """Return the amount by which the chosen design exceeds the budget, or None if it fits."""
+    if assessment.offers_recommendation:  # The ranking has already counted the offer's other items.
         return None if assessment.best is None else assessment.best.missing_net
-    return None if budget is None or extension.price.total_net <= budget else extension.price.total_net - budget
+    design, budget = assessment.chosen, assessment.budget_net
+    if design is None or budget is None or design.price.total_net <= budget:
+        return None
+    return design.price.total_net - budget

@@ -110,8 +110,8 @@ def describe_line_price(line: BillLine, currency: str) -> Text:
 
 
 def upgrade_options(assessment: Assessment) -> list[UpgradeOption]:
-    """Return the extensions, cheapest first, followed by the option to buy everything new."""
-    extensions = () if assessment.existing is None else assessment.existing.ways
+    """Return the extensions, cheapest first, then the option to buy everything new; none for fixed hardware."""
+    extensions = () if assessment.existing is None or assessment.is_specified else assessment.existing.ways
     options = [
         UpgradeOption(
             extension.way,
@@ -119,7 +119,7 @@ def upgrade_options(assessment: Assessment) -> list[UpgradeOption]:
             extension.price,
             extension.bill,
             _extension_rows(extension),
-            extension.chosen,
+            extension.chosen and assessment.extension is not None,
         )
         for extension in extensions
     ]
@@ -129,7 +129,7 @@ def upgrade_options(assessment: Assessment) -> list[UpgradeOption]:
         _, years = growth_parameters(assessment)
         end = Text("at least {day:month}", day=date(start.year + years, start.month, 1))
         lines = _comparison_rows(end, Text("starts afresh"), design, Text("All VMs migrate to new servers"))
-        chosen = assessment.extension is None
+        chosen = assessment.chosen is None or not assessment.chosen.keeps_servers
         options.append(UpgradeOption(None, Text("Buy all new hardware"), design.price, design.bill, lines, chosen))
     return options
 

@@ -10,7 +10,7 @@ from decimal import Decimal
 
 from wizard.flow.offer.remedy_options import RemedyTrial, added_lines, remedy_option_lines, without_remedy_option
 from wizard.flow.offers import make_offer
-from wizard.flow.scenarios.remedy_table import REMEDY_RULES, RemedyRule, is_extension
+from wizard.flow.scenarios.remedy_table import REMEDY_RULES, RemedyRule
 from wizard.model.answers import AnswerChanges
 from wizard.model.assessment import Assessment
 from wizard.model.faults import InputFault
@@ -48,6 +48,8 @@ def find_remedies(project: Project, solution: Solution, size: SizeFunction, on: 
     assessment = size(project, on)
     topology = None if solution in (EXTENSION_SOLUTION, default_solution(assessment)) else Topology(solution)
     offer = make_offer(project, assessment, on=on, view="internal", topology=topology, renew=True)
+    if offer.is_specified:  # Other answers do not change fixed hardware.
+        return ()
     base_answers: AnswerChanges = (
         {} if topology is None else {"preferences.topology": topology, "existing.keep_nodes": None}
     )
@@ -68,7 +70,7 @@ def _try_remedy(
     remedy_rule: RemedyRule, offer: Offer, base_answers: AnswerChanges, size: SizeFunction
 ) -> Iterator[RemedyTrial]:
     findings = offer.sized.findings if remedy_option_lines(offer, remedy_rule.key) else offer.findings
-    # For an extension, a backup is only advice, because the customer may already have one.
+    # With existing servers, a backup is only advice, because the customer may already have one.
     relevant = [finding for finding in findings if finding.level is Level.WARNING or remedy_rule.key == "backup"]
     cause = next((finding for rule in remedy_rule.rules for finding in relevant if finding.rule == rule), None)
     if cause is None:
@@ -110,7 +112,7 @@ def _is_comparable(before: Offer, after: Offer) -> bool:
     auto_sized = counted - {edit.key for edit in after.project.offer.edits if edit.quantity is not None}
     return (
         not after.at_cost
-        and is_extension(before) == is_extension(after)
+        and before.design.keeps_servers == after.design.keeps_servers
         and all(key in auto_sized for key, quantity in new.items() if quantity > old.get(key, 0))
     )
 
@@ -141,7 +143,7 @@ def _describe_effect(rule: RemedyRule, after: Offer) -> Text:
     if rule.key == "restore" and backup is not None:
         text = Text("{effect} A full restore then takes {time:minutes}.")
         return text.filled(effect=rule.effect, time=backup.restore_all_minutes)
-    if rule.key == "failover" and not is_extension(after) and (lost := after.design.recovery.rpo_minutes):
+    if rule.key == "failover" and (lost := after.design.recovery.rpo_minutes):
         return Text("{effect} Up to {n:minute|minutes} of work may be lost.", effect=rule.effect, n=ceil_exact(lost))
     return rule.effect
 

@@ -33,11 +33,6 @@ class RemedyRule:
         return (Scenario(self.key, self.title, {**base, **changes}) for changes in self.candidates(offer))
 
 
-def is_extension(offer: Offer) -> bool:
-    """Return whether an offer extends existing servers."""
-    return offer.extension is not None
-
-
 def _project_rules(project: Project) -> Rulebook:
     return bundled_rulebook().with_changes(project.rules)
 
@@ -62,7 +57,7 @@ def _add_drive_redundancy(offer: Offer) -> Iterator[AnswerChanges]:
 
 
 def _add_failover(offer: Offer) -> Iterator[AnswerChanges]:
-    if not is_extension(offer) and offer.design.compute.failures_tolerated:
+    if offer.design.compute.failures_tolerated:
         return
     project = offer.project
     rpo_minutes = project.availability and project.availability.rpo_minutes
@@ -101,7 +96,7 @@ def _extend_retention(offer: Offer) -> Iterator[AnswerChanges]:
 
 def _add_backup_network(offer: Offer) -> Iterator[AnswerChanges]:
     # An extra NIC can make fewer, larger nodes cheaper; a faster restore must not cost the cluster a node.
-    pin_nodes = not is_extension(offer) and not offer.design.per_site and _compute_node_count(offer) > 2
+    pin_nodes = not offer.design.keeps_servers and not offer.design.per_site and _compute_node_count(offer) > 2
     yield {
         "backup.own_network": True,
         **({"preferences.nodes_per_site": _compute_node_count(offer)} if pin_nodes else {}),
@@ -109,7 +104,7 @@ def _add_backup_network(offer: Offer) -> Iterator[AnswerChanges]:
 
 
 def _add_spare_node(offer: Offer) -> Iterator[AnswerChanges]:
-    if is_extension(offer):
+    if offer.design.keeps_servers:
         yield {"existing.way": "nodes"}
         return
     more = {"preferences.nodes_per_site": _compute_node_count(offer) + 1, **_lift_node_limit(offer)}

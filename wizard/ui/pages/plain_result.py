@@ -9,7 +9,8 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.drawings.sketch import sketch_scene
 from wizard.documents.formatting import Formatter
-from wizard.documents.offer.plain_language import describe_consequences, describe_topology_plainly
+from wizard.documents.offer.plain_language import describe_consequences, describe_design_plainly
+from wizard.flow.results.outcome import offered_solution
 from wizard.model.assessment import Design
 from wizard.model.text import Text
 from wizard.ui.pages.verdict import ResultPage
@@ -82,16 +83,11 @@ class PlainResultPage(ResultPage):
         yield from super().refresh_in_steps()
         clear_layout(self._text_column)
         assessment = self.session.assessment
-        if assessment is not None and assessment.extension is not None:
-            for widget in (self.placeholder, self.summary_card, self.price_card):
-                widget.hide()
-            return
-        best = assessment.best if assessment is not None else None
-        design = best.design if best is not None else None
+        design = offered_solution(assessment)
         self.placeholder.setVisible(design is None)
-        for card in (self.summary_card, self.price_card):
-            card.setVisible(design is not None)
-        if best is None or design is None:
+        self.summary_card.setVisible(design is not None)
+        self.price_card.setVisible(design is not None and bool(design.price.total_net))
+        if design is None:
             reason = explain_missing_result(
                 self.session, tr("Enter what you run today, and the recommendation will appear here.")
             )
@@ -99,7 +95,7 @@ class PlainResultPage(ResultPage):
                 reason = tr("No design meets all of these requirements. Your partner can advise where to compromise.")
             self.placeholder.show_reason(reason)
             return
-        self._text_column.addWidget(create_label(localise(describe_topology_plainly(best.id)), "name", wrap=True))
+        self._text_column.addWidget(create_label(localise(describe_design_plainly(design)), "name", wrap=True))
         for consequence in describe_consequences(design):
             self._text_column.addWidget(create_label(localise(consequence), wrap=True))
         self._text_column.addStretch(1)
@@ -109,16 +105,15 @@ class PlainResultPage(ResultPage):
     def _show_sketch(self, design: Design) -> None:
         formatter = Formatter(i18n.current_language(), design.price.currency)
         # A fleet's sketch draws each site as one box, so the machine legend does not apply.
-        self.legend.setVisible(not design.per_site)
+        self.legend.setVisible(design.has_nodes and not design.per_site)
+        self.sketch.setVisible(bool(design.nodes))
         self.sketch.show_scene(lambda measure, width: sketch_scene(design, formatter, measure, width))
 
     def _show_price(self, design: Design) -> None:
         price = design.price
         self.price.setText(format_price_range(price))
         years = tr("{n:year|years}", n=price.years)
-        self.price_note.setText(
-            tr(
-                "Servers, network, backup and annual software fees over {years}, excluding VAT and installation.",
-                years=years,
-            )
-        )
+        note = Text("Servers, network, backup and annual software fees over {years}, excluding VAT and installation.")
+        if design.keeps_servers:
+            note = Text("Additional hardware and annual software fees over {years}, excluding VAT and installation.")
+        self.price_note.setText(localise(note.filled(years=years)))

@@ -1,4 +1,4 @@
-"""Step 8: the recommended design, the reasons for it and the comparison with other topologies."""
+"""Step 8: the chosen design, the reasons for it and the comparison with other topologies."""
 
 from __future__ import annotations
 
@@ -19,11 +19,14 @@ from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.explaining import describe_capacity_limit
 from wizard.flow.results.exploring import recommended_key_figures
+from wizard.flow.results.outcome import describe_choice, offered_solution, offered_solution_name
 from wizard.flow.results.pins import apply_variant, pinned_fields
 from wizard.model.assessment import Assessment, Design, JudgedTopology
 from wizard.model.calculation import Calculation
 from wizard.model.exploration import Variant
+from wizard.model.failures import ASSUMED_CABLING_NOTICE
 from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE
 from wizard.model.project import Topology
 from wizard.model.text import Text
 from wizard.ui.models.grid import RECORD_ROLE
@@ -53,13 +56,12 @@ _MAX_DIAGRAM_HEIGHT = 2400.0
 
 
 class RecommendationPage(ResultPage):
-    """Shows the recommended design, or another topology selected from the comparison."""
+    """Shows the chosen design, or another topology selected from the comparison."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(session, Text("Recommendation"), Text("{nothing}", nothing=""))
         self._selected_topology: Topology | None = None
         self._formatter = Formatter(i18n.current_language(), "EUR")
-        self._design_cards: list[Card] = []
         session.explored.connect(self._on_explored)
         session.replaced.connect(self._on_project_replaced)
         session.explorer.changed.connect(self._on_progress)
@@ -83,7 +85,7 @@ class RecommendationPage(ResultPage):
     def build_in_steps(self) -> WorkSteps:
         """Build the page, then start exploring variants now that the results can be displayed."""
         yield from super().build_in_steps()
-        self.session.explorer.set_wanted(self.isVisible() and not self._is_extension)
+        self.session.explorer.set_wanted(self.isVisible() and self._shows_search)
 
     def _build_placeholder(self) -> Card:
         self._placeholder = MissingResultCard(self.session)
@@ -91,22 +93,22 @@ class RecommendationPage(ResultPage):
         return self._placeholder
 
     def _build_topology_card(self) -> Card:
-        card = Card(tr("Topology"))
-        drill_button = create_button(tr("Failure drill …"), name="drill")
+        card = self._topology_card = Card(tr("Topology"))
+        drill_button = self._drill_button = create_button(tr("Failure drill …"), name="drill")
         drill_button.clicked.connect(self._on_drill)
         card.header.addWidget(drill_button)
         self.diagrams = DiagramTabs({"topology": tr("Networks"), "rack": tr("Racks")})
         card.add(self.diagrams)
-        self._design_cards.append(card)
+        self._cabling_note = create_label(localise(ASSUMED_CABLING_NOTICE), "caption", wrap=True)
+        card.add(self._cabling_note)
         return card
 
     def _build_capacity_card(self) -> Card:
-        card = Card(tr("Storage, from raw to usable"))
+        card = self._capacity_card = Card(tr("Storage, from raw to usable"))
         self.capacity_chart = SceneWidget(tr("Capacity diagram"))
         self.limit_label = create_label("", "caption", wrap=True)
         card.add(self.capacity_chart)
         card.add(self.limit_label)
-        self._design_cards.append(card)
         return card
 
     def _build_comparison_card(self) -> Card:
@@ -117,16 +119,17 @@ class RecommendationPage(ResultPage):
         return self._comparison_card
 
     def _build_findings_card(self) -> Card:
-        card = Card(tr("Warnings and advice"))
+        card = self._findings_card = Card(tr("Warnings and advice"))
         self._findings = FindingList()
         card.add(self._findings)
         self._no_findings = create_label(tr("No findings."), "quiet")
         card.add(self._no_findings)
-        self._design_cards.append(card)
         return card
 
     def _build_calculations_card(self) -> Card:
-        card = Card(tr("Why these figures?"), tr("Select a figure to see its formula, inputs and source."))
+        card = self._calculations_card = Card(
+            tr("Why these figures?"), tr("Select a figure to see its formula, inputs and source.")
+        )
         fields = (
             RecordColumn[Calculation](Text("Figure"), _calculation_title),
             RecordColumn[Calculation](Text("Result"), self._format_result, 190, numeric=True),
@@ -139,7 +142,6 @@ class RecommendationPage(ResultPage):
         self.source_label = SourceLabel()
         card.add(self.formula)
         card.add(self.source_label)
-        self._design_cards.append(card)
         return card
 
     # --- display ------------------------------------------------------------------------------------------------------
@@ -148,42 +150,44 @@ class RecommendationPage(ResultPage):
         """Show the latest assessment."""
         yield from super().refresh_in_steps()
         assessment = self.session.assessment
-        self.session.explorer.set_wanted(self.isVisible() and not self._is_extension)
-        if self._is_extension:
-            for widget in (
-                *self._design_cards,
-                self._comparison_card,
-                self._placeholder,
-                self.whatif,
-                self.variants,
-                self.sensitivity_card,
-            ):
-                widget.hide()
-            return
+        self.session.explorer.set_wanted(self.isVisible() and self._shows_search)
         judged = self._displayed_topology(assessment)
-        design = judged.design if judged else None
-        for card in self._design_cards:
-            card.setVisible(design is not None)
-        self._comparison_card.setVisible(assessment is not None)
-        self._placeholder.setVisible(assessment is None)
+        design = judged.design if judged else offered_solution(assessment)
+        self._show_cards(assessment, design)
         self._update_header(assessment, judged)
-        self.whatif.refresh()
-        self.whatif.setVisible(assessment is not None or bool(pinned_fields(self.session.project)))
         for panel in (self.variants, self.sensitivity_card):
             panel.setVisible(False)
         if assessment is None:
             return
         self._formatter = Formatter(i18n.current_language(), assessment.currency)
-        self._show_exploration(assessment)
+        if self._shows_search:
+            self._show_exploration(assessment)
         yield
         if design is not None:
             yield from self._show_design_in_steps(assessment, design)
-        yield from self.comparison.refresh_in_steps(assessment, judged.id if judged else None, self._formatter)
+        if self._shows_search:
+            yield from self.comparison.refresh_in_steps(assessment, judged.id if judged else None, self._formatter)
 
     @property
-    def _is_extension(self) -> bool:
-        """Whether the existing servers are kept, in which case no new design is shown or explored."""
-        return self.session.assessment is not None and self.session.assessment.extension is not None
+    def _shows_search(self) -> bool:
+        """Whether variants and other topologies apply: the search selected the design, or completed its pins."""
+        assessment = self.session.assessment
+        if assessment is None or assessment.offers_recommendation:
+            return True
+        return assessment.is_specified and self.session.project.configuration is None
+
+    def _show_cards(self, assessment: Assessment | None, design: Design | None) -> None:
+        for card in (self._findings_card, self._calculations_card):
+            card.setVisible(design is not None)
+        self._topology_card.setVisible(design is not None and bool(design.nodes))
+        for widget in (self._drill_button, self._capacity_card):
+            widget.setVisible(design is not None and design.has_nodes)
+        self._comparison_card.setVisible(assessment is not None and self._shows_search)
+        self._placeholder.setVisible(assessment is None)
+        self.whatif.refresh()
+        self.whatif.setVisible(
+            bool(pinned_fields(self.session.project)) if assessment is None else assessment.extension is None
+        )
 
     def _on_drill(self) -> None:
         judged = self._displayed_topology(self.session.assessment)
@@ -193,7 +197,8 @@ class RecommendationPage(ResultPage):
         self._selected_topology = None
 
     def _displayed_topology(self, assessment: Assessment | None) -> JudgedTopology | None:
-        if assessment is None:
+        """Return the proposal on display, or None if fixed hardware or an extension is shown."""
+        if assessment is None or not assessment.offers_recommendation:
             return None
         if (
             self._selected_topology is not None
@@ -210,10 +215,9 @@ class RecommendationPage(ResultPage):
             fallback = tr("No recommendation yet: enter VMs or import an inventory.")
             self._placeholder.show_reason(explain_missing_result(self.session, fallback))
             return
-        self.title.setText(
-            localise(TOPOLOGY_LABELS[judged.id]) if judged else tr("No topology meets every requirement")
-        )
-        lead = localise(assessment.recommendation)
+        name = TOPOLOGY_LABELS[judged.id] if judged else offered_solution_name(assessment)
+        self.title.setText(localise(name) or tr("No topology meets every requirement"))
+        lead = localise(describe_choice(assessment))
         if judged is not None and judged.id is not assessment.recommended:
             lead = tr("Not the recommended design. {ranking}", ranking=localise(judged.ranking))
         self.set_lead(" ".join(filter(None, (lead, localise(self.session.explain_total_difference())))))
@@ -224,16 +228,24 @@ class RecommendationPage(ResultPage):
         def build_capacity_scene(measure: TextMeasurer, width: float) -> Scene:
             return capacity_scene(design.storage, formatter, measure, width)
 
-        self.diagrams.show_diagrams(_design_diagrams(design, formatter))
+        if design.nodes:
+            self.diagrams.show_diagrams(_design_diagrams(design, formatter))
+        self._cabling_note.setVisible(design.has_assumed_cabling)
         yield
-        self.capacity_chart.show_scene(build_capacity_scene)
-        limit = localise(describe_capacity_limit(design.storage))
+        self.capacity_chart.setVisible(design.storage.specified)
+        limit = localise(UNSPECIFIED_STORAGE_NOTICE)
+        if design.storage.specified:
+            self.capacity_chart.show_scene(build_capacity_scene)
+            limit = localise(describe_capacity_limit(design.storage))
         self.limit_label.setText(limit)
         self.limit_label.setVisible(bool(limit))
         yield
         open_findings = unaccepted_findings(self.session.project.offer, design.findings)
+        shown_above = (*design.blockers, *(assessment.existing.findings if assessment.existing else ()))
+        remaining = [finding for finding in open_findings if finding not in shown_above]
         self._no_findings.setVisible(not open_findings)
-        yield from self._findings.refresh_in_steps(open_findings)
+        self._findings_card.setVisible(bool(remaining) or not open_findings)
+        yield from self._findings.refresh_in_steps(remaining)
         yield
         self.calculations.show_records((*design.calculations, *assessment.calculations))
 
@@ -260,7 +272,7 @@ class RecommendationPage(ResultPage):
     def showEvent(self, event: QShowEvent) -> None:
         """Explore variants while the page is visible."""
         super().showEvent(event)
-        self.session.explorer.set_wanted(self.is_built and not self._is_extension)
+        self.session.explorer.set_wanted(self.is_built and self._shows_search)
 
     @guard_exceptions
     def hideEvent(self, event: QHideEvent) -> None:
@@ -269,7 +281,7 @@ class RecommendationPage(ResultPage):
         self.session.explorer.set_wanted(False)
 
     def _on_explored(self) -> None:
-        if self.is_live and self.session.assessment is not None and not self._is_extension:
+        if self.is_live and self.session.assessment is not None and self._shows_search:
             self._show_exploration(self.session.assessment)
 
     def _on_progress(self) -> None:

@@ -7,8 +7,9 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
-from wizard.flow.results.verdict import describe_line_price, verdict_findings, verdict_question
-from wizard.model.assessment import Assessment
+from wizard.flow.results.outcome import offered_solution
+from wizard.flow.results.verdict import describe_line_price, verdict_question
+from wizard.model.assessment import Assessment, Design
 from wizard.model.existing import ExistingAssessment, Extension
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.ui.pages.page import Page
@@ -30,28 +31,39 @@ _MIN_COLUMN_WIDTH = 340
 
 
 class ResultPage(Page):
-    """A page that starts with the verdict on existing servers, if any. Its own title refers to a new design."""
+    """A page that starts with the chosen design's blockers and the verdict on existing servers, if there are any."""
 
     shows_assessment = True
     verdict: VerdictView | None = None
+    blockers: FindingList | None = None
 
     def refresh_in_steps(self) -> WorkSteps:
-        """Show the verdict, creating its view on first use."""
+        """Show the blockers and the verdict, creating their views on first use."""
         yield from super().refresh_in_steps()
         assessment = self.session.assessment
-        self.head.setVisible(assessment is None or assessment.extension is None)
+        yield from self._show_blockers(offered_solution(assessment))
         if assessment is None or assessment.existing is None:
             if self.verdict is not None:
                 self.verdict.hide()
             return
         if self.verdict is None:
             self.verdict = VerdictView(self.session)
-            self.column.insertWidget(0, self.verdict)
+            self.column.insertWidget(0 if self.blockers is None else 1, self.verdict)
             apply_style_sheet(self.verdict)
             yield
         self.verdict.show()
         yield from self.verdict.refresh_in_steps(assessment, assessment.existing)
         set_visual_tab_order(self)
+
+    def _show_blockers(self, design: Design | None) -> WorkSteps:
+        blockers = () if design is None else design.blockers
+        if self.blockers is None and blockers:
+            self.blockers = FindingList()
+            self.column.insertWidget(0, self.blockers)
+            apply_style_sheet(self.blockers)
+        if self.blockers is not None:
+            self.blockers.setVisible(bool(blockers))
+            yield from self.blockers.refresh_in_steps(list(blockers))
 
 
 class VerdictView(QWidget):
@@ -107,7 +119,7 @@ class VerdictView(QWidget):
         self._show_purchases(None if session.plain else assessment.extension, formatter)
         self._show_topology_results(existing)
         yield
-        open_findings = unaccepted_findings(project.offer, verdict_findings(assessment))
+        open_findings = unaccepted_findings(project.offer, existing.findings)
         self._findings_section.set_title(tr("Warnings and advice for these servers: {n}", n=len(open_findings)))
         self._findings_section.setVisible(bool(open_findings))
         if self._last_keep_nodes != project.existing.keep_nodes:

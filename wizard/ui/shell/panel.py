@@ -17,19 +17,16 @@ from wizard.documents.drawings.sketch import sketch_scene
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.changes import count_compute_nodes, figure_changes, storage_figure_key
-from wizard.flow.results.explaining import explain_extension, explain_figure
-from wizard.flow.results.outcome import offered_solution, offered_solution_name
+from wizard.flow.results.explaining import explain_figure
+from wizard.flow.results.outcome import describe_choice, offered_solution, offered_solution_name
 from wizard.flow.results.verdict import (
-    RESOURCE_LABELS,
-    shortest_runway,
     unpriced_items_note,
-    verdict_findings,
     verdict_summary,
 )
 from wizard.model.assessment import Assessment, Compute, Design, Finding, Level
-from wizard.model.existing import Extension
 from wizard.model.loads import used_share
 from wizard.model.names import LEVEL_LABELS, POOL_LABELS
+from wizard.model.offer import blocker_notice
 from wizard.model.pools import stated_pools
 from wizard.model.text import Text
 from wizard.ui.shell.change_summary import ChangeMonitor
@@ -73,7 +70,7 @@ _POOL_FIGURE_LABELS: Final = {storage_figure_key(medium): label for medium, labe
 
 
 class SizingPanel(ScrollArea):
-    """Live sizing: key figures of the recommended topology, their recent changes and their explanations."""
+    """Live sizing: key figures of the chosen design, their recent changes and their explanations."""
 
     findings_requested = Signal()
 
@@ -201,14 +198,11 @@ class SizingPanel(ScrollArea):
         self._show_time()
         for box in (self.figures_box, self.findings_box):
             box.setVisible(solution is not None)
-        self.picture_box.setVisible(isinstance(solution, Design))
+        self.picture_box.setVisible(solution is not None and bool(solution.nodes))
         self._show_headline(assessment)
         self._show_changes()
         if assessment is not None and solution is not None:
-            if isinstance(solution, Design):
-                self._show_design(assessment, solution)
-            else:
-                self._show_extension(assessment, solution)
+            self._show_design(assessment, solution)
             self._show_price(assessment, solution)
         self._refresh_explanation()
 
@@ -216,24 +210,6 @@ class SizingPanel(ScrollArea):
         for key, separator in self._separators.items():
             self.figures[key].setVisible(key in keys)
             separator.setVisible(key in keys)
-
-    def _show_extension(self, assessment: Assessment, extension: Extension) -> None:
-        formatter = Formatter(i18n.current_language(), assessment.currency)
-        kept, added = (sum(server.count for server in servers) for servers in (extension.kept, extension.added))
-        shown = {"nodes"}
-        self.figures["nodes"].show_figure(str(kept + added), tr("{n:retained|retained}", n=kept))
-        for key, name in RESOURCE_LABELS.items():
-            if (
-                scarcest := shortest_runway(runway for runway in extension.lasting if runway.resource == key)
-            ) is not None:
-                self.figures[key].name.setText(localise(_FIGURE_LABELS[key] if scarcest.failures else name))
-                format_value = formatter.number if key == "cores" else formatter.size
-                for part in scarcest.stated_pools:
-                    figure = storage_figure_key(part.medium) if part.medium else key
-                    self._show_utilisation(figure, part.needed, part.available, format_value)
-                    shown.add(figure)
-        self._show_only_figures(shown if kept else ())
-        self._show_findings(verdict_findings(assessment))
 
     def _show_time(self) -> None:
         milliseconds = self._session.sizing_ms
@@ -245,7 +221,8 @@ class SizingPanel(ScrollArea):
         self.terms_button.set_texts(*((name, *_FIGURE_LABELS.values()) if name is not None else ()))
         if assessment is not None and name is not None:
             self.topology.setText(localise(name))
-            self.message.setText(localise(verdict_summary(assessment)))
+            notes = (describe_choice(assessment) if assessment.configured else None, verdict_summary(assessment))
+            self.message.setText(" ".join(localise(note) for note in notes if note is not None))
         elif assessment is not None:
             self.topology.setText(tr("No topology fits"))
             self.message.setText(localise(assessment.recommendation))
@@ -262,27 +239,39 @@ class SizingPanel(ScrollArea):
         def sketch(measure: TextMeasurer, width: float) -> Scene:
             return sketch_scene(design, formatter, measure, width)
 
-        pools = {storage_figure_key(pool.medium): pool for pool in stated_pools(design.storage)}
-        self._show_only_figures({*_FIGURE_LABELS.keys() - {"storage"}, *pools})
+        self._show_only_figures(_figure_keys(design))
         self._show_findings(design.findings)
         # Most edits change figures but no machine or cable, so the picture is cached on those.
         self.picture.show_scene(sketch, (formatter, design.nodes, design.links, design.bill, design.per_site))
+        self._show_figures(design, formatter)
+
+    def _show_figures(self, design: Design, formatter: Formatter) -> None:
         nodes = [node for node in design.nodes if node.role == "compute"]
         count = count_compute_nodes(design)
         others = sum(node.count for node in design.nodes) - count
         remark = tr("plus {n:other device|other devices}", n=others) if others else ""
-        self.figures["nodes"].show_figure(str(count), remark)
+        retained = tr("{n:retained|retained}", n=design.retained_nodes) if design.retained_nodes else ""
+        self.figures["nodes"].show_figure(str(count), ", ".join(filter(None, (retained, remark))))
         self.figures["nodes"].setToolTip(escape_tooltip(", ".join(dict.fromkeys(node.platform_text for node in nodes))))
         self._show_compute(design.compute, formatter)
-        for key, pool in pools.items():
-            self._show_utilisation(key, pool.needed_bytes, pool.usable_bytes, formatter.size)
+        for pool in stated_pools(design.storage):
+            key = storage_figure_key(pool.medium)
+            if design.storage.specified:
+                self._show_utilisation(key, pool.needed_bytes, pool.usable_bytes, formatter.size)
+            else:
+                self.figures[key].show_figure(tr("not specified"))
         self.figures["ports"].show_figure(formatter.number(design.ports_per_node), _describe_ports(design))
         rpo = design.recovery.rpo_minutes
         data_loss = tr("no data loss") if rpo == 0 else tr("data loss: {rpo}", rpo=formatter.minutes(rpo))
         self.figures["recovery"].show_figure(formatter.minutes(design.recovery.rto_minutes), data_loss)
         self.figures["recovery"].setToolTip(escape_tooltip(localise(design.recovery.text)))
         power = design.power
+        self.figures["power"].name.setText(
+            tr("Additional power") if design.keeps_servers else localise(_FIGURE_LABELS["power"])
+        )
         heat = tr("{heat:number} BTU/h, {units} U", heat=power.heat_btu_per_hour, units=power.rack_units)
+        if not power.rack_units:
+            heat = tr("{heat:number} BTU/h", heat=power.heat_btu_per_hour)
         self.figures["power"].show_figure(f"{formatter.number(power.typical_watts)} W", heat)
 
     def _show_compute(self, compute: Compute, formatter: Formatter) -> None:
@@ -308,18 +297,15 @@ class SizingPanel(ScrollArea):
             tr("{needed} of {available}", needed=format_value(needed), available=format_value(available)), remark
         )
 
-    def _show_price(self, assessment: Assessment, solution: Design | Extension) -> None:
+    def _show_price(self, assessment: Assessment, solution: Design) -> None:
         formatter = Formatter(i18n.current_language(), assessment.currency)
         years, budget = solution.price.years, assessment.budget_net
         total = self._session.offer_total() or solution.price.total_net
         self.price_name.setText(price_caption(years))
         self.price_figure.show_figure(formatter.money(total))
         self.price_remark.setText(describe_budget_gap(total, budget, formatter))
-        notes = (
-            [assumption.saves for assumption in assessment.assumptions]
-            if isinstance(solution, Design)
-            else [unpriced_items_note(solution.bill)]
-        )
+        savings = [assumption.saves for assumption in assessment.assumptions if assessment.offers_recommendation]
+        notes = [blocker_notice(solution), unpriced_items_note(solution.bill), *savings]
         self.price_notes.setText("\n".join(localise(note) for note in notes if note is not None))
         self.price_notes.setVisible(bool(self.price_notes.text()))
         self.budget_bar.show_share(None if not budget else used_share(Fraction(total), Fraction(budget)))
@@ -332,18 +318,28 @@ class SizingPanel(ScrollArea):
             unaccepted_findings(self._session.project.offer, all_findings),
             key=lambda finding: order.index(finding.level),
         )
+        blocker_count = sum(finding.level is Level.BLOCKER for finding in findings)
+        shown_count = min(blocker_count or len(findings), _MAX_FINDINGS)
         for number, notice in enumerate(self.findings):
-            notice.setVisible(number < len(findings))
-            if number < len(findings):
+            notice.setVisible(number < shown_count)
+            if number < shown_count:
                 finding = findings[number]
                 notice.set_message(
                     finding.level, localise(LEVEL_LABELS[finding.level]), localise(finding.text), terms=[finding.text]
                 )
                 notice.setToolTip(escape_tooltip(format_source_name(finding.source)))
-        hidden_count = len(findings) - _MAX_FINDINGS
+        self._place_findings(first=bool(blocker_count))
+        hidden_count = len(findings) - shown_count
         self.more_button.setVisible(hidden_count > 0)
         self.more_button.setText(tr("More findings: {n}", n=hidden_count))
         self.more_button.setAccessibleName(self.more_button.text())
+
+    def _place_findings(self, *, first: bool) -> None:
+        """Put the findings above the picture and the figures, or below them."""
+        body = self.card.body
+        if first != (body.indexOf(self.findings_box) < body.indexOf(self.picture_box)):
+            body.removeWidget(self.findings_box)
+            body.insertWidget(body.indexOf(self.picture_box) if first else -1, self.findings_box)
 
     # --- changes ----------------------------------------------------------------------------------------------------
 
@@ -373,12 +369,9 @@ class SizingPanel(ScrollArea):
 
     def _show_explanation(self, card: ExplanationPopup, figure: FigureButton) -> None:
         assessment = self._session.assessment
-        if assessment is not None and assessment.extension is not None:
-            explanation = explain_extension(assessment, assessment.extension, figure.key)
-        elif assessment is not None and assessment.best is not None:
-            explanation = explain_figure(assessment, assessment.best, figure.key)
-        else:
+        if assessment is None or assessment.chosen is None:
             return
+        explanation = explain_figure(assessment, figure.key)
         if figure is self.price_figure:
             explanation = replace(explanation, sentence=self._session.explain_total_difference())
         title = f"{figure.name.text()}: {figure.value.text()}"
@@ -414,6 +407,15 @@ def describe_budget_gap(total: Decimal, budget: Decimal | None, formatter: Forma
         excess = formatter.money(total - budget)
         return tr("{missing} over the budget of {budget}", missing=excess, budget=formatter.money(budget))
     return tr("within the budget of {budget}", budget=formatter.money(budget))
+
+
+def _figure_keys(design: Design) -> set[str]:
+    """Return the figures that apply to a design."""
+    keys = {"power"} if design.power.typical_watts else set()
+    if design.has_nodes:
+        pools = (storage_figure_key(pool.medium) for pool in stated_pools(design.storage))
+        keys |= {"nodes", "cores", "memory", "ports", *pools, *(() if design.blockers else ("recovery",))}
+    return keys
 
 
 def _describe_ports(design: Design) -> str:

@@ -186,7 +186,7 @@ class BrandingTool(EditingTool):
         assessment, project, on = session.assessment, session.assessed_project or session.project, services.today()
         if cached is not None:
             return lambda: cached
-        if assessment is None or assessment.best is None or assessment.best.design is None:
+        if assessment is None or assessment.chosen is None:
             return lambda: self._service.example_offer(on)
         return lambda: services.make_offer(project, assessment, on=on, view="customer")
 

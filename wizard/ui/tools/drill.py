@@ -9,18 +9,19 @@ from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QButtonGroup, QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
 from wizard.documents.blocks import truncate_line
-from wizard.documents.drill_labels import DOWNTIME_HEADING, DRILL_TITLE
+from wizard.documents.drill_labels import DOWNTIME_HEADING, DRILL_TITLE, drill_notices
 from wizard.documents.formatting import Formatter
 from wizard.engine.drill.simulation import FailureDrill
-from wizard.flow.results.drill import build_drill, with_drill_results
+from wizard.flow.results.drill import build_drill, can_drill, with_drill_results
 from wizard.flow.results.explaining import FigureExplanation, explanation_step
 from wizard.flow.scenarios.drill_remedies import remedies_for_failures
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.model.assessment import Assessment
 from wizard.model.calculation import Calculation
-from wizard.model.failures import NO_DRILL_NOTICE, Failure
+from wizard.model.failures import Failure
 from wizard.model.faults import InputFault
-from wizard.model.names import TOPOLOGY_LABELS, join_texts
+from wizard.model.names import SOLUTION_LABELS, join_texts
+from wizard.model.offer import Solution, default_solution, sizing_result_for
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import Remedy
 from wizard.model.text import Text
@@ -133,11 +134,12 @@ class DrillTool(ToolDialog):
                 self.session.sizing_error_text() or tr("No recommendation yet: enter VMs or import an inventory.")
             )
             return
-        topology = self._topology or assessment.recommended
-        if assessment.extension is not None and self._topology is None:
-            self._show_unavailable(localise(NO_DRILL_NOTICE))
-        elif topology is None or (design := assessment.judged(topology).design) is None:
+        topology = self._topology or default_solution(assessment)
+        design = None if topology is None else sizing_result_for(assessment, topology)
+        if topology is None or design is None:
             self._show_unavailable(tr("There is no design to simulate failures on."))
+        elif not can_drill(design):
+            self._show_unavailable(tr("Failures cannot be simulated: the servers for the VMs are not specified."))
         else:
             self._drill_job.run(
                 "",
@@ -157,13 +159,13 @@ class DrillTool(ToolDialog):
             self.downtime_page.show_message(tr("No result yet"), reason)
         self._update_visibility()
 
-    def _show_drill(self, project: Project, topology: Topology, assessment: Assessment, drill: FailureDrill) -> None:
-        design = assessment.judged(topology).design
+    def _show_drill(self, project: Project, topology: Solution, assessment: Assessment, drill: FailureDrill) -> None:
+        design = sizing_result_for(assessment, topology)
         assert design is not None
         self._drill, self._assessment = drill, assessment
-        self._lead.setText(
-            tr("{topology}. Click a device or a row, then the next device.", topology=TOPOLOGY_LABELS[topology])
-        )
+        name = SOLUTION_LABELS[design.topology or topology]
+        lead = Text("{topology}. Click a device or a row, then the next device.", topology=name)
+        self._lead.setText(localise(join_texts((lead, *drill_notices(design)), " ")))
         self._close_button.setAccessibleDescription("")
         self.failure_view.show_design(design, drill.devices)
         if (downtime := drill.downtime) is not None:

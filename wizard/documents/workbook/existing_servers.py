@@ -1,14 +1,18 @@
-"""The sheets of an extension offer: the runway before and after the extension, and the alternatives."""
+"""The sheets on existing servers: how long they suffice unchanged, and the options for extending them."""
 
 from __future__ import annotations
 
 from decimal import Decimal
 
 from wizard.documents.blocks import Paragraph, Table
-from wizard.documents.offer.existing_servers import RUNWAY_HEADINGS, format_runway_end, runway_resource_label
-from wizard.documents.offer.extension import extension_options_chapter
+from wizard.documents.offer.existing_servers import (
+    RUNWAY_HEADINGS,
+    extension_options_chapter,
+    format_runway_end,
+    runway_resource_label,
+)
 from wizard.documents.workbook.writer import MONEY_FORMAT, WorkbookWriter, Worksheet
-from wizard.model.existing import Extension, ResourceRunway
+from wizard.model.existing import ResourceRunway
 from wizard.model.text import Text
 from wizard.model.units import GIB, TIB
 
@@ -16,28 +20,21 @@ _HEADER_ROW = 2
 _UNITS = {"cores": (1, ""), "memory": (GIB, " (GiB)"), "storage": (TIB, " (TiB)")}
 
 
-def write_extension_sheets(book: WorkbookWriter, extension: Extension) -> None:
-    """Write the sheets that replace a new design's capacity and network sheets."""
-    if extension.lasting:
-        _write_capacity(book, extension)
+def write_existing_server_sheets(book: WorkbookWriter) -> None:
+    """Write the sheets that only a design with retained servers has."""
+    if (verdict := book.source.existing_verdict) is not None and verdict.lasting:
+        _write_outlook(book, verdict.lasting)
     if not book.source.offer.check_only and not book.source.is_bid:
         _write_extension_options(book)
 
 
-def _write_capacity(book: WorkbookWriter, extension: Extension) -> None:
-    sheet, row = book.add_sheet(Text("Capacity"), (52, 18, 18, 18, 22)), _HEADER_ROW
+def _write_outlook(book: WorkbookWriter, runways: tuple[ResourceRunway, ...]) -> None:
+    sheet, row = book.add_sheet(Text("Existing servers"), (52, 18, 18, 18, 22)), _HEADER_ROW
+    book.write_text(sheet, 1, 0, book.render(Text("Capacity outlook without changes")), book.cell_format())
     book.write_header_row(sheet, row, [book.render(title) for title in RUNWAY_HEADINGS], (1, 2, 3))
-    before = book.source.existing_assessment.lasting
-    for title, runways in (
-        (Text("Capacity outlook without changes"), before),
-        (Text("Capacity outlook after the extension"), () if extension.lasting == before else extension.lasting),
-    ):
-        if runways:
-            row += 1
-            book.write_text(sheet, row, 0, book.render(title), book.cell_format(bold=True, indent=1, align="left"))
-        for runway in (pool for total in runways for pool in total.stated_pools):
-            row += 1
-            _write_runway(sheet, book, row, runway)
+    for runway in (pool for total in runways for pool in total.stated_pools):
+        row += 1
+        _write_runway(sheet, book, row, runway)
     sheet.print_area(0, 0, row, len(RUNWAY_HEADINGS) - 1)
     book.protect_sheet(sheet)
 

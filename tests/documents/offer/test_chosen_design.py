@@ -1,0 +1,143 @@
+"""Extensions, a backup server alone and fixed hardware are described by the chapters and sheets of any design."""
+
+import re
+
+import pytest
+
+from tests.chosen_designs import BLOCKED, CASES, SOUND, offer_of
+from tests.documents.helpers import pdf_text, workbook_cells
+from wizard.documents.blocks import Derivation, Heading, NoteBlock, Paragraph, Table
+from wizard.documents.drawings.topology_graph import build_topology_graph
+from wizard.documents.formatting import Formatter
+from wizard.documents.offer.document import offer_document
+from wizard.documents.offer.editions import EDITIONS
+from wizard.flow.quoting import file_content
+from wizard.model.offer import SPECIFIED_NOTICE
+from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE
+from wizard.model.text import ENGLISH
+
+pytestmark = pytest.mark.slow
+FORMATTER = Formatter(ENGLISH, "EUR")
+NODE_CHAPTERS = {"storage", "compute", "network", "recovery", "drill", "growth"}
+NODE_SHEETS = {"Capacity", "Network", "Failures"}
+PROMISES = re.compile(
+    r"takes? over|There is (room|capacity) for|meets every|failover cluster of|Work continues|Back in service|"
+    r"Sized for|design is sized|lowest-cost|cheapest|Growth is included|HA restarts"
+)
+
+
+def blocks_of(case, edition="complete"):
+    return offer_document(offer_of(case), ENGLISH, edition=edition).blocks
+
+
+def anchors_of(case):
+    return {block.anchor for block in blocks_of(case) if isinstance(block, Heading)}
+
+
+def text_of(case, edition="complete"):
+    """Return the document's content without its calculations and rules."""
+    blocks = blocks_of(case, edition)
+    headings = [block.anchor if isinstance(block, Heading) else None for block in blocks]
+    end = headings.index("calculations") if "calculations" in headings else None
+    return str(blocks[:end]).replace("\\xa0", " ")
+
+
+def first_page(case):
+    return text_of(case, "short").partition("PageBreak")[0]
+
+
+def sheets_of(case):
+    return workbook_cells(file_content(offer_of(case), "xlsx", ENGLISH))
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_every_edition_and_file_is_written(case):
+    for edition in EDITIONS:
+        assert all(block.anchor for block in blocks_of(case, edition) if isinstance(block, Derivation))
+    assert pdf_text(file_content(offer_of(case), "pdf", ENGLISH))
+    assert file_content(offer_of(case), "docx", ENGLISH)
+    assert file_content(offer_of(case, "internal"), "xlsx", ENGLISH)
+
+
+@pytest.mark.parametrize("case", ["server-check", "array", "switches", "fixed-extension", "fixed-owned"])
+def test_existing_servers_get_the_chapters_and_sheets_of_a_new_design(case):
+    assert anchors_of(case) >= NODE_CHAPTERS | {"design", "downtime"}
+    assert sheets_of(case).keys() >= NODE_SHEETS
+    assert "Node (existing)" in text_of(case)
+
+
+def test_only_known_cables_are_listed():
+    assert offer_of("server-check").design.assumed_cabling
+    assert "cabling" not in anchors_of("server-check")
+    (table,) = (block for block in blocks_of("array") if isinstance(block, Table) and "'From'" in str(block.columns))
+    assert len(table.rows) == len(offer_of("array").design.cabling)
+    assert "Existing cables are not known" in str(blocks_of("array"))
+
+
+def test_drawing_marks_existing_nodes_and_shows_the_storage_system():
+    (site,) = build_topology_graph(offer_of("array").design, FORMATTER).sites
+    assert [(device.owned, device.parts[0]) for device in site.machines] == [(True, "existing")] * 3
+    assert "array" in [device.kind for device in site.devices]
+
+
+def test_first_page_of_an_extension_states_its_risks():
+    assert "The storage fails completely" in first_page("array")
+    assert re.search(r"Up to about \d+ minutes of work is lost", first_page("replication"))
+
+
+@pytest.mark.parametrize("case", ["server-check", "fixed-extension"])
+def test_first_page_has_the_price_of_all_new_and_the_end_of_support(case):
+    price = FORMATTER.money(offer_of(case).assessment.best.design.price.total_net).replace("\xa0", " ")
+    assert f"all-new hardware with subscriptions and backup costs {price}" in first_page(case)
+    assert "Support for existing servers ends earlier, in March 2028" in first_page(case)
+    assert "Support for existing servers" not in first_page("array")
+
+
+@pytest.mark.parametrize("case", ["backup-only", "fixed-backup"])
+def test_backup_server_alone_has_no_figures_of_nodes(case):
+    assert anchors_of(case) & (NODE_CHAPTERS | {"backup", "cabling"}) == {"backup", "cabling"}
+    assert not sheets_of(case).keys() & NODE_SHEETS
+    for edition in EDITIONS:
+        assert not re.search(r"(?<![\d.,])0 (B|bytes|[KMGT]i?B|W|cores|servers|nodes)\b", text_of(case, edition))
+
+
+def test_unspecified_storage_has_no_capacity():
+    case = "unspecified-storage"
+    assert not offer_of(case).design.storage.specified
+    assert str(UNSPECIFIED_STORAGE_NOTICE) in text_of(case)
+    assert str(UNSPECIFIED_STORAGE_NOTICE) in sheets_of(case)["Capacity"].values()
+    for edition in EDITIONS:
+        assert not re.search(r"(?<![\d.,])0 (B|bytes|[KMGT]i?B)\b|There is room", text_of(case, edition))
+
+
+def test_unequal_nodes_are_listed_separately():
+    memory = [nodes.memory_bytes for nodes in offer_of("fixed-unequal").design.nodes if nodes.role == "compute"]
+    assert len(set(memory)) == 2
+    assert all(str(int(size)) in text_of("fixed-unequal", "short") for size in memory)
+
+
+@pytest.mark.parametrize("case", [case for case in SOUND if case.startswith("fixed")])
+def test_fixed_hardware_is_not_presented_as_the_recommendation(case):
+    assert str(SPECIFIED_NOTICE) in text_of(case)
+    assert str(offer_of(case).assessment.recommendation) not in text_of(case)
+    assert not anchors_of(case) & {"topologies", "ways", "search"}
+
+
+@pytest.mark.parametrize("case", BLOCKED)
+def test_blockers_come_first_and_stand_beside_the_total(case):
+    blocks, blockers = blocks_of(case, "short"), offer_of(case).design.blockers
+    assert [type(block) for block in blocks[2:4]] == [Heading, NoteBlock]
+    assert sum(isinstance(block, NoteBlock) for block in blocks) == len(blockers)
+    assert Paragraph(str(offer_of(case).caveat), "strong") in blocks
+    assert "cannot be ordered" in first_page(case)
+    assert sheets_of(case)["Summary"]["B3"] == str(blockers[0].text)
+    assert offer_document(offer_of(case), ENGLISH).stamp == "Draft, do not send"
+
+
+@pytest.mark.parametrize("case", BLOCKED)
+def test_hardware_with_blockers_promises_nothing(case):
+    assert PROMISES.findall(text_of("fixed"))
+    assert "drill" not in anchors_of(case)
+    assert "Failures" not in sheets_of(case)
+    for edition in EDITIONS:
+        assert PROMISES.findall(text_of(case, edition)) == [], edition

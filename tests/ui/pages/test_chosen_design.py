@@ -1,0 +1,98 @@
+"""Panel, result pages and drill show the chosen design: an extension, a backup server alone or fixed hardware."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+
+import pytest
+
+from tests.chosen_designs import BLOCKED, DAY, project_of
+from tests.ui.person import Person
+from tests.ui.waiting import wait_while
+from wizard.app import build_services
+from wizard.flow.guided.steps import StepId
+from wizard.model.offer import SPECIFIED_NOTICE
+from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE
+from wizard.ui.pages.recommendation import RecommendationPage
+from wizard.ui.tools.drill import DrillTool
+
+pytestmark = pytest.mark.slow
+Show = Callable[[str], Person]
+
+
+@pytest.fixture
+def show(open_window: Callable[..., Person]) -> Show:
+    person = open_window(replace(build_services(), today=lambda: DAY))
+
+    def show_case(case: str) -> Person:
+        person.session.open(project_of(case), None)
+        person.go(StepId.RECOMMENDATION)
+        person.wait()
+        return person
+
+    return show_case
+
+
+def visible_figures(person: Person) -> set[str]:
+    return {key for key, figure in person.window.view.panel.figures.items() if figure.isVisible()}
+
+
+def test_extension_has_the_figures_and_diagrams_of_a_new_design(show: Show) -> None:
+    person = show("server-check")
+    page = person.window.findChild(RecommendationPage)
+    assert visible_figures(person) >= {"nodes", "cores", "memory", "storage", "ports", "recovery"}
+    assert page.diagrams.isVisible()
+    assert page.capacity_chart.isVisible()
+    assert not page.comparison.isVisible()
+
+
+def test_unknown_figures_are_not_shown_as_zero(show: Show) -> None:
+    assert visible_figures(show("backup-only")) == {"power", "price"}
+    person = show("unspecified-storage")
+    assert person.window.view.panel.figures["storage"].value.text() == "not specified"
+    assert str(UNSPECIFIED_STORAGE_NOTICE) in person.words()
+
+
+def test_blockers_come_first_until_they_are_resolved(show: Show) -> None:
+    for case in (*BLOCKED, "fixed"):
+        person = show(case)
+        panel, page = person.window.view.panel, person.window.findChild(RecommendationPage)
+        is_blocked = case in BLOCKED
+        assert (panel.findings_box.y() < panel.figures_box.y()) == is_blocked
+        assert ("cannot be ordered" in panel.price_notes.text()) == is_blocked
+        assert ("recovery" in visible_figures(person)) != is_blocked
+        assert page.blockers.isVisible() == is_blocked
+        assert page.column.indexOf(page.blockers) == 0
+        assert str(SPECIFIED_NOTICE) in person.words()
+        assert str(person.session.assessment.recommendation) not in person.words()
+
+
+@pytest.mark.parametrize("case", ["array", "fixed-unequal", "backup-only", "no-drives", "no-cables"])
+def test_drill_simulates_the_chosen_design(show: Show, case: str) -> None:
+    person = show(case)
+    person.press("Ctrl+Shift+D")
+    tool, design = person.window.tools.current, person.session.assessment.chosen
+    assert isinstance(tool, DrillTool)
+    person.wait()
+    assert wait_while(lambda: tool.busy)
+    assert tool.failure_view.isVisible() == design.has_nodes
+    assert ("not a promise" in person.words(tool)) == bool(design.blockers)
+    if design.has_nodes:
+        assert tool.failure.memory_left_bytes == design.compute.memory_available_bytes
+
+
+def test_plain_result_describes_the_chosen_design(show: Show) -> None:
+    for case, statement in (
+        ("server-check", "If a server fails, work resumes"),
+        ("backup-only", "Your existing servers stay as they are"),
+        ("nothing", "You rely on your existing backup"),
+        ("little-memory", "cannot be promised"),
+    ):
+        person = show(case)
+        person.session.set_plain(plain=True)
+        person.wait()
+        assert statement in person.words()
+        assert ("work resumes" in person.words()) == (case == "server-check")
+        person.session.set_plain(plain=False)
+        person.wait()
