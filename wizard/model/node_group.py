@@ -76,7 +76,7 @@ class Modules(Component[MemoryModule]):
     """Identical memory modules."""
 
 
-class Drives(Component[Drive | ArrayDrive]):
+class Drives(Component[ArrayDrive | Drive]):
     """Identical drives."""
 
 
