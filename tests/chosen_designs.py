@@ -88,6 +88,7 @@ SOUND: dict[str, Callable[[], Project]] = {
     ),
     "fixed-unequal": lambda: _fixed(_unequal),
     "fixed-extension": lambda: _fixed(lambda configuration: configuration, _server_check()),
+    "fixed-array": lambda: _fixed(lambda configuration: configuration, SOUND["array"]()),
     "fixed-owned": lambda: _fixed(Configuration.all_owned),
     "fixed-backup": lambda: _fixed(lambda configuration: Configuration(backup=configuration.backup)),
     "fixed-without-backup": lambda: _fixed(lambda configuration: configuration.changed(backup=None)),

@@ -37,8 +37,11 @@ class Compute:
 
     @property
     def plans_failure(self) -> bool:
-        """Whether a failure is planned for, meaning that some guests must keep running after it."""
-        return self.cores_needed_after_failure > 0
+        """Whether a failure is planned for, meaning that some guests must keep running after it.
+
+        Hardware without guests plans for the failures that it tolerates.
+        """
+        return self.cores_needed_after_failure > 0 if self.cores_needed else self.failures_tolerated > 0
 
 
 @dataclass(frozen=True, slots=True)

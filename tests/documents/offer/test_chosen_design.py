@@ -21,7 +21,8 @@ FORMATTER = Formatter(ENGLISH, "EUR")
 NODE_CHAPTERS = {"storage", "compute", "network", "recovery", "drill", "growth"}
 NODE_SHEETS = {"Capacity", "Network", "Failures"}
 PROMISES = re.compile(
-    r"takes? over|There is (room|capacity) for|meets every|failover cluster of|Work continues|Back in service|"
+    r"(server|site|others) takes? over|There is (room|capacity) for|meets every|failover cluster of|"
+    r"Work continues|Back in service|"
     r"Sized for|design is sized|lowest-cost|cheapest|Growth is included|HA restarts"
 )
 
@@ -141,3 +142,13 @@ def test_hardware_with_blockers_promises_nothing(case):
     assert "Failures" not in sheets_of(case)
     for edition in EDITIONS:
         assert PROMISES.findall(text_of(case, edition)) == [], edition
+
+
+def test_hardware_without_guests_states_its_failover_but_no_demand():
+    assert "Another server takes over" in first_page("no-guests")
+    assert not re.search(r"\b0 (VMs|B|are)\b|which need 0", text_of("no-guests", "short"))
+
+
+def test_stored_storage_system_keeps_its_drives():
+    assert offer_of("fixed-array").design.storage_system
+    assert not offer_of("fixed-array").design.blockers

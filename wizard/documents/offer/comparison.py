@@ -76,7 +76,7 @@ def _explain_headroom(source: DocumentSource) -> Iterator[Text]:
 
 def _explain_core_count(source: DocumentSource) -> Iterator[Text]:
     design, compute = source.offer.design, source.offer.design.compute
-    if not design.has_nodes:
+    if not design.has_nodes or not compute.cores_needed:
         return
     text = Text(
         "You are buying {bought:core|cores} to run VMs. After system overhead, that leaves {available} for the VMs, "

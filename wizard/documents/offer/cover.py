@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 
 from wizard.documents.blocks import (
     UNKNOWN_MARK,
@@ -127,7 +128,7 @@ def glance_chapter(source: DocumentSource) -> Iterable[Block]:
         yield Paragraph(" ".join(map(render, sentences)), "small")
     if not source.has_chapter("design") and offer.design.nodes:
         yield from machine_blocks(source)
-    if source.has_decision_pages and not source.has_chapter("request"):
+    if source.has_decision_pages and not source.has_chapter("request") and offer.assessment.demand.guests:
         basis = Text(
             "Sized for {n:VM|VMs} as you described them. The technical annex, with the requirements, assumptions and "
             "calculations behind these figures, is available on request.",
@@ -192,7 +193,10 @@ def sizing_price_note(source: DocumentSource) -> Iterable[Paragraph]:
 
 def _key_figures(source: DocumentSource) -> Iterable[Block]:
     if source.offer.design.has_nodes:
-        yield KeyFigures((_node_figure(source), *_compute_figures(source), *_storage_figures(source)))
+        capacities = (*_compute_figures(source), *_storage_figures(source))
+        if not source.offer.assessment.demand.guests:  # Their notes state the demand.
+            capacities = tuple(replace(figure, note="") for figure in capacities)
+        yield KeyFigures((_node_figure(source), *capacities))
     if figures := (*_recovery_figures(source), *_cost_figures(source)):
         yield KeyFigures(figures)
     if source.offer.caveat is not None:
