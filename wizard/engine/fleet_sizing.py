@@ -25,6 +25,7 @@ from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.quorum import needs_qdevice
 from wizard.model.assessment import Design, JudgedTopology, Reason, Verdict
 from wizard.model.configuration import ClusterConfiguration, Configuration
+from wizard.model.money import integer_cents
 from wizard.model.project import GuestGroup, Site, Topology
 from wizard.model.text import Text
 
@@ -77,8 +78,12 @@ def site_search(
 
 def size_site(search: ClusterSearch) -> JudgedTopology:
     """Return the cheapest topology of one site, or the first exclusion reason of each topology."""
-    judged = rank_by_price(size_cluster(kind, *search) for kind in TOPOLOGY_SPECS)
-    best = next((topology for topology in judged if topology.rank == 1), None)
+    judged, limit = [], None
+    for kind in TOPOLOGY_SPECS:
+        judged.append(size_cluster(kind, *search, limit))
+        if (design := judged[-1].design) is not None:
+            limit = integer_cents(design.price.total_net)
+    best = next((topology for topology in rank_by_price(judged) if topology.rank == 1), None)
     if best is not None:
         return replace(best, candidates=sum(topology.candidates for topology in judged))
     reasons = tuple(reason for topology in judged for reason in topology.reasons[:1])

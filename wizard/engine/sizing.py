@@ -56,8 +56,12 @@ def size_cluster(
     cache: SearchCache,
     backup: BackupPlan | None,
     evaluate_cluster: Callable[[ClusterConfiguration], Design],
+    limit: int | None = None,
 ) -> JudgedTopology:
-    """Search for the cheapest cluster of a topology and judge the design that ``evaluate_cluster`` makes of it."""
+    """Search for the cheapest cluster of a topology and judge the design that ``evaluate_cluster`` makes of it.
+
+    If nothing is found up to ``limit`` cents, the topology is excluded without a reason.
+    """
     context = cache.context
     allowed, reasons = possible_shapes(kind, cache)
     if reasons:
@@ -66,7 +70,9 @@ def size_cluster(
     if not shapes:
         return _excluded(kind.id, slow_restart_reason(allowed, context))
     witness = cheapest_tie_breaker(cache) if shapes[0].tie_breaker else None
-    result = find_cheapest_design(with_pinned_ports(shapes, context), cache, 0 if witness is None else witness.cents)
+    result = find_cheapest_design(with_pinned_ports(shapes, context), cache, witness.cents if witness else 0, limit)
+    if result.candidate is None and limit is not None:
+        return _excluded(kind.id, candidates=result.evaluated)
     if result.candidate is None:
         reason = pinned_parts_reason(shapes[-1], cache) or no_design_reason(result, shapes[-1], cache)
         return _excluded(kind.id, reason, candidates=result.evaluated)

@@ -161,10 +161,9 @@ class Part(_FrozenModel):
         """Return a copy of the part with another net price."""
         return self.model_copy(update={"price": self.price.model_copy(update={"net": net})})
 
+    @cached_property
     def specification(self) -> Self:
-        """Return the part without its price, remark and availability, which belong to the vendor's catalogue."""
-        if self.price is NO_PRICE and not self.note and self.available:
-            return self
+        """The part without its price, remark and availability, which belong to the vendor's catalogue."""
         return self.model_copy(update={"price": NO_PRICE, "note": "", "available": True})
 
 

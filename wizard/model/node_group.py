@@ -9,6 +9,7 @@ from typing import Annotated, Any, Generic, Literal, Self, TypeVar
 from pydantic import Field, field_validator, model_validator
 
 from wizard.model.catalogue import (
+    NO_PRICE,
     Adapter,
     ArrayDrive,
     BootDevice,
@@ -57,7 +58,7 @@ class Component(InputModel, Generic[PartT_co]):
         for name in _DIVISORS:
             if part.__dict__.get(name, 1) <= 0:
                 raise ValueError(f"{name}: must be greater than 0")
-        return part.specification()
+        return part if part.price is NO_PRICE and not part.note and part.available else part.specification
 
     def changed(self, **fields: Any) -> Self:
         """Return a copy with other values for some fields."""

@@ -9,7 +9,7 @@ from tests.engine.conftest import DAY, group, make_project
 from tests.engine.designs import design_for, topology_result
 from tests.engine.drill.test_drill import CASES, STRETCH, with_node_count
 from tests.examples import example_count
-from wizard.documents.offer.deliverables import _describe_new_design
+from wizard.documents.offer.deliverables import _describe_nodes
 from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.documents.tender_proofs import _tolerated_failures
 from wizard.engine.demand.defaults import resolve_answers
@@ -122,7 +122,7 @@ def test_the_first_page_says_that_a_fleet_misses_the_required_site_failover(name
     topology, parts = CASES[name]
     project, sizer = make_project(**parts, preferences={"topology": topology}), bundled_sizer()
     offer = make_offer(project, sizer.size(project, DAY), on=DAY)
-    assert any("does not meet your requirement" in str(text) for text in _describe_new_design(offer)) == is_missed
+    assert any("does not meet your requirement" in str(text) for text in _describe_nodes(offer)) == is_missed
     consequences = [str(text) for scenario in failure_scenarios(offer) for text in scenario.consequences]
     assert any("restored manually" in text for text in consequences) == is_missed
     assert not is_missed or not any("need new servers" in text for text in consequences)

@@ -42,16 +42,22 @@ class SearchResult:
 
 @dataclass(slots=True)
 class _SearchState:
+    limit: int | None
+    """The highest price of interest: the caller's, then that of the best candidate [cents]."""
     best: Candidate | None = None
     evaluated: int = 0
     unplaced: UnplacedGuest | None = None
     nodes: int = 0
 
     def would_improve(self, cents: int, nodes: int) -> bool:
-        return self.best is None or (cents, nodes) < (self.best.cents, self.best.shape.nodes)
+        if self.best is None:
+            return self.limit is None or cents <= self.limit
+        return (cents, nodes) < (self.best.cents, self.best.shape.nodes)
 
 
-def find_cheapest_design(shapes: Iterable[Shape], search_cache: SearchCache, fixed_cents: int = 0) -> SearchResult:
+def find_cheapest_design(
+    shapes: Iterable[Shape], search_cache: SearchCache, fixed_cents: int = 0, limit: int | None = None
+) -> SearchResult:
     """Find the cheapest design among the shapes of a topology.
 
     Parameters
@@ -62,13 +68,15 @@ def find_cheapest_design(shapes: Iterable[Shape], search_cache: SearchCache, fix
         Parts, demand and rules.
     fixed_cents
         Price of the extras that every shape needs, such as a tie-breaker [cents]; it does not affect the choice.
+    limit
+        Designs that cost more are not considered [cents].
 
     Returns
     -------
     SearchResult
         Ties go to the design with fewer nodes, then to the platform that comes first.
     """
-    state = _SearchState()
+    state = _SearchState(limit)
     context = search_cache.context
     qdevice_price = qdevice_cents(context)
     min_node_cents = min((variant.min_cents for variant in search_cache.compute_variants), default=0)
@@ -120,9 +128,7 @@ def _search_shape(
     context, nodes = search_cache.context, shape.nodes
     cheapest_network = search_cache.best_case_cabling(shape)
     min_extra_cents = extra_cents + (0 if cheapest_network is None else cheapest_network.cents)
-    storage_price_limit = (
-        None if state.best is None else (state.best.cents - min_extra_cents) // nodes - min(min_prices)
-    )
+    storage_price_limit = None if state.limit is None else (state.limit - min_extra_cents) // nodes - min(min_prices)
     choices = find_storage_options(shape, context, max_platform_bays(context.catalogue), storage_price_limit)
     if not choices:
         return
@@ -186,7 +192,7 @@ def _try_cpus_and_memory(
             continue
         unplaced_guest = find_unplaced_guest(candidate, search_cache)
         if unplaced_guest is None:
-            state.best = candidate
+            state.best, state.limit = candidate, candidate.cents
             return
         state.unplaced = unplaced_guest
 

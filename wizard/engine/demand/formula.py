@@ -12,6 +12,7 @@ from typing import Any
 from wizard.model.rulebook import Rulebook
 
 
+@lru_cache(maxsize=1024)
 def _ln(value: int | Fraction) -> Fraction:
     return Fraction((Decimal(value.numerator) / value.denominator).ln())
 
@@ -60,7 +61,9 @@ class Formula:
 
     def evaluate(self, inputs: Mapping[str, Any]) -> Any:
         """Return the exact value for a calculation's inputs, which may include money and unused names."""
-        return self(**{name: _to_exact_number(inputs[name]) for name in self.names})
+        return self(
+            *[value if isinstance(value := inputs[name], int) else _to_exact_number(value) for name in self.names]
+        )
 
 
 class BoundFormula:
