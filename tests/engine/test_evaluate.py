@@ -281,7 +281,7 @@ def test_proposed_designs_survive_saving_and_changes_of_ownership(situation, gue
     for judged in assessment.topologies:
         if judged.design is None:
             # The search counts candidates only for a topology it tried, so its winner must not have been rejected.
-            assert not [reason for reason in judged.reasons if reason.rule == "choice.parts_checked"]
+            assert not [reason for reason in judged.reasons if reason.rule == "choice.parts_fit"]
             assert not [reason for reason in judged.reasons if str(reason.text).startswith(("Short of", "Cables"))]
             continue
         design = judged.design

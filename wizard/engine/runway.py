@@ -129,7 +129,8 @@ def context_after_months(context: Context, months: int) -> Context:
 def runway_months(cluster: ResolvedCluster, context: Context) -> int | None:
     """Return the whole months for which every guest can be placed: -1 if not even today, None if no end is seen.
 
-    This can be less than the totals of :func:`resource_runways` allow, since a guest cannot be split.
+    This can be less than the totals of :func:`resource_runways` allow, since a guest cannot be split, or a month more,
+    since those are rounded. The earlier of the two is the one to promise.
     """
 
     def is_too_small(at: Context) -> bool:

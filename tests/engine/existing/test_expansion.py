@@ -189,3 +189,11 @@ def test_rules_of_a_staged_expansion_are_ignored_and_reported():
     )
     assert staged.chosen == plain.chosen
     assert ["sized as one purchase" in str(rule.text) for rule in staged.rules_changed] == [True]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("growth", [3, 7, 10, 16, 25])
+def test_end_date_is_never_later_than_in_the_table_of_resources(growth):
+    project = growing_project(Topology.HCI_CEPH, [group(count=9)], growth=growth)
+    existing = assess_delivered(SMALL_SIZER.size(project, DAY).chosen, project).existing
+    assert existing.lasts_until <= min(runway.until for runway in existing.lasting if runway.until)

@@ -7,6 +7,7 @@ from datetime import date
 import pytest
 from PySide6.QtWidgets import QPushButton
 
+from tests.flow.export.test_sent_hardware import dearer_memory, sent_project
 from tests.ui.at_offer import DAY, EXAMPLE, click_tab
 from tests.ui.fakes import Answers
 from wizard.app import build_services
@@ -45,3 +46,27 @@ def test_expired_revision_is_exported_as_sent_and_renewed_as_the_next(open_windo
     (renewed,) = tmp_path.glob("*RevB*.json")
     assert json.loads(renewed.read_bytes())["date"] == str(TODAY)
     assert not button.isEnabled()
+
+
+def test_sent_hardware_changes_only_when_the_user_asks(open_window):
+    project = sent_project("small-company-ha")
+    sent = project.revisions[0]
+    person = open_window(replace(build_services(), today=lambda: DAY, size=dearer_memory(project).size), Answers())
+    person.session.open(project, None)
+    person.go(StepId.OFFER)
+    person.wait()
+    click_tab(person, "files")
+    assert "Revision A has been sent; nothing has changed since." in person.words()
+    assert person.session.make_offer().total_net == sent.total_net
+
+    person.click(person.found(QPushButton, "reprice"))
+    person.wait()
+    repriced = person.session.make_offer()
+    assert "Revision B is in progress, with the hardware of A." in person.words()
+    assert repriced.design.configuration == sent.configuration
+    assert repriced.total_net > sent.total_net
+
+    person.click(person.found(QPushButton, "size-again"))
+    person.wait()
+    assert person.session.make_offer().total_net < repriced.total_net
+    assert "Revision B is in progress." in person.words()

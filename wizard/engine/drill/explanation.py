@@ -103,6 +103,7 @@ class FailureExplainer:
     kinds: Sequence[DeviceKind]
     backups_survive: bool
     backups_unreachable: bool
+    has_backup: bool
 
     def service_answer(self, guests: GuestCounts, outcomes: Sequence[FailureOutcome]) -> Answer:
         """Answer “Do we still work?” for the guests of all clusters."""
@@ -260,7 +261,7 @@ class FailureExplainer:
             return Answer(Text("Only if the drives are intact"), evidence)
         if self.backups_survive:
             return Answer(Text("Only up to the last backup"), evidence)
-        return Answer(Text("No, backups are lost too") if self.model.answers.backup_wanted else Text("No"), evidence)
+        return Answer(Text("No, backups are lost too") if self.has_backup else Text("No"), evidence)
 
     def further_failure_answer(self, critical_kinds: Sequence[DeviceKind]) -> Answer:
         """Answer “May something else fail?”."""

@@ -210,6 +210,7 @@ class FailureDrill:
                 kinds,
                 backups_survive,
                 backups_unreachable,
+                self._design.backup is not None,
             )
 
         if len(affected) > 1:

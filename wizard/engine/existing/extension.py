@@ -76,6 +76,7 @@ def build_extension(way: ExtensionKind, plans_by_site: dict[str, ExtensionPlan],
         *check_omitted_items(inputs.existing, plans, context, subscriptions=inputs.needs_subscriptions),
     )
     months = [months for plan in plans if (months := runway_months(plan.cluster, plan.context)) is not None]
+    months += (runway.months for runway in design.runway if runway.months is not None)
     return Extension.of(
         replace(design, findings=sort_by_severity(findings)),
         way=way,

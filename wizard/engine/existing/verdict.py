@@ -222,12 +222,13 @@ def _build_assessment(
     best = [(*_best_unextended_plan(search, cheapest.topology if cheapest else None), search) for search in searches]
     months, plan, search = min(best, key=lambda entry: entry[0])
     sufficient = plan is not None and plan.is_sufficient and not plan.needs_rebuild
-    until = runway_end_date(context.growth_start, None if months == INFEASIBLE_CENTS else months)
-    tried = tuple(search.topology_results())
-    answer, because = verdict_texts(plan, months, until) if plan is not None else explain_no_topology(search, tried)
     plans = [site_plan for _, site_plan, _ in best if site_plan is not None]
     designs = [_evaluate_unextended(site_plan, inputs.shared) for site_plan in plans]
     lasting, calculations = ((), ()) if plan is None else _runway_before_extension(designs[plans.index(plan)])
+    months = min([months, *(runway.months for runway in lasting if runway.months is not None)])
+    until = runway_end_date(context.growth_start, None if months == INFEASIBLE_CENTS else months)
+    tried = tuple(search.topology_results())
+    answer, because = verdict_texts(plan, months, until) if plan is not None else explain_no_topology(search, tried)
     shortfalls = [site_plan.shortfall for site_plan in plans]
     findings = (
         *(finding for design in designs for finding in design.findings if finding.level is Level.WARNING),

@@ -25,7 +25,7 @@ from wizard.model.node_group import Component, Cpus, NodeGroup, total_count
 from wizard.model.servers import Server
 from wizard.model.text import Text
 
-ASSEMBLY_RULE = "choice.parts_checked"
+ASSEMBLY_RULE = "choice.parts_fit"
 
 
 def part_text(part: Part) -> Text:
