@@ -30,9 +30,7 @@ _MONTHS_PER_YEAR = 12
 
 
 def collect_proofs(offer: Offer) -> tuple[Proof, ...]:
-    """Return the proofs for an offer's design in bid chapter order; none if other hardware is sold."""
-    if not offer.matches_design:
-        return ()
+    """Return the proofs for an offer's design in bid chapter order."""
     nodes = [node_set for node_set in offer.design.nodes if node_set.role == "compute"]
     cluster_proofs = (
         _server_proofs(offer, nodes),
@@ -429,7 +427,8 @@ def _operating_proofs(offer: Offer) -> Iterator[Proof]:
     yield upper_bound(Text("Rack space"), units, Amount("units", power.rack_units), subject="height")
     subscriptions = [line for line in offer.sized.bill if line.group == "subscriptions" and line.per == "year"]
     if subscriptions and all(
-        sold_quantity(line, edit) >= line.quantity for line, edit in edited_lines(subscriptions, offer.project.offer)
+        sold_quantity(line, edit) >= max(1, line.quantity)
+        for line, edit in edited_lines(subscriptions, offer.project.offer)
     ):
         yield _years_proof("subscription", Text("Years of Proxmox subscription included"), offer.years)
     if years := _support_years(offer):

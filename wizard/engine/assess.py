@@ -30,6 +30,8 @@ from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.edits.quantity import with_subscription_level
+from wizard.engine.edits.reductions import with_sold_hardware
 from wizard.engine.evaluate import evaluate
 from wizard.engine.fleet_sizing import size_fleet
 from wizard.engine.pinned_design import design_for_pins
@@ -38,6 +40,7 @@ from wizard.engine.revisions.sent import with_sent_hardware
 from wizard.engine.sizing import size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.witness_hint import append_witness_hint, size_with_witness
+from wizard.model.answers import with_answer
 from wizard.model.assessment import Assessment, Assumption, DemandSummary, Design, JudgedTopology
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import Catalogue
@@ -98,7 +101,7 @@ def assess(
     priced = catalogue_at_selling_prices(catalogue_cache_for(catalogue, rules), project.offer)
     pinned_parts = parts_required_by_pins(searched.preferences, catalogue)
     sized = _size_topologies(answers, catalogue_cache_for(priced, rules).without_dominated(pinned_parts), rules, on)
-    # Manual edits to a bill line change the totals but never the design.
+    # Manual edits to a bill line change the totals but never the ranking.
     ranked_without_edits = rank_by_price(map(replace(prices, apply_edits=False).reprice_topology, sized.judged))
     ranked = explain_ranking(map(prices.reprice_topology, ranked_without_edits), answers)
     judged = tuple(apply_budget(topology, answers.budget_net, total) for topology in ranked)
@@ -114,9 +117,9 @@ def assess(
         if not has_nodes:
             recommended, recommendation, choice = None, existing.because, existing.because
     best = next((topology for topology in judged if topology.id is recommended), None)
-    configured = None
+    configured, context = None, replace(sized.context, catalogue=priced)
     if project.configuration is not None:
-        configured = prices.reprice_design(evaluate(project.configuration, replace(sized.context, catalogue=priced)))
+        configured = prices.reprice_design(evaluate(with_subscription_level(project.configuration, context), context))
     elif not (existing and any(way.chosen for way in existing.ways)) and sized.pinned is not None:
         configured = prices.reprice_design(sized.pinned)
     assessment = Assessment(
@@ -145,12 +148,19 @@ def assess(
         fingerprint=fingerprint(project, catalogue, rules),
     )
     if (revision := revision_with_kept_hardware(project)) is None:
-        return assessment
+        return with_sold_hardware(assessment, context, prices)
 
     def resize(sold_parts: Catalogue) -> Assessment:
-        return assess(revision.asked, sold_parts, rulebook, on, total, hardware)
+        return assess(with_answer(revision.asked, "offer.edits", None), sold_parts, rulebook, on, total, hardware)
 
-    return with_sent_hardware(assessment, project, replace(sized.context, catalogue=priced), prices, resize)
+    return with_sent_hardware(assessment, project, context, prices, resize)
+
+
+def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date) -> Context:
+    """Return the context in which :func:`assess` evaluates a project's hardware."""
+    rules = rulebook.with_changes(project.rules)
+    priced = catalogue_at_selling_prices(catalogue_cache_for(catalogue, rules), project.offer)
+    return build_context(resolve_answers(project, rules), priced, Ledger(rules), on)
 
 
 def _with_possible_pins(project: Project, catalogue: Catalogue) -> Project:

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from datetime import date
 
 from wizard.engine.bill_item import BillItem
 from wizard.engine.demand.context import Context
-from wizard.engine.surplus import surplus_limits
 from wizard.model.assessment import BillLine
 from wizard.model.catalogue import NO_PRICE
 from wizard.model.commercial import KEPT_HEADING
@@ -31,14 +31,14 @@ def build_bill(items: Iterable[BillItem], context: Context) -> tuple[BillLine, .
         In the order of :data:`BILL_GROUP_ORDER`.
     """
     merged: dict[tuple[str, str, str, Text], BillItem] = {}
-    items = list(items)
-    for item, limit in zip(items, surplus_limits(items), strict=True):
+    for item in items:
         key = (item.group, item.part.id, item.per, item.purpose)
-        previous = merged.get(key)
-        quantity = item.quantity + (0 if previous is None else previous.quantity)
-        if previous is not None and limit is not None:
-            limit += previous.surplus_limit or 0
-        merged[key] = BillItem(item.group, item.part, quantity, item.purpose, item.per, surplus_limit=limit)
+        if (previous := merged.get(key)) is not None:
+            merged[key] = replace(
+                item, quantity=previous.quantity + item.quantity, sources=previous.sources + item.sources
+            )
+        else:
+            merged[key] = item
     lines = []
     for group_number, group in enumerate(BILL_GROUP_ORDER, start=1):
         members = [item for item in merged.values() if item.group == group and item.quantity]
@@ -74,7 +74,7 @@ def _build_line(position: str, item: BillItem, context: Context) -> BillLine:
         at_cost=price.at_cost,
         on_request=listed is None,
         article=part.article,
-        surplus_limit=item.surplus_limit,
+        sources=item.sources,
     )
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Literal
 
+from wizard.model.bought import PartSource
 from wizard.model.catalogue import Part
 from wizard.model.text import Text
 
@@ -18,6 +19,4 @@ class BillItem:
     quantity: int
     purpose: Text
     per: Literal["once", "year"] = "once"
-    installed: bool = True
-    surplus_limit: int | None = None
-    """Set for parts of existing servers; for new ones it follows from the chassis."""
+    sources: tuple[PartSource, ...] = ()

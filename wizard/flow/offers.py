@@ -21,7 +21,6 @@ from wizard.flow.offer.customer_view import (
     customer_line,
     customer_project,
 )
-from wizard.flow.offer.hardware_edits import check_hardware_edits
 from wizard.flow.offer.lines import PricedLine, PricingContext, price_lines
 from wizard.flow.offer.missing_glyphs import check_glyphs
 from wizard.flow.offer.offer_number import automatic_offer_number
@@ -168,7 +167,8 @@ def _build_offer(
         assessment = replace(assessment, catalogue_indicative=sent.indicative, fingerprint=sent.fingerprint)
     skeleton = _offer_skeleton(project, assessment, topology, on)
     country, vat = _country_and_vat(project)
-    pricing = PricingContext(project.offer, vat, on)
+    sent_keys = None if sent is None else frozenset(position.key for position in sent.positions)
+    pricing = PricingContext(project.offer, vat, on, sent_keys)
     lines = price_lines(project, skeleton.sized.bill, pricing)
     if sent is not None:
         lines = with_sent_prices(lines, sent)
@@ -189,9 +189,7 @@ def _build_offer(
     )
     at_cost = any(priced.at_cost and priced.line.priced for priced in lines)
     keys = line_keys(skeleton.sized.bill)
-    conflicts = tuple(check_hardware_edits(skeleton.sized.bill, terms))
     public_remarks = (
-        *conflicts,
         *(Remark("blocker", finding.text) for finding in skeleton.sized.blockers),
         *check_vendor_and_terms(terms, lines, brand_texts),
         *check_customer_prices(terms, assessment, lines, valid),
@@ -207,7 +205,6 @@ def _build_offer(
         remarks=(*public_remarks, *internal_remarks),
         sendable=all(remark.level != "blocker" for remark in (*public_remarks, *internal_remarks)),
         at_cost=at_cost,
-        matches_design=not conflicts,
     )
     if view == "internal":
         return replace(offer, view=view, costing=costs)

@@ -126,6 +126,8 @@ class Assessment:
     """The design of hardware that the user fixed, which is offered instead of a proposal. Read :attr:`chosen`."""
     configured_by_revision: Annotated[bool, Field(exclude=True)] = False
     """Whether ``configured`` is a proposal that a sent revision keeps, rather than hardware that the user fixed."""
+    reduced_topologies: Annotated[dict[Topology, Design], Field(exclude=True)] = field(default_factory=dict, hash=False)
+    """The designs of those topologies whose hardware the offer's edits reduce, as they would be sold."""
     format: Literal["rackwright-assessment/1"] = field(default="rackwright-assessment/1")
 
     @property
@@ -180,6 +182,7 @@ class Assessment:
             topologies=tuple(topologies),
             existing=self.existing and self.existing.with_designs(change),
             configured=self.configured and change(self.configured),
+            reduced_topologies={topology: change(design) for topology, design in self.reduced_topologies.items()},
         )
 
     @property

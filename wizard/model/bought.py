@@ -86,6 +86,19 @@ class DesignPrice:
     total_net: Money
 
 
+ConfigurationPath = tuple[str | int, ...]
+"""Field names and list indexes. A pool is named by its medium, and a switch set by its first network."""
+
+
+@dataclass(frozen=True, slots=True)
+class PartSource:
+    """A bought component: the field that holds it, the number of machines, and its count in each."""
+
+    path: ConfigurationPath
+    machines: int
+    count: int
+
+
 @dataclass(frozen=True, slots=True)
 class BillLine:
     """One bill position: part, quantity, purpose, price and the reliability of that price."""
@@ -122,8 +135,12 @@ class BillLine:
     article: Article = NO_ARTICLE
     as_sent: Annotated[bool, Field(exclude=True)] = False
     """Whether the price is that of a sent revision, which no catalogue or term changes."""
-    surplus_limit: Annotated[int | None, Field(exclude=True)] = None
-    """Extra quantity that can be sold without implying different machines; None is unlimited."""
+    sources: Annotated[tuple[PartSource, ...], Field(exclude=True)] = ()
+    """The components of the design's configuration that the line sells."""
+    key: Annotated[str, Field(exclude=True)] = ""
+    """The key that edits refer to, if it does not follow from the order of the lines."""
+    sized_quantity: Annotated[int | None, Field(exclude=True)] = None
+    """The quantity before the offer's edits reduced the hardware, if they did."""
 
     @property
     def usual_net(self) -> Money:

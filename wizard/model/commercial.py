@@ -122,7 +122,7 @@ class SizedEdit(PositionTerms):
     key: PositionKey
     """Key of the item: heading and catalogue ID, such as ``nodes/ram-rdimm-16``.
 
-    Repeats end in ``#2``, ``#3`` and so on.
+    Repeats end in ``#2``, ``#3`` and so on, and the spares of an item in ``#spares``.
     """
     text: FreeText | None = None
     """Description that replaces the generated one."""
@@ -130,6 +130,18 @@ class SizedEdit(PositionTerms):
     """Whether the item is removed from the offer."""
     sized_quantity: Annotated[int, Field(ge=0)] | None = None
     """The sized quantity at the time the quantity was edited manually."""
+    spares: Quantity | None = None
+    """Spare parts, sold as a separate item at the same unit price. A ``quantity`` above the design's adds to them."""
+
+    @property
+    def is_counted(self) -> bool:
+        """Whether the item is part of the total."""
+        return not self.removed and self.kind in (None, *COUNTED_KINDS)
+
+    @property
+    def changes_quantity(self) -> bool:
+        """Whether the edit determines how many are sold."""
+        return self.quantity is not None or not self.is_counted
 
 
 class RemedyPriceBasis(_FrozenModel):

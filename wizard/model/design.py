@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Literal
+from typing import Annotated, Literal
+
+from pydantic import Field
 
 from wizard.model.backup import BackupDesign
 from wizard.model.bought import BillLine, DesignPrice, DriveSet, NodeSet, Power
@@ -171,6 +173,8 @@ class Design:
     """Null if the design has no nodes, but only a backup server."""
     configuration: Configuration = NO_HARDWARE
     """The hardware that was evaluated. A project that stores it as its ``configuration`` offers exactly this."""
+    unedited: Annotated[Configuration | None, Field(exclude=True)] = None
+    """The hardware before the offer's edits reduced it, if they did."""
     runway: tuple[ResourceRunway, ...] = ()
     """How long the totals of cores, memory and storage last; for a fleet, at the site that is full first."""
     assumed_cabling: tuple[CableRun, ...] = ()

@@ -9,7 +9,9 @@ from __future__ import annotations
 import datetime
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Final, Literal
+from typing import Annotated, Final, Literal
+
+from pydantic import Field
 
 from wizard.model.article import NO_ARTICLE, Article
 from wizard.model.assessment import Assessment, Design
@@ -77,7 +79,9 @@ def sizing_result_for(assessment: Assessment, solution: Solution) -> Design | No
     """Return the design of a solution: the chosen one, or the proposal for another topology."""
     if solution == default_solution(assessment):
         return assessment.chosen
-    return None if solution == EXTENSION_SOLUTION else assessment.judged(Topology(solution)).design
+    if solution == EXTENSION_SOLUTION:
+        return None
+    return assessment.reduced_topologies.get(Topology(solution)) or assessment.judged(Topology(solution)).design
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,6 +130,8 @@ class OfferLine:
     article: Article = NO_ARTICLE
     in_package: bool = False
     """Whether a package price covers the position. If so, its amounts are zero in customer documents."""
+    surplus: Annotated[Decimal, Field(exclude=True)] = Decimal(0)
+    """For spares, how many of them result from a quantity above the design's."""
 
     @property
     def goods(self) -> bool:
@@ -310,8 +316,6 @@ class Offer:
     remedies: tuple[Remedy, ...] = ()
     """Priced remedies for warnings, if calculated."""
     accepted: tuple[AcceptedWarning, ...] = ()
-    matches_design: bool = True
-    """False if hardware quantities were edited so that the design's figures no longer apply."""
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -369,16 +373,9 @@ class Offer:
 
     @property
     def caveat(self) -> Text | None:
-        """The notice printed beside the total if it has blockers, lacks prices or differs from the design."""
-        if (blocked := blocker_notice(self.sized)) is not None:
-            return join_texts(filter(None, (blocked, self.lacking)), " ")
-        if self.matches_design:
-            return self.lacking
-        mismatch = Text(
-            "Draft: hardware quantities differ from the design. The capacity and failover figures do not apply to "
-            "this bill of materials."
-        )
-        return join_texts(filter(None, (mismatch, self.lacking)), " ")
+        """The notice printed beside the total if the design has blockers or prices are missing."""
+        notices = list(filter(None, (blocker_notice(self.sized), self.lacking)))
+        return join_texts(notices, " ") if notices else None
 
     @property
     def licensable_cores(self) -> int:

@@ -443,7 +443,10 @@ class Project(InputModel):
     preferences: Preferences = Preferences()
     """Choices that narrow the search."""
     configuration: Configuration | None = None
-    """Hardware that is evaluated and offered as it is, in the form of an assessment's ``chosen.configuration``."""
+    """Hardware that is evaluated and offered as it is, in the form of an assessment's ``chosen.configuration``.
+
+    Only its subscriptions follow ``preferences.subscription``.
+    """
     air_gapped: bool = False
     """Whether the machines have no Internet access."""
     mail_gateways: Annotated[int, Field(ge=0, le=100)] = 0
@@ -510,6 +513,8 @@ class Revision(SentOffer):
     """The project as it was when the offer was sent."""
     configuration: Configuration | None = None
     """The hardware that was offered. If missing, as in older revisions, it is rebuilt from ``positions``."""
+    unedited_configuration: Configuration | None = None
+    """The hardware before ``offer.edits`` reduced it, if they did, so that a later revision can restore an item."""
     promised: dict[Name, Annotated[str, Field(pattern=r"^\d{1,30}(/[1-9]\d{0,29})?$")]] = Field(
         default_factory=dict, max_length=100
     )

@@ -8,11 +8,13 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from wizard.model.assessment import BillLine
-from wizard.model.commercial import COUNTED_KINDS, OfferTerms, PositionTerms, Pricing, SizedEdit
+from wizard.model.commercial import OfferTerms, PositionTerms, Pricing, SizedEdit
 from wizard.model.money import to_cents
 
 NO_EDIT = SizedEdit(key="-")
 """The edit that applies to an unedited position."""
+SPARES_SUFFIX = "#spares"
+"""Follows the key of a line in the key of its spares."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +36,7 @@ def line_keys(bill: Iterable[BillLine]) -> list[str]:
     for line in bill:
         name = f"{line.group}/{line.part}"
         seen[name] += 1
-        keys.append(name if seen[name] == 1 else f"{name}#{seen[name]}")
+        keys.append(line.key or (name if seen[name] == 1 else f"{name}#{seen[name]}"))
     return keys
 
 
@@ -46,9 +48,19 @@ def edited_lines(bill: Sequence[BillLine], terms: OfferTerms) -> list[tuple[Bill
 
 def sold_quantity(line: BillLine, edit: SizedEdit) -> Decimal:
     """Return how many of a line the total includes: none if it is removed, optional or an alternative."""
-    if edit.removed or edit.kind not in (None, *COUNTED_KINDS):
+    if not edit.is_counted:
         return Decimal(0)
     return Decimal(line.quantity) if edit.quantity is None else edit.quantity
+
+
+def quantity_edits(terms: OfferTerms) -> dict[str, Decimal | None]:
+    """Return the sold quantity of each line for which an edit determines it."""
+    return {edit.key: edit.quantity if edit.is_counted else Decimal(0) for edit in terms.edits if edit.changes_quantity}
+
+
+def surplus_quantity(line: BillLine, edit: SizedEdit) -> Decimal:
+    """Return how many more parts of a hardware line are sold than the design installs."""
+    return max(Decimal(0), sold_quantity(line, edit) - line.quantity) if line.per == "once" else Decimal(0)
 
 
 def selling_price(

@@ -27,7 +27,7 @@ def technical_data_anchor(chapter: str) -> str:
 
 def technical_data_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the technical data chapter, which only a bid has."""
-    if not (source.is_bid and source.offer.matches_design):
+    if not source.is_bid:
         return
     render = source.formatter.render
     yield Heading(1, render(Text("Technical specifications")), "data")

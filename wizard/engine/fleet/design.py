@@ -113,8 +113,10 @@ def _shortest_runway(designs: Sequence[Design]) -> tuple[ResourceRunway, ...]:
 
 def _merge_site_bills(designs: Sequence[Design], parts: Mapping[str, Part]) -> list[BillItem]:
     """Merge the bills of all sites; equal parts with the same purpose become one line."""
-    lines = [line for design in designs for line in design.bill if line.group != KEPT_HEADING]
-    sites = Counter((line.group, line.part, line.per, line.because) for line in lines)
+    lines = [
+        (index, line) for index, design in enumerate(designs) for line in design.bill if line.group != KEPT_HEADING
+    ]
+    sites = Counter((line.group, line.part, line.per, line.because) for _, line in lines)
     return [
         BillItem(
             line.group,
@@ -122,8 +124,9 @@ def _merge_site_bills(designs: Sequence[Design], parts: Mapping[str, Part]) -> l
             line.quantity,
             _fleet_line_purpose(line, sites[line.group, line.part, line.per, line.because]),
             line.per,
+            tuple(replace(source, path=("clusters", index, *source.path[2:])) for source in line.sources),
         )
-        for line in lines
+        for index, line in lines
     ]
 
 

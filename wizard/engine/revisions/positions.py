@@ -51,7 +51,7 @@ from wizard.model.commercial import SentPosition
 from wizard.model.configuration import BackupConfiguration, ClusterConfiguration, Configuration, SwitchSet
 from wizard.model.node_group import Cables, Connection, Drives, NodeGroup, PoolLayout, StorageMedium, total_count
 from wizard.model.project import Revision, Topology
-from wizard.model.selling import NO_EDIT
+from wizard.model.selling import NO_EDIT, SPARES_SUFFIX
 from wizard.model.units import MONTHS_PER_YEAR
 
 _Part = TypeVar("_Part", bound=Part)
@@ -62,8 +62,10 @@ class _UnknownHardwareError(Exception):
 
 
 def sized_positions(revision: Revision) -> Iterator[SentPosition]:
-    """Yield the positions that came from the sizing; only their keys have a slash."""
-    return (position for position in revision.positions if "/" in position.key)
+    """Yield the positions that came from the sizing, without spares; only their keys have a slash."""
+    return (
+        position for position in revision.positions if "/" in position.key and not position.key.endswith(SPARES_SUFFIX)
+    )
 
 
 def split_key(key: str) -> tuple[str, str]:

@@ -8,6 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from wizard.engine.demand.context import Context
+from wizard.engine.edits.reductions import apply_reductions, with_sold_hardware
 from wizard.engine.evaluate import evaluate
 from wizard.engine.pricing import OfferPrices, with_bill
 from wizard.engine.revisions.positions import configuration_from_positions, sized_positions, sold_parts, split_key
@@ -21,7 +22,7 @@ from wizard.model.offer import EXTENSION_SOLUTION
 from wizard.model.project import Project, Revision
 from wizard.model.promised import differing_figures, with_promised_figures
 from wizard.model.revisions import is_unchanged_since_sent
-from wizard.model.selling import NO_EDIT, line_keys
+from wizard.model.selling import NO_EDIT, line_keys, quantity_edits
 from wizard.model.text import Text
 
 _RULE = "choice.parts_checked"
@@ -41,11 +42,16 @@ def with_sent_hardware(
     """
     revision, is_unchanged = project.revisions[-1], is_unchanged_since_sent(project)
     configuration = sent_configuration(revision, all_designs(assessment), context, resize)
+    proposals, assessment = list(all_designs(assessment)), with_sold_hardware(assessment, context, prices)
     if configuration is None:
         design = positions_only_design(revision, context) if is_unchanged else assessment.chosen
     else:
-        proposed = (design for design in all_designs(assessment) if design.configuration == configuration)
-        design = next(proposed, None) or prices.reprice_design(evaluate(configuration, context))
+        unedited = revision.unedited_configuration or configuration
+        proposed = (design for design in proposals if design.configuration == unedited)
+        design = next(proposed, None) or prices.reprice_design(evaluate(unedited, context))
+        is_sold_alike = quantity_edits(project.offer) == quantity_edits(revision.asked.offer)
+        result = revision.configuration if revision.unedited_configuration and is_sold_alike else None
+        design = apply_reductions(design, context, prices, result)
     if design is not None and is_unchanged:
         design = as_sent(design, revision, context)
     if design is None or design is assessment.chosen:
@@ -151,10 +157,10 @@ def _sent_bill(bill: Sequence[BillLine], revision: Revision) -> Iterator[BillLin
     for key in (*lines, *(key for key in positions if key not in lines)):
         edit, sent = edits.get(key, NO_EDIT), positions.get(key)
         if sent is None:
-            yield from [lines[key]] * edit.removed
+            yield from [replace(lines[key], key=key)] * edit.removed
             continue
         line = lines.get(key) or _line_of_position(sent, revision)
-        is_counted_as_sized = edit.quantity is None and sent.kind not in ("lump-sum", "text", "subtotal")
+        is_counted_as_sized = not edit.changes_quantity and sent.kind != "lump-sum"
         quantity = int(sent.quantity) if is_counted_as_sized else line.quantity
         unit_net = (
             sent.unit_net if sent.kind != "lump-sum" else to_cents(sent.net / (edit.quantity or line.quantity or 1))
@@ -164,6 +170,7 @@ def _sent_bill(bill: Sequence[BillLine], revision: Revision) -> Iterator[BillLin
         is_on_request = line.on_request and not unit_net
         yield replace(
             line,
+            key=key,
             quantity=quantity,
             unit_net=unit_net,
             net=to_cents(quantity * unit_net),

@@ -79,6 +79,7 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
         asked=without_revisions(project),
         positions=tuple(_sent_positions(offer, language)),
         configuration=offer.sized.configuration,
+        unedited_configuration=offer.sized.unedited,
         promised=promised_figures(offer.sized),
         indicative=offer.assessment.catalogue_indicative,
     )

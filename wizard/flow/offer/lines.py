@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
 from wizard.engine.demand.equality_cache import EqualityCache
-from wizard.flow.offer.hardware_edits import describe_purpose
 from wizard.flow.offer.position_numbers import assign_position_numbers
 from wizard.model.article import Article
 from wizard.model.assessment import BillLine
@@ -26,10 +25,16 @@ from wizard.model.commercial import (
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import OfferLine
 from wizard.model.project import Project, Revision
-from wizard.model.selling import NO_EDIT, line_keys, selling_price
+from wizard.model.selling import NO_EDIT, SPARES_SUFFIX, line_keys, selling_price, surplus_quantity
 from wizard.model.text import Text
 
 ONE = Decimal(1)
+_EXCLUSIVE_TERMS = {
+    "unit_net": "discount_percent",
+    "markup_percent": "margin_percent",
+    "margin_percent": "markup_percent",
+}
+"""For each term that spares can have of their own, the one that they then no longer inherit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,6 +60,8 @@ class PricingContext:
     terms: OfferTerms
     vat_percent: Decimal
     on: date
+    sent_keys: frozenset[str] | None = None
+    """For an unchanged sent revision, the keys of its positions."""
 
     def group_terms(self, name: str) -> GroupTerms | None:
         """Return the terms of a bill heading, if any are set."""
@@ -77,11 +84,9 @@ def price_lines(project: Project, bill: tuple[BillLine, ...], pricing: PricingCo
 def _build_lines(revisions: Sequence[Revision], bill: Sequence[BillLine], pricing: PricingContext) -> list[PricedLine]:
     edits = {edit.key: edit for edit in pricing.terms.edits}
     sized = [
-        (_price_kept_line if line.group == KEPT_HEADING else _price_sized_line)(
-            key, line, edits.get(key, NO_EDIT), pricing
-        )
+        priced
         for key, line in zip(line_keys(bill), bill, strict=True)
-        if not edits.get(key, NO_EDIT).removed
+        for priced in _price_bill_line(key, line, edits, pricing)
     ]
     custom = [_price_custom_line(position, pricing) for position in pricing.terms.positions]
     lines: list[PricedLine] = []
@@ -206,10 +211,57 @@ def _dropped_line(sent: SentPosition, group: str, label: str) -> PricedLine:
     return PricedLine(line, None, None, None, NO_EDIT)
 
 
+def _price_bill_line(
+    key: str, line: BillLine, edits: Mapping[str, SizedEdit], pricing: PricingContext
+) -> Iterator[PricedLine]:
+    """Yield the position of a bill line unless it is removed, and that of its spares."""
+    edit, spares_key = edits.get(key, NO_EDIT), key + SPARES_SUFFIX
+    if edit.removed:
+        return
+    if line.group == KEPT_HEADING:
+        yield _price_kept_line(key, line, edit, pricing)
+        return
+    surplus = surplus_quantity(line, edit)
+    spares = surplus + (edit.spares or 0)
+    if not spares:
+        yield _price_sized_line(key, line, edit, pricing)
+    elif pricing.sent_keys is not None and spares_key not in pricing.sent_keys:  # earlier releases sent one position
+        priced = _price_sized_line(key, line, edit, pricing)
+        purpose = Text("{purpose}; spares: {n:number}", purpose=line.because, n=spares)
+        yield replace(priced, line=replace(priced.line, because=purpose))
+    else:
+        installed = edit.model_copy(update={"quantity": Decimal(line.quantity)}) if surplus else edit
+        yield replace(_price_sized_line(key, line, installed, pricing), edit=edit)
+        priced = _price_sized_line(spares_key, line, _spares_edit(edit, edits.get(spares_key), spares), pricing)
+        text = priced.line.text if edits.get(spares_key, NO_EDIT).text else Text("Spare: {part}", part=priced.line.text)
+        purpose = Text("Not installed, and not included in any figure")
+        yield replace(
+            priced, line=replace(priced.line, text=text, because=purpose, surplus=surplus), sized_quantity=None
+        )
+
+
+def _spares_edit(edit: SizedEdit, own: SizedEdit | None, quantity: Decimal) -> SizedEdit:
+    """Return the terms of spares: those of the installed parts, unless the spares have their own."""
+    changes = {name: value for name, value in own or NO_EDIT if value != getattr(NO_EDIT, name)}
+    for name, replaced in _EXCLUSIVE_TERMS.items():
+        if name in changes:
+            changes.setdefault(replaced, None)
+    return edit.model_copy(update={"note": "", **changes, "quantity": quantity})
+
+
+def _describe_purpose(line: BillLine, edit: SizedEdit) -> Text:
+    """Return the purpose of a line, without figures that its edited quantity contradicts."""
+    if edit.quantity is None or edit.quantity == line.quantity or not edit.is_counted:
+        return line.because
+    return Text("Quantity changed; the design uses {n}", n=line.quantity)
+
+
 def _price_sized_line(key: str, line: BillLine, edit: SizedEdit, pricing: PricingContext) -> PricedLine:
     list_net = line.list_net if edit.list_net is None else edit.list_net
     purchase = line.purchase_net if edit.purchase_net is None else edit.purchase_net
-    quantity = Decimal(line.quantity) if edit.quantity is None else edit.quantity
+    sized = line.sized_quantity or line.quantity
+    usual = line.quantity if edit.is_counted else line.quantity or sized
+    quantity = Decimal(usual) if edit.quantity is None else edit.quantity
     price = selling_price(edit, pricing.terms, line.group, list_net, purchase, line.usual_net)
     support, years = _support_terms(edit, pricing, line.group)
     unit_net = to_cents(price.unit_net or ZERO)
@@ -227,7 +279,7 @@ def _price_sized_line(key: str, line: BillLine, edit: SizedEdit, pricing: Pricin
         unit_net=unit_net,
         net=to_cents(quantity * unit_net),
         vat_percent=_vat_rate(edit, pricing, line.group),
-        because=describe_purpose(line, edit),
+        because=_describe_purpose(line, edit),
         note=edit.note,
         list_net=price.before_net,
         discount_percent=price.discount_percent,
@@ -245,7 +297,7 @@ def _price_sized_line(key: str, line: BillLine, edit: SizedEdit, pricing: Pricin
         price_indicative=line.price_indicative and not manual_price,
     )
     priced = PricedLine(
-        offer_line, list_net, purchase, line.quantity, edit, price.unit_net or ZERO, price.from_purchase, line.at_cost
+        offer_line, list_net, purchase, sized, edit, price.unit_net or ZERO, price.from_purchase, line.at_cost
     )
     has_price = edit.unit_net is not None or unit_net
     return _finalise_line(_mark_on_request(priced) if line.on_request and not has_price else priced, pricing)

@@ -7,6 +7,7 @@ survive resizing. ``None`` reverts an edit to the sized value.
 from __future__ import annotations
 
 from collections.abc import Mapping
+from decimal import Decimal
 from typing import Any
 
 from pydantic import BaseModel, ValidationError
@@ -27,6 +28,7 @@ from wizard.model.commercial import (
 from wizard.model.faults import InputFault
 from wizard.model.offer import OfferLine
 from wizard.model.project import Project
+from wizard.model.selling import NO_EDIT, SPARES_SUFFIX
 from wizard.model.text import Language, Text
 from wizard.model.units import floor_exact
 from wizard.persistence.faults import describe_validation_errors
@@ -75,17 +77,42 @@ def change_position(project: Project, line: OfferLine, **changes: Any) -> Projec
         value is not None for name, value in changes.items() if name not in KEPT_EDITABLE_FIELDS
     ):
         raise InputFault(Text("Retained equipment is not sold: only its text, note and support can be changed."))
+    if line.key.endswith(SPARES_SUFFIX) and ("quantity" in changes or changes.get("removed")):
+        changes.pop("removed", None)
+        project = _set_spares(project, line, changes.pop("quantity", None))
     edits = {edit.key: edit for edit in project.offer.edits}
     if "quantity" in changes:
         quantity = changes["quantity"]
         changes["sized_quantity"] = None if quantity is None else _sized_quantity(line, edits.get(line.key))
-    path = f"offer.positions.{line.key}"
-    edit = _apply_changes(edits.get(line.key) or SizedEdit(key=line.key), changes, path)
+    return change_edit(project, line.key, **changes)
+
+
+def change_edit(project: Project, key: str, **changes: Any) -> Project:
+    """Change fields of the edit of a sized position; an edit without any field is dropped."""
+    edits = {edit.key: edit for edit in project.offer.edits}
+    edit = _apply_changes(edits.get(key) or SizedEdit(key=key), changes, f"offer.positions.{key}")
     if edit.model_fields_set <= {"key"}:
-        edits.pop(line.key, None)
+        edits.pop(key, None)
     else:
-        edits[line.key] = edit
+        edits[key] = edit
     return replace_offer_lists(project, edits=tuple(edits.values()))
+
+
+def _set_spares(project: Project, spares: OfferLine, quantity: Decimal | None) -> Project:
+    """Set the quantity of a spares position, taking any surplus out of the quantity of the installed parts."""
+    key = spares.key.removesuffix(SPARES_SUFFIX)
+    edit = next((edit for edit in project.offer.edits if edit.key == key), NO_EDIT)
+    installed = None if edit.quantity is None else max(Decimal(0), edit.quantity - spares.surplus)
+    if installed == edit.sized_quantity:
+        project, installed = change_edit(project, key, sized_quantity=None), None
+    return change_edit(project, key, quantity=installed, spares=quantity or None)
+
+
+def add_spare(project: Project, line: OfferLine) -> Project:
+    """Add one spare part for a hardware position."""
+    key = line.key.removesuffix(SPARES_SUFFIX)
+    edit = next((edit for edit in project.offer.edits if edit.key == key), NO_EDIT)
+    return change_edit(project, key, spares=(edit.spares or 0) + Decimal(1))
 
 
 def _sized_quantity(line: OfferLine, edit: SizedEdit | None) -> int | None:

@@ -13,6 +13,7 @@ from wizard.flow.offer.lines import PricedLine
 from wizard.model.assessment import Assessment
 from wizard.model.commercial import OfferTerms
 from wizard.model.offer import Costing, Remark, RemarkLevel
+from wizard.model.selling import SPARES_SUFFIX
 from wizard.model.text import Text
 
 
@@ -130,7 +131,7 @@ def check_edits_against_sizing(terms: OfferTerms, keys: Iterable[str], lines: Se
     known = set(keys)
     by_key = {priced.line.key: priced for priced in lines}
     for edit in terms.edits:
-        if edit.key not in known:
+        if edit.key.removesuffix(SPARES_SUFFIX) not in known:
             yield Remark(
                 "note",
                 Text("{key}: no longer part of the sizing; your change is kept.", key=edit.key),

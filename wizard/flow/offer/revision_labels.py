@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import Literal
 
+from wizard.model.answers import with_answer
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.revisions import is_unchanged_since_sent
@@ -40,3 +41,12 @@ def with_next_revision(project: Project, kind: Literal["same-hardware", "size-ag
     """Return the project with the next revision started. Sizing again also releases hardware that was fixed."""
     released = {"configuration": None} if kind == "size-again" else {}
     return project.model_copy(update={"next_revision": kind, **released})
+
+
+def release_hardware(project: Project) -> Project:
+    """Return the project without fixed hardware, so that it is sized again, also after it was sent."""
+    if project.configuration is None:
+        return project
+    return (
+        with_next_revision(project, "size-again") if project.revisions else with_answer(project, "configuration", None)
+    )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.project.answers import validated_copy
 from wizard.model.assessment import Assessment, Reason
 from wizard.model.exploration import Variant
@@ -14,8 +15,8 @@ def pinned_fields(project: Project) -> tuple[str, ...]:
 
 
 def apply_variant(project: Project, variant: Variant) -> Project:
-    """Return the project with a variant's settings applied; all other answers are kept."""
-    return validated_copy(project, **dict(variant.asks))
+    """Return the project with a variant's settings applied and fixed hardware released; other answers are kept."""
+    return validated_copy(release_hardware(project), **dict(variant.asks))
 
 
 def clear_pins(project: Project) -> Project:
@@ -35,7 +36,7 @@ def pin_conflicts(project: Project, assessment: Assessment) -> tuple[Reason, ...
     even when another topology is recommended.
     """
     topology = project.preferences.topology
-    if assessment.configured is not None and project.configuration is None:
+    if assessment.configured is not None and project.configuration is None and assessment.configured.unedited is None:
         return tuple(Reason(blocker.rule, blocker.text, blocker.source) for blocker in assessment.configured.blockers)
     if topology is not None:
         judged = assessment.judged(topology)

@@ -8,6 +8,7 @@ from datetime import date
 from math import inf
 from typing import Final
 
+from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.project.answers import with_answer
 from wizard.model.assessment import Assessment, BillLine, Design, DesignPrice, Finding, Level
 from wizard.model.existing import Extension, Resource, ResourceRunway
@@ -155,4 +156,6 @@ def _comparison_rows(
 
 def with_upgrade_option(project: Project, way: ExtensionKind | None) -> Project:
     """Return the project set to an extension, or to buying everything new if ``way`` is None."""
-    return with_answer(with_answer(project, "existing.keep_nodes", way is not None), "existing.way", way)
+    return with_answer(
+        with_answer(release_hardware(project), "existing.keep_nodes", way is not None), "existing.way", way
+    )

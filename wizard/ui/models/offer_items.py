@@ -1,8 +1,9 @@
-"""Editable table model of an offer's items. Edits do not affect the sizing."""
+"""Editable table model of an offer's items."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from decimal import Decimal
 from typing import Any, Final
 
 from PySide6.QtCore import QObject
@@ -29,6 +30,8 @@ ITEM_KIND_LABELS: Final = {
     "subtotal": Text("subtotal"),
 }
 EDITABLE_KEYS: Final = ("text", "quantity", "unit_net", "discount_percent", "kind")
+QuantityEditor = Callable[[OfferLine, Decimal | None, Text], Project]
+"""Returns the project with another quantity for an item; the text names the undo step."""
 
 
 def _kind_options(project: Project) -> list[CellOption]:
@@ -51,8 +54,9 @@ def offer_item_columns() -> tuple[EditableColumn, ...]:
 class OfferItemsModel(EditableRecordsModel[OfferLine]):
     """One row per offer line."""
 
-    def __init__(self, session: Session, parent: QObject | None = None) -> None:
+    def __init__(self, session: Session, edit_quantity: QuantityEditor, parent: QObject | None = None) -> None:
         super().__init__(session, "offer.position", offer_item_columns(), parent)
+        self._edit_quantity = edit_quantity
         self._formatter = Formatter(i18n.current_language(), "EUR")
 
     def show_lines(self, lines: Sequence[OfferLine], formatter: Formatter) -> None:
@@ -70,6 +74,8 @@ class OfferItemsModel(EditableRecordsModel[OfferLine]):
 
     def apply_edit(self, record: OfferLine, column: EditableColumn, value: Any) -> Project:
         """Apply an edit to an offer item."""
+        if column.key == "quantity":
+            return self._edit_quantity(record, value, self.undo_label(record, column))
         return change_position(self.session.project, record, **{column.key: value})
 
     def is_editable(self, record: OfferLine, column: EditableColumn) -> bool:

@@ -72,7 +72,7 @@ class BillTab(OfferTab):
         """Yield the card with the items and totals."""
         card = Card(
             tr("Bill of materials"),
-            tr("Edit text, quantity, price and discount directly in the table; the sizing does not change."),
+            tr("Edit text, quantity, price and discount in the table. All figures follow the hardware quantities."),
         )
         # Repeat the total at the top, so that it is visible while prices are edited during a call.
         self.total_caption, self.total_label = create_label("", "quiet"), create_label("", "figure")

@@ -20,6 +20,7 @@ from wizard.model.names import POSITION_KIND_LABELS
 from wizard.model.offer import Offer, OfferLine
 from wizard.model.text import Text
 from wizard.ui.models.offer_items import OfferItemsModel
+from wizard.ui.offering.hardware import FixedHardwareNotice, HardwareMenu
 from wizard.ui.offering.item_details import OfferItemDetails
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -36,12 +37,15 @@ class OfferItemsEditor(QWidget):
         super().__init__()
         self._session = session
         self._pending_item_id: str | None = None
-        self.model = OfferItemsModel(session)
+        self.hardware_menu = HardwareMenu(session, self._current_line, self)
+        self.fixed_notice = FixedHardwareNotice(session)
+        self.model = OfferItemsModel(session, self.hardware_menu.edit_quantity)
         self.view = EditableRecordsView(session, tr("Bill of materials"), self.model, stretch=_DESCRIPTION_COLUMN)
         self.view.selectionModel().currentChanged.connect(self._on_current_changed)
         self.details = OfferItemDetails(session)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
+        column.addWidget(self.fixed_notice)
         column.addLayout(self._build_button_row())
         column.addWidget(self.details)
         column.addWidget(RejectedInputNotice(session, self.model.path))
@@ -54,8 +58,10 @@ class OfferItemsEditor(QWidget):
         self.remove_button.clicked.connect(self._on_remove)
         self.reset_button = create_button(tr("Reset"), name="position-reset", hint=tr("Undo all changes to this item"))
         self.reset_button.clicked.connect(self._on_reset)
+        self.hardware_button = create_button(tr("Hardware"), "menu", name="position-hardware")
+        self.hardware_button.setMenu(self.hardware_menu)
         row = QHBoxLayout()
-        for widget in (self.add_button, self.remove_button, self.reset_button):
+        for widget in (self.add_button, self.remove_button, self.reset_button, self.hardware_button):
             row.addWidget(widget)
         row.addStretch(1)
         hint = tr("Actual products, part numbers, accessories and warranty; saved for all future offers")
@@ -84,6 +90,7 @@ class OfferItemsEditor(QWidget):
     def show_offer(self, offer: Offer, formatter: Formatter) -> None:
         """Show an offer's items, and focus a newly added one for editing."""
         lines = offer.lines
+        self.fixed_notice.refresh()
         self.model.show_lines(lines, formatter)
         self.view.show_records(lines)
         added_row = self._take_added_row(lines)

@@ -1,0 +1,1 @@
+"""Changes to a configuration that start from a line of its bill."""

@@ -1,0 +1,147 @@
+"""What follows from another number of nodes: topology, ports, switches, cables and the QDevice."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from wizard.engine.backup.plan import BackupPlan, resolve_backup
+from wizard.engine.demand.context import Context
+from wizard.engine.edits.paths import with_value
+from wizard.engine.edits.pools import as_zfs_pool
+from wizard.engine.fleet.sites import build_site_context, guests_by_site, site_backup
+from wizard.engine.network.layout import POINT_TO_POINT
+from wizard.engine.resolve import resolve_cluster
+from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
+from wizard.engine.tie_breaker import with_quorum_host
+from wizard.engine.topologies import SPEC_BY_TOPOLOGY
+from wizard.engine.topologies.spec import Shape, StorageKind
+from wizard.engine.wiring import connect_cluster
+from wizard.model.answers import validated_copy
+from wizard.model.configuration import ClusterConfiguration, Configuration, allows_node_count
+from wizard.model.node_group import BootDevices, Cards, Controllers, NodeGroup
+from wizard.model.topology import Topology
+
+_SHARED = (Topology.SINGLE_EXTERNAL, Topology.TWO_NODE_SHARED, Topology.CLUSTER_SHARED)
+_REPLICATED = (Topology.SINGLE_ZFS, Topology.TWO_NODE_REPLICATED, Topology.CLUSTER_REPLICATED)
+
+
+def cluster_context(configuration: Configuration, index: int, context: Context) -> tuple[Context, BackupPlan | None]:
+    """Return the context and the backup plan of one cluster; in a fleet, those of its site."""
+    backup = resolve_backup(configuration.backup, context)
+    for site, guests in guests_by_site(context.answers) if configuration.topology is Topology.FLEET else ():
+        if site.name == configuration.clusters[index].site:
+            return build_site_context(site, guests, context), site_backup(site, backup, context)
+    return context, backup
+
+
+def with_node_counts(
+    configuration: Configuration, index: int, counts: Sequence[int], context: Context
+) -> Configuration:
+    """Return a configuration in which the node groups of one cluster have these counts.
+
+    A cluster cannot be empty, so without any node it keeps its parts and loses the chassis.
+    """
+    cluster, (local, backup) = configuration.clusters[index], cluster_context(configuration, index, context)
+    groups = tuple(validated_copy(group, count=n) for group, n in zip(cluster.groups, counts, strict=True) if n)
+    if not groups:
+        groups = tuple(group.changed(chassis=None) for group in cluster.groups)
+        return with_value(configuration, ("clusters", index, "groups"), groups)
+    topology, copies = _topology_for(cluster.topology, sum(counts), local), cluster.copies
+    if topology is not cluster.topology:
+        before, after = _planned_shape(cluster, local), _shape_of(topology, sum(counts), local)
+        if before.storage is not after.storage:
+            groups = tuple(_with_zfs(group, before.storage, local) for group in groups)
+        copies = copies if after.storage is StorageKind.CEPH else min(after.copies, after.nodes)
+    resized = validated_copy(cluster, topology=topology, groups=groups, copies=copies)
+    connected = connect_cluster(_without_unused_ports(resized, cluster, local, backup), local, backup)
+    return _with_third_vote(with_value(configuration, ("clusters", index), validated_copy(connected)), context)
+
+
+def _shape_of(topology: Topology, nodes: int, context: Context) -> Shape:
+    return SPEC_BY_TOPOLOGY[topology].build_shape(context, topology, nodes)
+
+
+def _planned_shape(cluster: ClusterConfiguration, context: Context) -> Shape:
+    return _shape_of(cluster.topology, cluster.nodes, context)
+
+
+def _topology_for(topology: Topology, nodes: int, context: Context) -> Topology:
+    """Return the topology of the same family for a node count; local storage without such a member becomes ZFS."""
+    if topology is Topology.HCI_CEPH_MESH and nodes > context.rules("cluster.mesh_nodes_maximum"):
+        return Topology.HCI_CEPH
+    if topology not in (*_SHARED, *_REPLICATED) and allows_node_count(topology, nodes):
+        return topology
+    family = _SHARED if topology in _SHARED else _REPLICATED
+    return family[min(nodes, len(family)) - 1]
+
+
+def _with_zfs(group: NodeGroup, storage: StorageKind, context: Context) -> NodeGroup:
+    if storage is not StorageKind.SINGLE:
+        group = group.changed(pools=tuple(map(as_zfs_pool, group.pools)))
+    if storage is StorageKind.RAID and not group.owned:
+        drives = [(drives.part, drives.count) for pool in group.pools for drives in pool.components]
+        controller = cheapest_controller(StorageKind.ZFS, drives, context.catalogue)
+        group = group.changed(controller=controller and Controllers(part=controller))
+    if storage is StorageKind.SINGLE and group.boot is None and not group.owned:
+        boot = cheapest_boot_mirror(context.catalogue)
+        group = group.changed(boot=BootDevices(part=boot.device, count=boot.quantity))
+    return group
+
+
+def _without_unused_ports(
+    cluster: ClusterConfiguration, before: ClusterConfiguration, context: Context, backup: BackupPlan | None
+) -> ClusterConfiguration:
+    """Return a cluster without the connections, cards and switches that only its previous node count needed."""
+    needs = {need.name: need for need in resolve_cluster(cluster, context, backup).shape.networks}
+    links = {name: need.links for name, need in needs.items()}
+    if before.topology is Topology.HCI_CEPH_MESH:  # its further links were for direct cables, not for bandwidth
+        links |= {need.name: need.links for need in _planned_shape(cluster, context).networks if need.name == "ceph"}
+    switch_sets = []
+    for switch_set in cluster.switch_sets:
+        used = tuple(name for name in switch_set.networks if name in needs and needs[name].fabric not in POINT_TO_POINT)
+        if used or any(switches.owned for switches in switch_set.switches):
+            switch_sets.append(switch_set.changed(networks=used or switch_set.networks))
+    groups = tuple(_with_at_most(group, Counter(links)) for group in cluster.groups)
+    return cluster.changed(groups=groups, switch_sets=tuple(switch_sets))
+
+
+def _with_at_most(group: NodeGroup, links: Counter[str]) -> NodeGroup:
+    """Return a machine with at most these links in each network, less the bought cards that this frees."""
+    connections, freed = [], Counter[tuple[int, str | None]]()
+    for connection in group.connections:
+        kept = min(connection.count, links[connection.network])
+        links[connection.network] -= kept
+        freed[connection.gbps, connection.connector] += connection.count - kept
+        connections += [connection.model_copy(update={"count": kept})] if kept else []
+    group = group.changed(connections=tuple(connections))
+    return group.changed(cards=tuple(_needed_cards(group, +freed))[::-1])
+
+
+def _needed_cards(group: NodeGroup, freed: Counter[tuple[int, str | None]]) -> Iterator[Cards]:
+    """Yield the cards from last to first, without those whose ports are all among the ones no longer used."""
+    unused = Counter[tuple[int, str | None]]()
+    for cards in group.cards:
+        unused[cards.part.ports.gbps, cards.part.ports.connector] += cards.count * cards.part.ports.count
+    for connection in group.connections:
+        unused[connection.gbps, connection.connector] -= connection.count
+    for cards in reversed(group.cards):
+        ports = cards.part.ports
+        kind = (ports.gbps, ports.connector)
+        most = min(cards.count, max(0, unused[kind]) // ports.count, -(-freed[kind] // ports.count))
+        removed = 0 if cards.owned else max(0, most)
+        unused[kind] -= removed * ports.count
+        freed[kind] -= removed * ports.count
+        if removed < cards.count:
+            yield cards.changed(count=cards.count - removed)
+
+
+def _with_third_vote(configuration: Configuration, context: Context) -> Configuration:
+    """Return a configuration with a QDevice host if a cluster needs one, and otherwise without a bought one."""
+    if any(
+        cluster.tie_breaker is None and _planned_shape(cluster, context).qdevice for cluster in configuration.clusters
+    ):
+        return with_quorum_host(configuration, context)
+    if configuration.quorum_host is None or configuration.quorum_host.owned:
+        return configuration
+    return configuration.changed(quorum_host=None, quorum_cable=None)

@@ -1,0 +1,194 @@
+"""Set the quantity of a bill line in a configuration, and let the rest of the hardware follow."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+
+from pydantic import ValidationError
+
+from wizard.engine.choice.search_cache import cheapest_subscription
+from wizard.engine.demand.context import Context
+from wizard.engine.edits.nodes import cluster_context, with_node_counts
+from wizard.engine.edits.paths import value_at, with_value
+from wizard.engine.edits.pools import resize_pool, share_database_drives
+from wizard.engine.wiring import connect_cluster, with_cables
+from wizard.model.answers import validated_copy
+from wizard.model.assessment import BillLine
+from wizard.model.bought import ConfigurationPath, PartSource
+from wizard.model.catalogue import Part, Subscription
+from wizard.model.configuration import Configuration, map_components
+from wizard.model.node_group import MAX_POOL_DRIVES, Component, NodeGroup, PoolLayout, total_count
+
+_SINGLE_FIELDS = ("chassis", "device", "quorum_host", "quorum_cable", "subscription")
+"""Fields that hold at most one part; any further one is a spare."""
+_DEFINING_FIELDS = ("chassis", "device", "switches")
+"""Fields without which their owner does not exist."""
+
+
+def set_quantity(configuration: Configuration, line: BillLine, quantity: int, context: Context) -> Configuration:
+    """Return a configuration that has as many of a line's parts as can be installed out of ``quantity``.
+
+    Every machine of the line gains or loses the same number, and drives form complete groups; the rest is left out.
+    Too few or too many parts are not refused, because the evaluation reports them. The configuration stays as it is
+    only if the result cannot be described, such as a backup server without any drive.
+
+    Parameters
+    ----------
+    configuration
+        The hardware.
+    line
+        A line of its bill.
+    quantity
+        The number of parts that are bought for this line.
+    context
+        The project's context, with the catalogue from which cards, switches, cables and subscriptions follow.
+    """
+    if not line.sources or quantity == line.quantity:
+        return configuration
+    with suppress(ValidationError):
+        if is_server_line(line):
+            return _set_servers(configuration, line, quantity, context)
+        changed = configuration
+        for path, count in _distribute(line.sources, quantity).items():
+            changed = _set_count(changed, path, line.part, count, context)
+        return changed
+    return configuration
+
+
+def is_server_line(line: BillLine) -> bool:
+    """Return whether the quantity of a line is a number of nodes or backup servers."""
+    return any(
+        source.path[-1] == "chassis" and ("groups" in source.path or "servers" in source.path)
+        for source in line.sources
+    )
+
+
+def _distribute(sources: Sequence[PartSource], quantity: int) -> dict[ConfigurationPath, int]:
+    """Return the count per machine at each path, changed equally so that the total is at most ``quantity``.
+
+    Hot spares keep their number as long as data drives can give way.
+    """
+    counts: dict[ConfigurationPath, int] = {}
+    machines: dict[ConfigurationPath, int] = {}
+    for source in sources:
+        counts[source.path] = counts.get(source.path, 0) + source.count
+        machines[source.path] = source.machines
+    while missing := quantity - sum(counts[path] * machines[path] for path in counts):
+        paths = [path for path in counts if missing > 0 or counts[path]]
+        paths = [path for path in paths if path[-1] != "spares"] or paths
+        step = missing // sum(machines[path] for path in paths)
+        counts |= {path: max(0, counts[path] + step) for path in paths}
+        if missing > 0 or quantity >= sum(counts[path] * machines[path] for path in counts):
+            break
+    return counts
+
+
+def _set_servers(configuration: Configuration, line: BillLine, quantity: int, context: Context) -> Configuration:
+    if line.sources[0].path[0] == "backup":
+        return _set_backup_servers(configuration, quantity, context)
+    groups = [PartSource(source.path[:-1], 1, source.machines) for source in line.sources]
+    counts = _distribute(groups, quantity)
+    for index, cluster in enumerate(configuration.clusters):
+        before = [group.count for group in cluster.groups]
+        after = [counts.get(("clusters", index, "groups", number), count) for number, count in enumerate(before)]
+        if after != before:
+            configuration = with_node_counts(configuration, index, after, context)
+    return configuration
+
+
+def _set_backup_servers(configuration: Configuration, quantity: int, context: Context) -> Configuration:
+    """Set the number of bought backup servers; a single one leaves no second location."""
+    backup = configuration.backup
+    assert backup is not None
+    owned = backup.servers.count if backup.servers.owned else 0
+    locations = min(backup.locations, owned + quantity)
+    if not locations:
+        changed = None
+    elif owned:
+        changed = validated_copy(backup, added_servers=quantity - quantity % locations)
+    else:
+        servers = validated_copy(backup.servers, count=quantity - quantity % locations)
+        changed = validated_copy(backup, servers=servers, added_servers=0, locations=locations)
+    configuration = configuration.changed(backup=changed)
+    for index, cluster in enumerate(configuration.clusters):
+        if any(group.connections_to("backup") for group in cluster.groups):
+            connected = connect_cluster(cluster, *cluster_context(configuration, index, context))
+            configuration = with_value(configuration, ("clusters", index), connected)
+    return configuration
+
+
+def _set_count(
+    configuration: Configuration, path: ConfigurationPath, part: str, count: int, context: Context
+) -> Configuration:
+    """Set the number of bought parts in one field of a configuration."""
+    owner_path, field, value = path[:-1], path[-1], value_at(configuration, path)
+    if not value:
+        return configuration
+    owner, listed = value_at(configuration, owner_path), value if isinstance(value, tuple) else (value,)
+    if field == "drives":
+        bought = total_count(drives for drives in listed if _is_bought(drives, part))
+        total = min(owner.drive_count - bought + count, MAX_POOL_DRIVES)
+        return with_value(configuration, owner_path, resize_pool(owner, total, context.rules))
+    components = _with_count(listed, part, min(count, 1) if field in _SINGLE_FIELDS else count)
+    if not components and field in _DEFINING_FIELDS:
+        configuration = with_value(configuration, owner_path, None)
+    else:
+        changed = validated_copy(owner, **{str(field): components if listed is value else next(iter(components), None)})
+        configuration = with_value(configuration, owner_path, _with_dependent_parts(changed, field, context))
+    if path[0] == "clusters" and field in _DEFINING_FIELDS:
+        index = int(path[1])
+        cabled = with_cables(configuration.clusters[index], *cluster_context(configuration, index, context))
+        return with_value(configuration, path[:2], cabled)
+    return configuration
+
+
+def _is_bought(component: Component[Part], part: str) -> bool:
+    return component.part.id == part and not component.owned
+
+
+def _with_count(components: Sequence[Component[Part]], part: str, count: int) -> tuple[Component[Part], ...]:
+    """Return components in which the bought ones of a part add up to ``count``; the last of them changes first."""
+    missing = count - total_count(component for component in components if _is_bought(component, part))
+    result = []
+    for component in reversed(components):
+        number = max(0, component.count + missing) if _is_bought(component, part) else component.count
+        missing -= number - component.count
+        result += [validated_copy(component, count=number)] if number else []
+    return tuple(reversed(result))
+
+
+def _with_dependent_parts(owner: object, field: str | int, context: Context) -> object:
+    if isinstance(owner, NodeGroup) and field == "cpus" and owner.cpus and (key := owner.subscription):
+        covering = None if key.owned else cheapest_subscription(context, key.part.product, owner.cpus.count)
+        return owner if covering is None else owner.changed(subscription=validated_copy(key, part=covering))
+    if isinstance(owner, PoolLayout) and field == "special" and owner.layout == "osd":
+        return share_database_drives(owner)
+    if isinstance(owner, Configuration) and owner.quorum_host is None:
+        return owner.changed(quorum_cable=None)
+    return owner
+
+
+def mark_owned(configuration: Configuration, line: BillLine) -> Configuration:
+    """Return a configuration in which the customer already has the parts of a bill line."""
+
+    def owned(component: Component[Part]) -> Component[Part]:
+        return component.changed(owned=True) if component.part.id == line.part else component
+
+    for source in line.sources:
+        value = value_at(configuration, source.path)
+        changed = tuple(map(owned, value)) if isinstance(value, tuple) else owned(value)
+        configuration = with_value(configuration, source.path, changed)
+    return configuration
+
+
+def with_subscription_level(configuration: Configuration, context: Context) -> Configuration:
+    """Return a configuration whose bought subscriptions have the project's level."""
+
+    def at_level(component: Component[Part]) -> Component[Part]:
+        key = component.part
+        if component.owned or not isinstance(key, Subscription) or key.level == context.answers.subscription:
+            return component
+        return validated_copy(component, part=cheapest_subscription(context, key.product, key.sockets) or key)
+
+    return map_components(configuration, at_level)

@@ -1,0 +1,170 @@
+"""Evaluate the hardware that an offer sells after its edits reduced, removed or excluded lines of the bill."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import count
+
+from wizard.engine.checks import sort_by_severity
+from wizard.engine.demand.context import Context
+from wizard.engine.edits.quantity import is_server_line, set_quantity
+from wizard.engine.evaluate import evaluate
+from wizard.engine.pricing import OfferPrices
+from wizard.engine.violations.assembly import ASSEMBLY_RULE
+from wizard.model.assessment import Assessment, BillLine, Design, Finding, Level
+from wizard.model.bought import PartSource
+from wizard.model.commercial import OfferTerms
+from wizard.model.configuration import Configuration
+from wizard.model.money import to_cents
+from wizard.model.names import join_texts
+from wizard.model.selling import edited_lines, line_keys, sold_quantity
+from wizard.model.text import Text
+
+_LEADING_FIELDS = ("chassis", "device", "cpus", "drives", "switches", "quorum_host")
+"""Fields that other lines follow, so that they are reduced before those."""
+
+
+def with_sold_hardware(assessment: Assessment, context: Context, prices: OfferPrices) -> Assessment:
+    """Return an assessment in which every design that can be offered has only the hardware that is sold."""
+    if not prices.terms.edits:
+        return assessment
+    reduced = {
+        judged.id: design
+        for judged in assessment.topologies
+        if judged.design and (design := apply_reductions(judged.design, context, prices)) is not judged.design
+    }
+    chosen, configured = assessment.chosen, assessment.configured
+    if chosen is not None and assessment.best is not None and chosen is assessment.best.design:
+        configured = reduced.get(assessment.best.id)
+    elif chosen is not None and (design := apply_reductions(chosen, context, prices)) is not chosen:
+        configured = design
+    return replace(assessment, configured=configured, reduced_topologies=reduced)
+
+
+def apply_reductions(
+    design: Design, context: Context, prices: OfferPrices, result: Configuration | None = None
+) -> Design:
+    """Return a design with the reductions of the offer's edits; the same object if there are none.
+
+    Its bill keeps the keys and the order of the original, and an edited line that is no longer installed stays with
+    quantity 0. ``result`` is the reduced hardware, if it is already known.
+    """
+    terms, reduced, applied = prices.terms, design, set[str]()
+    if not any(_short_lines(design, terms)):
+        return design
+    if result is not None:
+        reduced = evaluate_with_keys(result, design, context)
+    while result is None and (batch := _next_reductions(reduced, terms, applied)):
+        configuration = reduced.configuration
+        for key, line, sold in batch:
+            configuration = set_quantity(configuration, line, sold, context)
+            applied.add(key)
+        if configuration != reduced.configuration:
+            reduced = evaluate_with_keys(configuration, reduced, context)
+    findings = (*reduced.findings, *_extension_findings(design, context), *_check_unapplied(reduced, terms, context))
+    edited = {edit.key for edit in terms.edits if edit.changes_quantity or edit.spares}
+    bill = tuple(line for line in reduced.bill if line.quantity or line.key in edited)
+    reduced = replace(reduced, bill=bill, findings=sort_by_severity(findings), unedited=design.configuration)
+    return prices.reprice_design(reduced)
+
+
+def _short_lines(design: Design, terms: OfferTerms) -> Iterator[tuple[str, BillLine, int]]:
+    """Yield key, line and sold quantity of each line of which less is sold than the design uses."""
+    for line, edit in edited_lines(design.bill, terms):
+        if line.sources and (sold := int(sold_quantity(line, edit))) < line.quantity:
+            yield edit.key, line, sold
+
+
+def _next_reductions(design: Design, terms: OfferTerms, applied: set[str]) -> list[tuple[str, BillLine, int]]:
+    """Return the reductions to apply before the next evaluation. Subscriptions for only some servers are not."""
+    pending = [
+        (key, line, sold)
+        for key, line, sold in _short_lines(design, terms)
+        if key not in applied and not (line.group == "subscriptions" and sold)
+    ]
+    servers = [reduction for reduction in pending if is_server_line(reduction[1])]
+    leading = [reduction for reduction in pending if reduction[1].sources[0].path[-1] in _LEADING_FIELDS]
+    return servers[:1] or leading or pending
+
+
+def _extension_findings(design: Design, context: Context) -> Iterator[Finding]:
+    """Yield the findings about existing servers that an extension has in addition to those of its evaluation."""
+    if design.configuration.has_owned_nodes:
+        evaluated = evaluate(design.configuration, context).findings
+        yield from (finding for finding in design.findings if finding not in evaluated)
+
+
+def _check_unapplied(design: Design, terms: OfferTerms, context: Context) -> Iterator[Finding]:
+    """Yield the shortages that the configuration does not show: subscriptions, and parts it cannot be without."""
+    for line, edit in edited_lines(design.bill, terms):
+        sold = sold_quantity(line, edit)
+        if line.group == "subscriptions" and sold < (line.quantity or line.sized_quantity or 0):
+            text = Text(
+                "{part}: the offer includes {sold:number} of {n}. Servers without a subscription get neither the "
+                "enterprise repository nor support from Proxmox."
+            )
+            if line.quantity or not sold:
+                needed = line.quantity or line.sized_quantity
+                yield context.finding(Level.WARNING, ASSEMBLY_RULE, text.filled(part=line.text, sold=sold, n=needed))
+        elif line.sources and sold < line.quantity:
+            text = Text(
+                "{part}: the offer includes {sold:number}, too few to build this hardware. The figures assume {n}."
+            )
+            yield context.finding(Level.BLOCKER, ASSEMBLY_RULE, text.filled(part=line.text, sold=sold, n=line.quantity))
+
+
+def evaluate_with_keys(configuration: Configuration, original: Design, context: Context) -> Design:
+    """Evaluate changed hardware, with the keys and the order of the original bill.
+
+    Every original line remains, if need be with quantity 0, and records its original quantity.
+    """
+    design = evaluate(configuration, context)
+    originals = dict(zip(line_keys(original.bill), original.bill, strict=True))
+    shares = _shares_by_key(design.bill, originals)
+    lines = [_merge_shares(key, shares.get(key, []), originals.get(key)) for key in {**originals, **shares}]
+    headings = list(dict.fromkeys(line.group for line in sorted(lines, key=lambda line: line.position)))
+    lines.sort(key=lambda line: headings.index(line.group))
+    return replace(design, bill=tuple(_renumber(lines)))
+
+
+def _shares_by_key(bill: Sequence[BillLine], originals: dict[str, BillLine]) -> dict[str, list[BillLine]]:
+    """Split each line by the original lines that its components belonged to; new components get a new key."""
+    known = {(line.part, source.path): key for key, line in originals.items() for source in line.sources}
+    matched = {known.get((line.part, source.path)) for line in bill for source in line.sources}
+    shares: dict[str, list[BillLine]] = {}
+    for line in bill:
+        name = f"{line.group}/{line.part}"
+        names = (name if number == 1 else f"{name}#{number}" for number in count(1))
+        unused = next(key for key in names if key not in matched and key not in shares)
+        by_key: dict[str, list[PartSource]] = {} if line.sources else {unused: []}
+        for source in line.sources:
+            by_key.setdefault(known.get((line.part, source.path), unused), []).append(source)
+        for key, sources in by_key.items():
+            quantity = sum(source.machines * source.count for source in sources) if sources else line.quantity
+            shares.setdefault(key, []).append(replace(line, quantity=quantity, sources=tuple(sources)))
+    return shares
+
+
+def _merge_shares(key: str, shares: Sequence[BillLine], original: BillLine | None) -> BillLine:
+    line = shares[0] if shares else original
+    assert line is not None
+    quantity, purposes = sum(share.quantity for share in shares), dict.fromkeys(share.because for share in shares)
+    return replace(
+        line,
+        key=key,
+        quantity=quantity,
+        net=to_cents(quantity * line.unit_net),
+        because=join_texts(purposes, "; ")
+        if len(purposes) > 1
+        else next(iter(purposes), Text("Not part of the design")),
+        sources=tuple(source for share in shares for source in share.sources),
+        sized_quantity=None if original is None else original.sized_quantity or original.quantity,
+    )
+
+
+def _renumber(lines: Sequence[BillLine]) -> Iterator[BillLine]:
+    numbers: dict[str, int] = {}
+    for line in lines:
+        numbers[line.group] = number = numbers.get(line.group, 0) + 1
+        yield replace(line, position=f"{line.position[:2]}.{number:03}0")

@@ -1,0 +1,132 @@
+"""The hardware actions of the bill: spares, parts that the customer has, and the notice of fixed hardware."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from decimal import Decimal
+from functools import partial
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QMenu, QMessageBox, QWidget
+
+from wizard.flow.offer.hardware import (
+    QuantityChange,
+    buy_part_again,
+    change_quantity,
+    install_spares,
+    is_hardware_line,
+    is_spares_line,
+    mark_line_owned,
+    parts_marked_owned,
+)
+from wizard.flow.offer.positions import add_spare
+from wizard.flow.offer.revision_labels import release_hardware
+from wizard.model.offer import OfferLine
+from wizard.model.project import Project
+from wizard.model.text import Text
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import create_button, create_label
+
+
+class FixedHardwareNotice(QFrame):
+    """States that the hardware no longer follows the requirements, and offers to size it again."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self.setProperty("role", "notice")
+        self.setProperty("level", "advice")
+        self.setObjectName("fixed-hardware")
+        row = QHBoxLayout(self)
+        row.setContentsMargins(14, 10, 14, 10)
+        text = tr("The hardware is fixed: it is checked against the requirements, but does not change with them.")
+        row.addWidget(create_label(text, wrap=True), 1)
+        button = create_button(tr("Size again"), name="release-hardware")
+        button.clicked.connect(self._on_size_again)
+        row.addWidget(button)
+        self.hide()
+
+    def refresh(self) -> None:
+        """Show the notice if the project has fixed hardware."""
+        self.setVisible(self._session.project.configuration is not None)
+
+    def _on_size_again(self) -> None:
+        self._session.apply_change(release_hardware(self._session.project), Text("Size again"))
+
+
+class HardwareMenu(QMenu):
+    """The hardware actions for the current item, and the question about parts that cannot all be installed."""
+
+    def __init__(self, session: Session, current_line: Callable[[], OfferLine | None], parent: QWidget) -> None:
+        super().__init__(parent)
+        self._session, self._current_line, self._owner = session, current_line, parent
+        self.aboutToShow.connect(self._add_actions)
+
+    def _add_actions(self) -> None:
+        self.clear()
+        line = self._current_line()
+        is_hardware, is_spares = (line is not None and test(line) for test in (is_hardware_line, is_spares_line))
+        for text, is_enabled, run in (
+            (tr("Add a spare"), is_hardware or is_spares, self._add_spare),
+            (tr("These are installed"), is_spares, self._install_spares),
+            (tr("Customer already has these"), is_hardware, self._mark_owned),
+        ):
+            self.addAction(text, partial(run, line) if line else self.close).setEnabled(is_enabled)
+        for part in parts_marked_owned(self._session.project):
+            text = tr("Buy after all: {name:part}", name=part.full_name).replace("&", "&&")
+            self.addAction(text, partial(self._buy_again, part.id))
+
+    def _add_spare(self, line: OfferLine) -> None:
+        self._session.apply_change(add_spare(self._session.project, line), Text("Spare added"))
+
+    def _install_spares(self, line: OfferLine) -> None:
+        session = self._session
+        project = install_spares(session.project, line, session.services.sizer(), session.services.today())
+        if project is not None:
+            session.apply_change(project, Text("Spares installed"))
+            return
+        box = self._create_box(
+            tr("These spares cannot be installed: each machine needs the same number, and drives a complete group.")
+        )
+        box.addButton(tr("Close"), QMessageBox.ButtonRole.RejectRole)
+        box.open()
+
+    def _mark_owned(self, line: OfferLine) -> None:
+        session = self._session
+        project = mark_line_owned(session.project, line, session.services.sizer(), session.services.today())
+        session.apply_change(project, Text("Customer already has these"))
+
+    def _buy_again(self, part: str) -> None:
+        self._session.apply_change(buy_part_again(self._session.project, part), Text("Item added"))
+
+    def edit_quantity(self, line: OfferLine, quantity: Decimal | None, name: Text) -> Project:
+        """Return the project with a new quantity; unchanged if the user is first asked what to do with a remainder."""
+        session = self._session
+        change = change_quantity(session.project, line, quantity, session.services.sizer(), session.services.today())
+        if change.all_as_spares is None:
+            return change.project
+        self._ask_about_remainder(change, change.all_as_spares, name)
+        return session.project
+
+    def _ask_about_remainder(self, change: QuantityChange, all_as_spares: Project, name: Text) -> None:
+        box = self._create_box(tr("Not all of these parts can be installed evenly. Which are spares?"))
+        install = tr("Install {n}, spares: {spares:number}", n=change.installed, spares=change.spares)
+        if change.per_server is not None:
+            install = tr("Install {n} per server, spares: {spares:number}", n=change.per_server, spares=change.spares)
+        for text, project in ((tr("All additional ones are spares"), all_as_spares), (install, change.project)):
+            button = box.addButton(text, QMessageBox.ButtonRole.AcceptRole)
+            button.clicked.connect(lambda _=False, project=project: self._session.apply_change(project, name))
+            box.setDefaultButton(button)
+        box.addButton(tr("Cancel"), QMessageBox.ButtonRole.RejectRole)
+        box.open()
+
+    def _create_box(self, text: str) -> QMessageBox:
+        """Create a message box to be opened without an event loop of its own, since a cell editor may be closing."""
+        box = QMessageBox(self._owner)
+        box.setObjectName("spares-question")
+        box.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        box.setTextFormat(Qt.TextFormat.PlainText)
+        box.setWindowTitle(tr("Spares"))
+        box.setText(text)
+        return box
