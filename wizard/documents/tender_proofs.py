@@ -17,7 +17,7 @@ from wizard.model.names import STORAGE_LABELS, join_texts
 from wizard.model.offer import Offer
 from wizard.model.pools import stated_pools, with_pool_name
 from wizard.model.project import Keep
-from wizard.model.selling import edited_lines, sold_quantity
+from wizard.model.selling import missing_subscriptions
 from wizard.model.tender import Amount, AmountBound, AmountScope, Proof
 from wizard.model.text import Text
 from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
@@ -425,11 +425,8 @@ def _operating_proofs(offer: Offer) -> Iterator[Proof]:
     yield upper_bound(Text("Same heat output in watts"), watts, peak, subject="heat")
     units = Text("{n} U", n=power.rack_units)
     yield upper_bound(Text("Rack space"), units, Amount("units", power.rack_units), subject="height")
-    subscriptions = [line for line in offer.sized.bill if line.group == "subscriptions" and line.per == "year"]
-    if subscriptions and all(
-        sold_quantity(line, edit) >= max(1, line.quantity)
-        for line, edit in edited_lines(subscriptions, offer.project.offer)
-    ):
+    has_subscriptions = any(line.group == "subscriptions" and line.quantity for line in offer.sized.bill)
+    if has_subscriptions and not missing_subscriptions(offer.sized.bill, offer.project.offer):
         yield _years_proof("subscription", Text("Years of Proxmox subscription included"), offer.years)
     if years := _support_years(offer):
         yield _years_proof("support", Text("Years of support for every device"), years)

@@ -34,6 +34,7 @@ from wizard.model.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import AcceptedWarning, Remedy
 from wizard.model.running import Expansion, YearlyCosts
+from wizard.model.selling import missing_subscriptions
 from wizard.model.survey_answers import cores_to_license
 from wizard.model.text import Text
 
@@ -373,8 +374,9 @@ class Offer:
 
     @property
     def caveat(self) -> Text | None:
-        """The notice printed beside the total if the design has blockers or prices are missing."""
-        notices = list(filter(None, (blocker_notice(self.sized), self.lacking)))
+        """The notice printed beside the total if the design has blockers, or prices or subscriptions are missing."""
+        subscriptions = missing_subscriptions(self.sized.bill, self.project.offer)
+        notices = list(filter(None, (blocker_notice(self.sized), self.lacking, *subscriptions)))
         return join_texts(notices, " ") if notices else None
 
     @property

@@ -10,6 +10,7 @@ from decimal import Decimal
 from wizard.model.assessment import BillLine
 from wizard.model.commercial import OfferTerms, PositionTerms, Pricing, SizedEdit
 from wizard.model.money import to_cents
+from wizard.model.text import Text
 
 NO_EDIT = SizedEdit(key="-")
 """The edit that applies to an unedited position."""
@@ -56,6 +57,19 @@ def sold_quantity(line: BillLine, edit: SizedEdit) -> Decimal:
 def quantity_edits(terms: OfferTerms) -> dict[str, Decimal | None]:
     """Return the sold quantity of each line for which an edit determines it."""
     return {edit.key: edit.quantity if edit.is_counted else Decimal(0) for edit in terms.edits if edit.changes_quantity}
+
+
+def missing_subscriptions(bill: Sequence[BillLine], terms: OfferTerms) -> list[Text]:
+    """Return a sentence for each subscription of which fewer are sold than the servers need."""
+    text = Text(
+        "{part}: the offer includes {sold:number} of {n}. Servers without a subscription get neither the enterprise "
+        "repository nor support from Proxmox."
+    )
+    return [
+        text.filled(part=line.text, sold=sold, n=line.quantity)
+        for line, edit in edited_lines(bill, terms)
+        if line.group == "subscriptions" and (sold := sold_quantity(line, edit)) < line.quantity
+    ]
 
 
 def surplus_quantity(line: BillLine, edit: SizedEdit) -> Decimal:

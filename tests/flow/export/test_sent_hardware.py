@@ -18,7 +18,7 @@ from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.handover.sold import find_sold_offer
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.positions import change_position, change_terms, reset_position
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import file_content
@@ -215,3 +215,58 @@ def test_pinned_part_that_left_the_catalogue_does_not_strand_a_sent_offer():
     assert positions_of(offer_of(project, sizer)) == positions_of(offer_of(project))
     with pytest.raises(InputFault, match=r"preferences\.cpu"):
         offer_of(with_next_revision(project, "size-again"), sizer)
+
+
+def sent_with_edit(key_prefix, **changes):
+    project = change_terms(read_project(EXAMPLES["small-company-ha"]), vendor="Systemhaus Beispiel GmbH")
+    line = next(line for line in offer_of(project).lines if line.key.startswith(key_prefix))
+    project = change_position(project, line, **changes)
+    frozen = freeze_revision(project, offer_of(project, SIZER, DAY), ENGLISH)
+    return Project.model_validate_json(project_text(frozen)), line
+
+
+def sent_positions_of(project):
+    return [(item.number, item.key, item.quantity, item.unit_net) for item in project.revisions[-1].positions]
+
+
+@pytest.mark.parametrize(
+    ("key_prefix", "changes"),
+    [("nodes/ram", {"quantity": Decimal(99)}), ("backup/", {"kind": "optional"}), ("backup/", {"removed": True})],
+)
+def test_edited_revision_stays_as_sent_and_its_edit_can_be_reset(key_prefix, changes):
+    project, line = sent_with_edit(key_prefix, **changes)
+    offer, sent = offer_of(project, changed_prices(1)), project.revisions[0]
+    assert (offer.revision, offer.total_net, positions_of(offer)) == ("A", sent.total_net, sent_positions_of(project))
+    assert offer.design.configuration == sent.configuration
+    restored = offer_of(reset_position(project, line.key), changed_prices(1))
+    assert restored.design.configuration == sent_project("small-company-ha").revisions[0].configuration
+
+
+def test_surplus_that_an_earlier_release_sent_in_one_position_stays_there():
+    project = as_older_release(sent_project("small-company-ha"))
+    (sent,) = project.revisions
+    line = next(line for line in offer_of(project).lines if line.key.startswith("nodes/ram"))
+    more = {"quantity": line.quantity + 1, "net": line.net + line.unit_net}
+    asked = change_position(sent.asked, line, quantity=line.quantity + 1)
+    changes = {
+        "asked": asked,
+        "positions": tuple(item.model_copy(update=more) if item.key == line.key else item for item in sent.positions),
+        "once_net": sent.once_net + line.unit_net,
+        "total_net": sent.total_net + line.unit_net,
+    }
+    project = asked.model_copy(update={"revisions": (sent.model_copy(update=changes),)})
+    offer = offer_of(project, changed_prices(1))
+    assert (offer.revision, offer.total_net) == ("A", changes["total_net"])
+    assert positions_of(offer) == sent_positions_of(project)
+    assert f"{line.key}#spares" in {item.key for item in offer_of(with_next_revision(project, "same-hardware")).lines}
+
+
+def test_reduction_after_sending_applies_to_the_kept_hardware():
+    project = sent_project("small-company-ha")
+    before = offer_of(project)
+    line = next(line for line in before.lines if line.key.startswith("nodes/ram"))
+    offer = offer_of(
+        change_position(project, line, quantity=Decimal(before.design.nodes[0].count)), dearer_memory(project)
+    )
+    assert (offer.revision, offer.sendable) == ("B", False)
+    assert offer.design.nodes[0].memory_bytes == SIZER.catalogue.parts[line.part].size

@@ -1,82 +1,253 @@
-"""Edited hardware quantities: an offer with spares is sendable, one that changes the machines is not."""
+"""Edited quantities: the design is the hardware that is sold, and whatever is not installed is a spare."""
 
+import random
+from collections import Counter
 from datetime import date
-from itertools import product
+from decimal import Decimal
+from functools import cache
 
 import pytest
+from pydantic import BaseModel
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.tender_proofs import collect_proofs
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.hardware import (
+    buy_part_again,
+    change_quantity,
+    install_spares,
+    is_hardware_line,
+    mark_line_owned,
+    parts_marked_owned,
+)
+from wizard.flow.offer.positions import add_spare, change_position, change_terms, remove_position, reset_position
 from wizard.flow.offers import make_offer
+from wizard.flow.results.pins import apply_variant
 from wizard.flow.sizing import bundled_sizer
-from wizard.model.catalogue import Adapter, Cable, Cpu, Drive, MemoryModule, Platform, Subscription
-from wizard.model.commercial import SizedEdit
-from wizard.persistence.projects import read_project
+from wizard.model.answers import with_answer
+from wizard.model.catalogue import Cpu, Drive, HostedBackup, MemoryModule, Platform, QuorumHost, Subscription
+from wizard.model.node_group import Component, NodeGroup
+from wizard.model.project import Project, Topology
+from wizard.persistence.projects import project_text, read_project
 
 DAY = date(2026, 11, 22)
 SIZER = bundled_sizer()
+GIB = 2**30
 
 
-def example_offer(example, *edits):
-    project = read_project(asset_folder(AssetKind.TEMPLATES) / "examples" / f"{example}.json")
-    project = change_terms(project, vendor="Example Systems", edits=edits)
-    return make_offer(project, SIZER.size(project, DAY), on=DAY)
+def example(name):
+    project = read_project(asset_folder(AssetKind.TEMPLATES) / "examples" / f"{name}.json")
+    return change_terms(project, vendor="Example Systems")
 
 
-def first_line_of_kind(offer, kind):
+@cache
+def pinned(topology, guests=2, **preferences):
+    workload = {"groups": [{"name": "VM", "count": guests, "vcpus": 2, "memory": "16 GiB", "disk": "200 GiB"}]}
+    project = example("branch-shop").model_dump(mode="json", include={"format", "title", "customer"})
+    project |= {"workload": workload, "preferences": {"topology": topology, **preferences}}
+    project["availability"] = {"ha": False} if topology.startswith("single") else {"ha": True, "rpo_minutes": 60}
+    project["backup"] = {"wanted": True}
+    return change_terms(Project.model_validate(project), vendor="Example Systems")
+
+
+def four_nodes():
+    return pinned("hci-ceph", 45, platform="sr665-v3", nodes_per_site=4, cpu="epyc-9355")
+
+
+def offer_of(project, **options):
+    return make_offer(project, SIZER.size(project, DAY), on=DAY, **options)
+
+
+def line_of(offer, kind):
     return next(line for line in offer.lines if isinstance(SIZER.catalogue.parts.get(line.part), kind))
 
 
-def offer_with_surplus(example, kind, surplus):
-    line = first_line_of_kind(example_offer(example), kind)
-    return example_offer(example, SizedEdit(key=line.key, quantity=line.quantity + surplus))
+def spares_of(offer):
+    return {line.part: line.quantity for line in offer.lines if line.key.endswith("#spares")}
+
+
+def edited(project, part_kind, **changes):
+    return change_position(project, line_of(offer_of(project), part_kind), **changes)
+
+
+def typed(project, kind, quantity):
+    return change_quantity(project, line_of(offer_of(project), kind), Decimal(quantity), SIZER, DAY)
+
+
+def blockers(offer):
+    return " ".join(str(remark.text) for remark in offer.remarks if remark.level == "blocker")
+
+
+def test_half_the_memory_halves_the_figures_and_cannot_be_sent():
+    before = offer_of(four_nodes())
+    modules = line_of(before, MemoryModule)
+    offer = offer_of(edited(four_nodes(), MemoryModule, quantity=modules.quantity / 2))
+    half = before.design.nodes[0].memory_bytes // 2
+    assert (before.sendable, offer.sendable, offer.design.nodes[0].memory_bytes) == (True, False, half)
+    assert offer.total_net == before.total_net - modules.net / 2
+    assert str(line_of(offer, MemoryModule).because).startswith(f"{half // GIB} GiB per node")
+    assert f"{half // GIB} GiB" in {str(proof.value) for proof in collect_proofs(offer)}
+
+
+def test_offer_of_another_topology_is_reduced_too():
+    project = with_answer(pinned("two-node-replicated", 12), "preferences.topology", None)
+    other = offer_of(project, topology=Topology.HCI_CEPH)
+    assert offer_of(project).topology is not Topology.HCI_CEPH
+    project = change_position(project, line_of(other, MemoryModule), quantity=Decimal(other.design.nodes[0].count))
+    reduced = offer_of(project, topology=Topology.HCI_CEPH)
+    assert reduced.design.nodes[0].memory_bytes < other.design.nodes[0].memory_bytes
+    assert not reduced.sendable
+
+
+def test_stored_surplus_is_a_position_for_spares_until_it_is_installed():
+    before = offer_of(four_nodes())
+    project = edited(four_nodes(), Cpu, quantity=Decimal(8), unit_net=Decimal(1000))
+    offer, cpu = offer_of(project), line_of(before, Cpu)
+    installed, spares = (line for line in offer.lines if line.part == cpu.part and line.group == "nodes")
+    assert (installed.quantity, spares.quantity, spares.unit_net) == (4, 4, 1000)
+    assert (offer.design.nodes, offer.total_net) == (before.design.nodes, before.total_net - cpu.net + 8000)
+    assert not spares_of(offer_of(remove_position(project, spares)))
+    assert spares_of(offer_of(change_position(project, spares, quantity=Decimal(1)))) == {cpu.part: 1}
+
+    offer = offer_of(install_spares(project, spares, SIZER, DAY))
+    assert (offer.design.nodes[0].sockets, line_of(offer, Cpu).net, spares_of(offer)) == (2, 8000, {})
+    assert SIZER.catalogue.parts[line_of(offer, Subscription).part].sockets == 2
+
+
+def test_too_many_modules_are_reported_and_not_refused():
+    offer = offer_of(typed(four_nodes(), MemoryModule, 128).project)
+    assert "32 memory modules for 12 slots" in blockers(offer).replace("\xa0", " ")
+
+
+def test_remainder_is_a_choice_between_installing_and_spares():
+    modules = line_of(offer_of(four_nodes()), MemoryModule)
+    change = typed(four_nodes(), MemoryModule, modules.quantity + 5)
+    assert (change.per_server, change.spares) == (modules.quantity / 4 + 1, 1)
+    assert spares_of(offer_of(change.project)) == {modules.part: 1}
+    assert spares_of(offer_of(change.all_as_spares)) == {modules.part: 5}
+    assert change.all_as_spares.configuration == offer_of(four_nodes()).design.configuration
+    spares = next(line for line in offer_of(change.project).lines if line.key.endswith("#spares"))
+    assert install_spares(change.project, spares, SIZER, DAY) is None
 
 
 @pytest.mark.parametrize(
-    ("example", "kind"),
+    ("topology", "nodes", "result", "has_qdevice"),
     [
-        *product(("small-company-ha", "two-sites", "fleet"), (MemoryModule, Drive, Adapter)),
-        ("server-check", MemoryModule),
+        ("two-node-replicated", 3, "cluster-replicated", False),
+        ("cluster-replicated", 2, "two-node-replicated", True),
+        ("two-node-shared", 3, "cluster-shared", False),
+        ("two-node-replicated", 1, "single-zfs", False),
+        ("single-raid", 2, "two-node-replicated", True),
+        ("hci-ceph-mesh", 4, "hci-ceph-mesh", True),
+        ("hci-ceph-mesh", 7, "hci-ceph", False),
     ],
 )
-def test_one_spare_passes_but_a_reduction_or_an_excess_blocks(example, kind):
-    assert [offer_with_surplus(example, kind, surplus).sendable for surplus in (-1, 1, 500)] == [False, True, False]
-
-
-@pytest.mark.parametrize("edit", [{"removed": True}, {"kind": "optional"}, {"quantity": 1}])
-def test_missing_hardware_invalidates_the_sizing_figures(edit):
-    original = example_offer("small-company-ha")
-    offer = example_offer("small-company-ha", SizedEdit(key=first_line_of_kind(original, MemoryModule).key, **edit))
-    assert collect_proofs(original)
-    assert not collect_proofs(offer)
-    assert not offer.sendable
-    assert "do not apply" in str(offer.caveat)
-
-
-def test_memory_is_limited_by_the_slots_of_the_populated_sockets():
-    offer = example_offer("small-company-ha")
-    nodes = offer.design.nodes[0]
-    platform = SIZER.catalogue.parts[nodes.platform]
-    free = (
-        nodes.count * nodes.sockets * platform.dimm_slots // platform.sockets
-        - first_line_of_kind(offer, MemoryModule).quantity
+def test_topology_and_network_follow_the_number_of_servers(topology, nodes, result, has_qdevice):
+    offer = offer_of(typed(pinned(topology, platform="sr665-v3"), Platform, nodes).project)
+    parts = [SIZER.catalogue.parts[line.part] for line in offer.lines]
+    assert (offer.topology, line_of(offer, Cpu).quantity, line_of(offer, Subscription).quantity) == (
+        result,
+        nodes,
+        nodes,
     )
-    full, over = (offer_with_surplus("small-company-ha", MemoryModule, surplus) for surplus in (free, free + 1))
-    assert (full.sendable, over.sendable) == (True, False)
-    assert str(first_line_of_kind(full, MemoryModule).because).endswith(f"spares: {free}")
-    assert "per node" not in str(first_line_of_kind(over, MemoryModule).because)
+    assert any(isinstance(part, QuorumHost) for part in parts) is has_qdevice
+    assert nodes == 1 or not blockers(offer) or blockers(offer).endswith("of usable storage.")
 
 
-@pytest.mark.parametrize(
-    ("kind", "surplus", "sendable"), [(Cpu, 3, True), (Cpu, 4, False), (Platform, 1, False), (Cable, 99, True)]
-)
-def test_edits_cannot_exceed_the_sockets_or_change_the_node_count(kind, surplus, sendable):
-    assert first_line_of_kind(example_offer("vmware-replacement"), Platform).quantity == 4
-    assert offer_with_surplus("vmware-replacement", kind, surplus).sendable is sendable
+def test_raid_set_is_widened_by_further_drives():
+    before = offer_of(pinned("single-raid"))
+    offer = offer_of(typed(pinned("single-raid"), Drive, line_of(before, Drive).quantity + 2).project)
+    assert offer.design.storage.usable_bytes > before.design.storage.usable_bytes
+    assert not spares_of(offer)
 
 
-def test_fewer_subscriptions_may_be_sent_but_prove_no_subscription():
-    offer = offer_with_surplus("small-company-ha", Subscription, -1)
+def test_optional_and_removed_lines_stay_restorable_when_other_hardware_changes():
+    before = offer_of(four_nodes())
+    server = next(line for line in before.lines if line.group == "backup")
+    project = change_position(four_nodes(), server, kind="optional")
+    option = next(line for line in offer_of(project).lines if line.key == server.key)
+    assert (option.position, option.quantity, option.net) == (server.position, server.quantity, server.net)
+    assert offer_of(project).design.backup is None
+    project = typed(remove_position(project, server), Platform, 5).project
+    assert server.key not in {line.key for line in offer_of(project).lines}
+    assert offer_of(reset_position(project, server.key)).design.backup is not None
+
+
+def test_stored_reduction_follows_a_later_change_of_the_servers():
+    offer = offer_of(typed(edited(four_nodes(), MemoryModule, quantity=Decimal(9)), Platform, 5).project)
+    modules = line_of(offer, MemoryModule)
+    assert (modules.quantity, spares_of(offer)) == (10, {modules.part: 1})
+
+
+@pytest.mark.parametrize("edit", [{"quantity": Decimal(1)}, {"removed": True}])
+def test_fewer_subscriptions_may_be_sent_but_are_stated(edit):
+    offer = offer_of(edited(four_nodes(), Subscription, **edit))
     assert offer.sendable
     assert "subscription" not in {proof.subject for proof in collect_proofs(offer)}
+    assert f"includes {edit.get('quantity', 0)} of 4" in str(offer.caveat)
+
+
+def test_owned_parts_leave_the_bill_but_not_the_design():
+    before = offer_of(four_nodes())
+    drives = line_of(before, Drive)
+    project = mark_line_owned(add_spare(four_nodes(), line_of(before, Cpu)), drives, SIZER, DAY)
+    offer = offer_of(project)
+    assert offer.design.storage == before.design.storage
+    assert offer.total_net == before.total_net - drives.net + line_of(before, Cpu).unit_net
+    assert [part.id for part in parts_marked_owned(project)] == [drives.part]
+    assert buy_part_again(project, drives.part).configuration == before.design.configuration
+
+
+def test_fixed_hardware_follows_the_subscription_level():
+    project = with_answer(typed(four_nodes(), Platform, 5).project, "preferences.subscription", "premium")
+    assert SIZER.catalogue.parts[line_of(offer_of(project), Subscription).part].level == "premium"
+
+
+@pytest.mark.slow
+def test_variant_releases_fixed_hardware():
+    project = typed(example("small-company-ha"), Platform, 5).project
+    variant = SIZER.explore(project, SIZER.size(project, DAY)).exploration.variants[0]
+    assert apply_variant(project, variant).configuration is None
+
+
+def bought_parts(value, machines=1):
+    """Count the hardware of a configuration that is not owned, independently of the bill."""
+    if isinstance(value, Component):
+        is_bought = not value.owned and not isinstance(value.part, Subscription | HostedBackup)
+        return Counter({value.part.id: machines * value.count} if is_bought else {})
+    if isinstance(value, tuple):
+        return sum((bought_parts(item, machines) for item in value), Counter())
+    total = Counter()
+    for name, field in value if isinstance(value, BaseModel) else ():
+        factor = value.count if isinstance(value, NodeGroup) else 1
+        total += bought_parts(
+            field, machines * (value.servers_per_location if name in ("tape", "removable") else factor)
+        )
+    return total
+
+
+EXAMPLES = {"stretch-ceph": "two-sites", "fleet": "fleet", "extension": "server-check", "tape": "san-reuse"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("stored", [True, False])
+@pytest.mark.parametrize("name", dict.fromkeys((*map(str, Topology), *EXAMPLES)))
+def test_counted_positions_are_the_bought_parts_and_the_spares(name, stored):
+    draw = random.Random(f"{name}{stored}")
+    project = example(EXAMPLES[name]) if name in EXAMPLES else pinned(name)
+    offer = offer_of(project)
+    for _ in range(5):
+        line = draw.choice([line for line in offer.lines if is_hardware_line(line)])
+        quantity = Decimal(draw.randint(1, int(line.quantity) * 2 + 1))
+        spares = 0 if stored else sum(other.quantity for other in offer.lines if other.key == f"{line.key}#spares")
+        if stored:
+            project = change_position(project, line, quantity=quantity)
+        else:
+            project = change_quantity(project, line, quantity, SIZER, DAY).project
+        offer = offer_of(Project.model_validate_json(project_text(project)))
+        counted = Counter()
+        for position in filter(is_hardware_line, offer.lines):
+            counted[position.part] += position.quantity
+        assert +counted == bought_parts(offer.design.configuration)
+        if name != "fleet":  # lines of sites that become equal are merged
+            sold = sum(other.quantity for other in offer.lines if other.key.removesuffix("#spares") == line.key)
+            assert sold == quantity + spares

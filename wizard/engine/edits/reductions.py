@@ -70,19 +70,15 @@ def apply_reductions(
 
 
 def _short_lines(design: Design, terms: OfferTerms) -> Iterator[tuple[str, BillLine, int]]:
-    """Yield key, line and sold quantity of each line of which less is sold than the design uses."""
+    """Yield key, line and sold quantity of each hardware line of which less is sold than the design uses."""
     for line, edit in edited_lines(design.bill, terms):
-        if line.sources and (sold := int(sold_quantity(line, edit))) < line.quantity:
+        if line.sources and line.group != "subscriptions" and (sold := int(sold_quantity(line, edit))) < line.quantity:
             yield edit.key, line, sold
 
 
 def _next_reductions(design: Design, terms: OfferTerms, applied: set[str]) -> list[tuple[str, BillLine, int]]:
-    """Return the reductions to apply before the next evaluation. Subscriptions for only some servers are not."""
-    pending = [
-        (key, line, sold)
-        for key, line, sold in _short_lines(design, terms)
-        if key not in applied and not (line.group == "subscriptions" and sold)
-    ]
+    """Return the reductions to apply before the next evaluation."""
+    pending = [(key, line, sold) for key, line, sold in _short_lines(design, terms) if key not in applied]
     servers = [reduction for reduction in pending if is_server_line(reduction[1])]
     leading = [reduction for reduction in pending if reduction[1].sources[0].path[-1] in _LEADING_FIELDS]
     return servers[:1] or leading or pending
@@ -96,22 +92,10 @@ def _extension_findings(design: Design, context: Context) -> Iterator[Finding]:
 
 
 def _check_unapplied(design: Design, terms: OfferTerms, context: Context) -> Iterator[Finding]:
-    """Yield the shortages that the configuration does not show: subscriptions, and parts it cannot be without."""
-    for line, edit in edited_lines(design.bill, terms):
-        sold = sold_quantity(line, edit)
-        if line.group == "subscriptions" and sold < (line.quantity or line.sized_quantity or 0):
-            text = Text(
-                "{part}: the offer includes {sold:number} of {n}. Servers without a subscription get neither the "
-                "enterprise repository nor support from Proxmox."
-            )
-            if line.quantity or not sold:
-                needed = line.quantity or line.sized_quantity
-                yield context.finding(Level.WARNING, ASSEMBLY_RULE, text.filled(part=line.text, sold=sold, n=needed))
-        elif line.sources and sold < line.quantity:
-            text = Text(
-                "{part}: the offer includes {sold:number}, too few to build this hardware. The figures assume {n}."
-            )
-            yield context.finding(Level.BLOCKER, ASSEMBLY_RULE, text.filled(part=line.text, sold=sold, n=line.quantity))
+    """Yield a blocker for each reduction that no configuration can describe."""
+    for _, line, sold in _short_lines(design, terms):
+        text = Text("{part}: the offer includes {sold}, too few to build this hardware. The figures assume {n}.")
+        yield context.finding(Level.BLOCKER, ASSEMBLY_RULE, text.filled(part=line.text, sold=sold, n=line.quantity))
 
 
 def evaluate_with_keys(configuration: Configuration, original: Design, context: Context) -> Design:
