@@ -60,11 +60,12 @@ def test_an_edit_changes_the_offer_and_is_undone_as_a_step():
     )
     history.record_change(changed, Text("Position"))
     after = line_by_key(build_offer_for(history.value), MEMORY_LINE.key)
-    assert after.quantity == 5
+    spares = line_by_key(build_offer_for(history.value), f"{MEMORY_LINE.key}#spares")
+    assert (after.quantity, spares.quantity) == (MEMORY_LINE.quantity, 5 - MEMORY_LINE.quantity)
     assert str(after.text) == "Vorgabe <des> Kunden & Co"
     assert after.unit_net == (MEMORY_LINE.unit_net * D("0.9")).quantize(D("0.01"))
     assert after.list_net == MEMORY_LINE.unit_net
-    assert after.net == 5 * after.unit_net
+    assert after.net + spares.net == 5 * after.unit_net
     history.undo()
     assert build_offer_for(history.value) == PLAIN_OFFER
 
