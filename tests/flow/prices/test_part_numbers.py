@@ -139,7 +139,8 @@ def test_naming_a_product_leaves_its_price_indicative():
 def test_a_server_can_be_made_orderable_by_editing_the_offer():
     def server_blockers(project, mode="binding"):
         remarks = check_orderability(mode, build_offer_for(project).lines)
-        return [str(remark.text) for remark in remarks if remark.key == server.key and remark.level == "blocker"]
+        keys = (server.key, f"{server.key}#spares")
+        return [str(remark.text) for remark in remarks if remark.key in keys and remark.level == "blocker"]
 
     project = binding_example()
     server = build_offer_for(project).lines[0]
