@@ -44,6 +44,7 @@ from wizard.engine.topologies.requirements import collect_reasons
 from wizard.engine.topologies.spec import NetworkNeed
 from wizard.engine.violations.backup import backup_violations
 from wizard.engine.violations.cluster import violations
+from wizard.engine.violations.network import quorum_cable_violations
 from wizard.model.assessment import (
     Compute,
     Design,
@@ -221,6 +222,7 @@ def complete_design(
     findings = (
         *figures.findings,
         *as_blockers(backup_violations(configuration.backup, backup, context)),
+        *as_blockers(quorum_cable_violations(configuration, context)),
         *check_cable_runs(runs.cables, (*own_nodes, *auxiliary), parts, context),
         *(check_existing_array_ports(runs.cables, parts, context) if figures.storage.existing else ()),
         *check_backup(backup, backup_design, node_count, context),

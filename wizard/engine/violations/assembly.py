@@ -77,6 +77,8 @@ def _chassis_faults(
     yield from _processor_faults(platform, cpus)
     yield from _memory_faults(group, platform, cpus)
     yield from _drive_faults(group, platform, storage)
+    if group.boot and group.boot.count == 1 and not group.boot.part.mirrored and context.answers.disk_failures:
+        yield Text("1 boot drive, although a drive failure must be tolerated")
     limits = chassis_limits(platform, cpus.count)
     cards: tuple[Component[Adapter | Controller], ...] = (*group.cards, *filter(None, (group.controller,)))
     only = {slot: sum(card.count for card in cards if card.part.slots == (slot,)) for slot in ("pcie", "ocp")}

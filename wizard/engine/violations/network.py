@@ -7,12 +7,14 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
+from wizard.engine.network.cabling import qdevice_cable
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps
 from wizard.engine.network.patching import cluster_links, find_cable
 from wizard.engine.network.switching import PortClass
 from wizard.engine.storage import rebuild
 from wizard.engine.topologies.spec import Fabric, NetworkNeed
 from wizard.engine.violations.assembly import part_text
+from wizard.model.configuration import Configuration
 from wizard.model.findings import Reason
 from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.node_group import Cables, NodeGroup, total_count
@@ -100,3 +102,10 @@ def cable_violations(links: Iterable[PortClass], cables: Sequence[Cables], conte
                 "Cables: {n} × {cable} are needed; the configuration has {there}.", n=number, cable=name, there=there
             )
             yield context.reason("network.production_links", text)
+
+
+def quorum_cable_violations(configuration: Configuration, context: Context) -> Iterator[Reason]:
+    """Yield a violation if a QDevice host is bought without its cable."""
+    host = configuration.quorum_host
+    if host is not None and not host.owned and configuration.quorum_cable is None and qdevice_cable(context):
+        yield context.reason("network.corosync_links", Text("The QDevice host has no network cable."))
