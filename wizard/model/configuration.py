@@ -137,7 +137,7 @@ class ClusterConfiguration(_Changeable):
             raise ValueError(f"groups: a cluster can have at most {MAX_NODES} nodes")
         if not allows_node_count(self.topology, self.nodes):
             raise ValueError(f"groups: the topology {self.topology} is not possible with a node count of {self.nodes}")
-        storage = _STORAGE_BY_TOPOLOGY.get(self.topology, "zfs")
+        storage = storage_family(self.topology)
         if self.array is not None and storage != "external":
             raise ValueError(f"array: the topology {self.topology} has no storage system")
         _require_layouts(tuple(pool for group in self.groups for pool in group.pools), storage)
@@ -151,6 +151,11 @@ class ClusterConfiguration(_Changeable):
     def nodes(self) -> int:
         """Number of nodes that run VMs."""
         return sum(group.count for group in self.groups)
+
+
+def storage_family(topology: Topology) -> str:
+    """Return the kind of storage that a topology uses: ceph, raid, zfs or external."""
+    return _STORAGE_BY_TOPOLOGY.get(topology, "zfs")
 
 
 def allows_node_count(topology: Topology, nodes: int) -> bool:
