@@ -6,18 +6,21 @@ The bid prints them in a separate chapter, so that a reviewer finds an answer's 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
 from wizard.model.assessment import Design, Network, NodeSet, PortSet
 from wizard.model.backup import BackupDesign
-from wizard.model.names import STORAGE_LABELS, join_texts
+from wizard.model.configuration import unowned
+from wizard.model.names import STORAGE_LABELS
+from wizard.model.node_group import NodeGroup
 from wizard.model.offer import Offer
-from wizard.model.pools import stated_pools, with_pool_name
+from wizard.model.pools import PoolMedium, stated_pools, with_pool_name
 from wizard.model.project import Keep
 from wizard.model.selling import missing_subscriptions
+from wizard.model.servers import Server, ServerDrives
 from wizard.model.tender import Amount, AmountBound, AmountScope, Proof
 from wizard.model.text import Text
 from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
@@ -30,17 +33,58 @@ _MONTHS_PER_YEAR = 12
 
 
 def collect_proofs(offer: Offer) -> tuple[Proof, ...]:
-    """Return the proofs for an offer's design in bid chapter order."""
-    nodes = [node_set for node_set in offer.design.nodes if node_set.role == "compute"]
-    cluster_proofs = (
-        _server_proofs(offer, nodes),
-        _compute_proofs(offer.design, nodes),
-        _storage_proofs(offer.design, nodes),
-        _network_proofs(nodes),
-        _failure_proofs(offer),
+    """Return the proofs for an offer's design in bid chapter order.
+
+    A design with blockers proves nothing. Neither does a figure that assumes something about the customer's servers.
+    """
+    design = offer.design
+    if design.blockers or design.has_items_only:
+        return ()
+    nodes = [node_set for node_set in design.nodes if node_set.role == "compute"]
+    proofs: list[Proof] = []
+    if nodes:
+        knows_storage = _knows_storage(offer)
+        proofs += (*_server_proofs(offer, nodes), *_core_proofs(offer, nodes), *_memory_proofs(design, nodes))
+        proofs += _storage_proofs(offer, nodes) if knows_storage else ()
+        proofs += () if _inventory_servers(design) else _network_proofs(nodes)
+        proofs += _failure_proofs(offer) if knows_storage else ()
+    return (*proofs, *_backup_proofs(offer), *_operating_proofs(offer))
+
+
+def _node_groups(design: Design) -> list[NodeGroup]:
+    return [group for cluster in design.configuration.clusters for group in cluster.groups]
+
+
+def _inventory_servers(design: Design) -> list[Server]:
+    """Return the retained servers that are known only from an inventory."""
+    return [group.server for group in _node_groups(design) if group.server is not None]
+
+
+def _inventory_drives(design: Design) -> list[ServerDrives]:
+    groups = (group for group in _node_groups(design) if group.pools)
+    return [drives for group in groups if group.server is not None for drives in group.server.drives]
+
+
+def _knows_storage(offer: Offer) -> bool:
+    """Return whether the VM storage and its redundancy are known, rather than assumed or not described."""
+    design = offer.design
+    assumes_replicas = bool(design.retained_nodes) and offer.project.existing.replication == "assumed"
+    return (
+        all(cluster.storage_specified for cluster in design.configuration.clusters)
+        and not assumes_replicas
+        and not any(drives.assumed for drives in _inventory_drives(design))
     )
-    chapters = (*(cluster_proofs if nodes else ()), _backup_proofs(offer), _operating_proofs(offer))
-    return tuple(proof for chapter in chapters for proof in chapter)
+
+
+def _knows_drive_layout(offer: Offer) -> bool:
+    """Return False for a ZFS pool or RAID set that may be in use: the design assumes its most spacious layout."""
+    pools = (pool for group in _node_groups(offer.design) if group.server is not None for pool in group.pools)
+    return all(pool.layout == "osd" or not any(drives.owned for drives in pool.drives) for pool in pools)
+
+
+def _per_server_proof(subject: str, chapter: str, label: Text, numbers: list[int], **extra: Any) -> Proof:
+    """Return the proof of a count that every server reaches."""
+    return _count_proof(subject, chapter, label, min(numbers), scopes=("each",), partial=len(set(numbers)) > 1, **extra)
 
 
 def _number_text(number: int) -> Text:
@@ -60,8 +104,15 @@ def _size_proof(subject: str, chapter: str, label: Text, size: int, **extra: Any
 def _server_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
     design = offer.design
     count = sum(node_set.count for node_set in nodes)
-    kinds = frozenset(("identical",)) if len({_hardware_key(node_set) for node_set in nodes}) == 1 else frozenset[str]()
-    yield _count_proof("servers", "compute", Text("Servers for VMs"), count, "at least", kinds=kinds)
+    if retained := design.retained_nodes:
+        # A buyer who asks for a number of servers may mean that they are to be delivered.
+        label = Text("Servers for VMs, including {n:existing server|existing servers}", n=retained)
+        yield Proof("servers", "compute", label, _number_text(count))
+        if count > retained:
+            yield _count_proof("servers", "compute", Text("New servers for VMs"), count - retained, partial=True)
+    else:
+        kinds = frozenset(["identical"] * (len({_hardware_key(node_set) for node_set in nodes}) == 1))
+        yield _count_proof("servers", "compute", Text("Servers for VMs"), count, "at least", kinds=kinds)
     guests = offer.assessment.demand.guests
     yield _count_proof("guests", "compute", Text("Current VMs covered by the sizing"), guests)
     total = sum(node_set.count for node_set in design.nodes)
@@ -72,29 +123,23 @@ def _hardware_key(nodes: NodeSet) -> tuple[object, ...]:
     return nodes.platform, nodes.cpu, nodes.sockets, nodes.memory_modules, nodes.drives, nodes.ports
 
 
-def _compute_proofs(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
-    yield from _core_proofs(design, nodes)
-    yield from _memory_proofs(design, nodes)
-
-
-def _core_proofs(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
-    per_server, total = (
-        min(node_set.cores for node_set in nodes),
-        sum(node_set.count * node_set.cores for node_set in nodes),
-    )
-    available, threads = design.compute.cores_available, _threads_per_node(design)
-    yield _count_proof("cores", "compute", Text("Physical cores per server"), per_server, scopes=("each",))
+def _core_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
+    design, groups = offer.design, _node_groups(offer.design)
+    stated = offer.project.existing.servers if _inventory_servers(design) else ()
+    yield _per_server_proof("cores", "compute", Text("Physical cores per server"), [node.cores for node in nodes])
+    total = sum(node_set.count * node_set.cores for node_set in nodes)
     yield _count_proof("cores", "compute", Text("Total physical cores"), total)
     label = Text("Cores for VMs, excluding host overhead")
-    yield _count_proof("cores", "compute", label, available, scopes=("guests",))
-    if threads:
-        total_threads = sum(node_set.count for node_set in nodes) * threads
-        yield _count_proof("threads", "compute", Text("Threads per server"), threads, scopes=("each",))
-        yield _count_proof("threads", "compute", Text("Total threads"), total_threads)
-    sockets = min(node_set.sockets for node_set in nodes)
-    per_socket = min(node_set.cores // max(node_set.sockets, 1) for node_set in nodes)
-    yield _count_proof("processor cores", "compute", Text("Physical cores per processor"), per_socket, scopes=("each",))
-    yield _count_proof("processors", "compute", Text("Processors per server"), sockets, scopes=("each",))
+    yield _count_proof("cores", "compute", label, design.compute.cores_available, scopes=("guests",))
+    if all(server.threads for server in (*stated, *_inventory_servers(design))):
+        yield _per_server_proof("threads", "compute", Text("Threads per server"), [group.threads for group in groups])
+        total = sum(group.count * group.threads for group in groups)
+        yield _count_proof("threads", "compute", Text("Total threads"), total)
+    if all(server.sockets for server in stated) and all(node_set.sockets for node_set in nodes):
+        per_socket = [node_set.cores // node_set.sockets for node_set in nodes]
+        yield _per_server_proof("processor cores", "compute", Text("Physical cores per processor"), per_socket)
+        sockets = [node_set.sockets for node_set in nodes]
+        yield _per_server_proof("processors", "compute", Text("Processors per server"), sockets)
 
 
 def _memory_proofs(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
@@ -103,7 +148,7 @@ def _memory_proofs(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
     features = frozenset(
         feature.casefold()
         for feature in ("ECC", "DDR5")
-        if all(feature in node_set.memory_modules for node_set in nodes)
+        if all(feature in node_set.memory_modules for node_set in nodes) and not _inventory_servers(design)
     )
     per_server_label = (
         Text("Error-correcting (ECC) memory per server") if "ecc" in features else Text("Memory per server")
@@ -118,7 +163,8 @@ def _memory_proofs(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
         (Text("Memory for VMs, excluding host overhead"), compute.memory_available_bytes, "guests"),
     )
     for label, size, scope in sizes:
-        yield _size_proof("memory", "compute", label, size, scopes=(scope,), kinds=features)
+        partial = scope == "each" and len({node_set.memory_bytes for node_set in nodes}) > 1
+        yield _size_proof("memory", "compute", label, size, scopes=(scope,), kinds=features, partial=partial)
     if failures := _tolerated_failures(design):
         cores, memory = (
             (Text("Cores for VMs after a server failure"), Text("Memory for VMs after a server failure"))
@@ -144,49 +190,47 @@ def _tolerated_failures(design: Design) -> int:
     return planned if storage.min_size is None else min(planned, storage.copies - storage.min_size)
 
 
-def _threads_per_node(design: Design) -> int:
-    """Return a node's threads from its calculation; 0 for a fleet, whose sites have their own."""
-    values = (
-        calculation.inputs.get("threads")
-        for calculation in design.calculations
-        if calculation.key == "compute.guest_cores_per_node"
-    )
-    threads = next(values, None)
-    return threads if isinstance(threads, int) else 0
-
-
-def _storage_proofs(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
-    storage = design.storage
+def _storage_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
+    design, storage = offer.design, offer.design.storage
     kinds, medium = _drive_medium(design, nodes)
     pools, flash_kinds = stated_pools(storage), _flash_pool_kinds(design, nodes)
-    label = Text("Usable storage for VMs, after redundancy, reserve and fill limit")
-    usable = _size_proof("capacity", "storage", label, storage.usable_bytes, scopes=_CLUSTER_SCOPES, kinds=kinds)
-    yield from _pool_proofs(usable, {pool.medium: pool.usable_bytes for pool in pools}, flash_kinds)
+    if not all(drives.kind for drives in _inventory_drives(design)):
+        kinds, flash_kinds, medium = kinds & {"local"}, flash_kinds & {"local"}, None
+    if _knows_drive_layout(offer):
+        label = Text("Usable storage for VMs, after redundancy, reserve and fill limit")
+        sizes = {pool.medium: pool.usable_bytes for pool in pools}
+        yield from _pool_proofs("capacity", label, sizes, kinds, flash_kinds, _CLUSTER_SCOPES)
     if not storage.existing:
-        raw = _size_proof("raw", "storage", Text("Raw storage: all VM drives"), storage.raw_bytes, kinds=kinds)
-        yield from _pool_proofs(raw, {pool.medium: pool.raw_bytes for pool in pools}, flash_kinds)
+        sizes = {pool.medium: pool.raw_bytes for pool in pools if pool.medium != "existing"}
+        yield from _pool_proofs("raw", Text("Raw storage: all VM drives"), sizes, kinds, flash_kinds, ("total",))
     if medium is not None:
         yield Proof("drives", "storage", Text("Drive type for VMs"), medium, kinds=kinds)
     if storage.existing and not design.per_site:
         name = STORAGE_LABELS.get(storage.layout, Text("{name}", name=storage.layout))
         yield Proof("reuse", "storage", Text("Existing storage retained"), name, kinds=frozenset((storage.layout,)))
-    if storage.kind == "external" and not design.per_site:
+    knows_paths = not any(run.network == "storage" for run in design.assumed_cabling)
+    if storage.kind == "external" and not design.per_site and knows_paths:
         yield from (
             _storage_paths_proof(network, storage.layout) for network in design.networks if network.name == "storage"
         )
 
 
-def _pool_proofs(total: Proof, sizes: dict[str, int], flash_kinds: frozenset[str]) -> Iterator[Proof]:
-    """Yield the proof of a capacity. With several pools it names each, and only the flash pool proves flash."""
-    if len(sizes) <= 1:
-        yield total
-        return
-    values = {medium: Text("{size:size}", size=size) for medium, size in sizes.items()}
-    yield replace(total, value=join_texts((with_pool_name(medium, value) for medium, value in values.items()), "; "))
-    if "flash" in sizes:
-        label = Text("{figure} (flash only)", figure=total.label)
+def _pool_proofs(
+    subject: str,
+    label: Text,
+    sizes: Mapping[PoolMedium, int],
+    kinds: frozenset[str],
+    flash_kinds: frozenset[str],
+    scopes: tuple[AmountScope, ...],
+) -> Iterator[Proof]:
+    """Yield the capacity of each pool. Pools are never added up, and only the flash pool proves flash."""
+    for medium, size in sizes.items():
+        proof = _size_proof(subject, "storage", label, size, scopes=scopes, kinds=kinds)
         yield replace(
-            total, label=label, value=values["flash"], amount=Amount("bytes", sizes["flash"]), kinds=flash_kinds
+            proof,
+            value=with_pool_name(medium, proof.value),
+            kinds=flash_kinds if medium == "flash" else kinds,
+            partial=bool(medium),
         )
 
 
@@ -245,7 +289,7 @@ def _network_proofs(nodes: list[NodeSet]) -> Iterator[Proof]:
 
     kinds = {(port.gbps, port.connector): port for node_set in nodes for port in node_set.ports}
     for port in kinds.values():
-        count = min(count_ports(node_set, port) for node_set in nodes)
+        count, *others = sorted({count_ports(node_set, port) for node_set in nodes})
         fibre = port.connector == "FC"
         label = Text("Fibre Channel ports per server") if fibre else Text("Ethernet ports per server")
         value = Text("{n} × {gbps} Gbit/s {connector}", n=count, gbps=port.gbps, connector=port.connector)
@@ -258,18 +302,13 @@ def _network_proofs(nodes: list[NodeSet]) -> Iterator[Proof]:
                 Amount("count", count),
                 scopes=("each",),
                 speed=port.gbps,
+                partial=bool(others),
                 kinds=frozenset(("fc" if fibre else "ethernet", port.connector.casefold())),
             )
-    ethernet = min(sum(port.count for port in node_set.ports if port.connector != "FC") for node_set in nodes)
-    if ethernet:
-        yield _count_proof(
-            "ports",
-            "network",
-            Text("Ethernet ports in use per server, all speeds"),
-            ethernet,
-            scopes=("each",),
-            kinds=frozenset(("ethernet",)),
-        )
+    ethernet = [sum(port.count for port in node_set.ports if port.connector != "FC") for node_set in nodes]
+    if min(ethernet):
+        label = Text("Ethernet ports in use per server, all speeds")
+        yield _per_server_proof("ports", "network", label, ethernet, kinds=frozenset(("ethernet",)))
 
 
 def _failure_proofs(offer: Offer) -> Iterator[Proof]:
@@ -286,13 +325,16 @@ def _failure_proofs(offer: Offer) -> Iterator[Proof]:
     yield from _restart_proofs(design, all_protected=all_protected)
     if (lost_minutes := design.recovery.rpo_minutes) is not None:
         yield _duration_proof("loss", "failure", Text("Maximum data loss on server failure"), lost_minutes)
-    if design.traffic is not None and design.traffic.evacuation_bytes and all_protected:
+    knows_network = not design.has_assumed_cabling
+    if design.traffic is not None and design.traffic.evacuation_bytes and all_protected and knows_network:
         label = Text("Minimum time to live-migrate all VMs off a server")
         time, amount = _duration_value(design.traffic.evacuation_minutes)
         yield Proof("move", "failure", label, time, amount, scopes=_CLUSTER_SCOPES, kinds=frozenset(("live",)))
-    if design.recovery.site_loss_survived:
+    if design.recovery.site_loss_survived and knows_network:
         yield Proof("site", "failure", Text("Tolerates the loss of a site"), Text("yes"))
-    drive_states = [failure.state for failure in design.failures if failure.what == "drive"]
+    drive_states = [
+        failure.state for failure in design.failures if failure.what == "drive" and _knows_drive_layout(offer)
+    ]
     if set(drive_states) == {"runs"} and not any(site.design.storage.existing for site in design.per_site):
         yield Proof("drive failure", "failure", Text("All VMs keep running when a drive fails"), Text("yes"))
 
@@ -410,7 +452,10 @@ def _backup_copy_proofs(backup: BackupDesign) -> Iterator[Proof]:
 
 
 def _operating_proofs(offer: Offer) -> Iterator[Proof]:
-    power = offer.design.power
+    """Yield power, space and terms. They cover only what is bought, so retained hardware leaves them unproven."""
+    configuration, power = offer.design.configuration, offer.design.power
+    if offer.design.keeps_servers or configuration != unowned(configuration):
+        return
     watts, heat = Text("{n:number} W", n=power.maximum_watts), power.heat_btu_per_hour
     peak, typical = Amount("watts", power.maximum_watts), Amount("watts", power.typical_watts)
 

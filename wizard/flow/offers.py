@@ -248,25 +248,18 @@ def running_defaults() -> Mapping[str, object]:
     return running
 
 
-def _select_solution(terms: OfferTerms, assessment: Assessment, topology: Topology | None) -> tuple[Solution, Design]:
+def _select_solution(assessment: Assessment, topology: Topology | None) -> tuple[Solution, Design]:
     solution = topology or default_solution(assessment)
     sized = None if solution is None else sizing_result_for(assessment, solution)
     if solution is None or sized is None:
         raise InputFault(Text("there is no design to offer: {reason}", reason=assessment.recommendation))
-    if solution == EXTENSION_SOLUTION and terms.mode == "tender":
-        raise InputFault(
-            Text(
-                "A tender bid guarantees the figures for a complete design, which is not possible for the customer’s "
-                "own servers. Offer all-new hardware, or issue the extension as a binding offer."
-            )
-        )
     return solution, sized
 
 
 def _offer_skeleton(project: Project, assessment: Assessment, topology: Topology | None, on: date) -> Offer:
     """Return an offer without positions or sums."""
     terms = project.offer
-    solution, sized = _select_solution(terms, assessment, topology)
+    solution, sized = _select_solution(assessment, topology)
     return Offer(
         number=terms.number or "",
         vendor="",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from ipaddress import IPv4Network
 from typing import Literal
@@ -10,6 +10,8 @@ from typing import Literal
 from wizard.model.assessment import Design, DriveSet, NodeSet, Storage
 from wizard.model.cabling import CableRun
 from wizard.model.catalogue import Catalogue
+from wizard.model.configuration import ClusterConfiguration
+from wizard.model.node_group import NodeGroup, PoolLayout
 from wizard.model.offer import Offer
 from wizard.model.project import GuestGroup, Keep
 from wizard.model.rulebook import Rulebook
@@ -53,7 +55,10 @@ class Subnet:
 
 @dataclass(frozen=True, slots=True)
 class Port:
-    """A cabled port. Fibre Channel and SAS ports are named ``hba0`` …, Ethernet ports ``nic0`` …"""
+    """A cabled port. Fibre Channel and SAS ports are named ``hba0`` …, Ethernet ports ``nic0`` …
+
+    The ports of an existing machine have no name, because the installer does not assign one.
+    """
 
     name: str
     card: int | None
@@ -84,7 +89,7 @@ class SubnetInterface:
 
 @dataclass(frozen=True, slots=True)
 class Machine:
-    """A named machine. ``device`` is its name in the cabling; without ``bought`` it is not in the bill."""
+    """A named machine. ``device`` is its name in the cabling; without ``bought`` its hardware is unknown."""
 
     device: str
     name: str
@@ -97,6 +102,25 @@ class Machine:
     """The machine's interfaces. The first has the host name's address and the ``gateway``."""
     gateway: str
     bmc: SubnetInterface | None
+    group: NodeGroup | None = None
+    """The machine's parts."""
+    running: bool = False
+    """Whether it keeps its system and addresses. These are unknown, so ``legs`` has only new networks."""
+
+    @property
+    def owned(self) -> bool:
+        """Whether the customer already has the machine."""
+        return self.running or (self.bought is not None and self.bought.owned)
+
+    @property
+    def gets_subscription(self) -> bool:
+        """Whether a subscription is bought for the machine."""
+        return bool(self.group and self.group.subscription and not self.group.subscription.owned)
+
+    @property
+    def bought_from_catalogue(self) -> bool:
+        """Whether all its parts are known, now or from an earlier delivery."""
+        return self.group is not None and self.group.server is None
 
     @property
     def address(self) -> str:
@@ -115,12 +139,20 @@ class Machine:
 
 @dataclass(frozen=True, slots=True)
 class Pool:
-    """A storage for guests, with the drives of each node."""
+    """A storage for guests, with the drives of the first node; ``on`` has those of every node."""
 
     name: str
     held: Storage
     drives: DriveSet | None
     special: DriveSet | None
+
+    def on(self, machines: Iterable[Machine]) -> list[tuple[Machine, PoolLayout]]:
+        """Return the machines that have drives in this pool, each with its drives."""
+        return [
+            (machine, layout)
+            for machine in machines
+            if machine.group and (layout := machine.group.pool("disk" if self.held.medium == "disk" else "flash"))
+        ]
 
 
 @dataclass(frozen=True, slots=True)
@@ -148,6 +180,20 @@ class Guest:
 
 
 @dataclass(frozen=True, slots=True)
+class RunningCluster:
+    """The state of nodes that already run Proxmox VE."""
+
+    clustered: bool = True
+    """Whether they already form a cluster."""
+    converts: bool = False
+    """Whether the design has another topology."""
+    keeps_storage: bool = True
+    """Whether the VM storage stays in use and is at most extended."""
+    retired: int = 0
+    """Number of servers that the offer retires, at all sites."""
+
+
+@dataclass(frozen=True, slots=True)
 class Installation:
     """A cluster or a standalone node."""
 
@@ -162,6 +208,20 @@ class Installation:
     guests: tuple[Guest, ...] = ()
     unplaced: tuple[str, ...] = ()
     """Names of the guests for which no node has room; they are not in ``guests``."""
+    hardware: ClusterConfiguration | None = None
+    """Null if the design has only backup servers; ``nodes`` then stands for any node of the existing cluster."""
+    running: RunningCluster | None = None
+    """Null if Proxmox VE is installed on all nodes. A running cluster has no ``guests``: their IDs are unknown."""
+
+    @property
+    def keeps_storage(self) -> bool:
+        """Whether the VM storage already exists."""
+        return self.running is not None and self.running.keeps_storage
+
+    @property
+    def first_node(self) -> Machine:
+        """The node for commands that concern the whole cluster: a running one if there is any."""
+        return next((node for node in self.nodes if node.running), self.nodes[0])
 
     @property
     def hosts(self) -> tuple[Machine, ...]:
@@ -190,6 +250,7 @@ class HandoverPlan:
     offer: Offer
     rules: Rulebook
     catalogue: Catalogue
+    """Today's catalogue. The files do not depend on it: they use the parts of the design's configuration."""
     keep: Keep
     entries: tuple[Entry, ...]
     values: Mapping[str, str]
@@ -212,6 +273,10 @@ class HandoverPlan:
     def having(self, *roles: MachineRole) -> tuple[Machine, ...]:
         """Return the machines that have one of the given roles."""
         return tuple(machine for machine in self.machines if machine.role in roles)
+
+    def to_install(self, *roles: MachineRole) -> tuple[Machine, ...]:
+        """Return the machines that get a system and addresses: all, or those with one of the given roles."""
+        return tuple(machine for machine in (self.having(*roles) if roles else self.machines) if not machine.running)
 
     def fqdn(self, machine: Machine) -> str:
         """Return the fully qualified domain name of a machine."""

@@ -123,6 +123,8 @@ class Proof:
     """Additional attributes, such as ``ecc`` or ``encrypted``."""
     speed: int | None = None
     """Gbit/s of each port."""
+    partial: bool = False
+    """Whether the amount is that of the smallest server or of one pool, so that it proves no exact figure."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -92,11 +92,13 @@ def answer(offer, text):
     return propose_answer(Requirement(1, "1", text, "exclusion"), collect_proofs(offer))
 
 
-@pytest.mark.parametrize("text", ["Usable capacity at least 20 TB", "Raw capacity at least 60 TB"])
-def test_a_bid_that_adds_the_pools_names_both(offer, text):
-    (proof,) = answer(offer, text).proofs
-    assert "Flash: " in str(proof.value)
-    assert "Hard disks: " in str(proof.value)
+@pytest.mark.parametrize(("word", "field"), [("Usable", "usable_bytes"), ("Raw", "raw_bytes")])
+def test_a_bid_never_adds_the_pools(offer, word, field):
+    larger = max(getattr(pool, field) for pool in offer.design.storage.pools) // 10**9
+    (proof,) = answer(offer, f"{word} capacity at least {larger * 9 // 10_000} TB").proofs
+    assert str(proof.value).startswith("Hard disks: ")
+    between = (larger * 10**9 + getattr(offer.design.storage, field)) // 2
+    assert answer(offer, f"{word} capacity at least {between // 10**12 + 1} TB").status is None
 
 
 @pytest.mark.parametrize("text", ["Usable flash capacity at least {} TB", "Nutzbare Kapazität SSD mindestens {} TB"])

@@ -93,8 +93,7 @@ def test_price_changes_alter_neither_a_sent_revision_nor_its_handover(name):
         )
         assert after.design.price == before.design.price
         assert file_content(after, "csv", ENGLISH) == file_content(before, "csv", ENGLISH)
-        if before.extension is None:
-            assert handover_of(project, sizer) == handover_of(project, SIZER)
+        assert handover_of(project, sizer) == handover_of(project, SIZER)
 
 
 @pytest.mark.slow

@@ -125,11 +125,6 @@ def test_all_new_offer_includes_the_verdict_on_existing_servers():
     assert str(assessment.existing.because) in str(offer_document(offer, ENGLISH).blocks)
 
 
-def test_extension_is_refused_in_tender_mode():
-    with pytest.raises(InputFault, match="Offer all-new hardware"):
-        build_offer_for(extension_project(offer={"mode": "tender"}))
-
-
 @pytest.mark.parametrize(
     ("first", "then"), [({}, {"way": "nodes"}), ({}, {"keep_nodes": False}), ({"keep_nodes": False}, {})]
 )

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from wizard.documents.handover.drives import zpool_commands
 from wizard.documents.handover.steps import (
     RunbookStep,
     StepAction,
     interval_schedule,
+    join_machine_names,
     prompt_command,
     run_on,
-    zpool_commands,
 )
 from wizard.model.backup import BackupDesign, ObjectCopy, RemovableCopy, TapeCopy
 from wizard.model.handover import HandoverPlan, Installation, Machine, Target
@@ -31,13 +32,18 @@ def backup_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     if design is None or not servers:
         return
     targets = [target for cluster in plan.installations for target in cluster.targets]
-    stores, local_servers = list(dict.fromkeys(target.store for target in targets)), servers[: design.side_by_side]
-    yield _datastores_step(plan, design, stores)
-    yield from (_backup_jobs_step(cluster, design, plan) for cluster in plan.installations)
+    stores = [f"store{domain}" for domain in range(1, design.domains + 1)]
+    local_servers = tuple(server for server in servers[: design.side_by_side] if not server.running)
+    if plan.to_install("backup"):
+        yield _datastores_step(plan, design, stores)
+    yield from (_backup_jobs_step(cluster, design, plan) for cluster in plan.installations if cluster.targets)
+    yield from _existing_server_steps(plan)
+    if not local_servers:
+        return
     copies = [
         part
         for n, target in enumerate(targets, 1)
-        if target.copy
+        if target.copy and not target.copy.running
         for part in _sync_job_actions(f"copy{n}", target, target.copy, design)
     ]
     if copies:
@@ -54,6 +60,16 @@ def backup_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         yield _removable_disk_step(local_servers, stores, design.removable, plan)
     if design.object_store is not None:
         yield _object_store_step(local_servers, stores, design.object_store, design, plan)
+
+
+def _existing_server_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
+    if servers := [server for server in plan.having("backup") if server.running]:
+        instructions = Text(
+            "The datastores and jobs on {names} stay as they are. Check that every node has the backup storage and "
+            "that every VM is in a backup job. Add any new backup server or media of the offer to the copy jobs.",
+            names=join_machine_names(servers, ", "),
+        )
+        yield RunbookStep(Text("Check the existing backup"), [instructions], _JOBS_SUCCEED)
 
 
 def _follow_up_schedule(design: BackupDesign) -> str:
@@ -75,9 +91,9 @@ def _create_datastore_command(store: str, plan: HandoverPlan) -> str:
 
 
 def _datastores_step(plan: HandoverPlan, design: BackupDesign, stores: list[str]) -> RunbookStep:
-    servers = plan.having("backup")
-    drives = {drive.use: drive for drive in servers[0].drives}
-    lines = list(zpool_commands("backup", design.layout, drives["backup"], drives.get("special"), plan))
+    servers = plan.to_install("backup")
+    assert servers[0].group is not None
+    lines = list(zpool_commands("backup", servers[0].group.pools[0], plan))
     reverify = f"--ignore-verified true --outdated-after {int(plan.rules('backup.verify_days'))}"
     for store in stores:
         lines += [
@@ -105,7 +121,8 @@ def api_token_commands(user: str, path: str, role: str) -> Iterator[str]:
 
 
 def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: HandoverPlan) -> RunbookStep:
-    first, several = cluster.nodes[0], len(cluster.targets) > 1
+    first = cluster.first_node
+    several = len(cluster.targets) > 1 or any(server.running for server in plan.having("backup"))
     minutes = MINUTES_PER_HOUR if plan.keep.hourly else int(plan.rules("recovery.backup_interval_minutes"))
     schedule = f"{_BACKUP_START_HOUR}:00" if minutes >= HOURS_PER_DAY * MINUTES_PER_HOUR else interval_schedule(minutes)
     actions: list[StepAction] = [
@@ -131,7 +148,11 @@ def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: Handove
             )
         )
         actions.append(run_on(first, *_CREDENTIAL_PROMPTS, add + " --encryption-key autogen" * design.encrypted, *jobs))
-    if several:
+    if cluster.running is not None:
+        actions.append(Text("Keep the existing backup jobs until a restore from the new server has been tested."))
+    if several and (cluster.running is not None or len(cluster.targets) == 1):
+        actions.append(Text("Each job backs up the resource pool of the same name: add its VMs to that pool."))
+    elif several:
         actions.append(
             Text(
                 "Each job backs up the resource pool of the same name. guests.sh populates the pools; edit it if a VM "

@@ -2,33 +2,35 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 
+from wizard.documents.handover.drives import osd_commands
 from wizard.documents.handover.machines import ping_commands
 from wizard.documents.handover.steps import (
     HANDOVER_DIR,
     RunbookStep,
     StepAction,
-    drive_kind,
     join_machine_names,
+    prompt_command,
     run_on,
-    select_drives_commands,
+    run_on_each,
 )
 from wizard.model.handover import HandoverPlan, Installation, Machine, Pool
 from wizard.model.names import join_texts
 from wizard.model.text import Text
-from wizard.model.units import GIB
+from wizard.model.topology import Topology
 
 
 def ceph_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the steps of a hyper-converged cluster."""
-    if cluster.nodes[0].leg("ceph").meshed:
+    if cluster.design.topology is Topology.HCI_CEPH_MESH:
         yield _mesh_step(cluster)
     yield _monitors_step(cluster, plan)
-    yield _osds_step(cluster, plan)
+    yield _osds_step(cluster)
     if cluster.tie_breaker is not None:
         yield _stretch_mode_step(cluster, cluster.tie_breaker)
-    yield _pools_step(cluster, plan)
+    yield _pools_step(cluster)
 
 
 def _mesh_step(cluster: Installation) -> RunbookStep:
@@ -38,9 +40,14 @@ def _mesh_step(cluster: Installation) -> RunbookStep:
     lines = [
         f"{create}/fabric --id ceph --protocol openfabric --ip_prefix {first.leg('ceph').subnet.prefix} {fast_timers}"
     ]
-    for node in cluster.nodes:
+    for number, node in enumerate(cluster.nodes, 1):
         leg = node.leg("ceph")
-        ports = " ".join(f"--interfaces name={port.name},hello_multiplier=2" for port in leg.ports)
+        names = [port.name for port in leg.ports]
+        if node.owned:
+            variables = [f"NODE{number}_PORT{port}" for port in range(1, len(cluster.nodes))]
+            lines += map(prompt_command, variables)
+            names = [f"${variable}" for variable in variables]
+        ports = " ".join(f"--interfaces name={name},hello_multiplier=2" for name in names)
         lines.append(f"{create}/node/ceph --node_id {node.name} --protocol openfabric --ip {leg.address} {ports}")
     actions = [
         run_on(cluster.nodes, "apt install frr frr-pythontools"),
@@ -55,12 +62,16 @@ def _mesh_step(cluster: Installation) -> RunbookStep:
     return RunbookStep(Text("Set up the mesh as an SDN fabric"), actions, expected, [check])
 
 
+def ceph_repository(plan: HandoverPlan) -> str:
+    """Return the package repository for ``pveceph install``."""
+    return "manual" if plan.offer.project.air_gapped else "enterprise"
+
+
 def _monitors_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
     first, storage = cluster.nodes[0], cluster.design.storage
-    repository = "manual" if plan.offer.project.air_gapped else "enterprise"
     sizes = f"--size {storage.copies} --min_size {storage.min_size}"
     actions: list[StepAction] = [
-        run_on(cluster.hosts, f"pveceph install --repository {repository}"),
+        run_on(cluster.hosts, f"pveceph install --repository {ceph_repository(plan)}"),
         run_on(first, f"pveceph init --network {first.leg('ceph').subnet.prefix} {sizes}"),
     ]
     for monitor in cluster.monitors:
@@ -97,28 +108,27 @@ def _external_monitor_actions(monitor: Machine, first: Machine) -> Iterator[Step
     )
 
 
-def _device_class(pool: Pool, plan: HandoverPlan) -> str:
+def _device_class(pool: Pool, cluster: Installation) -> str:
     """Return the device class that separates a pool's drives from those of the other pool."""
-    if pool.drives is not None and drive_kind(pool.drives, plan) == "hdd":
+    if any(drives.part.kind == "hdd" for _, layout in pool.on(cluster.nodes) for drives in layout.drives):
         return "hdd"
     return "ssd" if pool.held.medium == "flash" else pool.name
 
 
-def _osds_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
-    lines, count = [], 0
+def _osds_step(cluster: Installation) -> RunbookStep:
+    scripts: dict[str, list[str]] = {node.name: [] for node in cluster.nodes}
+    counts: Counter[str] = Counter()
     for pool in cluster.pools:
-        assert pool.drives is not None
-        count += pool.drives.count * len(cluster.nodes)
-        create = f'pveceph osd create "${{D[i]}}" --crush-device-class {_device_class(pool, plan)}'
-        if (db := pool.special) is not None:
-            osds_per_db = -(-pool.drives.count // db.count)
-            # LVM reserves a small part of the drive.
-            create += f' --db_dev "${{M[i%{db.count}]:?}}" --db_dev_size {(db.bytes - GIB) // osds_per_db // GIB}'
-        lines += [*select_drives_commands(pool.drives, db, plan), 'for i in "${!D[@]}"', f"do {create}; done"]
-    actions, first = [run_on(cluster.nodes, *lines)], cluster.nodes[0]
+        for node, layout in pool.on(cluster.nodes):
+            scripts[node.name] += osd_commands(layout, _device_class(pool, cluster))
+            counts[node.name] += layout.drive_count
+    actions, first = run_on_each((node, scripts[node.name]) for node in cluster.nodes), cluster.nodes[0]
     if buckets := list(_bucket_commands(cluster)):
         actions.append(run_on(first, *buckets))
-    expected = Text("The tree shows {n:OSD|OSDs} as up, the same number on each node.", n=count)
+    expected = Text("The tree shows {n:OSD|OSDs} as up, the same number on each node.", n=counts.total())
+    if len({counts[name] for name in scripts}) > 1:
+        per_node = ", ".join(f"{name}: {counts[name]}" for name in scripts)
+        expected = Text("The tree shows {n:OSD|OSDs} as up ({nodes}).", n=counts.total(), nodes=per_node)
     return RunbookStep(Text("Create the OSDs"), actions, expected, [run_on(first, "ceph osd df tree")])
 
 
@@ -174,22 +184,26 @@ def _stretch_mode_step(cluster: Installation, tie_breaker: Machine) -> RunbookSt
     )
 
 
-def _pools_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
+def pool_rule_command(pool: Pool, cluster: Installation, device_class: str) -> str:
+    """Return the command that creates a pool's CRUSH rule."""
+    return f"ceph osd crush rule create-replicated {pool.name}_rule default {_failure_domain(cluster)} {device_class}"
+
+
+def pool_create_command(pool: Pool) -> str:
+    """Return the command that creates a pool and its storage entry."""
+    sizes = f"--size {pool.held.copies} --min_size {pool.held.min_size} --crush_rule {pool.name}_rule"
+    return f"pveceph pool create {pool.name} {sizes} --pg_autoscale_mode on --target_size_ratio 1 --add_storages 1"
+
+
+def _pools_step(cluster: Installation) -> RunbookStep:
     first, storage = cluster.nodes[0], cluster.design.storage
     lines: list[str] = []
     if cluster.tie_breaker is None:
-        lines += (
-            f"ceph osd crush rule create-replicated {pool.name}_rule default "
-            f"{_failure_domain(cluster)} {_device_class(pool, plan)}"
-            for pool in cluster.pools
-        )
+        lines += (pool_rule_command(pool, cluster, _device_class(pool, cluster)) for pool in cluster.pools)
         # The autoscaler stops while one pool has a rule without a device class.
         lines.append(f"ceph osd pool set .mgr crush_rule {cluster.pools[0].name}_rule")
     for pool in cluster.pools:
-        sizes = f"--size {pool.held.copies} --min_size {pool.held.min_size} --crush_rule {pool.name}_rule"
-        lines.append(
-            f"pveceph pool create {pool.name} {sizes} --pg_autoscale_mode on --target_size_ratio 1 --add_storages 1"
-        )
+        lines.append(pool_create_command(pool))
         if cluster.tie_breaker is not None:
             lines.append(f"pvesm set {pool.name} --nodes {join_machine_names(cluster.nodes)}")
     expected = Text(

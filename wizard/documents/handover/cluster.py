@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from fractions import Fraction
 
 from wizard.documents.handover.configs import COROSYNC_LINKS
 from wizard.documents.handover.steps import (
     HANDOVER_DIR,
     RunbookStep,
     StepAction,
+    StepWarning,
     interval_schedule,
     join_machine_names,
+    prompt_command,
     run_on,
 )
 from wizard.model.handover import Guest, Installation, Machine
@@ -48,24 +51,70 @@ def quorum_steps(cluster: Installation) -> Iterator[RunbookStep]:
         [run_on(first, "pvecm status", "corosync-cfgtool -n", "cat /etc/pve/corosync.conf")],
     )
     if cluster.qdevice is not None:
-        yield _qdevice_step(cluster, cluster.qdevice)
+        yield qdevice_step(cluster, cluster.qdevice)
 
 
 def _cluster_option_commands(cluster: Installation) -> Iterator[str]:
     yield "pvesh set /cluster/options --crs ha=static --ha shutdown_policy=migrate"
     if (traffic := cluster.design.traffic) is not None:  # replication uses the migration network too
-        leg = next(
-            candidate
-            for candidate in cluster.nodes[0].legs
-            if candidate.ports[0].cable.network == traffic.evacuation_network
+        legs = (leg for leg in cluster.nodes[0].legs if leg.subnet.network.startswith(traffic.evacuation_network))
+        yield f"pvesh set /cluster/options --migration type=secure,network={next(legs).subnet.prefix}"
+
+
+def join_steps(cluster: Installation) -> Iterator[RunbookStep]:
+    """Yield the steps that add nodes to running ones, whose addresses and Corosync links are unknown."""
+    assert cluster.running is not None
+    first, clustered = cluster.first_node, cluster.running.clustered
+    joining = [node for node in cluster.members if node is not first and not (clustered and node.running)]
+    if clustered and (joining or cluster.running.retired):
+        yield RunbookStep(
+            Text("Remove any QDevice"),
+            [
+                Text("Nodes can join or leave only without a QDevice. All nodes must be online and stay online."),
+                run_on(first, "if grep -q 'device {' /etc/pve/corosync.conf; then pvecm qdevice remove; fi"),
+            ],
+            Text("Quorate: Yes, without the Qdevice flag."),
+            [run_on(first, "pvecm status")],
         )
-        yield f"pvesh set /cluster/options --migration type=secure,network={leg.subnet.prefix}"
+    if not joining:
+        return
+    prompt_lines = [prompt_command("LINK0"), prompt_command("LINK1")]
+    links = '--link0 "$LINK0" ${LINK1:+--link1 "$LINK1"}'
+    actions: list[StepAction] = [
+        Text(
+            "LINK0 and LINK1 are the node’s own addresses in the networks of ring0_addr and ring1_addr in "
+            "/etc/pve/corosync.conf; leave LINK1 empty if there is only one link. CLUSTER_ADDRESS is the address of "
+            "{name}. All nodes need the same Proxmox VE version. Join them one at a time.",
+            name=first.name,
+        )
+    ]
+    if not clustered:
+        actions.append(Text("The existing node is not in a cluster yet. Creating one keeps its VMs."))
+        actions.append(run_on(first, *prompt_lines, f"pvecm create {cluster.name} {links}"))
+    if any(node.running for node in joining):
+        warning = Text("Joining overwrites a node’s /etc/pve. Back up and verify its VMs, and move them off it first.")
+        actions.append(StepWarning(warning))
+    add = f'pvecm add "$CLUSTER_ADDRESS" {links}'
+    actions.append(run_on(joining, prompt_command("CLUSTER_ADDRESS"), *prompt_lines, add))
+    yield RunbookStep(
+        Text("Join the cluster"),
+        actions,
+        Text("Quorate: Yes. The new nodes are listed, and every link is connected."),
+        [run_on(first, "pvecm status", "corosync-cfgtool -n")],
+    )
 
 
-def _qdevice_step(cluster: Installation, qdevice: Machine) -> RunbookStep:
-    first, votes = cluster.nodes[0], cluster.design.quorum
+def qdevice_step(cluster: Installation, qdevice: Machine) -> RunbookStep:
+    """Return the step that gives a cluster its external vote."""
+    first, votes = cluster.first_node, cluster.design.quorum
     actions: list[StepAction] = []
-    if qdevice.role == "qdevice":
+    if cluster.running is not None:
+        actions.append(Text("Skip the commands if “pvecm status” already shows the Qdevice flag."))
+    setup = [prompt_command("QDEVICE_ADDRESS")] * qdevice.running
+    setup.append("pvecm qdevice setup " + ('"$QDEVICE_ADDRESS"' if qdevice.running else qdevice.address))
+    revoke = [prompt_command("SETUP_NODE_NAME")] * first.running
+    pattern = '"/ root@${SETUP_NODE_NAME:?}\\$/d"' if first.running else f"'/ root@{first.name}$/d'"
+    if qdevice.role == "qdevice" and not qdevice.running:
         actions.append(
             Text(
                 "{name} runs Debian outside the cluster, with address {cidr} and gateway {gateway}. Install it if "
@@ -78,9 +127,9 @@ def _qdevice_step(cluster: Installation, qdevice: Machine) -> RunbookStep:
     actions += [
         run_on(qdevice, "apt install corosync-qnetd"),
         run_on(cluster.members, "apt install corosync-qdevice"),
-        run_on(first, f"pvecm qdevice setup {qdevice.address}"),
+        run_on(first, *setup),
         Text("Revoke the root access left over from the setup:"),
-        run_on(qdevice, f"sed -i --follow-symlinks '/ root@{first.name}$/d' /root/.ssh/authorized_keys"),
+        run_on(qdevice, *revoke, f"sed -i --follow-symlinks {pattern} /root/.ssh/authorized_keys"),
     ]
     expected = Text(
         "The output shows Total votes: {votes}, Quorum: {needed} and the Qdevice flag.",
@@ -88,6 +137,24 @@ def _qdevice_step(cluster: Installation, qdevice: Machine) -> RunbookStep:
         needed=votes.needed,
     )
     return RunbookStep(Text("Add the QDevice"), actions, expected, [run_on(first, "pvecm status")])
+
+
+def redistribution_steps(cluster: Installation) -> Iterator[RunbookStep]:
+    """Yield the step that puts a running cluster's VMs on its new nodes or storage."""
+    if cluster.keeps_storage and all(node.running for node in cluster.nodes):
+        return
+    actions = [Text("Migrate VMs until the nodes are evenly loaded. Update the HA rules and backup jobs to match.")]
+    if not cluster.keeps_storage:
+        actions.insert(0, Text("Move the VM disks to the new storage, or restore the VMs there."))
+    if cluster.design.storage.kind == "zfs" and cluster.design.storage.copies > 1:
+        actions.append(
+            Text(
+                "Give each VM {n:replication job|replication jobs}, and let HA start it only on nodes with a replica.",
+                n=cluster.design.storage.copies - 1,
+            )
+        )
+    check = run_on(cluster.first_node, "pvesh get /cluster/resources --type vm", "ha-manager status")
+    yield RunbookStep(Text("Distribute the VMs"), actions, Text("All VMs are running."), [check])
 
 
 def guest_steps(cluster: Installation) -> Iterator[RunbookStep]:
@@ -129,8 +196,10 @@ def guest_steps(cluster: Installation) -> Iterator[RunbookStep]:
 def _check_pool_capacity(cluster: Installation) -> Iterator[Text]:
     """Warn about overfull ZFS pools: guests are placed by memory, and a guest's disks cannot span nodes."""
     for pool in (candidate for candidate in cluster.pools if candidate.held.kind == "zfs"):
-        capacity = pool.held.usable_bytes * pool.held.copies // len(cluster.nodes)
-        for node in cluster.nodes:
+        members = pool.on(cluster.nodes)
+        for node, layout in members:
+            share = Fraction(layout.raw_bytes, sum(other.raw_bytes for _, other in members))
+            capacity = int(pool.held.usable_bytes * pool.held.copies * share)
             allocated = sum(
                 guest.group.disk for guest in cluster.guests if guest.pool == pool.name and node in guest.nodes
             )

@@ -44,12 +44,8 @@ def _zfs_arc_bytes(machine: Machine, plan: HandoverPlan) -> int:
     """Return the ZFS ARC size from the sizing, or the minimum if ZFS holds only the system [bytes]."""
     for cluster in plan.installations:
         if machine in cluster.nodes and cluster.design.storage.kind in ("zfs", "single-disk"):
-            reserved = next(
-                calculation
-                for calculation in cluster.design.calculations
-                if calculation.key == "compute.reserved_memory"
-            )
-            return int(reserved.result or 0) - plan.rules.whole("host.memory")
+            assert machine.bought is not None
+            return machine.bought.memory_bytes - machine.bought.guest_memory_bytes - plan.rules.whole("host.memory")
     return plan.rules.whole("host.arc_base")
 
 
@@ -117,7 +113,7 @@ def corosync_conf_lines(cluster: Installation) -> Iterator[str]:
     for link, (_, priority) in enumerate(COROSYNC_LINKS):
         links += _corosync_section("interface", f"knet_link_priority: {priority}", f"linknumber: {link}")
     device = []
-    if cluster.qdevice is not None:
+    if cluster.qdevice is not None and not cluster.qdevice.running:
         net = _corosync_section("net", "algorithm: ffsplit", f"host: {cluster.qdevice.address}", "tls: on")
         device = _corosync_section("device", "model: net", *net, "votes: 1")
     yield "# To compare with /etc/pve/corosync.conf. pvecm writes that file: do not install this one."
@@ -137,13 +133,16 @@ def ansible_inventory_lines(plan: HandoverPlan) -> Iterator[str]:
     yield from (f"pve_{key}={plan.values[key]}" for key in ("domain", "dns", "ntp", "mailto", "timezone"))
     groups = {f"cluster_{cluster.name.replace('-', '_')}": cluster for cluster in plan.installations}
     for group, cluster in groups.items():
-        yield from ("", f"[{group}]", *map(_ansible_host_line, cluster.hosts), "", f"[{group}:vars]")
+        yield from ("", f"[{group}]", *(_ansible_host_line(host) for host in cluster.hosts if not host.running))
+        if cluster.running is not None:  # a playbook must not set up its cluster or storage again
+            continue
+        yield from ("", f"[{group}:vars]")
         storage = cluster.design.storage
         variables = {
             "cluster_name": cluster.name,
             "cluster_members": [node.name for node in cluster.members],
             "corosync_priorities": dict(COROSYNC_LINKS) if len(cluster.members) > 1 else None,
-            "qdevice_address": cluster.qdevice and cluster.qdevice.address,
+            "qdevice_address": cluster.qdevice and not cluster.qdevice.running and cluster.qdevice.address,
             "storage_kind": storage.kind,
             "storage_pools": [pool.name for pool in cluster.pools],
             "storage_copies": int(storage.copies),
@@ -162,7 +161,7 @@ def ansible_inventory_lines(plan: HandoverPlan) -> Iterator[str]:
         yield from (f"{name}={value}" for name, value in variables.items() if value)
     yield from ("", "[pve:children]", *groups)
     for role, group in _ANSIBLE_GROUPS.items():
-        if machines := [machine for machine in plan.machines if machine.role == role]:
+        if machines := [machine for machine in plan.to_install() if machine.role == role]:
             yield from ("", f"[{group}]", *map(_ansible_host_line, machines))
 
 
@@ -170,6 +169,6 @@ def _ansible_host_line(machine: Machine) -> str:
     fields = [machine.name, f"ansible_host={machine.address}", f"gateway={machine.gateway}"]
     for leg in (*machine.legs, *filter(None, [machine.bmc])):
         variables = {"cidr": leg.cidr, "vlan": leg.subnet.vlan, "bond": leg.bond}
-        variables["ports"] = ",".join(port.name for port in leg.ports)
+        variables["ports"] = ",".join(port.name for port in leg.ports if port.name)
         fields += (f"{leg.subnet.network.replace('-', '_')}_{key}={value}" for key, value in variables.items() if value)
     return " ".join([*fields, *([f"rack={machine.rack}"] if machine.rack else [])])

@@ -35,23 +35,26 @@ def handover_text_files(plan: HandoverPlan, language: Language) -> dict[str, str
 
 def _iter_text_files(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple[str, Iterable[str]]]:
     yield "runbook.md", markdown_lines(build_runbook(plan, formatter))
-    yield "hosts", (f"{machine.address} {plan.fqdn(machine)} {machine.name}" for machine in plan.machines)
-    yield "inventory.ini", configs.ansible_inventory_lines(plan)
+    if machines := plan.to_install():
+        yield "hosts", (f"{machine.address} {plan.fqdn(machine)} {machine.name}" for machine in machines)
+        yield "inventory.ini", configs.ansible_inventory_lines(plan)
     yield "cables.csv", _csv_lines(listings.cable_listing(plan, formatter), formatter)
     yield "subscriptions.csv", _csv_lines(listings.subscription_listing(plan), formatter)
-    for name in ("make-iso", "free-drives"):
+    new_machines = [machine for machine in machines if machine.role != "qdevice" and not machine.owned]
+    for name in ["make-iso"] * bool(new_machines) + ["free-drives"]:
         yield name, (asset_folder(AssetKind.TEMPLATES) / "handover" / name).read_text(encoding="utf-8").splitlines()
-    for machine in plan.having("compute", "tie-breaker", "backup", "manager"):
+    for machine in new_machines:
         yield f"machines/{machine.name}/answer.toml", configs.answer_file_lines(machine, plan)
         if machine.ports:
             yield f"machines/{machine.name}/interfaces", configs.interfaces_lines(machine)
     for cluster in plan.installations:
         cluster_dir = f"clusters/{cluster.name}"
-        yield f"{cluster_dir}/guests.csv", _csv_lines(listings.guest_listing(cluster), formatter)
-        yield f"{cluster_dir}/guests.sh", guest_script_lines(cluster)
-        if len(cluster.members) > 1:
-            yield f"{cluster_dir}/corosync.conf", configs.corosync_conf_lines(cluster)
-        if cluster.tie_breaker is not None:
+        if cluster.running is None:
+            yield f"{cluster_dir}/guests.csv", _csv_lines(listings.guest_listing(cluster), formatter)
+            yield f"{cluster_dir}/guests.sh", guest_script_lines(cluster)
+            if len(cluster.members) > 1:
+                yield f"{cluster_dir}/corosync.conf", configs.corosync_conf_lines(cluster)
+        if cluster.tie_breaker is not None and not cluster.keeps_storage and cluster.pools:
             yield f"{cluster_dir}/crush-rules.txt", stretch_rule_lines(cluster)
 
 

@@ -35,7 +35,9 @@ def machine_listing(plan: HandoverPlan, formatter: Formatter) -> RunbookTable:
         location = [_literal_text(truncate_line(machine.site, 60))] if machine.site else []
         location += [Text("Rack {n}", n=machine.rack)] if machine.rack else []
         location = location or [
-            ENDPOINT_LABELS["site"] if machine.legs[0].subnet.key.startswith("offsite/") else _literal_text("–")
+            ENDPOINT_LABELS["site"]
+            if any(leg.subnet.key.startswith("offsite/") for leg in machine.legs)
+            else _literal_text("–")
         ]
         rows.append(
             (
@@ -57,6 +59,11 @@ def _describe_hardware(machine: Machine) -> Iterator[Text]:
     bought, part = machine.bought, Text("{name:part}")
     if bought is None:
         yield _literal_text("VM") if machine.role == "manager" else Text("customer-supplied")
+        return
+    if machine.owned:
+        yield Text("existing server")
+        yield from [_literal_text(truncate_line(bought.platform_text, 80))] if bought.platform_text else ()
+        yield from [Text("{size:size} of memory when complete", size=bought.memory_bytes)] if bought.cores else ()
         return
     yield part.filled(name=bought.platform_text)
     if bought.sockets:
@@ -87,7 +94,13 @@ def network_listing(plan: HandoverPlan) -> RunbookTable:
 def address_listing(plan: HandoverPlan) -> RunbookTable:
     """List each machine's address, ports and bond mode in each of its networks."""
     rows = [
-        (machine.name, leg.subnet.title, leg.cidr, ", ".join(port.name for port in leg.ports) or "–", leg.bond or "–")
+        (
+            machine.name,
+            leg.subnet.title,
+            leg.cidr,
+            ", ".join(port.name for port in leg.ports if port.name) or "–",
+            leg.bond or "–",
+        )
         for machine in plan.machines
         for leg in (*machine.legs, *filter(None, [machine.bmc]))
     ]
@@ -134,8 +147,13 @@ def _describe_cable_end(end: PortEnd, run: CableRun, machine: Machine | None, ti
         port = _port_of_cable(machine, run)
         if port is None or port.card is None:
             return Text("{device}, BMC", device=machine.name) if port is None else _literal_text(machine.name)
+        if machine.owned and not machine.bought_from_catalogue:
+            return Text("{device}, new card {card}, port {port}", device=machine.name, card=end.card, port=end.port)
         return Text(
-            "{device}, card {card}, port {port}", device=f"{machine.name} {port.name}", card=end.card, port=end.port
+            "{device}, card {card}, port {port}",
+            device=f"{machine.name} {port.name}".strip(),
+            card=end.card,
+            port=end.port,
         )
     if end.device in titles:
         return Text("{device}, port {port}", device=titles[end.device], port=end.port)
@@ -171,22 +189,16 @@ def _switch_port_config(run: CableRun, machine: Machine | None, node: Machine) -
 
 def subscription_listing(plan: HandoverPlan) -> RunbookTable:
     """List the machines whose subscription keys must be filled in."""
-    billed = {line.part for line in plan.offer.design.bill}
-    levels = {
-        subscription.product: subscription.level.title()
-        for subscription in plan.catalogue.subscriptions
-        if subscription.id in billed
-    }
     rows = [
         (
             machine.name,
             PRODUCT_BY_ROLE[machine.role],
-            levels.get("pbs" if machine.role == "backup" else "pve", ""),
-            str(machine.bought.sockets),
+            machine.group.subscription.part.level.title() if machine.group.subscription else "",
+            str(machine.group.sockets or ""),
             "",
         )
-        for machine in plan.having("compute", "tie-breaker", "backup")
-        if machine.bought is not None
+        for machine in plan.machines
+        if machine.group is not None and (not machine.running or machine.gets_subscription)
     ]
     return RunbookTable(
         (

@@ -6,51 +6,84 @@ from collections.abc import Iterator
 
 from wizard.documents.formatting import Formatter
 from wizard.documents.handover import listings
+from wizard.documents.handover.existing_servers import reinstall_steps
 from wizard.documents.handover.steps import (
     HANDOVER_DIR,
     RunbookStep,
     RunbookTable,
     ShellCommands,
     StepAction,
+    StepWarning,
     join_machine_names,
     prompt_command,
     run_on,
+    run_on_each,
 )
-from wizard.model.handover import HandoverPlan, Machine, SubnetInterface
+from wizard.model.handover import HandoverPlan, Installation, Machine, SubnetInterface
 from wizard.model.judgement import Level
 from wizard.model.text import Text
+from wizard.model.topology import Topology
 
 _ICMP_HEADER_BYTES = 28
+_MANUAL_NETWORK = Text(
+    "The ports of the existing servers are not known. On these, first enter the addresses from the table in "
+    "/etc/network/interfaces, with a VLAN-aware bridge vmbr0 for the production network. Leave mesh ports unconfigured."
+)
+_MESH_CABLES = Text("Connect each node directly to every other node, and note the names of these ports.")
 
 
 def physical_servers(plan: HandoverPlan) -> tuple[Machine, ...]:
     """Return the physical machines on which a Proxmox installer runs."""
-    return plan.having("compute", "tie-breaker", "backup")
+    return plan.to_install("compute", "tie-breaker", "backup")
+
+
+def _new_servers(plan: HandoverPlan) -> tuple[Machine, ...]:
+    return tuple(machine for machine in physical_servers(plan) if not machine.owned)
 
 
 def preparation_steps(plan: HandoverPlan, formatter: Formatter) -> Iterator[RunbookStep]:
     """Yield the steps that precede the installation."""
-    yield _agree_addresses_step(plan)
-    actions: list[StepAction] = [
-        listings.machine_listing(plan, formatter),
-        Text(
-            "Label each machine with its name and connect its power supplies to separate feeds. Connect its BMC to "
-            "the BMC network and assign the address below. Update the firmware. In the BIOS, enable UEFI, "
-            "virtualisation, IOMMU and power-on after power loss. Boot, ZFS and Ceph drives must not be in a hardware "
-            "RAID."
-        ),
-        listings.address_listing(plan),
-    ]
-    yield RunbookStep(
+    if plan.to_install():
+        yield _agree_addresses_step(plan)
+    machines = listings.machine_listing(plan, formatter)
+    addresses = [listings.address_listing(plan)] if any(machine.legs for machine in plan.machines) else []
+    if any(machine.owned for machine in plan.machines):
+        instructions = Text(
+            "Match each existing server to its row; the runbook refers to it by that name. Servers that are not "
+            "reinstalled keep their real names and addresses. Rack any new equipment."
+        )
+        tables = [machines] if _new_servers(plan) else [machines, *addresses]
+        tables += [] if plan.to_install() else _design_warnings(plan)
+        expected = Text("Every server is identified, and the delivery is complete.")
+        yield RunbookStep(Text("Identify the existing servers"), [instructions, *tables], expected)
+    if _new_servers(plan):
+        yield _rack_step(plan, machines, addresses)
+    if (cables := listings.cable_listing(plan, formatter)).rows:
+        yield RunbookStep(
+            Text("Connect the cables and configure the switches"),
+            [*_switch_instructions(plan), cables],
+            Text("Every cable is labelled at both ends, and the switch configurations are saved."),
+        )
+
+
+def _rack_step(plan: HandoverPlan, machines: RunbookTable, addresses: list[RunbookTable]) -> RunbookStep:
+    instructions = Text(
+        "Label each machine with its name and connect its power supplies to separate feeds. Connect its BMC to "
+        "the BMC network and assign the address below. Update the firmware. In the BIOS, enable UEFI, "
+        "virtualisation, IOMMU and power-on after power loss. Boot, ZFS and Ceph drives must not be in a hardware "
+        "RAID."
+    )
+    scope = Text("This step applies only to {names}.", names=join_machine_names(_new_servers(plan), ", "))
+    return RunbookStep(
         Text("Rack the machines"),
-        actions,
+        [scope if any(machine.owned for machine in plan.machines) else machines, instructions, *addresses],
         Text("Each BMC shows the processors, memory and drives listed in the table."),
     )
-    yield RunbookStep(
-        Text("Connect the cables and configure the switches"),
-        [*_switch_instructions(plan), listings.cable_listing(plan, formatter)],
-        Text("Every cable is labelled at both ends, and the switch configurations are saved."),
-    )
+
+
+def _design_warnings(plan: HandoverPlan) -> list[RunbookTable]:
+    warnings = [(finding.text,) for finding in plan.offer.findings if finding.level is not Level.ADVICE]
+    return [RunbookTable(((Text("Design warnings"), 1),), warnings)] if warnings else []
 
 
 def _agree_addresses_step(plan: HandoverPlan) -> RunbookStep:
@@ -77,9 +110,14 @@ def _agree_addresses_step(plan: HandoverPlan) -> RunbookStep:
             "repository). Ask the customer for the mail relay and the VM VLANs."
         ),
     ]
-    if warnings := [(finding.text,) for finding in plan.offer.findings if finding.level is not Level.ADVICE]:
-        actions.append(RunbookTable(((Text("Design warnings"), 1),), warnings))
-    first = plan.machines[0]
+    if any(cluster.running for cluster in plan.installations):
+        note = Text(
+            "The networks of the running nodes are not known. The proposed subnets, VLANs, MTUs and storage addresses "
+            "are placeholders: have the real ones entered before you continue."
+        )
+        actions.insert(0, StepWarning(note))
+    actions += _design_warnings(plan)
+    first = plan.to_install()[0]
     expected = Text(
         "None of the addresses is already in use, and the name resolves to {address}.", address=first.address
     )
@@ -88,7 +126,14 @@ def _agree_addresses_step(plan: HandoverPlan) -> RunbookStep:
     )
 
 
-def _switch_instructions(plan: HandoverPlan) -> Iterator[Text]:
+def _switch_instructions(plan: HandoverPlan) -> Iterator[Text | StepWarning]:
+    if any(machine.owned and machine.ports for machine in plan.machines):
+        yield StepWarning(
+            Text(
+                "Do not unplug an existing server now. Lay its cables, and connect them when it is upgraded or "
+                "reinstalled. Existing cables that are not listed stay in place."
+            )
+        )
     yield Text(
         "Cables are numbered as in the offer; cables.csv contains the same rows for a label printer. Identify the "
         "cards by their cables, and number identical cards in slot order. A port’s VLAN is untagged. A trunk to a "
@@ -107,7 +152,7 @@ def _switch_instructions(plan: HandoverPlan) -> Iterator[Text]:
         )
     if any(machine.rack for machine in plan.machines):
         yield Text("Mount the two switches of each pair in different racks.")
-    for tie_breaker in plan.having("tie-breaker"):
+    for tie_breaker in plan.to_install("tie-breaker"):
         yield Text(
             "The VLANs span both sites, and those of {name} reach the third location over a separate path from each "
             "site. Its trunk carries Ceph VLAN {vlan}, tagged.",
@@ -118,7 +163,15 @@ def _switch_instructions(plan: HandoverPlan) -> Iterator[Text]:
 
 def installation_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the installation steps common to all servers."""
-    yield _images_step(plan)
+    if _new_servers(plan):
+        yield from (_images_step(plan), _install_step(plan))
+    yield from reinstall_steps(plan)
+    if physical_servers(plan):
+        yield from (_network_step(plan), _subscriptions_step(plan))
+    yield from _running_subscription_steps(plan)
+
+
+def _install_step(plan: HandoverPlan) -> RunbookStep:
     boot = Text(
         "Boot each machine from the image named after it, mounted as BMC virtual media. The installer erases the boot "
         "drives without prompting, installs and powers off. Remove the image and power on. Delete the images "
@@ -127,14 +180,12 @@ def installation_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     expected = Text(
         "The name is correct, rpool is ONLINE on the boot drives only, and the ports are named nic0, nic1 and so on."
     )
-    yield RunbookStep(
+    return RunbookStep(
         Text("Install"),
         [boot],
         expected,
-        [run_on(physical_servers(plan), "hostname -f", "zpool status rpool", "ip -br link")],
+        [run_on(_new_servers(plan), "hostname -f", "zpool status rpool", "ip -br link")],
     )
-    yield _network_step(plan)
-    yield _subscriptions_step(plan)
 
 
 def _images_step(plan: HandoverPlan) -> RunbookStep:
@@ -144,7 +195,10 @@ def _images_step(plan: HandoverPlan) -> RunbookStep:
         "“proxmox-auto-install-assistant device-info” in the installer’s debug shell. Leave the password line "
         "unchanged: make-iso prompts for the root password. Use different passwords for backup servers and nodes."
     )
-    products = {"ve": plan.having("compute", "tie-breaker"), "backup-server": plan.having("backup")}
+    products = {
+        "ve": [machine for machine in _new_servers(plan) if machine.role != "backup"],
+        "backup-server": plan.to_install("backup"),
+    }
     lines = [
         f"bash make-iso ../proxmox-{iso}_*.iso {join_machine_names(machines, ' ')}"
         for iso, machines in products.items()
@@ -159,35 +213,79 @@ def _images_step(plan: HandoverPlan) -> RunbookStep:
     )
 
 
+def _copy_folder_commands(addresses: str) -> tuple[str, str]:
+    return (
+        f"for a in {addresses}",
+        f"do tar -c . | ssh root@$a 'mkdir -p {HANDOVER_DIR} && tar -xoC {HANDOVER_DIR}'; done",
+    )
+
+
 def _network_step(plan: HandoverPlan) -> RunbookStep:
     hosts = physical_servers(plan)
-    copy = f"do tar -c . | ssh root@$a 'mkdir -p {HANDOVER_DIR} && tar -xoC {HANDOVER_DIR}'; done"
+    common = (
+        f'grep -v " $(hostname -s)$" {HANDOVER_DIR}/hosts >> /etc/hosts',
+        f"echo 'server {plan.values['ntp']} iburst' > /etc/chrony/sources.d/site.sources",
+    )
+    copy = f"cp -b {HANDOVER_DIR}/machines/$(hostname -s)/interfaces /etc/network/interfaces"
+    reload = "ifup -a -s && ifreload -a && systemctl restart chrony"
     actions: list[StepAction] = [
-        run_on((), f"for a in {' '.join(host.address for host in hosts)}", copy),
+        run_on((), *_copy_folder_commands(" ".join(host.address for host in hosts))),
         Text(
             "Use the BMC console, as the connection may drop. For each 802.3ad bond, enable its LACP group on the "
             "switches immediately afterwards."
         ),
-        run_on(
-            hosts,
-            f'grep -v " $(hostname -s)$" {HANDOVER_DIR}/hosts >> /etc/hosts',
-            f"echo 'server {plan.values['ntp']} iburst' > /etc/chrony/sources.d/site.sources",
-            f"cp -b {HANDOVER_DIR}/machines/$(hostname -s)/interfaces /etc/network/interfaces",
-            "ifup -a -s && ifreload -a && systemctl restart chrony",
-        ),
+        *[_MANUAL_NETWORK] * any(host.owned for host in hosts),
+        *run_on_each((host, (*common, *[copy] * (not host.owned), reload)) for host in hosts),
     ]
     check = [run_on(hosts, "ip -br address", "chronyc tracking"), *_reachability_checks(plan)]
     expected = Text("Every cabled port is UP, the leap status is Normal, and every ping reports ok.")
     return RunbookStep(Text("Set up the network"), actions, expected, check)
 
 
-def _reachability_checks(plan: HandoverPlan) -> Iterator[ShellCommands]:
-    for cluster in plan.installations:
-        first = cluster.nodes[0]
-        legs = [leg for host in cluster.hosts[1:] for leg in host.legs if not leg.meshed and not leg.portals]
-        yield run_on(
-            first, *ping_commands([*legs, *(server.legs[0] for server in plan.having("backup"))], first.gateway)
+def copy_to_running_step(plan: HandoverPlan) -> RunbookStep:
+    """Return the step that puts the folder's scripts on the running machines."""
+    names = join_machine_names((machine for machine in plan.machines if machine.running and machine.group), ", ")
+    return RunbookStep(
+        Text("Copy this folder to the existing servers"),
+        [
+            Text("ADDRESSES are those of {names}, separated by spaces.", names=names),
+            run_on((), prompt_command("ADDRESSES"), *_copy_folder_commands("$ADDRESSES")),
+        ],
+        Text("Each of them has the folder {path}.", path=HANDOVER_DIR),
+    )
+
+
+def storage_network_steps(cluster: Installation) -> Iterator[RunbookStep]:
+    """Yield the step that gives running nodes their addresses in a new storage network."""
+    if nodes := [node for node in cluster.hosts if node.running and node.legs]:
+        legs = [leg for node in nodes for leg in node.legs]
+        rows = [(node.name, leg.subnet.title, leg.cidr, leg.subnet.mtu) for node in nodes for leg in node.legs]
+        instructions = Text(
+            "Under System > Network, add these addresses on one node at a time. Leave the existing bridges and "
+            "Corosync links unchanged. If the customer already uses one of these subnets, have it changed first."
         )
+        columns = ((Text("Name"), 1), (Text("Network"), 1), (Text("IP address"), 1), (Text("MTU"), 0.5))
+        pings = list(ping_commands([leg for leg in legs if not leg.portals and _is_switched(cluster)]))
+        yield RunbookStep(
+            Text("Set up the storage network"),
+            [instructions, RunbookTable(columns, rows)] if _is_switched(cluster) else [_MESH_CABLES],
+            Text("The ports are UP, and any ping reports ok."),
+            [run_on(nodes, "ip -br address", *pings)],
+        )
+
+
+def _is_switched(cluster: Installation) -> bool:
+    return cluster.design.topology is not Topology.HCI_CEPH_MESH
+
+
+def _reachability_checks(plan: HandoverPlan) -> Iterator[ShellCommands]:
+    backup_legs = [server.legs[0] for server in plan.to_install("backup")]
+    for cluster in plan.installations:
+        first, *others = [host for host in cluster.hosts if not host.running] or [cluster.first_node]
+        legs = [leg for host in others for leg in host.legs if not leg.portals]
+        legs = [leg for leg in legs if _is_switched(cluster) or leg.subnet.network != "ceph"]
+        if pings := list(ping_commands([*legs, *backup_legs], *filter(None, [first.gateway]))):
+            yield run_on(first, *pings)
 
 
 def ping_commands(legs: list[SubnetInterface], *extra_addresses: str) -> Iterator[str]:
@@ -204,8 +302,8 @@ def ping_commands(legs: list[SubnetInterface], *extra_addresses: str) -> Iterato
 
 def _subscriptions_step(plan: HandoverPlan) -> RunbookStep:
     tools = (
-        ("pvesubscription", plan.having("compute", "tie-breaker")),
-        ("proxmox-backup-manager subscription", plan.having("backup")),
+        ("pvesubscription", plan.to_install("compute", "tie-breaker")),
+        ("proxmox-backup-manager subscription", plan.to_install("backup")),
     )
     actions: list[StepAction] = [
         Text("Record which key goes where, either here or in subscriptions.csv."),
@@ -227,3 +325,24 @@ def _subscriptions_step(plan: HandoverPlan) -> RunbookStep:
     actions.append(run_on(physical_servers(plan), "apt update && apt full-upgrade && reboot"))
     check = [run_on(machines, f"{tool} get") for tool, machines in tools if machines]
     return RunbookStep(Text("Activate the subscriptions and update"), actions, Text("The status is active."), check)
+
+
+def _running_subscription_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
+    tools = [
+        (machine, "proxmox-backup-manager subscription" if machine.role == "backup" else "pvesubscription")
+        for machine in plan.machines
+        if machine.running and machine.gets_subscription
+    ]
+    if tools:
+        commands = (
+            (machine, ["proxmox-offline-mirror-helper setup"])
+            if plan.offer.project.air_gapped
+            else (machine, [prompt_command("KEY"), f'{tool} set "$KEY"'])
+            for machine, tool in tools
+        )
+        yield RunbookStep(
+            Text("Activate the subscriptions of the existing servers"),
+            [Text("Record which key goes where, either here or in subscriptions.csv."), *run_on_each(commands)],
+            Text("The status is active."),
+            run_on_each((machine, [f"{tool} get"]) for machine, tool in tools),
+        )

@@ -5,12 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.documents.handover.backup import PBS_MANAGER, api_token_commands
-from wizard.documents.handover.steps import RunbookStep, RunbookTable, StepAction, prompt_command, run_on
+from wizard.documents.handover.steps import RunbookStep, RunbookTable, StepAction, prompt_command, run_on, run_on_each
 from wizard.model.as_built import HEALTH_COMMAND, OSDS_COMMAND, POOLS_COMMAND, RESOURCES_COMMAND, STATUS_COMMAND
 from wizard.model.handover import HandoverPlan, Installation, Machine
 from wizard.model.text import Text
 from wizard.model.units import GIB, MIB
 
+_ACCOUNT_COMMANDS = (
+    "pveum group add admins && pveum acl modify / --groups admins --roles Administrator",
+    "pveum user add admin@pve --groups admins && pveum passwd admin@pve",
+    "pveum user add monitoring@pve && pveum acl modify / --users monitoring@pve --roles PVEAuditor",
+    "pveum user token add monitoring@pve api --privsep 0",
+)
 _LDAPS_OPTIONS = '--server1 "$SERVER" --mode ldaps --verify 1'
 _OPENID_OPTIONS = '--issuer-url "$ISSUER_URL" --client-id "$CLIENT_ID" --client-key "$SECRET" --username-claim email'
 _BIND_CREDENTIALS = '"$BIND_DN" --password "$SECRET"'
@@ -43,19 +49,16 @@ _SITE_SPLIT_TEST = Text(
 
 def operation_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the steps that set up accounts, notifications and management for the operators."""
-    first_nodes, servers = [cluster.nodes[0] for cluster in plan.installations], plan.having("backup")
+    first_nodes = [cluster.nodes[0] for cluster in plan.installations if cluster.running is None]
+    servers = plan.to_install("backup")
+    if not first_nodes and not servers:
+        return
     actions: list[StepAction] = [
         Text(
             "The tokens are read-only and intended for monitoring. In each web interface, under Notifications, add "
             "the customer’s mail relay as an SMTP target of the default matcher."
         ),
-        run_on(
-            first_nodes,
-            "pveum group add admins && pveum acl modify / --groups admins --roles Administrator",
-            "pveum user add admin@pve --groups admins && pveum passwd admin@pve",
-            "pveum user add monitoring@pve && pveum acl modify / --users monitoring@pve --roles PVEAuditor",
-            "pveum user token add monitoring@pve api --privsep 0",
-        ),
+        *run_on_each((node, _ACCOUNT_COMMANDS) for node in first_nodes),
         *([run_on(servers, *api_token_commands("monitoring", "/", "Audit"))] if servers else ()),
         RunbookTable(
             ((Text("Name"), 1), (Text("Web interface"), 3)),
@@ -65,6 +68,8 @@ def operation_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     expected = Text(
         "admin@pve can log in, and a test notification from each system reaches {mail}.", mail=plan.values["mailto"]
     )
+    if not first_nodes:
+        expected = Text("A test notification reaches {mail}.", mail=plan.values["mailto"])
     yield RunbookStep(Text("Set up accounts and notifications"), actions, expected)
     if plan.values["realm"] in _REALM_OPTIONS:
         yield _realm_step(plan.values["realm"], first_nodes, servers)
@@ -93,13 +98,13 @@ def _realm_step(kind: str, first_nodes: list[Machine], servers: tuple[Machine, .
             "LOGIN is the first administrator in the directory. On backup servers this account is read-only, so "
             "anyone who compromises the directory cannot delete backups."
         ),
-        run_on(
-            first_nodes,
-            *prompts_for(pve_options),
-            f"pveum realm add directory --type {kind} {pve_options}",
-            'pveum user add "$LOGIN@directory" --groups admins',
-        ),
     ]
+    pve_commands = (
+        *prompts_for(pve_options),
+        f"pveum realm add directory --type {kind} {pve_options}",
+        'pveum user add "$LOGIN@directory" --groups admins',
+    )
+    actions += run_on_each((node, pve_commands) for node in first_nodes)
     if servers:
         user = (
             f'{PBS_MANAGER} user create "$LOGIN@directory"',
@@ -124,7 +129,8 @@ def _datacenter_manager_step(manager: Machine, plan: HandoverPlan) -> RunbookSte
     vmid = int(plan.values["first-id"]) + sum(len(candidate.guests) for candidate in plan.installations)
     size = f"--cores {rules.whole('fleet.manager_cores')} --memory {rules.whole('fleet.manager_memory') // MIB}"
     gib = -(-rules.whole("fleet.manager_disk") // GIB)
-    disks = f"--virtio0 {cluster.pools[0].name}:{gib} --cdrom local:iso/{manager.name}.iso"
+    storage = cluster.pools[0].name if cluster.pools else "local"
+    disks = f"--virtio0 {storage}:{gib} --cdrom local:iso/{manager.name}.iso"
     pool = f" --pool {cluster.targets[0].name}" if len(cluster.targets) > 1 else ""
     actions: list[StepAction] = [
         run_on(
@@ -157,7 +163,7 @@ def acceptance_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
             "connection, then delete it."
         )
         check = run_on(
-            (cluster.nodes[0] for cluster in plan.installations), "pvesh get /cluster/backup-info/not-backed-up"
+            (cluster.first_node for cluster in plan.installations), "pvesh get /cluster/backup-info/not-backed-up"
         )
         yield RunbookStep(
             Text("Test a restore"),
@@ -165,6 +171,8 @@ def acceptance_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
             Text("The VM starts, and the list of VMs without a backup is empty."),
             [check],
         )
+    if not plan.offer.design.has_nodes:
+        return
     actions: list[StepAction] = [
         Text(
             "Send these files to the author of the offer. Rackwright compares them with the offer and generates the "
@@ -175,8 +183,9 @@ def acceptance_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         files = {"resources": RESOURCES_COMMAND} | (
             {"osds": OSDS_COMMAND, "pools": POOLS_COMMAND, "health": HEALTH_COMMAND} if cluster.monitors else {}
         )
+        names = "$(ls /etc/pve/nodes)" if cluster.running else " ".join(node.name for node in cluster.members)
         status_loop = (
-            f"for n in {' '.join(node.name for node in cluster.members)}",
+            f"for n in {names}",
             f"do {STATUS_COMMAND.replace('NAME', '$n')} > $n.json; done",
         )
         actions.append(

@@ -22,13 +22,35 @@ from wizard.documents.blocks import (
 )
 from wizard.documents.formatting import Formatter
 from wizard.documents.handover.backup import backup_steps
-from wizard.documents.handover.cluster import guest_steps, quorum_steps
-from wizard.documents.handover.machines import installation_steps, preparation_steps
+from wizard.documents.handover.cluster import guest_steps, join_steps, qdevice_step, quorum_steps, redistribution_steps
+from wizard.documents.handover.drives import bought_drives
+from wizard.documents.handover.existing_servers import (
+    backup_server_parts_steps,
+    check_cluster_step,
+    conversion_steps,
+    erase_drives_steps,
+    maintenance_steps,
+    retirement_steps,
+)
+from wizard.documents.handover.machines import (
+    copy_to_running_step,
+    installation_steps,
+    preparation_steps,
+    storage_network_steps,
+)
 from wizard.documents.handover.operation import acceptance_steps, failure_test_step, operation_steps
-from wizard.documents.handover.steps import RunbookStep, RunbookTable, ShellCommands, StepAction, join_machine_names
+from wizard.documents.handover.steps import (
+    RunbookStep,
+    RunbookTable,
+    ShellCommands,
+    StepAction,
+    StepWarning,
+    join_machine_names,
+)
 from wizard.documents.handover.storage import storage_steps
+from wizard.documents.handover.storage_growth import backup_growth_steps, storage_growth_steps
 from wizard.model.faults import sanitise_line
-from wizard.model.handover import HandoverPlan
+from wizard.model.handover import HandoverPlan, Installation
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import Text
 
@@ -44,24 +66,69 @@ _INTRODUCTION = Text(
     "that only you know: this folder contains no passwords. free-drives selects empty drives by type and size; wipe "
     "used drives first. inventory.ini contains the same values for Ansible."
 )
+_EXISTING_INTRODUCTION = Text(
+    "This work involves servers that are in use. Work from top to bottom, and continue only when each check passes. "
+    "Run the commands as root in bash, only on the machines named above them; copy them one at a time from "
+    "runbook.md. “read” prompts for values that only you know: this folder contains no passwords. free-drives selects "
+    "only empty drives. Every step that erases existing data starts with a warning. The commands are for Proxmox VE "
+    "9.1 and Backup Server 4.2 or later."
+)
 
 
 def runbook_chapters(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple[Text, list[RunbookStep]]]:
-    """Yield each chapter's heading and steps."""
-    yield Text("Preparation"), list(preparation_steps(plan, formatter))
-    yield Text("Base installation"), list(installation_steps(plan))
-    for cluster in plan.installations:
-        failure_tests = [failure_test_step(cluster)] if len(cluster.nodes) > 1 else []
-        about = truncate_line(cluster.site or "", 60) or TOPOLOGY_LABELS[plan.offer.topology]
-        yield (
-            Text("{name}: {about}", name=cluster.name, about=about),
-            [*quorum_steps(cluster), *storage_steps(cluster, plan), *failure_tests],
-        )
-    if steps := list(backup_steps(plan)):
-        yield Text("Backup"), steps
-    yield Text("VMs"), [step for cluster in plan.installations for step in guest_steps(cluster)]
-    yield Text("Operations"), list(operation_steps(plan))
-    yield Text("Testing and acceptance"), list(acceptance_steps(plan))
+    """Yield the heading and steps of each chapter that has any."""
+    clusters, offer = plan.installations, plan.offer
+    new_guests = [step for cluster in clusters if cluster.running is None for step in guest_steps(cluster)]
+    chapters = [
+        (Text("Preparation"), [*preparation_steps(plan, formatter), *_copy_steps(plan)]),
+        (Text("Base installation"), list(installation_steps(plan))),
+        *(
+            (
+                Text(
+                    "{name}: {about}",
+                    name=cluster.name,
+                    about=truncate_line(cluster.site or "", 60) or TOPOLOGY_LABELS[offer.design.topology],
+                ),
+                list(_extension_steps(cluster, plan) if cluster.running else _new_cluster_steps(cluster, plan)),
+            )
+            for cluster in clusters
+            if offer.design.topology is not None
+        ),
+        (Text("Backup"), [*backup_server_parts_steps(plan), *backup_growth_steps(plan), *backup_steps(plan)]),
+        (Text("VMs"), new_guests),
+        (Text("Operations"), list(operation_steps(plan))),
+        (Text("Testing and acceptance"), list(acceptance_steps(plan))),
+    ]
+    return ((heading, steps) for heading, steps in chapters if steps)
+
+
+def _copy_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
+    """Yield the step that copies free-drives to running machines, if any of them may need it."""
+    groups = [machine.group for machine in plan.machines if machine.running and machine.group]
+    pools = [pool for group in groups for pool in group.pools]
+    rebuilds = any(cluster.running and not cluster.keeps_storage for cluster in plan.installations)
+    if any(rebuilds or bought_drives(pool).components for pool in pools):
+        yield copy_to_running_step(plan)
+
+
+def _new_cluster_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[RunbookStep]:
+    yield from (*quorum_steps(cluster), *erase_drives_steps(cluster), *storage_steps(cluster, plan))
+    if len(cluster.nodes) > 1 and cluster.pools:
+        yield failure_test_step(cluster)
+
+
+def _extension_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[RunbookStep]:
+    """Yield the steps for a running cluster. The QDevice returns as soon as the number of nodes is final."""
+    retirement = list(retirement_steps(cluster))
+    qdevice = [] if cluster.qdevice is None else [qdevice_step(cluster, cluster.qdevice)]
+    yield from (check_cluster_step(cluster), *maintenance_steps(cluster), *join_steps(cluster))
+    yield from () if retirement else qdevice
+    if cluster.keeps_storage:
+        yield from (*conversion_steps(cluster), *storage_growth_steps(cluster, plan))
+    else:
+        yield from (*storage_network_steps(cluster), *erase_drives_steps(cluster), *storage_steps(cluster, plan))
+    yield from (*redistribution_steps(cluster), *retirement)
+    yield from qdevice if retirement else ()
 
 
 def build_runbook(plan: HandoverPlan, formatter: Formatter) -> Document:
@@ -71,10 +138,11 @@ def build_runbook(plan: HandoverPlan, formatter: Formatter) -> Document:
     subtitle = " · ".join(
         filter(None, (number, truncate_line(offer.project.customer.name, 80), truncate_line(offer.project.title, 80)))
     )
+    uses_existing = offer.design.keeps_servers or any(machine.owned for machine in plan.machines)
     blocks: list[Block] = [
         Heading(1, title, "runbook", front_matter=True),
         Paragraph(subtitle, "strong"),
-        Paragraph(render(_INTRODUCTION)),
+        Paragraph(render(_EXISTING_INTRODUCTION if uses_existing else _INTRODUCTION)),
     ]
     blocks.append(ContentsBlock(render(Text("Contents"))))
     for major, (heading, steps) in enumerate(runbook_chapters(plan, formatter), 1):
@@ -114,6 +182,8 @@ def listing_rows(listing: RunbookTable, formatter: Formatter) -> Iterator[list[s
 def _action_block(action: StepAction, formatter: Formatter) -> Block:
     if isinstance(action, ShellCommands):
         return _code_block(action, _host_label(action), formatter)
+    if isinstance(action, StepWarning):
+        return NoteBlock("warning", formatter.render(Text("Warning")), formatter.render(action.text))
     if isinstance(action, Text):
         return Paragraph(formatter.render(action))
     titles, *rows = listing_rows(action, formatter)
@@ -124,6 +194,8 @@ def _action_block(action: StepAction, formatter: Formatter) -> Block:
 def _host_label(commands: ShellCommands) -> Text:
     if not commands.machines:
         return Text("On your computer, in this folder")
+    if not commands.machines[0].name:
+        return Text("On a node of the existing cluster")
     return Text("On {names}", names=join_machine_names(commands.machines, ", "))
 
 
@@ -152,6 +224,8 @@ def markdown_lines(document: Document) -> Iterator[str]:
                 yield _escape_markdown(block.text)
             case CodeBlock():
                 yield from (f"**{_escape_markdown(block.label)}**", "", "```bash", *block.lines, "```")
+            case NoteBlock() if not block.label.startswith(CHECKBOX):
+                yield f"> **{block.label}:** {_escape_markdown(block.text)}"
             case NoteBlock():
                 yield f"- [ ] **{block.label.removeprefix(CHECKBOX).strip()}:** {_escape_markdown(block.text)}"
             case Table():

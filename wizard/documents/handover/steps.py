@@ -6,19 +6,16 @@ that is unknown until the hardware arrives.
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from wizard.model.assessment import DriveSet
-from wizard.model.handover import HandoverPlan, Machine
+from wizard.model.handover import Machine
 from wizard.model.text import Text
 from wizard.model.units import MINUTES_PER_HOUR
 
 HANDOVER_DIR: Final = "/root/handover"
 """The path of the handover folder on each machine."""
-_VDEVS: Final = re.compile(r"(\d+) × (\S+) \((\d+)\)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,7 +34,14 @@ class RunbookTable:
     rows: Sequence[Sequence[str | Text]]
 
 
-StepAction = Text | ShellCommands | RunbookTable
+@dataclass(frozen=True, slots=True)
+class StepWarning:
+    """A warning of data loss or downtime, set apart from the instructions."""
+
+    text: Text
+
+
+StepAction = Text | StepWarning | ShellCommands | RunbookTable
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,6 +59,14 @@ def run_on(machines: Machine | Iterable[Machine], *lines: str) -> ShellCommands:
     return ShellCommands((machines,) if isinstance(machines, Machine) else tuple(machines), lines)
 
 
+def run_on_each(scripts: Iterable[tuple[Machine, Iterable[str]]]) -> list[ShellCommands]:
+    """Return each machine's own commands; machines with the same commands share a block."""
+    machines_by_script: dict[tuple[str, ...], list[Machine]] = {}
+    for machine, lines in scripts:
+        machines_by_script.setdefault(tuple(lines), []).append(machine)
+    return [run_on(machines, *lines) for lines, machines in machines_by_script.items() if lines]
+
+
 def prompt_command(name: str, *, secret: bool = False) -> str:
     """Return the command that prompts for a shell variable."""
     return f"read -r{'s' * secret}p '{name}: ' {name}"
@@ -67,33 +79,3 @@ def join_machine_names(machines: Iterable[Machine], separator: str = ",") -> str
 def interval_schedule(minutes: int) -> str:
     """Return a schedule that runs at least every ``minutes`` minutes."""
     return f"'*/{minutes}'" if minutes < MINUTES_PER_HOUR else f"'*/{min(minutes // MINUTES_PER_HOUR, 12)}:00'"
-
-
-def drive_kind(drives: DriveSet, plan: HandoverPlan) -> str:
-    """Return nvme, sata-ssd or hdd."""
-    return next((drive.kind for drive in plan.catalogue.drives if drive.id == drives.part), "any")
-
-
-def select_drives_commands(drives: DriveSet, special: DriveSet | None, plan: HandoverPlan) -> Iterator[str]:
-    """Yield commands that put a pool's data drives into the array D and its metadata drives into M."""
-    for array, drive_set in (("D", drives), ("M", special)):
-        if drive_set is not None:
-            yield (
-                f"{array}=($(bash {HANDOVER_DIR}/free-drives {drive_set.count} "
-                f"{drive_kind(drive_set, plan)} {drive_set.bytes}))"
-            )
-
-
-def zpool_commands(
-    name: str, layout: str, drives: DriveSet, special: DriveSet | None, plan: HandoverPlan
-) -> Iterator[str]:
-    """Yield the commands that create a ZFS pool with a layout such as ``2 × raidz2 (6)``."""
-    ((groups, kind, width),) = _VDEVS.findall(layout)
-    vdevs = [f'{kind} "${{D[@]:{number * int(width)}:{width}}}"' for number in range(int(groups))]
-    if special is not None:
-        vdevs.append('special mirror "${M[@]}"')
-    yield from select_drives_commands(drives, special, plan)
-    ashift = plan.rules.whole("zfs.sector").bit_length() - 1
-    force = " -f" * (special is not None)  # the special mirror's redundancy may differ from that of the data
-    yield f"zpool create{force} -o ashift={ashift} -O compression=on -O relatime=on {name} {' '.join(vdevs)}"
-    yield f"systemctl enable zfs-import@{name}.service"

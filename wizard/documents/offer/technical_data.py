@@ -27,11 +27,12 @@ def technical_data_anchor(chapter: str) -> str:
 
 def technical_data_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the technical data chapter, which only a bid has."""
-    if not source.is_bid:
+    proofs = collect_proofs(source.offer) if source.is_bid else ()
+    if not proofs:
         return
     render = source.formatter.render
     yield Heading(1, render(Text("Technical specifications")), "data")
-    for chapter, group in groupby(collect_proofs(source.offer), lambda proof: proof.chapter):
+    for chapter, group in groupby(proofs, lambda proof: proof.chapter):
         yield Heading(2, render(_SECTION_TITLES[chapter]), technical_data_anchor(chapter))
         columns = (Column(render(Text("Offered solution")), weight=3), Column(render(Text("Value"))))
         rows = tuple(Row((render(proof.label), render(proof.value))) for proof in group)

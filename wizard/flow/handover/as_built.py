@@ -15,8 +15,8 @@ from wizard.importers.inventory.read import import_files
 from wizard.model.as_built import RESOURCES_COMMAND, AsBuiltReport
 from wizard.model.assessment import Design
 from wizard.model.brand import Brand
+from wizard.model.catalogue import Subscription
 from wizard.model.cluster import Cluster
-from wizard.model.existing import Extension
 from wizard.model.faults import FileFault, InputFault
 from wizard.model.offer import Offer
 from wizard.model.project import Project
@@ -47,9 +47,8 @@ def compare_as_built(
     sized = _design_for_site(sale.offer, site)
     rules = sizer.rulebook.with_changes(project.rules)
     parts = {line.part for line in sized.bill} & {line.part for line in sale.offer.lines if line.counted}
-    level = next(
-        (plan.level for plan in sizer.catalogue.subscriptions if plan.product == "pve" and plan.id in parts), None
-    )
+    plans = (part for part in sale.offer.design.configuration.parts().values() if isinstance(part, Subscription))
+    level = next((plan.level for plan in plans if plan.product == "pve" and plan.id in parts), None)
     return AsBuiltReport(
         title=project.title,
         customer=project.customer.name,
@@ -58,7 +57,7 @@ def compare_as_built(
         date=on,
         basis=sale.basis,
         points=compare_cluster(sized, level, cluster, rules),
-        notes=(*sale.notes, *notes, *_comparison_caveats(sized, cluster)),
+        notes=(*sale.notes, *notes, *_comparison_caveats(cluster)),
         tolerances=Text(
             "Memory matches if it is short by no more than {share:percent} plus {fixed:size}, reserved by firmware "
             "and kernel. Ceph sizes match within {drive:percent}; Ceph includes separate DB drives in them.",
@@ -132,8 +131,10 @@ def _read_cluster(files: Sequence[Path]) -> tuple[Cluster, list[Text]]:
     return cluster, notes
 
 
-def _design_for_site(offer: Offer, site: str | None) -> Design | Extension:
-    if offer.extension is not None or not offer.design.per_site:
+def _design_for_site(offer: Offer, site: str | None) -> Design:
+    if not offer.design.has_nodes:
+        raise InputFault(Text("The offer describes no nodes, so there is nothing to compare with these files."))
+    if not offer.design.per_site:
         return offer.sized
     designs = {entry.site: entry.design for entry in offer.design.per_site}
     if site is None or site not in designs:
@@ -146,7 +147,7 @@ def _design_for_site(offer: Offer, site: str | None) -> Design | Extension:
     return designs[site]
 
 
-def _comparison_caveats(sized: Design | Extension, cluster: Cluster) -> Iterator[Text]:
+def _comparison_caveats(cluster: Cluster) -> Iterator[Text]:
     if names := ", ".join(status.file for status in cluster.statuses if node_for_status(status, cluster) is None):
         yield Text(
             "Not compared: {names}. A status file requires the node list and must be named after its node.",
@@ -154,5 +155,3 @@ def _comparison_caveats(sized: Design | Extension, cluster: Cluster) -> Iterator
         )
     if cluster.nodes and (hosts := {osd.host for osd in cluster.osds} - {node.name for node in cluster.nodes}):
         yield Text("OSDs found on hosts that are not nodes of this cluster: {names}", names=", ".join(sorted(hosts)))
-    if isinstance(sized, Extension):
-        yield Text("For an extension, the nodes and their OSDs are compared; pools and storage entries are not.")

@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
+from fractions import Fraction
 
 from wizard.importers.inventory.cluster import SUBSCRIPTION_LEVELS, node_named_in
 from wizard.model.as_built import (
@@ -19,9 +20,7 @@ from wizard.model.as_built import (
 )
 from wizard.model.assessment import Design, NodeSet, Storage
 from wizard.model.cluster import Cluster, Node, Status
-from wizard.model.existing import Extension
 from wizard.model.names import join_texts
-from wizard.model.project import Server
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
@@ -29,33 +28,18 @@ _PLUGINS = {"zfs": "zfspool", "lvm-thin": "lvmthin", "single-disk": "zfspool"}
 _NONE_FOUND = Text("none found")
 
 
-@dataclass(frozen=True, slots=True)
-class _SoldNode:
-    """One sold node; ``db_bytes`` is the flash capacity that Ceph adds to the size of its OSDs."""
-
-    cpu: str
-    sockets: int | None
-    cores: int
-    memory: int
-    osds: tuple[int, ...]
-    db_bytes: int = 0
-    runs_guests: bool = True
-
-
-def compare_cluster(
-    sized: Design | Extension, level: str | None, cluster: Cluster, rules: Rulebook
-) -> tuple[ComparisonPoint, ...]:
+def compare_cluster(sized: Design, level: str | None, cluster: Cluster, rules: Rulebook) -> tuple[ComparisonPoint, ...]:
     """Return all comparison points, differences first; nodes with identical results share a point."""
     nodes = _sold_nodes(sized)
     points = [_compare_node_count(nodes, cluster)]
     for sold, node in _pair_nodes(nodes, cluster):
         node_points = list(_compare_node(sold, node, level, cluster, rules))
-        if isinstance(sized, Design) and sold.runs_guests:
-            node_points.append(_compare_storage(sized.storage, len(nodes), node, cluster))
+        if sold.role == "compute" and sized.storage.specified:
+            node_points.append(_compare_storage(sized.storage, _storage_share(sold, nodes), node, cluster))
         points += (replace(point, nodes=(node.name,) if node.name else ()) for point in node_points)
-    if any(sold.osds for sold in nodes):
+    if any(_drive_sizes(sold, "osd") for sold in nodes):
         points += _compare_ceph_status(nodes, cluster, rules)
-        points += _compare_ceph_config(sized, cluster) if isinstance(sized, Design) else ()
+        points += _compare_ceph_config(sized, cluster)
     # Group by displayed text, because identical nodes differ by a few KiB.
     groups: dict[tuple[str, str], list[ComparisonPoint]] = {}
     for point in points:
@@ -75,43 +59,31 @@ def node_for_status(status: Status, cluster: Cluster) -> str | None:
     return names[0] if len(names) == len(cluster.statuses) == 1 else node_named_in(status.file, names)
 
 
-def _sold_nodes(sized: Design | Extension) -> list[_SoldNode]:
-    if isinstance(sized, Extension):
-        ceph = "ceph" in (sized.topology or "")
-        return [
-            _node_from_server(server, ceph=ceph) for server in (*sized.kept, *sized.added) for _ in range(server.count)
-        ]
-    # A remote tie-breaker votes as a QDevice and does not appear in the node list.
-    members = ("compute",) if sized.quorum.qdevice else ("compute", "tie-breaker")
-    return [
-        _node_from_set(node_set) for node_set in sized.nodes if node_set.role in members for _ in range(node_set.count)
-    ]
+def _sold_nodes(design: Design) -> list[NodeSet]:
+    """Return the node set of each cluster member. A remote tie-breaker votes as a QDevice and is not one."""
+    members = ("compute",) if design.quorum.qdevice else ("compute", "tie-breaker")
+    return [node_set for node_set in design.nodes if node_set.role in members for _ in range(node_set.count)]
 
 
-def _node_from_server(server: Server, *, ceph: bool) -> _SoldNode:
-    osds = tuple(drive.size for drive in server.drives if ceph for _ in range(drive.count))
-    return _SoldNode(server.cpu or "", server.sockets, server.cores, server.memory, osds)
+def _drive_sizes(node: NodeSet, use: str) -> list[int]:
+    return [drive.bytes for drive in node.drives if drive.use == use for _ in range(drive.count)]
 
 
-def _node_from_set(nodes: NodeSet) -> _SoldNode:
-    osds = tuple(drive.bytes for drive in nodes.drives if drive.use == "osd" for _ in range(drive.count))
-    flash = sum(drive.count * drive.bytes for drive in nodes.drives if drive.use == "special")
-    return _SoldNode(
-        nodes.cpu_text, nodes.sockets, nodes.cores, nodes.memory_bytes, osds, flash, nodes.role == "compute"
-    )
-
-
-def _pair_nodes(nodes: Sequence[_SoldNode], cluster: Cluster) -> list[tuple[_SoldNode, Node]]:
+def _pair_nodes(nodes: Sequence[NodeSet], cluster: Cluster) -> list[tuple[NodeSet, Node]]:
     """Pair sold with built nodes, closest match first, since an offer has no node names."""
     built = cluster.nodes or tuple(Node(name, None, None, "") for name in {osd.host for osd in cluster.osds})
     osds, unpaired = Counter(osd.host for osd in cluster.osds), Counter(nodes)
 
-    def distance(pair: tuple[_SoldNode, Node]) -> tuple[bool, float, str]:
+    def distance(pair: tuple[NodeSet, Node]) -> tuple[bool, float, str]:
         sold, node = pair
-        figures = (sold.memory, node.memory_bytes), (2 * sold.cores, node.threads), (len(sold.osds), osds[node.name])
+        figures = (
+            (sold.memory_bytes, node.memory_bytes),
+            (2 * sold.cores, node.threads),
+            (len(_drive_sizes(sold, "osd")), osds[node.name]),
+        )
         return not node.memory_bytes, sum(abs(a - b) / max(a, b) for a, b in figures if b), node.name
 
-    pairs: dict[str, tuple[_SoldNode, Node]] = {}
+    pairs: dict[str, tuple[NodeSet, Node]] = {}
     for sold, node in sorted(((sold, node) for sold in unpaired for node in built), key=distance):
         if unpaired[sold] and node.name not in pairs:
             unpaired[sold] -= 1
@@ -135,7 +107,7 @@ def _size_text(value: int) -> Text:
     return Text("{size:size}", size=value)
 
 
-def _compare_node_count(nodes: Sequence[_SoldNode], cluster: Cluster) -> ComparisonPoint:
+def _compare_node_count(nodes: Sequence[NodeSet], cluster: Cluster) -> ComparisonPoint:
     down = sorted(node.name for node in cluster.nodes if not node.online)
     up = len(cluster.nodes) - len(down)
     text = Text("{n}; offline: {names}", n=up, names=", ".join(down)) if down else _plain_text(up)
@@ -144,47 +116,50 @@ def _compare_node_count(nodes: Sequence[_SoldNode], cluster: Cluster) -> Compari
 
 
 def _compare_node(
-    sold: _SoldNode, node: Node, level: str | None, cluster: Cluster, rules: Rulebook
+    sold: NodeSet, node: Node, level: str | None, cluster: Cluster, rules: Rulebook
 ) -> Iterator[ComparisonPoint]:
     yield _compare_cpu(sold, node, cluster)
-    minimum = sold.memory * (1 - rules("built.memory_share")) - rules("built.memory_fixed")
+    minimum = sold.memory_bytes * (1 - rules("built.memory_share")) - rules("built.memory_fixed")
     memory = node.memory_bytes
-    observed = (_size_text(memory), minimum <= memory <= sold.memory) if memory else None
-    yield _build_point(Text("Memory"), _size_text(sold.memory), RESOURCES_COMMAND, observed)
+    observed = (_size_text(memory), minimum <= memory <= sold.memory_bytes) if memory else None
+    yield _build_point(Text("Memory"), _size_text(sold.memory_bytes), RESOURCES_COMMAND, observed)
     if level:
         actual = SUBSCRIPTION_LEVELS.get(node.level)
         observed = (_plain_text(actual.title()) if actual else _NONE_FOUND, actual == level) if memory else None
         yield _build_point(Text("Subscription"), _plain_text(level.title()), RESOURCES_COMMAND, observed)
-    if sold.osds:
+    if osds := _drive_sizes(sold, "osd"):
         sizes = sorted({osd.id: osd.drive.size for osd in cluster.osds if osd.host == node.name}.values())
-        same = len(sizes) == len(sold.osds) and all(
-            _within_tolerance(actual, size, sold.db_bytes, rules)
-            for actual, size in (*zip(sizes, sorted(sold.osds), strict=True), (sum(sizes), sum(sold.osds)))
+        same = len(sizes) == len(osds) and all(
+            _within_tolerance(actual, size, sum(_drive_sizes(sold, "special")), rules)
+            for actual, size in (*zip(sizes, sorted(osds), strict=True), (sum(sizes), sum(osds)))
         )
         yield _build_point(
             Text("OSDs up and in"),
-            _describe_drives(sold.osds),
+            _describe_drives(osds),
             OSDS_COMMAND,
             (_describe_drives(sizes), same) if cluster.osds else None,
         )
 
 
-def _compare_cpu(sold: _SoldNode, node: Node, cluster: Cluster) -> ComparisonPoint:
-    def describe(machine: _SoldNode | Server) -> Text:
-        model = " × ".join(str(part) for part in (machine.sockets, machine.cpu) if part and machine.cpu)
-        return join_texts((*([_plain_text(model)] if model else []), Text("{n:core|cores}", n=machine.cores)))
+def _compare_cpu(sold: NodeSet, node: Node, cluster: Cluster) -> ComparisonPoint:
+    def describe(sockets: int | None, cpu: str | None, cores: int) -> Text:
+        model = " × ".join(str(part) for part in (sockets, cpu) if part and cpu)
+        return join_texts((*([_plain_text(model)] if model else []), Text("{n:core|cores}", n=cores)))
 
     observed = None
     if actual := next(
         (status.server for status in cluster.statuses[::-1] if node_for_status(status, cluster) == node.name), None
     ):
         # Vendor wording varies between sources; the model number does not.
-        model = re.search(r"\w*\d{3}\w*", sold.cpu.casefold())
+        model = re.search(r"\w*\d{3}\w*", sold.cpu_text.casefold())
         same = model is None or model[0] in re.findall(r"\w+", (actual.cpu or "").casefold())
-        observed = describe(actual), same and actual.cores == sold.cores and sold.sockets in (None, actual.sockets)
+        observed = (
+            describe(actual.sockets, actual.cpu, actual.cores),
+            same and actual.cores == sold.cores and sold.sockets in (0, actual.sockets),
+        )
     elif node.threads and node.threads not in (sold.cores, 2 * sold.cores):
         observed = Text("{n:thread|threads}", n=node.threads), False
-    return _build_point(Text("Processor"), describe(sold), STATUS_COMMAND, observed)
+    return _build_point(Text("Processor"), describe(sold.sockets, sold.cpu_text, sold.cores), STATUS_COMMAND, observed)
 
 
 def _within_tolerance(actual: int, sold: int, extra: int, rules: Rulebook) -> bool:
@@ -197,11 +172,20 @@ def _describe_drives(sizes: Iterable[int]) -> Text:
     return join_texts(Text("{n} × {size:size}", n=n, size=size) for size, n in counts) if counts else _NONE_FOUND
 
 
-def _compare_storage(storage: Storage, nodes: int, node: Node, cluster: Cluster) -> ComparisonPoint:
+def _storage_share(node: NodeSet, nodes: Sequence[NodeSet]) -> Fraction:
+    """Return a node's share of the drives for VM data."""
+
+    def raw_bytes(node_set: NodeSet) -> int:
+        return sum(groups.groups * groups.width * groups.bytes for groups in node_set.drive_groups)
+
+    return Fraction(raw_bytes(node), sum(map(raw_bytes, nodes)) or 1)
+
+
+def _compare_storage(storage: Storage, share: Fraction, node: Node, cluster: Cluster) -> ComparisonPoint:
     """Check that a node sees the promised capacity: all shared storage, or its share of the local pools."""
     plugin = "rbd" if storage.kind.startswith("ceph") else _PLUGINS.get(storage.kind)
     local = storage.kind in _PLUGINS
-    required = storage.usable_bytes * storage.copies // nodes if local else storage.usable_bytes
+    required = int(storage.usable_bytes * storage.copies * share) if local else storage.usable_bytes
     stores = sorted(
         (store for store in cluster.stores if store.node == node.name and store.size), key=lambda store: -store.size
     )
@@ -222,8 +206,8 @@ def _compare_storage(storage: Storage, nodes: int, node: Node, cluster: Cluster)
     )
 
 
-def _compare_ceph_status(nodes: Sequence[_SoldNode], cluster: Cluster, rules: Rulebook) -> Iterator[ComparisonPoint]:
-    raw, db_bytes = sum(sum(node.osds) for node in nodes), sum(node.db_bytes for node in nodes)
+def _compare_ceph_status(nodes: Sequence[NodeSet], cluster: Cluster, rules: Rulebook) -> Iterator[ComparisonPoint]:
+    raw, db_bytes = (sum(sum(_drive_sizes(node, use)) for node in nodes) for use in ("osd", "special"))
     actual = cluster.raw[-1] if cluster.raw else sum({osd.id: osd.drive.size for osd in cluster.osds}.values())
     observed = (
         (_size_text(actual), _within_tolerance(actual, raw, db_bytes, rules)) if cluster.raw or cluster.osds else None

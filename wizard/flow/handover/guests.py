@@ -14,20 +14,22 @@ from wizard.model.project import GuestGroup
 
 
 def plan_pools(cluster: Installation) -> Iterator[Pool]:
-    """Yield the pools. In a node's drive list, a pool's metadata drives follow its data drives."""
+    """Yield the pools; none if the storage is not described."""
     storage = cluster.design.storage
-    drives = [drive for drive in cluster.nodes[0].drives if drive.use != "boot"]
-    for layout in storage.pools or (storage,):
-        data_drives = drives.pop(0) if drives else None
-        special = drives.pop(0) if drives and drives[0].use == "special" else None
-        name = "local-zfs" if layout.kind == "single-disk" else "bulk" if layout.medium == "disk" else "guests"
-        yield Pool(name, layout, data_drives, special)
+    for held in (storage.pools or (storage,)) if storage.specified else ():
+        name = "local-zfs" if held.kind == "single-disk" else "bulk" if held.medium == "disk" else "guests"
+        pool = Pool(name, held, None, None)
+        for node, layout in pool.on(cluster.nodes)[:1]:
+            by_part = {drives.part: drives for drives in node.drives if drives.use != "boot"}
+            special = by_part[layout.special[0].part.id] if layout.special else None
+            pool = replace(pool, drives=by_part[layout.drives[0].part.id], special=special)
+        yield pool
 
 
 def plan_backup_targets(
     cluster: Installation, servers: Sequence[Machine], backup: BackupDesign | None
 ) -> Iterator[Target]:
-    """Yield a cluster's backup targets: the first location and, with two-way sync, the second for its guests."""
+    """Yield a cluster's new backup targets: the first location and, with two-way sync, the second for its guests."""
     if backup is None or not servers:
         return
     first, second = servers[: backup.side_by_side], servers[backup.side_by_side :]
@@ -37,7 +39,7 @@ def plan_backup_targets(
         directions = [*(directions if len(sites) > 1 else ()), (second, first)]
     for direction, (local, remote) in enumerate(directions):
         for number, server in enumerate(local):
-            for domain in range(1, backup.domains + 1):
+            for domain in () if server.running else range(1, backup.domains + 1):
                 name = f"pbs{servers.index(server) + 1}" + f"-{domain}" * (backup.domains > 1)
                 yield Target(
                     name, server, f"store{domain}", cluster.name + "_2" * direction, remote[number] if remote else None
@@ -62,7 +64,7 @@ def place_guests(cluster: Installation, model: ClusterModel, first_id: int) -> I
             target = _choose_backup_target(node, cluster, stored)
             for holder in (*nodes[1:], *([target.server] if target else ())):
                 stored[holder.name] += groups[number].disk
-            pool = cluster.pools[batch.pool].name
+            pool = cluster.pools[batch.pool].name if cluster.pools else ""
             guests.append(
                 Guest(number, names[number], groups[number], nodes, pool, batch.ha, target.name if target else "")
             )
@@ -82,7 +84,7 @@ def _replica_nodes(
 ) -> list[Machine]:
     """Return the nodes for a guest's ZFS replicas, starting with the one where it restarts."""
     storage = cluster.design.storage
-    if storage.kind != "zfs":
+    if storage.kind != "zfs" or not storage.specified:
         return []
     return sorted(others, key=lambda other: (other.device != failover, stored[other.name]))[: storage.copies - 1]
 

@@ -3,19 +3,26 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
 from wizard.engine.demand.answers import Answers
 from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator
-from wizard.model.assessment import Design, NodeSet
-from wizard.model.handover import Installation, Machine, MachineRole, Port, Subnet, SubnetInterface
+from wizard.flow.handover.running import find_running_cluster
+from wizard.model.assessment import Design, Network, NodeSet
+from wizard.model.cabling import CableRun
+from wizard.model.configuration import ClusterConfiguration, unowned
+from wizard.model.handover import Installation, Machine, MachineRole, Port, RunningCluster, Subnet, SubnetInterface
 from wizard.model.names import ENDPOINT_LABELS, ROLE_LABELS, join_texts
+from wizard.model.node_group import NodeGroup
+from wizard.model.project import Existing
 from wizard.model.text import Text
 
 _OFFSITE: Final = "offsite/"
 _WITNESS: Final = "witness/"
+_DATA_NETWORKS: Final = ("ceph", "replication", "storage")
+_HBA_LAYOUTS: Final = ("fc", "sas")
 _ROLE_TITLES: Final = {**ROLE_LABELS, "manager": Text("{text}", text="Datacenter Manager")}
 
 
@@ -28,6 +35,12 @@ class _MachineSlot:
     role: MachineRole
     number: int
     node_set: NodeSet | None
+    group: NodeGroup | None = None
+    running: bool = False
+
+    @property
+    def owned(self) -> bool:
+        return self.node_set is not None and self.node_set.owned
 
     @property
     def key(self) -> str:
@@ -37,8 +50,8 @@ class _MachineSlot:
 class MachinePlanner:
     """Names the machines of a design. A location has one set of subnets; a stretch cluster is one location."""
 
-    def __init__(self, design: Design, answers: Answers, overrides: Mapping[str, str]) -> None:
-        self._design, self._answers = design, answers
+    def __init__(self, design: Design, answers: Answers, existing: Existing, overrides: Mapping[str, str]) -> None:
+        self._design, self._answers, self._existing = design, answers, existing
         locations: dict[str, Text | None] = {"": None}
         if design.per_site:
             locations = {self._location_key(site.name): Text("{text}", text=site.name) for site in answers.sites}
@@ -54,23 +67,33 @@ class MachinePlanner:
     def plan_installations(self) -> list[Installation]:
         """Name all machines and return the clusters."""
         design = self._design
+        hardware = {cluster.site: cluster for cluster in design.configuration.clusters}
         clusters = [
-            self._plan_installation(entry.design, entry.site, f"-s{number}")
+            self._plan_installation(entry.design, hardware[entry.site], f"-s{number}")
             for number, entry in enumerate(design.per_site, 1)
-        ] or [self._plan_installation(design, None, "")]
+        ] or [self._plan_installation(design, hardware[None], "") if hardware else self._plan_undescribed_cluster()]
         servers = list(self._plan_backup_servers())
         home, voter = self._location_key(self._answers.headquarters.name), clusters[0].tie_breaker
+        any_running = any(cluster.running for cluster in clusters)
         if voter is None and any(cluster.design.quorum.qdevice for cluster in clusters):
             node_set = next((node_set for node_set in design.nodes if node_set.role == "qdevice"), None)
-            on_backup_server = node_set is None and self._answers.backup.qdevice and servers
-            voter = (
-                servers[0]
-                if on_backup_server
-                else self._add_auxiliary_machine(home, "qdevice", "qdevice", node_set, "qdevice")
-            )
-        if design.per_site:
-            self._add_auxiliary_machine(home, "manager", "manager", None, "pdm")
+            if node_set is None and self._answers.backup.qdevice and servers:
+                voter = servers[0]
+            else:
+                slot = self._next_slot(home, "qdevice", "qdevice", node_set)
+                running = any_running and (node_set is None or node_set.owned)
+                voter = self._add_auxiliary_machine(replace(slot, running=running), "qdevice")
+        if design.per_site and not any_running:
+            self._add_auxiliary_machine(self._next_slot(home, "manager", "manager", None), "pdm")
         return [replace(cluster, qdevice=voter) if cluster.design.quorum.qdevice else cluster for cluster in clusters]
+
+    def _plan_undescribed_cluster(self) -> Installation:
+        node = Machine("node-1", "", "compute", None, None, None, (), (), "", None, running=True)
+        return Installation(self._cluster_name("", ""), None, self._design, (node,), None, running=RunningCluster())
+
+    def _cluster_name(self, location: str, suffix: str) -> str:
+        title, proposed = self.allocator.located_title(location, Text("Cluster")), self._name_prefix[: 15 - len(suffix)]
+        return self.allocator.unique_name(f"{location}cluster.name", title, "word", proposed + suffix)
 
     def _location_key(self, site: str | None) -> str:
         return f"site/{site}/" if self._design.per_site else ""
@@ -83,46 +106,56 @@ class MachinePlanner:
             yield self._location_key(node_set.site) if is_primary or node_set.site in sites else _OFFSITE, node_set
 
     def _plan_backup_servers(self) -> Iterator[Machine]:
-        servers = list(self._backup_locations())
+        servers, backup = list(self._backup_locations()), self._design.configuration.backup
         for number, (location, node_set) in enumerate(servers, 1):
             device = "backup" if len(servers) == 1 else f"backup-{number}"
-            yield self._add_auxiliary_machine(location, device, "backup", node_set, f"pbs{number}")
+            assert backup is not None
+            group = backup.servers if number <= backup.servers.count else unowned(backup.servers)
+            slot = replace(self._next_slot(location, device, "backup", node_set), group=group, running=node_set.owned)
+            yield self._add_auxiliary_machine(slot, f"pbs{number}")
 
-    def _plan_installation(self, design: Design, site: str | None, suffix: str) -> Installation:
-        location = self._location_key(site)
-        proposed = self._name_prefix[: 15 - len(suffix)] + suffix
-        name = self.allocator.unique_name(
-            f"{location}cluster.name", self.allocator.located_title(location, Text("Cluster")), "word", proposed
-        )
-        node_sets = [node_set for node_set in design.nodes if node_set.role == "compute" for _ in range(node_set.count)]
-        nodes = []
-        for number, node_set in enumerate(node_sets, 1):
-            slot = _MachineSlot(location, f"node-{number}", "compute", number, node_set)
-            rack = (number - 1) % design.racks + 1 if design.racks > 1 else None
-            ports = _cabled_ports(slot.device, design)
-            nodes.append(
-                self._add_machine(slot, f"{name}-{number:02}", ports, self._plan_interfaces(slot, ports, design), rack)
+    def _plan_installation(self, design: Design, hardware: ClusterConfiguration, suffix: str) -> Installation:
+        location, running = self._location_key(hardware.site), find_running_cluster(hardware, self._existing)
+        name = self._cluster_name(location, suffix)
+
+        def add_host(slot: _MachineSlot, label: str, rack: int | None = None) -> Machine:
+            slot = replace(slot, running=slot.owned and running is not None)
+            ports = _cabled_ports(slot, design)
+            networks = [
+                network
+                for network in design.networks
+                if not slot.running or (network.name in _DATA_NETWORKS and running and not running.keeps_storage)
+            ]
+            interfaces = self._plan_interfaces(slot, ports, design, networks)
+            return self._add_machine(slot, f"{name}-{'existing-' * slot.running}{label}", ports, interfaces, rack)
+
+        node_sets = (node_set for node_set in design.nodes if node_set.role == "compute")
+        members = [pair for pair in zip(node_sets, hardware.groups, strict=True) for _ in range(pair[0].count)]
+        nodes = tuple(
+            add_host(
+                _MachineSlot(location, f"node-{number}", "compute", number, node_set, group),
+                f"{number:02}",
+                (number - 1) % design.racks + 1 if design.racks > 1 else None,
             )
+            for number, (node_set, group) in enumerate(members, 1)
+        )
         tie_breaker = None
         if witness := next((node_set for node_set in design.nodes if node_set.role == "tie-breaker"), None):
             slot = self._next_slot(
                 _WITNESS if design.quorum.qdevice else location, "tie-breaker", "tie-breaker", witness
             )
-            ports = _cabled_ports(slot.device, design)
-            tie_breaker = self._add_machine(slot, f"{name}-tie", ports, self._plan_interfaces(slot, ports, design))
-        return Installation(name, site, design, tuple(nodes), tie_breaker)
+            tie_breaker = add_host(replace(slot, group=hardware.tie_breaker), "tie")
+        return Installation(name, hardware.site, design, nodes, tie_breaker, hardware=hardware, running=running)
 
     def _next_slot(self, location: str, device: str, role: MachineRole, node_set: NodeSet | None) -> _MachineSlot:
         self._non_node_numbers[location] -= 1
         return _MachineSlot(location, device, role, self._non_node_numbers[location], node_set)
 
-    def _add_auxiliary_machine(
-        self, location: str, device: str, role: MachineRole, node_set: NodeSet | None, suffix: str
-    ) -> Machine:
+    def _add_auxiliary_machine(self, slot: _MachineSlot, suffix: str) -> Machine:
         """Add a machine with one network: the backup network for a backup server if there is one, else production."""
-        slot = self._next_slot(location, device, role, node_set)
+        location, role = slot.location, slot.role
         designs = (self._design, *(entry.design for entry in self._design.per_site))
-        ports = tuple(port for design in designs for port in _cabled_ports(device, design))
+        ports = tuple(port for design in designs for port in _cabled_ports(slot, design))
         network = "backup" if role == "backup" and f"{location}backup" in self.allocator.subnets else "production"
 
         def interfaces() -> Iterator[SubnetInterface]:
@@ -130,7 +163,8 @@ class MachinePlanner:
                 slot, self.allocator.allocate_subnet(location, network), ports, "active-backup" * (len(ports) > 1)
             )
 
-        return self._add_machine(slot, f"{self._name_prefix}-{suffix}", ports, interfaces())
+        name = f"{self._name_prefix}-{'existing-' * slot.running}{suffix}"
+        return self._add_machine(slot, name, ports, iter(()) if slot.running else interfaces())
 
     def _add_machine(
         self,
@@ -144,13 +178,26 @@ class MachinePlanner:
         ordered = tuple(
             sorted(interfaces, key=lambda nic: (nic.subnet.network != "management", nic.subnet.network != "production"))
         )
-        gateway, bmc = self.allocator.allocate_gateway(ordered[0].subnet), None
-        if slot.role not in ("qdevice", "manager"):
+        gateway, bmc = "" if slot.running else self.allocator.allocate_gateway(ordered[0].subnet), None
+        if slot.role not in ("qdevice", "manager") and not slot.owned:
             bmc = self._build_interface(slot, self.allocator.allocate_subnet(slot.location, "bmc"), ())
             self.allocator.allocate_gateway(bmc.subnet)
         site = None if slot.node_set is None else slot.node_set.site
         self.machines.append(
-            Machine(slot.device, name, slot.role, site, rack, slot.node_set, ports, ordered, gateway, bmc)
+            Machine(
+                slot.device,
+                name,
+                slot.role,
+                site,
+                rack,
+                slot.node_set,
+                ports,
+                ordered,
+                gateway,
+                bmc,
+                slot.group,
+                slot.running,
+            )
         )
         return self.machines[-1]
 
@@ -171,18 +218,20 @@ class MachinePlanner:
         )
 
     def _plan_interfaces(
-        self, slot: _MachineSlot, ports: tuple[Port, ...], design: Design
+        self, slot: _MachineSlot, ports: tuple[Port, ...], design: Design, networks: Sequence[Network]
     ) -> Iterator[SubnetInterface]:
-        for network in design.networks:
+        """Yield a machine's interfaces. Those on existing cables, which are unknown, have no ports."""
+        assumed = {run.network for run in design.assumed_cabling if slot.device in (run.start.device, run.end.device)}
+        for network in networks:
             name = network.name
-            members = tuple(port for port in ports if port.cable.network == name and port.name.startswith("nic"))
-            if name == "ceph" and not members:  # a tie-breaker's Ceph monitor
+            members = tuple(port for port in ports if port.cable.network == name and not _is_hba(port.cable, design))
+            if name == "ceph" and not members and slot.role == "tie-breaker":  # its Ceph monitor
                 yield self._build_interface(slot, self.allocator.allocate_subnet("", name), ())
             elif name == "storage" and design.storage.layout == "iscsi":
                 yield from self._plan_iscsi_paths(slot, members)
-            elif members:
-                switched = not members[0].cable.end.device.startswith("node-")
-                jumbo = name in ("ceph", "replication", "storage") and not design.quorum.tie_breaker
+            elif members or (name in assumed and not (name == "storage" and design.storage.layout in _HBA_LAYOUTS)):
+                switched = not members or not members[0].cable.end.device.startswith("node-")
+                jumbo = name in _DATA_NETWORKS and not design.quorum.tie_breaker
                 subnet = self.allocator.allocate_subnet(slot.location, name, switched=switched, jumbo=jumbo)
                 bond = "active-backup" if len(members) > 1 and (switched or name != "ceph") else ""
                 if bond and slot.role == "compute":
@@ -194,8 +243,8 @@ class MachinePlanner:
 
     def _plan_iscsi_paths(self, slot: _MachineSlot, ports: tuple[Port, ...]) -> Iterator[SubnetInterface]:
         """Yield the two iSCSI paths. A switched path reaches both controllers, a direct one its own port."""
-        for network, members in (("storage-a", ports[::2]), ("storage-b", ports[1::2]))[: len(ports)]:
-            switched = members[0].cable.end.device != "array"
+        for network, members in (("storage-a", ports[::2]), ("storage-b", ports[1::2]))[: len(ports) or None]:
+            switched = not members or members[0].cable.end.device != "array"
             subnet = self.allocator.allocate_subnet(slot.location, network, switched=switched, jumbo=True)
             portals = []
             for number in (1, 2) if switched else (slot.number,):
@@ -209,13 +258,22 @@ class MachinePlanner:
             )
 
 
-def _cabled_ports(device: str, design: Design) -> tuple[Port, ...]:
-    """Return a machine's cabled ports, numbered by card and port."""
-    ends = [(end, run) for run in design.cabling for end in (run.start, run.end) if end.device == device and end.port]
+def _is_hba(run: CableRun, design: Design) -> bool:
+    return run.network == "storage" and design.storage.layout in _HBA_LAYOUTS
+
+
+def _cabled_ports(slot: _MachineSlot, design: Design) -> tuple[Port, ...]:
+    """Return a machine's ports with known cables, numbered by card and port."""
+    ends = [
+        (end, run)
+        for run in design.cabling
+        for end in (run.start, run.end)
+        if end.device == slot.device and (end.port or (slot.owned and run.network != "bmc"))
+    ]
     numbers: Counter[str] = Counter()
     ports = []
-    for end, run in sorted(ends, key=lambda pair: (pair[0].card or 0, pair[0].port)):
-        kind = "hba" if run.network == "storage" and design.storage.layout in ("fc", "sas") else "nic"
-        ports.append(Port(f"{kind}{numbers[kind]}", end.card, end.port, run))
+    for end, run in sorted(ends, key=lambda pair: (pair[0].card or 0, pair[0].port or 0)):
+        kind = "hba" if _is_hba(run, design) else "nic"
+        ports.append(Port("" if slot.owned else f"{kind}{numbers[kind]}", end.card, end.port, run))
         numbers[kind] += 1
     return tuple(ports)

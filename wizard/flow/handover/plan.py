@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import zip_longest
 from pathlib import Path
 from typing import Final
 
@@ -14,17 +15,14 @@ from wizard.flow.handover.guests import place_guests, plan_backup_targets, plan_
 from wizard.flow.handover.machines import MachinePlanner
 from wizard.flow.offers import usual_country
 from wizard.flow.sizing import Sizer
+from wizard.model.design import Design
 from wizard.model.faults import InputFault, sanitise_line
-from wizard.model.handover import Entry, HandoverPlan
+from wizard.model.handover import Entry, HandoverPlan, Installation
 from wizard.model.names import abbreviate_names
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
 
-NO_HANDOVER: Final = Text(
-    "Handover files are not available for an extension: the names, addresses and cabling of the existing servers are "
-    "unknown."
-)
 _LOCALE_BY_COUNTRY: Final = {
     "de": ("de", "Europe/Berlin"),
     "at": ("de", "Europe/Vienna"),
@@ -40,25 +38,36 @@ def build_handover_plan(offer: Offer, overrides: Mapping[str, str], sizer: Sizer
     Raises
     ------
     InputFault
-        If the offer is for an extension.
+        If the design has blockers, or there is nothing to install.
     """
-    if offer.extension is not None:
-        raise InputFault(NO_HANDOVER)
+    if blockers := offer.design.blockers:
+        raise InputFault(
+            Text("There is no handover for a design with blockers. Resolve these first:"),
+            *(finding.text for finding in blockers),
+        )
     rules = sizer.rulebook.with_changes(offer.project.rules)
     answers = resolve_answers(offer.project, rules)
-    planner = MachinePlanner(offer.design, answers, overrides)
+    planner = MachinePlanner(offer.design, answers, offer.project.existing, overrides)
     allocator, installations = planner.allocator, planner.plan_installations()
-    _add_general_entries(allocator, offer.project, planner.machines[0].gateway)
+    if not _has_work(offer.design, installations):
+        raise InputFault(Text("There is nothing to install: the offer adds nothing to the existing servers."))
+    if gateway := next((machine.gateway for machine in planner.machines if not machine.running), None):
+        _add_general_entries(allocator, offer.project, gateway)
+    if any(cluster.running is None for cluster in installations):
+        allocator.resolve_value("first-id", GENERAL_GROUP, Text("First VM ID"), "id", "100")
     servers = [machine for machine in planner.machines if machine.role == "backup"]
-    next_id, clusters = int(allocator.values["first-id"]), []
-    for cluster, (_, model) in zip(installations, build_cluster_models(offer.design, answers, rules), strict=True):
+    next_id, clusters = int(allocator.values.get("first-id", 0)), []
+    models = [model for _, model in build_cluster_models(offer.design, answers, rules)]
+    for cluster, model in zip_longest(installations, models):
         cluster = replace(
             cluster,
             pools=tuple(plan_pools(cluster)),
             targets=tuple(plan_backup_targets(cluster, servers, offer.design.backup)),
         )
-        clusters.append(place_guests(cluster, model, next_id))
-        next_id += sum(group.count for group in model.groups)
+        if cluster.running is None:
+            cluster = place_guests(cluster, model, next_id)
+            next_id += sum(group.count for group in model.groups)
+        clusters.append(cluster)
     return HandoverPlan(
         offer=offer,
         rules=rules,
@@ -85,7 +94,13 @@ def _add_general_entries(allocator: AddressAllocator, project: Project, gateway:
     allocator.resolve_value("keyboard", GENERAL_GROUP, Text("Keyboard"), "keyboard", keyboard)
     allocator.resolve_value("timezone", GENERAL_GROUP, Text("Time zone"), "zone", zone)
     allocator.resolve_value("realm", GENERAL_GROUP, Text("Login directory service"), "realm", "none")
-    allocator.resolve_value("first-id", GENERAL_GROUP, Text("First VM ID"), "id", "100")
+
+
+def _has_work(design: Design, clusters: Sequence[Installation]) -> bool:
+    buys_parts = any(line.group != "kept" for line in design.bill)
+    return buys_parts or any(
+        cluster.running and (cluster.running.converts or cluster.running.retired) for cluster in clusters
+    )
 
 
 def _ordered_entries(allocator: AddressAllocator) -> tuple[Entry, ...]:

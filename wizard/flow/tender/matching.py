@@ -21,6 +21,8 @@ def proves_condition(proof: Proof, condition: RequirementCondition) -> bool:
         return not condition.asks_figure or proof.speed is None
     if proof.amount is None or proof.amount.unit != condition.amount.unit:
         return False
+    if proof.partial and condition.comparison == "exactly":
+        return False
     actual, required = Fraction(proof.amount.number), Fraction(condition.amount.number)
     return _meets_bound(actual, proof.bound, condition.comparison, required)
 

@@ -156,7 +156,7 @@ class HandoverTool(ToolDialog):
     def _on_planned(self, base_project: Project, result: tuple[SoldOffer | None, HandoverPlan | InputFault]) -> None:
         sale, plan = result
         if sale is not self._sold:
-            sites = sale.offer.design.per_site if sale and sale.offer.extension is None else ()
+            sites = sale.offer.design.per_site if sale else ()
             self.as_built.reset_sites([site.site for site in sites])
         self._sold, self._sold_project = sale, base_project
         self.basis.setText(tr("Basis: {basis}", basis=sale.basis) if sale else tr("There is nothing to hand over."))

@@ -1,0 +1,63 @@
+"""Extensions of running clusters and other chosen designs, with their handover files."""
+
+from functools import cache
+
+from tests import chosen_designs
+from tests.handover.designs import size_and_offer
+from wizard.documents.handover.folder import handover_text_files
+from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.project import Project
+from wizard.model.text import ENGLISH
+
+_SERVER = {"name": "host", "count": 3, "sockets": 1, "cores": 24, "threads": 48, "memory": "256 GiB"}
+_SERVER |= {"free_pcie_slots": 2, "free_bays": 8, "ports": [{"count": 6, "gbps": 25}]}
+_SERVER |= {"drives": [{"count": 4, "size": "3.84 TB", "kind": "flash"}]}
+_GUESTS = {"name": "Office", "count": 30, "vcpus": 2, "memory": "8 GiB", "disk": "100 GiB"}
+_FILES = {"name": "Files", "count": 1, "vcpus": 2, "memory": "8 GiB", "disk": "40 TB", "storage": "disk"}
+_SAN = [{"kind": "iscsi", "usable": "40 TiB", "redundant": True}]
+
+
+def _running(topology, guests=(), server=(), more=(), fields=(), **existing):
+    existing = {"servers": [_SERVER | dict(server)], "keep_nodes": True, "switch_gbps": 25, **existing}
+    return {
+        "format": "rackwright-project/1",
+        "workload": {"groups": [_GUESTS | dict(guests), *more]},
+        "existing": {"topology": topology, "version": "9.0", "subscription": "basic", **existing},
+        "backup": {"wanted": False},
+        **dict(fields),
+    }
+
+
+_REPLICATED = {"availability": {"ha": True, "rpo_minutes": 15}}
+RUNNING = {
+    "ceph-drives": _running("hci-ceph", {"disk": "400 GiB"}, way="parts"),
+    "ceph-nodes": _running("hci-ceph", {"count": 80}, way="nodes", fields={"backup": {"wanted": True}}),
+    "ceph-hard-disks": _running("hci-ceph", more=[_FILES], way="parts"),
+    "ceph-retire": _running("hci-ceph", retire=1),
+    "mesh-nodes": _running("hci-ceph-mesh", {"count": 80}, way="nodes"),
+    "zfs-drives": _running("two-node-replicated", {"count": 10, "disk": "900 GiB"}, {"count": 2}, way="parts"),
+    "zfs-third-node": _running("two-node-replicated", {"count": 40}, {"count": 2}, way="nodes"),
+    "single-second-node": _running("single-zfs", {"count": 10}, {"count": 1}, fields=_REPLICATED),
+    "single-raid": _running("single-raid", {"count": 10, "disk": "900 GiB"}, {"count": 1}, way="parts"),
+    "san-nodes": _running("cluster-shared", {"count": 80}, {"drives": []}, storage=_SAN, way="nodes"),
+    "to-ceph": _running("cluster-replicated", fields={"preferences": {"topology": "hci-ceph"}}),
+    "to-mesh": _running("cluster-replicated", fields={"preferences": {"topology": "hci-ceph-mesh"}}),
+    "to-array": _running("hci-ceph", fields={"preferences": {"topology": "cluster-shared", "array": "iscsi"}}),
+}
+WITHOUT_WORK = ("unspecified-storage", "nothing", "fixed-owned")
+CASES = [*RUNNING, *(case for case in chosen_designs.SOUND if case not in WITHOUT_WORK)]
+
+
+def project_of(case):
+    return Project.model_validate(RUNNING[case]) if case in RUNNING else chosen_designs.project_of(case)
+
+
+@cache
+def plan_of(case):
+    return build_handover_plan(size_and_offer(project_of(case)), {}, bundled_sizer())
+
+
+@cache
+def files_of(case):
+    return handover_text_files(plan_of(case), ENGLISH)

@@ -1,0 +1,39 @@
+"""Determine what already runs on the customer's servers, so that the handover leaves it in place."""
+
+from __future__ import annotations
+
+from wizard.engine.existing.rebuild import is_rebuild
+from wizard.model.configuration import ClusterConfiguration, storage_family
+from wizard.model.handover import RunningCluster
+from wizard.model.project import Existing, Topology
+
+
+def find_running_cluster(hardware: ClusterConfiguration, existing: Existing) -> RunningCluster | None:
+    """Return the state of the owned nodes; None if there are none, or nothing says that they run Proxmox VE."""
+    owned = [group for group in hardware.groups if group.owned]
+    was_delivered = any(group.server is None for group in owned)
+    evidence = (existing.topology, existing.version, existing.subscription, existing.replication)
+    if not owned or not (was_delivered or any(evidence)):
+        return None
+    delivered = existing.configuration.clusters if existing.configuration else ()
+    current = next((cluster.topology for cluster in delivered if cluster.site == hardware.site), existing.topology)
+    current = None if current is Topology.FLEET else current
+    kept = sum(group.count for group in owned)
+    converts = is_rebuild(
+        existing.model_copy(update={"topology": current}), hardware.topology, adds_nodes=kept < hardware.nodes
+    )
+    same_storage = current is not None and storage_family(current) == storage_family(hardware.topology)
+    replaces_storage = converts and (not same_storage or existing.replication == "none")
+    return RunningCluster(
+        clustered=not current.startswith("single") if current else kept + existing.retire > 1,
+        converts=converts,
+        keeps_storage=not hardware.storage_specified or not (replaces_storage or _has_only_new_storage(hardware)),
+        retired=existing.retire,
+    )
+
+
+def _has_only_new_storage(hardware: ClusterConfiguration) -> bool:
+    if hardware.array is not None:
+        return not hardware.array.chassis.owned
+    drives = [drives for group in hardware.groups for pool in group.pools for drives in pool.drives]
+    return bool(drives) and not any(component.owned for component in drives)
