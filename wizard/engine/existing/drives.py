@@ -137,6 +137,8 @@ def _add_drives(group: NodeGroup, choice: _DriveChoice, added: int, plan: Extens
         drives = (*(current.drives if current else ()), Drives(part=drive, count=added))
         others = (pool for pool in group.pools if pool is not current)
         pools = (largest_layout(storage, medium, drives, plan.context), *others)
+        if not pools[0].groups:
+            return None
         return group.changed(pools=tuple(sorted(pools, key=lambda pool: STORAGE_MEDIA.index(pool.medium))))
     grown = None if storage is StorageKind.SINGLE else _grown_pools(group.pools, medium, added, plan.context)
     return None if grown is None else with_controller(group.changed(pools=grown), storage, plan.context.catalogue)
