@@ -69,11 +69,11 @@ def auxiliary_node_sets(configuration: Configuration, backup_sites: Sequence[str
     if (backup := configuration.backup) is not None:
         server = _node_set(backup.servers, "backup", None, "backup")
         for number in range(backup.server_count):
-            location = number // backup.servers_per_location
+            location, position = divmod(number, backup.servers_per_location)
             yield replace(
                 server,
                 count=1,
-                owned=server.owned and number < backup.servers.count,
+                owned=server.owned and position * backup.locations + location < backup.servers.count,
                 site=backup_sites[location] if location < len(backup_sites) else None,
             )
 
