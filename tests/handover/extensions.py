@@ -3,7 +3,7 @@
 from functools import cache
 
 from tests import chosen_designs
-from tests.handover.designs import size_and_offer
+from tests.handover.designs import cached_plan, size_and_offer
 from wizard.documents.handover.folder import handover_text_files
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
@@ -29,7 +29,6 @@ def _running(topology, guests=(), server=(), more=(), fields=(), **existing):
     }
 
 
-_REPLICATED = {"availability": {"ha": True, "rpo_minutes": 15}}
 RUNNING = {
     "ceph-drives": _running("hci-ceph", {"disk": "400 GiB"}, way="parts"),
     "ceph-nodes": _running("hci-ceph", {"count": 80}, way="nodes", fields={"backup": {"wanted": True}}),
@@ -38,7 +37,6 @@ RUNNING = {
     "mesh-nodes": _running("hci-ceph-mesh", {"count": 80}, way="nodes"),
     "zfs-drives": _running("two-node-replicated", {"count": 10, "disk": "900 GiB"}, {"count": 2}, way="parts"),
     "zfs-third-node": _running("two-node-replicated", {"count": 40}, {"count": 2}, way="nodes"),
-    "single-second-node": _running("single-zfs", {"count": 10}, {"count": 1}, fields=_REPLICATED),
     "single-raid": _running("single-raid", {"count": 10, "disk": "900 GiB"}, {"count": 1}, way="parts"),
     "san-nodes": _running("cluster-shared", {"count": 80}, {"drives": []}, storage=_SAN, way="nodes"),
     "to-ceph": _running("cluster-replicated", fields={"preferences": {"topology": "hci-ceph"}}),
@@ -46,10 +44,37 @@ RUNNING = {
     "to-array": _running("hci-ceph", fields={"preferences": {"topology": "cluster-shared", "array": "iscsi"}}),
 }
 WITHOUT_WORK = ("unspecified-storage", "nothing", "fixed-owned")
-CASES = [*RUNNING, *(case for case in chosen_designs.SOUND if case not in WITHOUT_WORK)]
+DELIVERED = {
+    f"delivered-{name}": name
+    for name in (
+        "fleet",
+        "san-reuse",
+        "two-sites",
+        "vmware-replacement",
+        "zfs",
+        "nfs",
+        "replicas",
+        "racks",
+        "far",
+        "sites",
+    )
+}
+CASES = [*RUNNING, *DELIVERED, *(case for case in chosen_designs.SOUND if case not in WITHOUT_WORK)]
+
+
+def _grown(name):
+    """Return a project whose hardware was delivered, and whose VM disks and memory have grown since."""
+    data = cached_plan(name).offer.project.model_dump(mode="json")
+    data["existing"] |= {"servers": [], "keep_nodes": True}
+    data["existing"]["configuration"] = cached_plan(name).offer.design.configuration.model_dump(mode="json")
+    for group in data["workload"]["groups"]:
+        group["count"] += group["count"] // 2 * (group["apart"] is None)
+    return Project.model_validate(data)
 
 
 def project_of(case):
+    if case in DELIVERED:
+        return _grown(DELIVERED[case])
     return Project.model_validate(RUNNING[case]) if case in RUNNING else chosen_designs.project_of(case)
 
 

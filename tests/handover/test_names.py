@@ -113,6 +113,6 @@ def test_command_saves_overrides_and_backs_up_edited_files(tmp_path, capsys):
     assert "cluster.name=new\n" in capsys.readouterr().out
 
 
-def test_an_extension_is_refused(tmp_path, capsys):
-    assert main(["handover", str(EXAMPLES / "server-check.json"), "--out", str(tmp_path), "--language", "en"]) == 2
-    assert "Handover files are not available for an extension" in capsys.readouterr().err
+def test_an_extension_is_handed_over(tmp_path):
+    assert main(["handover", str(EXAMPLES / "server-check.json"), "--out", str(tmp_path), "--language", "en"]) == 0
+    assert "2 × 32 GB DDR4 ECC RDIMM" in (tmp_path / "runbook.md").read_text(encoding="utf-8")

@@ -189,6 +189,8 @@ class RunningCluster:
     """Whether the design has another topology."""
     keeps_storage: bool = True
     """Whether the VM storage stays in use and is at most extended."""
+    runs_ceph: bool = False
+    """Whether the nodes run Ceph before the work."""
     retired: int = 0
     """Number of servers that the offer retires, at all sites."""
 

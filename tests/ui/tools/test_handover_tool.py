@@ -89,8 +89,11 @@ def test_as_built_files_accumulate_and_an_invalid_one_is_rejected(person, answer
     assert next(answers.directory.glob("*.pdf")).name in tool.status.text()
 
 
-@pytest.mark.parametrize(("name", "said"), [("server-check", "for an extension"), ("", "nothing to hand over")])
-def test_the_tool_explains_why_no_folder_can_be_written(person, name, said):
-    tool = open_handover_tool(person, name)
-    assert said in tool.basis.text() + tool.hint.text()
+def test_an_extension_gets_a_folder(person):
+    assert open_handover_tool(person, "server-check").write_button.isEnabled()
+
+
+def test_the_tool_explains_why_no_folder_can_be_written(person):
+    tool = open_handover_tool(person, "")
+    assert "nothing to hand over" in tool.basis.text() + tool.hint.text()
     assert not tool.write_button.isEnabled()

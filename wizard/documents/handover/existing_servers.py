@@ -24,7 +24,7 @@ _MAINTENANCE = "ha-manager crm-command node-maintenance {} $(hostname -s)"
 _VERIFY_BACKUP = Text(
     "Back up every VM to a system that this work does not touch. Verify the backups, and restore one VM as a test."
 )
-_NO_GUESTS = Text("The customer has confirmed in writing that these servers hold no data that is still needed.")
+_APPROVAL = Text("The customer has approved the erasure in writing, and all data has a verified backup.")
 
 
 def added_parts(machine: Machine) -> list[Text]:
@@ -44,7 +44,7 @@ def _parts_table(machines: list[Machine]) -> RunbookTable:
 
 
 def _runs_ceph(cluster: Installation) -> bool:
-    return cluster.keeps_storage and cluster.design.storage.kind == "ceph-replicated"
+    return cluster.running is not None and cluster.running.runs_ceph
 
 
 def _health_commands(cluster: Installation) -> list[str]:
@@ -88,14 +88,15 @@ def maintenance_steps(cluster: Installation) -> Iterator[RunbookStep]:
     evacuate = Text(
         "Complete this step, including its check, on one node before starting on the next. Maintenance mode moves "
         "only HA VMs: migrate the others. Shut down any VM that cannot move or has no room elsewhere. If “pvecm "
-        "status” shows that quorum needs this node’s vote, shut down all HA VMs of the cluster first."
+        "status” shows that quorum needs this node’s vote, first stop pve-ha-lrm and then pve-ha-crm on all nodes, "
+        "so that none is fenced; start them again when the node is back."
     )
     actions: list[StepAction] = [
         _parts_table(nodes),
         evacuate if clustered else Text("Agree on a downtime with the customer, and shut down the node’s VMs."),
-        run_on(nodes, *[_MAINTENANCE.format("enable")] * clustered, "qm list; pct list"),
+        run_on(nodes, *[_MAINTENANCE.format("enable")] * clustered, "qm list; pct list", in_turn=True),
         Text("Continue only when no VM is running on the node."),
-        run_on(nodes, *["ceph osd set noout"] * ceph, "poweroff"),
+        run_on(nodes, *["ceph osd set noout"] * ceph, "poweroff", in_turn=True),
         Text(
             "Install the parts, connect the node’s cables from the cable list, if any, and power it on. A new card "
             "can change the names of the network ports: keep the BMC console open, and correct /etc/network/interfaces "
@@ -104,7 +105,7 @@ def maintenance_steps(cluster: Installation) -> Iterator[RunbookStep]:
         ),
     ]
     if resume := ["ceph osd unset noout"] * ceph + [_MAINTENANCE.format("disable")] * clustered:
-        actions.append(run_on(nodes, *resume))
+        actions.append(run_on(nodes, *resume, in_turn=True))
     yield RunbookStep(
         Text("Upgrade the nodes one at a time"),
         actions,
@@ -139,7 +140,7 @@ def reinstall_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         "unavailable until they are restored on the new installation: agree on this downtime with the customer."
     )
     yield RunbookStep(
-        Text("Back up and evacuate the existing servers"), [StepWarning(warning), _VERIFY_BACKUP, evacuate], _NO_GUESTS
+        Text("Back up and evacuate the existing servers"), [StepWarning(warning), _VERIFY_BACKUP, evacuate], _APPROVAL
     )
     install = Text(
         "Disconnect any external storage. Install Proxmox VE interactively on each server’s boot drives, with the "
@@ -176,7 +177,7 @@ def erase_drives_steps(cluster: Installation) -> Iterator[RunbookStep]:
             )
         )
     actions += [
-        _NO_GUESTS,
+        _APPROVAL,
         Text("Repeat the commands for each VM drive. Identify it by its serial number; never enter a boot drive."),
         run_on(nodes, "lsblk -o PATH,SIZE,SERIAL,FSTYPE,MOUNTPOINTS", prompt_command("DRIVE"), 'wipefs -a "$DRIVE"'),
     ]
@@ -216,7 +217,7 @@ def retirement_steps(cluster: Installation) -> Iterator[RunbookStep]:
             n=cluster.running.retired,
         ),
     ]
-    if _runs_ceph(cluster):
+    if _runs_ceph(cluster) and cluster.keeps_storage:
         actions.append(
             Text(
                 "Replace its monitor and manager on a node that stays. Mark its OSDs out, and wait for HEALTH_OK. Stop "
@@ -232,5 +233,5 @@ def retirement_steps(cluster: Installation) -> Iterator[RunbookStep]:
         Text("Remove the retired servers"),
         actions,
         Text("Quorate: Yes, Nodes: {n}.", n=len(cluster.members)),
-        [run_on(cluster.first_node, *_health_commands(cluster))],
+        [run_on(cluster.first_node, "pvecm status", "pvesm status")],
     )

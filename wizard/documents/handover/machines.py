@@ -58,7 +58,8 @@ def preparation_steps(plan: HandoverPlan, formatter: Formatter) -> Iterator[Runb
         yield RunbookStep(Text("Identify the existing servers"), [instructions, *tables], expected)
     if _new_servers(plan):
         yield _rack_step(plan, machines, addresses)
-    if (cables := listings.cable_listing(plan, formatter)).rows:
+    bought = (not cables.owned for cluster in plan.offer.design.configuration.clusters for cables in cluster.cables)
+    if (cables := listings.cable_listing(plan, formatter)).rows and (plan.to_install() or any(bought)):
         yield RunbookStep(
             Text("Connect the cables and configure the switches"),
             [*_switch_instructions(plan), cables],
@@ -131,7 +132,7 @@ def _switch_instructions(plan: HandoverPlan) -> Iterator[Text | StepWarning]:
         yield StepWarning(
             Text(
                 "Do not unplug an existing server now. Lay its cables, and connect them when it is upgraded or "
-                "reinstalled. Existing cables that are not listed stay in place."
+                "reinstalled. Existing cables stay in place, unless the list moves them to new switches or cards."
             )
         )
     yield Text(
@@ -309,6 +310,9 @@ def _subscriptions_step(plan: HandoverPlan) -> RunbookStep:
         Text("Record which key goes where, either here or in subscriptions.csv."),
         listings.subscription_listing(plan),
     ]
+    if unlicensed := [host for host in physical_servers(plan) if host.owned and not host.gets_subscription]:
+        names = join_machine_names(unlicensed, ", ")
+        actions.append(Text("The offer has no subscription for {names}: ask the customer for the keys.", names=names))
     if plan.offer.project.air_gapped:
         actions += [
             Text(

@@ -11,6 +11,7 @@ from wizard.model.handover import HandoverPlan, Installation, Machine
 from wizard.model.text import Text
 from wizard.model.units import GIB, MIB
 
+_LISTED_NODES = r"""$(grep -oP '"node":"\K[^"]+' resources.json | sort -u)"""
 _ACCOUNT_COMMANDS = (
     "pveum group add admins && pveum acl modify / --groups admins --roles Administrator",
     "pveum user add admin@pve --groups admins && pveum passwd admin@pve",
@@ -183,7 +184,7 @@ def acceptance_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         files = {"resources": RESOURCES_COMMAND} | (
             {"osds": OSDS_COMMAND, "pools": POOLS_COMMAND, "health": HEALTH_COMMAND} if cluster.monitors else {}
         )
-        names = "$(ls /etc/pve/nodes)" if cluster.running else " ".join(node.name for node in cluster.members)
+        names = _LISTED_NODES if cluster.running else " ".join(node.name for node in cluster.members)
         status_loop = (
             f"for n in {names}",
             f"do {STATUS_COMMAND.replace('NAME', '$n')} > $n.json; done",

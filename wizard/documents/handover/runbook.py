@@ -89,7 +89,7 @@ def runbook_chapters(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple
                     name=cluster.name,
                     about=truncate_line(cluster.site or "", 60) or TOPOLOGY_LABELS[offer.design.topology],
                 ),
-                list(_extension_steps(cluster, plan) if cluster.running else _new_cluster_steps(cluster, plan)),
+                _cluster_steps(cluster, plan),
             )
             for cluster in clusters
             if offer.design.topology is not None
@@ -111,6 +111,13 @@ def _copy_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         yield copy_to_running_step(plan)
 
 
+def _cluster_steps(cluster: Installation, plan: HandoverPlan) -> list[RunbookStep]:
+    if cluster.running is None:
+        return list(_new_cluster_steps(cluster, plan))
+    steps = list(_extension_steps(cluster, plan))
+    return [check_cluster_step(cluster), *steps] if steps else []
+
+
 def _new_cluster_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[RunbookStep]:
     yield from (*quorum_steps(cluster), *erase_drives_steps(cluster), *storage_steps(cluster, plan))
     if len(cluster.nodes) > 1 and cluster.pools:
@@ -119,10 +126,11 @@ def _new_cluster_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[Ru
 
 def _extension_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the steps for a running cluster. The QDevice returns as soon as the number of nodes is final."""
-    retirement = list(retirement_steps(cluster))
+    joining, retirement = list(join_steps(cluster)), list(retirement_steps(cluster))
     qdevice = [] if cluster.qdevice is None else [qdevice_step(cluster, cluster.qdevice)]
-    yield from (check_cluster_step(cluster), *maintenance_steps(cluster), *join_steps(cluster))
-    yield from () if retirement else qdevice
+    yield from () if joining else qdevice
+    yield from (*maintenance_steps(cluster), *joining)
+    yield from qdevice if joining and not retirement else ()
     if cluster.keeps_storage:
         yield from (*conversion_steps(cluster), *storage_growth_steps(cluster, plan))
     else:
@@ -196,6 +204,8 @@ def _host_label(commands: ShellCommands) -> Text:
         return Text("On your computer, in this folder")
     if not commands.machines[0].name:
         return Text("On a node of the existing cluster")
+    if commands.in_turn and len(commands.machines) > 1:
+        return Text("On ONE node at a time: {names}", names=join_machine_names(commands.machines, ", "))
     return Text("On {names}", names=join_machine_names(commands.machines, ", "))
 
 

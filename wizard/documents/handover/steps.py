@@ -24,6 +24,8 @@ class ShellCommands:
 
     machines: tuple[Machine, ...]
     lines: tuple[str, ...]
+    in_turn: bool = False
+    """Whether the machines must be worked on one at a time."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,17 +56,17 @@ class RunbookStep:
     checks: Sequence[ShellCommands] = ()
 
 
-def run_on(machines: Machine | Iterable[Machine], *lines: str) -> ShellCommands:
+def run_on(machines: Machine | Iterable[Machine], *lines: str, in_turn: bool = False) -> ShellCommands:
     """Return commands to run on one or several machines."""
-    return ShellCommands((machines,) if isinstance(machines, Machine) else tuple(machines), lines)
+    return ShellCommands((machines,) if isinstance(machines, Machine) else tuple(machines), lines, in_turn)
 
 
-def run_on_each(scripts: Iterable[tuple[Machine, Iterable[str]]]) -> list[ShellCommands]:
+def run_on_each(scripts: Iterable[tuple[Machine, Iterable[str]]], *, in_turn: bool = False) -> list[ShellCommands]:
     """Return each machine's own commands; machines with the same commands share a block."""
     machines_by_script: dict[tuple[str, ...], list[Machine]] = {}
     for machine, lines in scripts:
         machines_by_script.setdefault(tuple(lines), []).append(machine)
-    return [run_on(machines, *lines) for lines, machines in machines_by_script.items() if lines]
+    return [run_on(machines, *lines, in_turn=in_turn) for lines, machines in machines_by_script.items() if lines]
 
 
 def prompt_command(name: str, *, secret: bool = False) -> str:

@@ -133,7 +133,9 @@ def storage_access_actions(cluster: Installation, nodes: Sequence[Machine]) -> l
     ]
     if portals:
         actions.append(
-            Text(
+            Text("These must be the storage system’s current addresses. Do not change them on the system.")
+            if cluster.keeps_storage
+            else Text(
                 "Assign each address to the port that this node reaches on this network; if there are two, each "
                 "controller gets one."
             )

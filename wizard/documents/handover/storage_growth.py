@@ -104,7 +104,12 @@ def _install_ceph_step(cluster: Installation, nodes: Sequence[Machine], plan: Ha
     if cluster.tie_breaker is not None or cluster.design.racks > 1:
         actions += [
             Text("Place each new node in its site or rack. LOCATION is as in “ceph osd tree”, such as rack=rack_1."),
-            run_on(nodes, prompt_command("LOCATION"), 'ceph osd crush add-bucket $(hostname -s) host "$LOCATION"'),
+            run_on(
+                nodes,
+                prompt_command("LOCATION"),
+                "ceph osd crush add-bucket $(hostname -s) host",
+                'ceph osd crush move $(hostname -s) "$LOCATION"',
+            ),
         ]
     return RunbookStep(
         Text("Install Ceph on the new nodes"),
@@ -128,7 +133,7 @@ def _osd_growth_steps(pool: Pool, cluster: Installation) -> Iterator[RunbookStep
         actions.append(Text("CLASS is the device class that “ceph osd tree” shows for the pool’s existing OSDs."))
     actions.append(Text("Work on one node at a time, and wait for HEALTH_OK in between: rebalancing slows the VMs."))
     actions += run_on_each(
-        (node, (prompt_command("CLASS"), *osd_commands(layout, '"$CLASS"'))) for node, layout in added
+        ((node, (prompt_command("CLASS"), *osd_commands(layout, '"$CLASS"'))) for node, layout in added), in_turn=True
     )
     if is_new:
         rule = pool_rule_command(pool, cluster, '"$CLASS"')

@@ -110,7 +110,7 @@ class MachinePlanner:
         for number, (location, node_set) in enumerate(servers, 1):
             device = "backup" if len(servers) == 1 else f"backup-{number}"
             assert backup is not None
-            group = backup.servers if number <= backup.servers.count else unowned(backup.servers)
+            group = backup.servers if node_set.owned else unowned(backup.servers)
             slot = replace(self._next_slot(location, device, "backup", node_set), group=group, running=node_set.owned)
             yield self._add_auxiliary_machine(slot, f"pbs{number}")
 

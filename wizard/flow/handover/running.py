@@ -24,10 +24,12 @@ def find_running_cluster(hardware: ClusterConfiguration, existing: Existing) -> 
     )
     same_storage = current is not None and storage_family(current) == storage_family(hardware.topology)
     replaces_storage = converts and (not same_storage or existing.replication == "none")
+    keeps_storage = not hardware.storage_specified or not (replaces_storage or _has_only_new_storage(hardware))
     return RunningCluster(
         clustered=not current.startswith("single") if current else kept + existing.retire > 1,
         converts=converts,
-        keeps_storage=not hardware.storage_specified or not (replaces_storage or _has_only_new_storage(hardware)),
+        keeps_storage=keeps_storage,
+        runs_ceph=storage_family(current or hardware.topology) == "ceph" and (current is not None or keeps_storage),
         retired=existing.retire,
     )
 
