@@ -45,7 +45,10 @@ def collect_proofs(offer: Offer) -> tuple[Proof, ...]:
     if nodes:
         knows_storage = _knows_storage(offer)
         proofs += (*_server_proofs(offer, nodes), *_core_proofs(offer, nodes), *_memory_proofs(design, nodes))
-        proofs += _storage_proofs(offer, nodes) if knows_storage else ()
+        if knows_storage:
+            proofs += _storage_proofs(offer, nodes)
+        else:  # the host overhead depends on the storage
+            proofs = [proof for proof in proofs if not {"guests", "failed"} & set(proof.scopes)]
         proofs += () if _inventory_servers(design) else _network_proofs(nodes)
         proofs += _failure_proofs(offer) if knows_storage else ()
     return (*proofs, *_backup_proofs(offer), *_operating_proofs(offer))
@@ -131,7 +134,7 @@ def _core_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
     yield _count_proof("cores", "compute", Text("Total physical cores"), total)
     label = Text("Cores for VMs, excluding host overhead")
     yield _count_proof("cores", "compute", label, design.compute.cores_available, scopes=("guests",))
-    if all(server.threads for server in (*stated, *_inventory_servers(design))):
+    if groups and all(server.threads for server in (*stated, *_inventory_servers(design))):
         yield _per_server_proof("threads", "compute", Text("Threads per server"), [group.threads for group in groups])
         total = sum(group.count * group.threads for group in groups)
         yield _count_proof("threads", "compute", Text("Total threads"), total)

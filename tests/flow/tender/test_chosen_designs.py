@@ -23,7 +23,7 @@ def is_fulfilled(case, text):
         ("At least 256 GB memory per server", "server-check", "backup-only"),
         ("At least 256 GB ECC memory per server", "fixed", "server-check"),
         ("At least 3 servers", "fixed", "server-check"),
-        ("At least 2 x 10 Gbit/s ports per server", "fixed", "switches"),
+        ("At least 2 x 25 Gbit/s ports per server", "fixed", "server-check"),
         ("Power consumption at most 100 kW", "fixed", "server-check"),
         ("Power consumption at most 100 kW", "fixed", "backup-only"),
         ("Usable capacity at least 1 TB", "server-check", "unspecified-storage"),
