@@ -33,6 +33,7 @@ RUNNING = {
     "ceph-drives": _running("hci-ceph", {"disk": "400 GiB"}, way="parts"),
     "ceph-nodes": _running("hci-ceph", {"count": 80}, way="nodes", fields={"backup": {"wanted": True}}),
     "ceph-hard-disks": _running("hci-ceph", more=[_FILES], way="parts"),
+    "ceph-unlisted-drives": _running("hci-ceph", server={"drives": []}),
     "ceph-retire": _running("hci-ceph", retire=1),
     "mesh-nodes": _running("hci-ceph-mesh", {"count": 80}, way="nodes"),
     "zfs-drives": _running("two-node-replicated", {"count": 10, "disk": "900 GiB"}, {"count": 2}, way="parts"),

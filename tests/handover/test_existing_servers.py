@@ -44,6 +44,7 @@ def test_commands_are_valid_and_no_owned_machine_has_an_answer_file(case, tmp_pa
     assert run_bash("bash -n all", tmp_path).stderr == ""
     for machine in plan.having("compute", "tie-breaker", "backup"):
         assert (f"machines/{machine.name}/answer.toml" in files) is not machine.owned
+        assert machine.group.owned == machine.owned
         assert (machine.name in files.get("hosts", "")) is not machine.running
     assert len(files["cables.csv"].splitlines()) - 1 == len(plan.offer.design.cabling) + sum(
         len(site.design.cabling) for site in plan.offer.design.per_site

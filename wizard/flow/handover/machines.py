@@ -16,7 +16,7 @@ from wizard.model.configuration import ClusterConfiguration, unowned
 from wizard.model.handover import Installation, Machine, MachineRole, Port, RunningCluster, Subnet, SubnetInterface
 from wizard.model.names import ENDPOINT_LABELS, ROLE_LABELS, join_texts
 from wizard.model.node_group import NodeGroup
-from wizard.model.project import Existing
+from wizard.model.project import Existing, Topology
 from wizard.model.text import Text
 
 _OFFSITE: Final = "offsite/"
@@ -129,15 +129,13 @@ class MachinePlanner:
             interfaces = self._plan_interfaces(slot, ports, design, networks)
             return self._add_machine(slot, f"{name}-{'existing-' * slot.running}{label}", ports, interfaces, rack)
 
-        node_sets = (node_set for node_set in design.nodes if node_set.role == "compute")
-        members = [pair for pair in zip(node_sets, hardware.groups, strict=True) for _ in range(pair[0].count)]
         nodes = tuple(
             add_host(
                 _MachineSlot(location, f"node-{number}", "compute", number, node_set, group),
                 f"{number:02}",
                 (number - 1) % design.racks + 1 if design.racks > 1 else None,
             )
-            for number, (node_set, group) in enumerate(members, 1)
+            for number, (node_set, group) in enumerate(_nodes_with_parts(design, hardware), 1)
         )
         tie_breaker = None
         if witness := next((node_set for node_set in design.nodes if node_set.role == "tie-breaker"), None):
@@ -256,6 +254,14 @@ class MachinePlanner:
                 self._build_interface(slot, subnet, members, "active-backup" * (len(members) > 1)),
                 portals=tuple(portals),
             )
+
+
+def _nodes_with_parts(design: Design, hardware: ClusterConfiguration) -> list[tuple[NodeSet, NodeGroup]]:
+    """Return the node set and group of each node. The design lists a stretch cluster's groups site by site."""
+    node_sets, groups = [node_set for node_set in design.nodes if node_set.role == "compute"], list(hardware.groups)
+    if hardware.topology is Topology.STRETCH_CEPH:
+        groups.sort(key=lambda group: (group.site or None) != node_sets[0].site)
+    return [(node_set, group) for node_set, group in zip(node_sets, groups, strict=True) for _ in range(group.count)]
 
 
 def _is_hba(run: CableRun, design: Design) -> bool:

@@ -24,7 +24,9 @@ def find_running_cluster(hardware: ClusterConfiguration, existing: Existing) -> 
     )
     same_storage = current is not None and storage_family(current) == storage_family(hardware.topology)
     replaces_storage = converts and (not same_storage or existing.replication == "none")
-    keeps_storage = not hardware.storage_specified or not (replaces_storage or _has_only_new_storage(hardware))
+    keeps_storage = not hardware.storage_specified or not (
+        replaces_storage or _has_only_new_storage(hardware, same_storage=same_storage)
+    )
     return RunningCluster(
         clustered=not current.startswith("single") if current else kept + existing.retire > 1,
         converts=converts,
@@ -34,8 +36,9 @@ def find_running_cluster(hardware: ClusterConfiguration, existing: Existing) -> 
     )
 
 
-def _has_only_new_storage(hardware: ClusterConfiguration) -> bool:
+def _has_only_new_storage(hardware: ClusterConfiguration, *, same_storage: bool) -> bool:
+    """Return whether all storage is bought. Storage that is known to run stays, even if its drives are not listed."""
     if hardware.array is not None:
         return not hardware.array.chassis.owned
     drives = [drives for group in hardware.groups for pool in group.pools for drives in pool.drives]
-    return bool(drives) and not any(component.owned for component in drives)
+    return not same_storage and bool(drives) and not any(component.owned for component in drives)
