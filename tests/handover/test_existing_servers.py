@@ -54,7 +54,8 @@ def test_commands_are_valid_and_no_owned_machine_has_an_answer_file(case, tmp_pa
 
 @pytest.mark.parametrize("case", [*KEEPING_STORAGE, "server-check", "backup-only"])
 def test_running_cluster_is_not_set_up_again(case):
-    assert not re.search(r"wipefs|pveceph init|vgcreate|pool create guests|pveum group", commands(case))
+    assert not re.search(r"wipefs|pveceph init|vgcreate|pveum group", commands(case))
+    assert ("pool create guests" in commands(case)) == (case == "ceph-unlisted-drives")
     assert not re.search(r"zpool create|reboot|full-upgrade", commands(case, "existing"))
     assert ("pvecm create" in commands(case)) == (case in ("delivered-zfs", "delivered-nfs"))
     assert not any(name.startswith("clusters/") for name in files_of(case))
