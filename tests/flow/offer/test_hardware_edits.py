@@ -85,7 +85,7 @@ def test_half_the_memory_halves_the_figures_and_cannot_be_sent():
     assert (before.sendable, offer.sendable, offer.design.nodes[0].memory_bytes) == (True, False, half)
     assert offer.total_net == before.total_net - modules.net / 2
     assert str(line_of(offer, MemoryModule).because).startswith(f"{half // GIB} GiB per node")
-    assert f"{half // GIB} GiB" in {str(proof.value) for proof in collect_proofs(offer)}
+    assert collect_proofs(offer) == ()
 
 
 def test_offer_of_another_topology_is_reduced_too():
