@@ -13,7 +13,7 @@ from wizard.cli.report import assessment_lines
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.plain_language import describe_consequences
 from wizard.documents.pdf.document import render_pdf
-from wizard.documents.tender_proofs import collect_proofs
+from wizard.documents.proofs.collect import collect_proofs
 from wizard.documents.workbook.document import workbook
 from wizard.engine.explore.baseline import growth_headroom
 from wizard.flow.offers import make_offer

@@ -11,7 +11,7 @@ from tests.engine.drill.test_drill import CASES, STRETCH, with_node_count
 from tests.examples import example_count
 from wizard.documents.offer.deliverables import _describe_nodes
 from wizard.documents.offer.failure_table import failure_scenarios
-from wizard.documents.tender_proofs import _tolerated_failures
+from wizard.documents.proofs.hardware import tolerated_failures
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.flow.offers import make_offer
 from wizard.flow.results.drill import build_drill
@@ -66,7 +66,7 @@ def check_promises(rng, project, design):
             [key for key, device in drill.devices.items() if device.what == kind and key.startswith(prefix)]
             for kind in ("node", "drive", "site")
         )
-        promised, arbitrary = cluster.compute.failures_tolerated, _tolerated_failures(cluster)
+        promised, arbitrary = cluster.compute.failures_tolerated, tolerated_failures(cluster)
         if cluster.compute.plans_failure and promised:
             assert arbitrary >= answers.node_failures
             assert arbitrary == promised or cluster.racks > 1 or len(sites) > 1
@@ -102,7 +102,7 @@ def test_sizing_drill_and_bid_agree_on_two_node_failures_in_a_stretch_cluster(pe
     drill = build_drill(make_project(**parts), design)
     pairs = combinations([f"node-{number + 1}" for number in range(2 * per_site)], 2)
     assert all(drill.simulate(pair).storage == "writes" for pair in pairs) == survives
-    assert _tolerated_failures(design) == (2 if survives else 1)
+    assert tolerated_failures(design) == (2 if survives else 1)
     required = parts | {"availability": {"survive_site_loss": True, "node_failures": 2}}
     assert (topology_result("stretch-ceph", required).design is not None) == survives
 

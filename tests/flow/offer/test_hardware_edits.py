@@ -10,7 +10,7 @@ import pytest
 from pydantic import BaseModel
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.documents.tender_proofs import collect_proofs
+from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.hardware import (
     buy_part_again,
     change_quantity,

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.chosen_designs import BLOCKED, DAY, offer_of, project_of
-from wizard.documents.tender_proofs import collect_proofs
+from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.sizing import bundled_sizer
 from wizard.flow.tender.answers import propose_answer
 from wizard.flow.tender.bundle import build_bid_bundle

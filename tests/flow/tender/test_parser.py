@@ -15,7 +15,7 @@ from unicodedata import normalize
 import pytest
 
 from tests.documents import sample
-from wizard.documents.tender_proofs import collect_proofs
+from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.tender.answers import propose_answer
 from wizard.model.assessment import Design, PortSet, Traffic
 from wizard.model.tender import Answer, Requirement

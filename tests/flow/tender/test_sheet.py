@@ -11,7 +11,7 @@ import pytest
 import xlsxwriter
 
 from tests.documents import sample
-from wizard.documents.tender_proofs import collect_proofs
+from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.tender.answers import propose_answer
 from wizard.flow.tender.bundle import check_other_sheets
 from wizard.flow.tender.sheet import fill_requirement_list

@@ -14,7 +14,7 @@ import xlsxwriter
 from tests.purchases import with_orderable_parts
 from wizard.documents.buyers.csv_file import fill_csv
 from wizard.documents.buyers.file import fill_workbook
-from wizard.documents.tender_proofs import collect_proofs
+from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.flow.tender.answers import answer_requirements, propose_answer, set_bidder_answer

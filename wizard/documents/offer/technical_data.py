@@ -7,7 +7,7 @@ from itertools import groupby
 
 from wizard.documents.blocks import Block, Column, Heading, Row, Table
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.tender_proofs import collect_proofs
+from wizard.documents.proofs.collect import collect_proofs
 from wizard.model.text import Text
 
 _SECTION_TITLES: Mapping[str, Text] = {

@@ -353,7 +353,8 @@ class FailureExplainer:
             )
         if model.uses_ceph:
             yield Text(
-                "Ceph: {monitors} of {all} monitors, at worst {copies:replica|replicas} reachable, min_size {least}.",
+                "Ceph: {monitors} of {all:monitor|monitors}, at worst {copies:replica|replicas} reachable, "
+                "min_size {least}.",
                 monitors=self.outcome.connectivity.monitors,
                 all=quorum.monitors,
                 copies=figures.copies,

@@ -47,8 +47,14 @@ def assembly_violations(
             part_text(group.chassis.part),
             _chassis_faults(group, group.chassis.part, group.cpus, storage, context, extra_cards),
         )
-    for fault in (*faults, *_port_faults(group), *_subscription_faults(group)):
+    for fault in (*faults, *_pool_faults(group, storage), *_port_faults(group), *_subscription_faults(group)):
         yield context.reason(ASSEMBLY_RULE, Text("{machine}: {fault}.", machine=name, fault=fault))
+
+
+def _pool_faults(group: NodeGroup, storage: StorageKind) -> Iterator[Text]:
+    for pool in group.pools if storage is not StorageKind.CEPH else ():
+        if not pool.groups and not all(drives.owned for drives in pool.drives):
+            yield Text("{n:drive|drives} for a drive group of {width}", n=pool.drive_count, width=pool.width)
 
 
 def _too_many_modules(modules: int, slots: int) -> Text:

@@ -14,7 +14,7 @@ from textwrap import shorten
 from pydantic import ValidationError
 
 from wizard.checkpoint import with_checkpoints
-from wizard.documents.tender_proofs import collect_proofs
+from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.tender.matching import proves_condition
 from wizard.flow.tender.parser import RequirementCondition
 from wizard.flow.tender.rows import ParsedRow, parse_requirement_row

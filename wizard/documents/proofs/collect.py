@@ -1,0 +1,231 @@
+"""The figures that a design proves to a buyer, with the wording shared by the bid and the answers.
+
+The bid prints them in a separate chapter, so that a reviewer finds an answer's figure on the cited page.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+
+from wizard.documents.proofs.hardware import (
+    core_proofs,
+    inventory_servers,
+    knows_drive_layout,
+    knows_storage,
+    memory_proofs,
+    network_proofs,
+    server_proofs,
+    storage_proofs,
+    tolerated_failures,
+)
+from wizard.documents.proofs.values import (
+    CLUSTER_SCOPES,
+    count_proof,
+    duration_proof,
+    duration_value,
+    number_text,
+    size_proof,
+)
+from wizard.model.assessment import Design
+from wizard.model.backup import BackupDesign
+from wizard.model.configuration import unowned
+from wizard.model.offer import Offer
+from wizard.model.project import Keep
+from wizard.model.selling import missing_subscriptions
+from wizard.model.tender import Amount, Proof
+from wizard.model.text import Text
+from wizard.model.units import HOURS_PER_DAY, SECONDS_PER_HOUR
+
+_MIN_HA_VOTES = 3
+"""With fewer votes there is no majority after a failure, so HA restarts nothing."""
+_SECONDS_PER_DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
+_MONTHS_PER_YEAR = 12
+
+
+def collect_proofs(offer: Offer) -> tuple[Proof, ...]:
+    """Return the proofs for an offer's design in bid chapter order.
+
+    A design with blockers proves nothing. Neither does a figure that assumes something about the customer's servers.
+    """
+    design = offer.design
+    if design.blockers or design.has_items_only:
+        return ()
+    nodes = [node_set for node_set in design.nodes if node_set.role == "compute"]
+    proofs: list[Proof] = []
+    if nodes:
+        is_storage_known = knows_storage(offer)
+        proofs += (*server_proofs(offer, nodes), *core_proofs(offer, nodes), *memory_proofs(design, nodes))
+        if is_storage_known:
+            proofs += storage_proofs(offer, nodes)
+        else:  # the host overhead depends on the storage
+            proofs = [proof for proof in proofs if not {"guests", "failed"} & set(proof.scopes)]
+        proofs += () if inventory_servers(design) else network_proofs(nodes)
+        proofs += _failure_proofs(offer) if is_storage_known else ()
+    return (*proofs, *_backup_proofs(offer), *_operating_proofs(offer))
+
+
+def _failure_proofs(offer: Offer) -> Iterator[Proof]:
+    design, groups = offer.design, offer.project.workload.groups
+    all_protected = all(group.ha is not False and group.migratable for group in groups)
+    if failures := tolerated_failures(design):
+        # Guests without HA stay down, so the failure is planned for but not survived.
+        subject, label = (
+            ("failures", Text("Server failures tolerated with capacity for all VMs"))
+            if all_protected
+            else ("planned", Text("Server failures tolerated with capacity for all HA VMs"))
+        )
+        yield count_proof(subject, "failure", label, failures, scopes=CLUSTER_SCOPES)
+    yield from _restart_proofs(design, all_protected=all_protected)
+    if (lost_minutes := design.recovery.rpo_minutes) is not None:
+        yield duration_proof("loss", "failure", Text("Maximum data loss on server failure"), lost_minutes)
+    knows_network = not design.has_assumed_cabling
+    if design.traffic is not None and design.traffic.evacuation_bytes and all_protected and knows_network:
+        label = Text("Minimum time to live-migrate all VMs off a server")
+        time, amount = duration_value(design.traffic.evacuation_minutes)
+        yield Proof("move", "failure", label, time, amount, scopes=CLUSTER_SCOPES, kinds=frozenset(("live",)))
+    if design.recovery.site_loss_survived and knows_network:
+        yield Proof("site", "failure", Text("Tolerates the loss of a site"), Text("yes"))
+    drive_states = [
+        failure.state for failure in design.failures if failure.what == "drive" and knows_drive_layout(offer)
+    ]
+    if set(drive_states) == {"runs"} and not any(site.design.storage.existing for site in design.per_site):
+        yield Proof("drive failure", "failure", Text("All VMs keep running when a drive fails"), Text("yes"))
+
+
+def _restart_proofs(design: Design, *, all_protected: bool) -> Iterator[Proof]:
+    minutes = design.recovery.rto_minutes
+    if design.quorum.votes >= _MIN_HA_VOTES and not design.per_site:
+        label, tolerated = (
+            Text("Server failures tolerated without loss of quorum"),
+            design.quorum.node_failures_tolerated,
+        )
+        yield count_proof("quorum", "failure", label, tolerated, scopes=CLUSTER_SCOPES)
+        if minutes is not None and design.compute.plans_failure and all_protected:
+            label = Text("Time until VMs restart automatically on other servers after a failure")
+            yield duration_proof("restart", "failure", label, minutes, kinds=frozenset(("automatic",)))
+    elif minutes is not None:
+        yield duration_proof("restart", "failure", Text("VM recovery time after a server failure"), minutes)
+
+
+def _backup_proofs(offer: Offer) -> Iterator[Proof]:
+    backup = offer.design.backup
+    if backup is None:
+        return
+    keep = _retention(offer)
+    kinds = frozenset(kind for kind, applies in (("daily", keep.daily), ("encrypted", backup.encrypted)) if applies)
+    frequency = Text("daily") if keep.daily else Text("yes")
+    yield Proof("backup", "backup", Text("Backup of all VMs"), frequency, scopes=CLUSTER_SCOPES, kinds=kinds)
+    if backup.encrypted:
+        yield Proof("backup", "backup", Text("Backups are encrypted"), Text("yes"), kinds=kinds)
+    yield count_proof("backup servers", "backup", Text("Backup servers"), backup.servers)
+    yield size_proof("backup space", "backup", Text("Usable backup capacity"), backup.usable_bytes)
+    yield from _retention_proofs(keep, backup)
+    for subject, label, minutes in (
+        ("window", Text("Nightly backup duration"), backup.backup_window_minutes),
+        ("restore one", Text("Restore of the largest VM"), backup.restore_largest_minutes),
+        ("restore all", Text("Restore of all VMs"), backup.restore_all_minutes),
+    ):
+        yield duration_proof(subject, "backup", label, minutes)
+    yield from _backup_copy_proofs(backup)
+
+
+def _retention(offer: Offer) -> Keep:
+    """Return the backup retention; if it is unspecified, the default recorded in the calculation."""
+    requirements = offer.project.backup
+    if requirements is not None and requirements.keep is not None:
+        return requirements.keep
+    values = (
+        calculation.inputs.get("periods")
+        for calculation in offer.design.calculations
+        if calculation.key == "backup.snapshots_kept"
+    )
+    periods = next(values, None)
+    return Keep(daily=int(periods[0])) if isinstance(periods, list | tuple) and periods else Keep()
+
+
+def _retention_proofs(keep: Keep, backup: BackupDesign) -> Iterator[Proof]:
+    """Yield the retention periods; daily backups go back only as many days as are kept."""
+    if keep.daily:
+        yield Proof(
+            "kept",
+            "backup",
+            Text("Retention of daily backups, in days"),
+            number_text(keep.daily),
+            Amount("seconds", keep.daily * _SECONDS_PER_DAY),
+            kinds=frozenset(("daily",)),
+        )
+    if keep.monthly:
+        yield Proof(
+            "kept",
+            "backup",
+            Text("Retention of monthly backups, in months"),
+            number_text(keep.monthly),
+            Amount("months", keep.monthly),
+            kinds=frozenset(("monthly",)),
+        )
+    if backup.oldest_days:
+        yield Proof(
+            "oldest",
+            "backup",
+            Text("Age of the oldest backup, in days"),
+            number_text(backup.oldest_days),
+            Amount("seconds", backup.oldest_days * _SECONDS_PER_DAY),
+        )
+
+
+def _backup_copy_proofs(backup: BackupDesign) -> Iterator[Proof]:
+    if backup.tape is not None and (match := re.search(r"LTO-?(\d+)", backup.tape.device_text)) is not None:
+        yield Proof(
+            "tape",
+            "backup",
+            Text("Tape backups"),
+            Text("LTO-{n}", n=int(match[1])),
+            Amount("generation", int(match[1])),
+            "exactly",
+        )
+    if (rule := backup.copy_rule) is not None:
+        for subject, label, number in (
+            ("elsewhere", Text("Off-site backup copies"), rule.offsite),
+            ("out of reach", Text("Copies an attacker cannot delete"), rule.offline),
+        ):
+            if number:
+                yield count_proof(subject, "backup", label, number)
+
+
+def _operating_proofs(offer: Offer) -> Iterator[Proof]:
+    """Yield power, space and terms. They cover only what is bought, so retained hardware leaves them unproven."""
+    configuration, power = offer.design.configuration, offer.design.power
+    if offer.design.keeps_servers or configuration != unowned(configuration):
+        return
+    watts, heat = Text("{n:number} W", n=power.maximum_watts), power.heat_btu_per_hour
+    peak, typical = Amount("watts", power.maximum_watts), Amount("watts", power.typical_watts)
+
+    def upper_bound(label: Text, value: Text, amount: Amount, *kinds: str, subject: str = "power") -> Proof:
+        return Proof(subject, "running", label, value, amount, "at most", kinds=frozenset(kinds))
+
+    typical_text = Text("{n:number} W", n=power.typical_watts)
+    yield upper_bound(Text("Total power draw, maximum"), watts, peak, "peak")
+    yield upper_bound(Text("Total power draw, typical"), typical_text, typical, "typical")
+    btu = Text("{n:number} BTU/h", n=heat)
+    yield upper_bound(Text("Maximum heat output"), btu, Amount("btu", heat), subject="heat")
+    yield upper_bound(Text("Same heat output in watts"), watts, peak, subject="heat")
+    units = Text("{n} U", n=power.rack_units)
+    yield upper_bound(Text("Rack space"), units, Amount("units", power.rack_units), subject="height")
+    has_subscriptions = any(line.group == "subscriptions" and line.quantity for line in offer.sized.bill)
+    if has_subscriptions and not missing_subscriptions(offer.sized.bill, offer.project.offer):
+        yield _years_proof("subscription", Text("Years of Proxmox subscription included"), offer.years)
+    if years := _support_years(offer):
+        yield _years_proof("support", Text("Years of support for every device"), years)
+
+
+def _years_proof(subject: str, label: Text, years: int) -> Proof:
+    return Proof(subject, "running", label, number_text(years), Amount("months", years * _MONTHS_PER_YEAR))
+
+
+def _support_years(offer: Offer) -> int:
+    terms: Iterable[int | None] = [
+        line.support_years for line in offer.lines if line.counted and line.group in ("nodes", "backup", "network")
+    ]
+    years = [term or 0 for term in terms]
+    return min(years, default=0)
