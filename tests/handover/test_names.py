@@ -12,10 +12,10 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export.status import copy_for_new_customer
 from wizard.flow.handover.plan import build_handover_plan, with_handover_override, write_handover
 from wizard.flow.offer.customer_view import requirements_only
-from wizard.flow.offer.revision_labels import is_unchanged_since_sent
 from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.faults import InputFault
+from wizard.model.revisions import is_unchanged_since_sent
 from wizard.model.text import ENGLISH
 
 TWO_NODE_EXAMPLE = "branch-office"

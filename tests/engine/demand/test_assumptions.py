@@ -347,6 +347,12 @@ CASES = [
         with_workload(as_of="2026-06-01"),
         with_workload(as_of=DAY.isoformat()),
     ),
+    (
+        "workload.groups",
+        "No VMs specified: the hardware is described, but not checked against a workload.",
+        with_groups() | {"preferences": {"topology": "hci-ceph", "nodes_per_site": 3}},
+        {},
+    ),
 ]
 MEMORY_ASSUMPTION = "Memory is not overcommitted; ballooning and KSM do not count as capacity."
 

@@ -107,3 +107,15 @@ def test_unlisted_efficiency_cpu_counts_as_lowest_of_its_generation():
     result = existing_assessment([existing_server(cpu="Xeon 6780E", **size)], vm_group(200, memory=1), there=SHARED)
     assert result.missing.cores
     assert any("Each Xeon 6780E core" in str(finding.text) for finding in result.findings)
+
+
+@pytest.mark.parametrize(
+    ("memory", "answer"), [(200, "Yes"), (90, "Yes, if the hard disks form 3-way mirrors"), (60, "No, short of")]
+)
+def test_hard_disks_count_as_mirrors_if_a_larger_pool_would_need_too_much_memory(memory, answer):
+    """Six 20 TB disks give 80 TB as RAIDZ2 and 40 TB as 3-way mirrors; the ARC needs 1 GiB per TiB."""
+    server = existing_server(1, memory=f"{memory} GiB", drives=flash_drives(6, "20 TB", "disk"))
+    guests = vm_group(1, memory=40, disk=10_000, storage="disk")
+    result = existing_assessment([server], guests, there={"topology": "single-zfs"}, availability={"ha": False})
+    assert str(result.answer).startswith(answer)
+    assert ("mirrors" in str(result.answer)) == ("mirrors" in answer)

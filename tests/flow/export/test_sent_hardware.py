@@ -163,6 +163,15 @@ def test_later_rules_do_not_change_the_promised_figures():
     assert offer_of(with_next_revision(project, "same-hardware"), stricter).design.blockers
 
 
+def test_older_revision_is_handed_over_with_warnings_if_later_rules_reject_it():
+    project = as_older_release(sent_project("small-company-ha"))
+    stricter = Sizer(SIZER.catalogue, SIZER.rulebook.with_changes({"default.vcpus_per_core": 1}))
+    design = offer_of(project, stricter).design
+    assert "would not offer the hardware of revision A" in str(design.findings[0].text)
+    assert not design.blockers
+    assert "Short of" in handover_of(project, stricter)[1]["runbook.md"].decode()
+
+
 def dearer_memory(project):
     module = project.revisions[0].configuration.clusters[0].groups[0].memory[0].part.id
     memory = tuple(part.at(part.price.net * 3) if part.id == module else part for part in SIZER.catalogue.memory)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
+from wizard.engine.existing.inventory import largest_layout
 from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps
 from wizard.engine.topologies.spec import Fabric, StorageKind
@@ -92,6 +93,12 @@ def _drive_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     if any(drive.kind is None for drive in drives):
         text = Text("Drives of unspecified type are counted as flash.")
         yield VerdictCondition(clause, _build_warning(plan, "existing.storage", text))
+    for pool in (pool for group in plan.kept if group.server for pool in group.pools):
+        is_unchanged_mirror = pool.layout == "mirror" and all(drives.owned for drives in pool.drives)
+        if is_unchanged_mirror and pool.medium == "disk" and plan.cluster.shape.storage is StorageKind.ZFS:
+            largest = largest_layout(StorageKind.ZFS, pool.medium, pool.drives, plan.context)
+            if (largest.layout, largest.width) != (pool.layout, pool.width):
+                yield VerdictCondition(Text("the hard disks form {n}-way mirrors", n=pool.width))
 
 
 def _ceph_pool_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:

@@ -45,6 +45,14 @@ def group_of_server(server: Server, storage: StorageKind, context: Context) -> N
     return NodeGroup(count=server.count, site=server.site, server=one_server, pools=tuple(pools))
 
 
+def with_disk_mirrors(group: NodeGroup, width: int) -> NodeGroup:
+    """Return existing servers with their hard disks in ZFS mirrors of ``width`` drives."""
+    mirrors = {"layout": "mirror", "width": width}
+    return group.changed(
+        pools=tuple(pool.model_copy(update=mirrors) if pool.medium == "disk" else pool for pool in group.pools)
+    )
+
+
 @lru_cache(maxsize=256)
 def _existing_drive(size: int, medium: StorageMedium) -> Drive:
     """Return a drive of which only size and medium are known. Flash counts as the slower kind."""

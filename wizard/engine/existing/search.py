@@ -14,7 +14,7 @@ from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.existing.drives import drive_upgrades, is_unconfigured
-from wizard.engine.existing.inventory import group_of_server
+from wizard.engine.existing.inventory import group_of_server, with_disk_mirrors
 from wizard.engine.existing.memory import memory_upgrades
 from wizard.engine.existing.new_nodes import add_boot_drives_and_controller, configure_new_nodes
 from wizard.engine.existing.plan import ExtensionPlan, free_slots
@@ -135,7 +135,8 @@ class ExtensionSearch:
             if self.built is None:
                 hardware = hardware.changed(storage_specified=self._is_storage_specified(shape, adds_nodes=bool(new)))
             needs_rebuild = self.server_count > 0 and is_rebuild(self.existing, shape.topology, adds_nodes=bool(new))
-            yield ExtensionPlan(hardware, self.context, self.existing, needs_rebuild, self.has_quorum_host)
+            plan = ExtensionPlan(hardware, self.context, self.existing, needs_rebuild, self.has_quorum_host)
+            yield _with_fitting_layout(plan) if shape.storage is StorageKind.ZFS and not new else plan
 
     @cached_property
     def unextended_plans(self) -> dict[Topology, ExtensionPlan]:
@@ -247,6 +248,19 @@ class ExtensionSearch:
         return replace(
             plan, has_quorum_host=bool(self.context.catalogue.quorum_hosts), other_cents=qdevice_cents(self.context)
         )
+
+
+def _with_fitting_layout(plan: ExtensionPlan) -> ExtensionPlan:
+    """Return the plan with its hard disks in mirrors if only the smaller ARC of that pool leaves enough memory."""
+    if not any(group.server and pool.medium == "disk" for group in plan.kept for pool in group.pools):
+        return plan
+    rules = plan.context.rules
+    fewest = max(1, plan.context.answers.disk_failures)
+    for failures in range(fewest, max(fewest, rules.whole("storage.failures_of_large_disks")) + 1):
+        mirrored = plan.with_groups(with_disk_mirrors(group, failures + 1) for group in plan.hardware.groups)
+        if plan.shortfall.memory_bytes and not (mirrored.shortfall.memory_bytes or mirrored.shortfall.usable_bytes):
+            return mirrored
+    return plan
 
 
 def has_slots_for_cards(plan: ExtensionPlan) -> bool:

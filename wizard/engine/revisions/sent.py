@@ -134,13 +134,19 @@ def as_sent(design: Design, revision: Revision, context: Context) -> Design:
         (line.part, line.quantity, line.unit_net) for line in design.bill
     ]:
         design = with_bill(design, bill, revision.currency)
-    if not revision.promised or not (design.blockers or any(differing_figures(design, revision.promised))):
+    if not (design.blockers or any(differing_figures(design, revision.promised))):
         return design
     text = Text(
         "This version of the program rates the hardware differently. The figures are those that revision {label} "
         "promised; the calculations are today’s.",
         label=revision.label,
     )
+    if not revision.promised:
+        text = Text(
+            "This version of the program would not offer the hardware of revision {label}. The items are as sent; the "
+            "figures are today’s.",
+            label=revision.label,
+        )
     findings = (
         replace(finding, level=Level.WARNING) if finding.level is Level.BLOCKER else finding
         for finding in design.findings
