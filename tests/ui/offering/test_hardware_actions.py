@@ -9,6 +9,8 @@ from PySide6.QtWidgets import QMessageBox, QPushButton
 
 from tests.ui.offering.test_offer_page import bill_editor, cell_text, edit_cell, total_text
 from tests.ui.person import Person
+from wizard.flow.guided.steps import StepId
+from wizard.ui.pages.whatif import WhatIfCard
 
 pytestmark = pytest.mark.slow
 SERVERS, PROCESSORS, MEMORY = range(3)
@@ -42,6 +44,19 @@ def test_quantity_fixes_the_hardware_in_one_undo_step_until_it_is_sized_again(pe
     person.click(person.found(QPushButton, "release-hardware"))
     person.wait()
     assert (total_text(person), notice.isVisible()) == (total, False)
+
+
+def test_pins_wait_until_fixed_hardware_is_released(person: Person) -> None:
+    edit_cell(person, MEMORY, "quantity", str(2 * int(cell_text(person, MEMORY, "quantity"))))
+    person.go(StepId.BUDGET)
+    assert "The hardware is fixed" in person.words()
+    person.go(StepId.RECOMMENDATION)
+    person.wait()
+    card = person.window.findChild(WhatIfCard)
+    assert not any(field.isEnabled() for field in card.fields)
+    person.click(card.findChild(QPushButton, "release-hardware"))
+    person.wait()
+    assert all(field.isEnabled() for field in card.fields)
 
 
 @pytest.mark.parametrize(("answer", "installed", "spares"), [("Install", 2, "1"), ("All additional", 0, "3")])

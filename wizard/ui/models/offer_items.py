@@ -47,7 +47,7 @@ def offer_item_columns() -> tuple[EditableColumn, ...]:
         EditableColumn("unit_net", Text("Net unit price"), MoneyCodec(), 98, numeric=True),
         EditableColumn("net", Text("Net sum"), MoneyCodec(), 98, numeric=True),
         EditableColumn("discount_percent", Text("Discount %"), NumberCodec("%"), 86, numeric=True),
-        EditableColumn("kind", Text("Item type"), TextCodec(), 80, options=_kind_options),
+        EditableColumn("kind", Text("Counted"), TextCodec(), 80, options=_kind_options),
     )
 
 

@@ -20,11 +20,12 @@ from wizard.model.names import POSITION_KIND_LABELS
 from wizard.model.offer import Offer, OfferLine
 from wizard.model.text import Text
 from wizard.ui.models.offer_items import OfferItemsModel
-from wizard.ui.offering.hardware import FixedHardwareNotice, HardwareMenu
+from wizard.ui.offering.hardware import HardwareMenu
 from wizard.ui.offering.item_details import OfferItemDetails
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button
+from wizard.ui.widgets.fixed_hardware import FixedHardwareNotice
 from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
 
 _DESCRIPTION_COLUMN = 1

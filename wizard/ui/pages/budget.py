@@ -17,6 +17,7 @@ from wizard.ui.widgets.fields.form import ChoiceField, FieldGrid, FieldOption, L
 from wizard.ui.widgets.fields.pins import TOPOLOGY_OPTIONS, create_pin_fields
 from wizard.ui.widgets.fields.rules import RulesCard
 from wizard.ui.widgets.fields.search import SearchField
+from wizard.ui.widgets.fixed_hardware import FixedHardwareNotice
 
 _SUBSCRIPTION_OPTIONS: tuple[FieldOption, ...] = (
     (None, Text("default: Basic (Standard if offline)")),
@@ -45,6 +46,9 @@ class BudgetPage(Page):
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the cards for budget, preferences, pinned parts and rule overrides."""
         yield self._build_budget_card()
+        fixed_notice = FixedHardwareNotice(self.session)
+        self.register_refreshable(fixed_notice)
+        yield fixed_notice
         yield self._build_preferences_card()
         yield self._build_pins_card()
         rules = RulesCard(self.session, self.session.services.rulebook())

@@ -11,6 +11,7 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button
 from wizard.ui.widgets.fields.form import ChoiceField, FieldGrid, FormField
 from wizard.ui.widgets.fields.pins import TOPOLOGY_OPTIONS, create_pin_fields
+from wizard.ui.widgets.fixed_hardware import FixedHardwareNotice
 from wizard.ui.widgets.notice import Notice
 
 _MAX_REASONS = 4
@@ -29,10 +30,11 @@ class WhatIfCard(Card):
             ChoiceField(session, "preferences.topology", Text("Topology"), TOPOLOGY_OPTIONS),
             *create_pin_fields(session),
         ]
-        grid = FieldGrid(3)
+        self._fixed_notice, self._grid = FixedHardwareNotice(session), FieldGrid(3)
         for field in self.fields:
-            grid.add(field)
-        self.add(grid)
+            self._grid.add(field)
+        self.add(self._fixed_notice)
+        self.add(self._grid)
         self._reasons = QVBoxLayout()
         self.body.addLayout(self._reasons)
         row = QHBoxLayout()
@@ -50,6 +52,8 @@ class WhatIfCard(Card):
         session = self._session
         for field in self.fields:
             field.refresh()
+        self._fixed_notice.refresh()
+        self._grid.setEnabled(session.project.configuration is None)
         self.release_button.setEnabled(bool(pinned_fields(session.project)))
         name = session.undo_name
         self.undo_button.setEnabled(name is not None)
