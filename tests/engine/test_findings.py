@@ -19,7 +19,7 @@ from tests.engine.conftest import group, make_project
 from tests.engine.designs import design_for, design_from_catalogue
 from tests.engine.existing.test_compatibility import COMPATIBILITY_PAIRS
 from tests.engine.storage.storage_pairs import STORAGE_PAIRS
-from tests.engine.test_evaluate import EDITED_CASES
+from tests.engine.test_evaluate import EDITED_CASES, NODE, edited
 from tests.sentences import sentence_templates, uncovered_templates
 from wizard.engine.backup import copy_rule
 from wizard.model.assessment import Design, Level
@@ -973,10 +973,22 @@ def test_finding_appears_only_where_it_applies(level, sentence, concerned, other
         assert count_matching_messages(*other, level, pattern) == 0, other
 
 
+UNKNOWN_HARDWARE_TEXTS = [
+    "The servers for the VMs are not specified.",
+    "The drives are not specified, so the rebuild time is unknown.",
+]
+
+
+def test_figures_of_unspecified_hardware_say_that_they_are_unknown():
+    backup_only, without_drives = edited("ceph", {"clusters": []}), edited("ceph", {NODE + "pools": []})
+    assert [str(backup_only.recovery.text), str(without_drives.traffic.text)] == UNKNOWN_HARDWARE_TEXTS
+
+
 @pytest.mark.slow
 def test_every_finding_has_a_test_case():
     modules = [import_module(info.name) for info in pkgutil.walk_packages(wizard.engine.__path__, "wizard.engine.")]
-    modules = [module for module in modules if ".existing." not in module.__name__]  # covered by their own tests
+    with_own_tests = (".existing.", ".revisions.", ".edits.")
+    modules = [module for module in modules if not any(package in module.__name__ for package in with_own_tests)]
     with_findings = [module for module in modules if "context.finding(" in inspect.getsource(module)]
     templates = [text for module in (copy_rule, *with_findings) for text in sentence_templates(module)]
     assert len(templates) > 80
@@ -985,6 +997,7 @@ def test_every_finding_has_a_test_case():
     )  # site prefix
     templates = uncovered_templates(templates, [sentence for _, sentence, *_ in COMPATIBILITY_PAIRS])
     templates = uncovered_templates(templates, [sentence for *_, sentence in EDITED_CASES])
+    templates = uncovered_templates(templates, UNKNOWN_HARDWARE_TEXTS)
     assert (
         uncovered_templates(
             templates,

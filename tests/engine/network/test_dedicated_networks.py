@@ -77,7 +77,7 @@ def test_kept_servers_get_cards_or_a_warning():
     roomy, full = with_slots(2), with_slots(0)
     parts = Counter(line.part for line in roomy.bill if "Backup" in str(line.because) for _ in range(line.quantity))
     assert parts["sw-crs326"] == 2
-    assert parts["nic-10g-2-sfp"] == sum(server.count for server in (*roomy.kept, *roomy.added)) + roomy.backup.servers
+    assert parts["nic-10g-2-sfp"] == roomy.configuration.clusters[0].nodes + roomy.backup.servers
     assert (roomy.backup.gbps, full.backup.gbps) == (10, 1)
     assert any("“Backup” is not included" in str(finding.text) for finding in full.findings)
 

@@ -251,3 +251,12 @@ def test_counted_positions_are_the_bought_parts_and_the_spares(name, stored):
         if name != "fleet":  # lines of sites that become equal are merged
             sold = sum(other.quantity for other in offer.lines if other.key.removesuffix("#spares") == line.key)
             assert sold == quantity + spares
+
+
+@pytest.mark.slow
+def test_backup_server_without_any_drive_is_a_blocker():
+    project = pinned("hci-ceph")
+    lines = (line for line in offer_of(project).lines if line.key.startswith("backup/"))
+    drives = next(line for line in lines if isinstance(SIZER.catalogue.parts.get(line.part), Drive))
+    (blocker,) = offer_of(remove_position(project, drives)).design.blockers
+    assert "the offer includes 0, too few to build this hardware" in str(blocker.text)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from difflib import get_close_matches
+from functools import partial
 from typing import Final
 
 from wizard.model.catalogue import Catalogue, Drive, Part, Platform
@@ -56,7 +57,9 @@ def validate_pins(preferences: Preferences, catalogue: Catalogue) -> None:
             raise _unknown_name(field, _PART_PINS[field][1], pinned, ids)
     vendor = preferences.vendor
     if vendor is not None and not any(platform.is_made_by(vendor) for platform in catalogue.platforms):
-        raise _unknown_name("vendor", Text("server manufacturer"), vendor, server_makers(catalogue), similarity=0)
+        raise _unknown_name(
+            "vendor", Text("server manufacturer"), vendor, server_makers(catalogue), always_suggest=True
+        )
     _validate_memory(preferences.memory_per_node, catalogue)
     for field in preferences.pinned(("vm_gbps", "storage_gbps")):
         ports = (card.ports for card in catalogue.adapters)
@@ -65,9 +68,12 @@ def validate_pins(preferences: Preferences, catalogue: Catalogue) -> None:
     _validate_combinations(preferences, catalogue)
 
 
-def _unknown_name(field: str, label: Text, asked: str, known: Sequence[str], similarity: float = 0.6) -> InputFault:
+def _unknown_name(
+    field: str, label: Text, asked: str, known: Sequence[str], *, always_suggest: bool = False
+) -> InputFault:
     by_folded = {name.casefold(): name for name in known}
-    matches = get_close_matches(asked[:100].casefold(), by_folded, n=1, cutoff=similarity)
+    find = partial(get_close_matches, cutoff=0) if always_suggest else get_close_matches
+    matches = find(asked[:100].casefold(), by_folded, n=1)
     hint = Text("it lists {n} others", n=len(known))
     if matches:
         hint = Text("did you mean “{near}”?", near=by_folded[matches[0]])
