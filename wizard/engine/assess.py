@@ -147,13 +147,31 @@ def assess(
         rules_changed=(*_describe_rule_overrides(rules), *_describe_retired_rules(project)),
         fingerprint=fingerprint(project, catalogue, rules),
     )
-    if (revision := revision_with_kept_hardware(project)) is None:
-        return with_sold_hardware(assessment, context, prices)
 
     def resize(sold_parts: Catalogue) -> Assessment:
-        return assess(with_answer(revision.asked, "offer.edits", None), sold_parts, rulebook, on, total, hardware)
+        asked = with_answer(project.revisions[-1].asked, "offer.edits", None)
+        return assess(asked, sold_parts, rulebook, on, total, hardware)
 
-    return with_sent_hardware(assessment, project, context, prices, resize)
+    if revision_with_kept_hardware(project) is None:
+        assessment = with_sold_hardware(assessment, context, prices)
+    else:
+        assessment = with_sent_hardware(assessment, project, context, prices, resize)
+    return _with_retained_servers_checked(assessment, project, hardware, context)
+
+
+def _with_retained_servers_checked(
+    assessment: Assessment, project: Project, hardware: Hardware | None, context: Context
+) -> Assessment:
+    if assessment.configured is None or not project.existing.servers:
+        return assessment
+    from wizard.engine.existing.verdict import ExistingInputs, check_retained_servers
+    from wizard.model.hardware import Hardware
+
+    inputs = ExistingInputs(project.existing, hardware or Hardware(), False, None)
+    design = check_retained_servers(assessment.configured, inputs, context)
+    rules = (finding.rule for finding in design.findings if finding.rule in context.rules)
+    sources = assessment.rule_sources | {rule: context.rules[rule].source for rule in rules}
+    return replace(assessment, configured=design, rule_sources=dict(sorted(sources.items())))
 
 
 def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date) -> Context:

@@ -9,6 +9,7 @@ from functools import cache
 import pytest
 from pydantic import BaseModel
 
+from tests.chosen_designs import project_of
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.hardware import (
@@ -260,3 +261,12 @@ def test_backup_server_without_any_drive_is_a_blocker():
     drives = next(line for line in lines if isinstance(SIZER.catalogue.parts.get(line.part), Drive))
     (blocker,) = offer_of(remove_position(project, drives)).design.blockers
     assert "the offer includes 0, too few to build this hardware" in str(blocker.text)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("case", ["server-check", "array", "replication", "switches", "unspecified-storage"])
+def test_fixed_extension_keeps_its_findings(case):
+    project = project_of(case)
+    proposed = offer_of(project).design
+    fixed = offer_of(project.model_copy(update={"configuration": proposed.configuration})).design
+    assert set(fixed.findings) == set(proposed.findings)

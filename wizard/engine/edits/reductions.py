@@ -62,7 +62,7 @@ def apply_reductions(
             applied.add(key)
         if configuration != reduced.configuration:
             reduced = evaluate_with_keys(configuration, reduced, context)
-    findings = (*reduced.findings, *_extension_findings(design, context), *_check_unapplied(reduced, terms, context))
+    findings = (*reduced.findings, *_check_unapplied(reduced, terms, context))
     edited = {edit.key for edit in terms.edits if edit.changes_quantity or edit.spares}
     bill = tuple(line for line in reduced.bill if line.quantity or line.key in edited)
     reduced = replace(reduced, bill=bill, findings=sort_by_severity(findings), unedited=design.configuration)
@@ -82,13 +82,6 @@ def _next_reductions(design: Design, terms: OfferTerms, applied: set[str]) -> li
     servers = [reduction for reduction in pending if is_server_line(reduction[1])]
     leading = [reduction for reduction in pending if reduction[1].sources[0].path[-1] in _LEADING_FIELDS]
     return servers[:1] or leading or pending
-
-
-def _extension_findings(design: Design, context: Context) -> Iterator[Finding]:
-    """Yield the findings about existing servers that an extension has in addition to those of its evaluation."""
-    if design.configuration.has_owned_nodes:
-        evaluated = evaluate(design.configuration, context).findings
-        yield from (finding for finding in design.findings if finding not in evaluated)
 
 
 def _check_unapplied(design: Design, terms: OfferTerms, context: Context) -> Iterator[Finding]:

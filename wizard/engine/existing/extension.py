@@ -19,6 +19,7 @@ from wizard.engine.runway import runway_end_date, runway_months
 from wizard.engine.tie_breaker import with_quorum_host
 from wizard.engine.violations.cluster import hardware_violations
 from wizard.engine.wiring import connect_cluster
+from wizard.model.assessment import Design
 from wizard.model.catalogue import Part
 from wizard.model.configuration import Configuration
 from wizard.model.existing import Extension
@@ -60,25 +61,11 @@ def build_extension(way: ExtensionKind, plans_by_site: dict[str, ExtensionPlan],
     if any(plan.has_quorum_host for plan in plans):
         configuration = with_quorum_host(configuration, context)
     kept, added = (tuple(_servers(plans_by_site, owned=owned)) for owned in (True, False))
-    design = evaluate(configuration, context)
-    findings = (
-        *design.findings,
-        *(
-            finding
-            for plan in plans
-            for finding in (*check_upgrade_prerequisites(plan), *check_server_assumptions(plan))
-        ),
-        *(
-            check_compatibility(inputs.existing, added, inputs.hardware, context)
-            if inputs.existing.servers and kept
-            else ()
-        ),
-        *check_omitted_items(inputs.existing, plans, context, subscriptions=inputs.needs_subscriptions),
-    )
+    design = with_inventory_findings(evaluate(configuration, context), plans, added, inputs)
     months = [months for plan in plans if (months := runway_months(plan.cluster, plan.context)) is not None]
     months += (runway.months for runway in design.runway if runway.months is not None)
     return Extension.of(
-        replace(design, findings=sort_by_severity(findings)),
+        design,
         way=way,
         title=_extension_title(plans, configuration, inputs),
         work=_describe_work(plans, inputs.existing),
@@ -86,6 +73,25 @@ def build_extension(way: ExtensionKind, plans_by_site: dict[str, ExtensionPlan],
         kept=kept,
         added=added,
     )
+
+
+def with_inventory_findings(
+    design: Design, plans: Sequence[ExtensionPlan], added: Sequence[Server], inputs: ExtensionContext
+) -> Design:
+    """Return a design with the findings on what is assumed about its owned servers; the same object if it has them."""
+    existing, context = inputs.existing, inputs.context
+    findings = (
+        *(
+            finding
+            for plan in plans
+            for finding in (*check_upgrade_prerequisites(plan), *check_server_assumptions(plan))
+        ),
+        *(check_compatibility(existing, added, inputs.hardware, context) if any(plan.kept for plan in plans) else ()),
+        *check_omitted_items(existing, plans, context, subscriptions=inputs.needs_subscriptions),
+    )
+    if set(findings) <= set(design.findings):
+        return design
+    return replace(design, findings=sort_by_severity((*design.findings, *findings)))
 
 
 def _servers(plans_by_site: dict[str, ExtensionPlan], *, owned: bool) -> Iterator[Server]:

@@ -14,13 +14,16 @@ from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
+from wizard.engine.edits.nodes import cluster_context
 from wizard.engine.evaluate import evaluate
 from wizard.engine.existing.compatibility import check_compatibility
 from wizard.engine.existing.conditions import qualify_answer
-from wizard.engine.existing.extension import ExtensionContext, build_extension
+from wizard.engine.existing.extension import ExtensionContext, build_extension, with_inventory_findings
 from wizard.engine.existing.findings import check_server_assumptions
 from wizard.engine.existing.headline import explain_no_topology, verdict_texts
+from wizard.engine.existing.inventory import server_of_group
 from wizard.engine.existing.plan import ExtensionPlan
+from wizard.engine.existing.rebuild import is_rebuild
 from wizard.engine.existing.search import ExtensionSearch
 from wizard.engine.fleet.sites import build_site_context, guests_by_site, require_site
 from wizard.engine.runway import runway_end_date, runway_months
@@ -88,6 +91,26 @@ def assess_existing(
     }
     extensions = [build_extension(way, plans, extension_context) for way, plans in _combine_site_plans(plans_by_site)]
     return _build_assessment(searches, extensions, extension_context)
+
+
+def check_retained_servers(design: Design, inputs: ExistingInputs, context: Context) -> Design:
+    """Return edited, fixed or sent hardware with the findings that an extension of its inventory servers has."""
+    configuration, existing = design.configuration, _without_retired(inputs.existing, inputs.hardware)
+    plans = [
+        ExtensionPlan(
+            cluster,
+            cluster_context(configuration, index, context)[0],
+            existing,
+            is_rebuild(existing, cluster.topology, adds_nodes=not all(group.owned for group in cluster.groups)),
+            configuration.quorum_host is not None,
+        )
+        for index, cluster in enumerate(configuration.clusters)
+        if any(group.server for group in cluster.groups)
+    ]
+    added = [server_of_group(group, None, context.on.year) for plan in plans for group in plan.new]
+    subscribes = any(group.subscription for plan in plans for group in plan.kept)
+    extension_context = ExtensionContext(existing, inputs.hardware, context, NO_HARDWARE, subscribes)
+    return with_inventory_findings(design, plans, added, extension_context) if plans else design
 
 
 def _shared_machines(built: Configuration | None, new_backup: BackupPlan | None, context: Context) -> Configuration:
