@@ -18,7 +18,7 @@ from wizard.persistence.projects import read_project
 ROOT = Path(__file__).parents[2]
 EXAMPLES = "templates/examples"
 BASELINE_COMMIT = "76cffc3"
-ROUNDS = 5
+ROUNDS = 12
 
 
 @pytest.fixture

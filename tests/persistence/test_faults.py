@@ -55,7 +55,6 @@ INVALID_SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" o
                 '"storage_used", "storage_fill_percent"; a newer version may support it'
             ],
         ),
-        ({"format": PROJECT_FORMAT}, ["workload: is missing"]),
         (project_data({"vcpus": None}), ["workload.groups.0.vcpus: null is not a whole number"]),
         (project_data({"vcpus": 1.5}), ["workload.groups.0.vcpus: 1.5 is not a whole number"]),
         (project_data({"vcpus": "many"}), ['workload.groups.0.vcpus: "many" is not a whole number']),

@@ -423,7 +423,7 @@ def test_schemas_are_published() -> None:
         assert published["$schema"].startswith("https://json-schema.org/")
         assert json.loads(json.dumps(published)) == published
     project = schema("project")
-    assert project["required"] == ["format", "workload"]
+    assert project["required"] == ["format"]
     assert project["additionalProperties"] is False
     assert {"type": "string", "examples": ["16 GiB", "3.84 TB"]} in project["$defs"]["GuestGroup"]["properties"][
         "memory"

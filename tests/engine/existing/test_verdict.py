@@ -87,6 +87,7 @@ def test_growth_sets_the_runway_and_memory_fills_free_slots():
 def test_memory_missing_from_the_catalogue_is_on_request():
     line = existing_assessment([existing_server(memory_type="DDR3")], vm_group(memory=12)).extension.bill[0]
     assert (line.on_request, line.net, str(line.text)) == (True, 0, "32 GB DDR3")
+    assert line.quantity == 3 * 2  # two servers must hold 480 GiB: each needs 58 GiB more
 
 
 def test_slow_ports_get_cards_and_slow_switches_a_pair():

@@ -7,11 +7,14 @@ from pathlib import Path
 
 import pytest
 
+from tests.engine.conftest import make_context
+from wizard.engine.evaluate import evaluate
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.offer import positions
 from wizard.flow.offer.yearly_costs import with_expansion_costs
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
+from wizard.model.configuration import unowned
 from wizard.model.project import Topology
 from wizard.model.running import Expansion, ExpansionPart, Runway
 from wizard.model.text import Text
@@ -144,7 +147,7 @@ def test_runway_ends_in_the_month_when_demand_reaches_capacity():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("percent", [10, 20, 40])
-def test_expansion_price_equals_the_difference_of_the_two_bills(percent):
+def test_expansion_price_is_that_of_the_parts_added_to_the_delivered_hardware(percent):
     assessments = []
 
     def size(project, day):
@@ -154,9 +157,10 @@ def test_expansion_price_equals_the_difference_of_the_two_bills(percent):
     project = project_with_growth(percent)
     offer = build_full_offer(project, SIZER.size(project, DAY), size, on=DAY)
     expansion = offer.expansion
-    after = assessments[-1].judged(offer.topology).design
+    after = assessments[-1].existing.extension.design
     for per in ("once", "year"):
-        bills = [sum(line.net for line in bill if line.per == per) for bill in (offer.design.bill, after.bill)]
+        whole = evaluate(unowned(after.configuration), make_context(project))
+        bills = [sum(line.net for line in bill if line.per == per) for bill in (offer.design.bill, whole.bill)]
         assert expansion.sum(per) == bills[1] - bills[0]
     for part in expansion.parts:
         assert part.quantity > 0

@@ -272,7 +272,7 @@ def _leaf_field_paths(model: Any, path: str = "") -> list[str]:
             None,
         )
         # The offer, sent revisions and tender answers are not sizing parameters.
-        if name not in ("offer", "revisions", "tender", "handover"):
+        if name not in ("offer", "revisions", "next_revision", "tender", "handover", "configuration"):
             paths += _leaf_field_paths(nested_model, f"{path}{name}.") if nested_model else [f"{path}{name}"]
     return paths
 
@@ -282,7 +282,8 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
 
     ``survey`` and ``unknown`` are written by the plain questions, and inventory data comes from the import. A server's
     drives and ports are each entered in one line, and an extension option is chosen on its card. A server's
-    ``core_share`` is looked up from its processor; only a project file overrides it.
+    ``core_share`` is looked up from its processor; only a project file overrides it. A configuration is edited in the
+    bill, or given in a project file.
     """
     person = open_window()
     person.session.open(sample.project(), None)

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QTableView, QVBoxLayout, 
 from tests.documents import sample
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
+from wizard.flow.offer.positions import change_position
 from wizard.flow.project.answers import with_answer
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
@@ -174,7 +175,9 @@ def test_no_hidden_row_has_the_focus(guests: Person) -> None:
 def bill(theme: Theme, quiet: Services) -> EditableRecordsView:
     session = Session(quiet)
     session.open(sample.project(), None)
-    model = OfferItemsModel(session)
+    model = OfferItemsModel(
+        session, lambda line, quantity, _: change_position(session.project, line, quantity=quantity)
+    )
     view = EditableRecordsView(session, "Bill", model, stretch=1)
     view.show_records(sample.offer().lines)
     view.resize(900, 400)

@@ -51,7 +51,7 @@ def _memory_kits(group: NodeGroup, context: Context) -> list[MemorySet]:
     step = group.server.sockets or ASSUMED_SOCKETS
     free = min(free_slots(group, "free_memory_slots", context.rules), context.rules.whole("existing.modules_added"))
     all_kits = (
-        MemorySet(module, n, n * module.size, n * module.cents)
+        MemorySet(module, n, n * module.size, n * (module.cents or 1))  # a module on request is not free
         for module in _compatible_modules(group.server.memory_type or DEFAULT_MEMORY_TYPE, context)
         for n in range(step, free + 1, step)
     )
