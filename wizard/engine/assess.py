@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from pydantic import TypeAdapter
 
 from wizard.checkpoint import batches_with_checkpoints
-from wizard.engine.backup.plan import plan_backup
+from wizard.engine.backup.plan import BackupPlan, plan_backup
 from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
 from wizard.engine.choice.pin_validation import parts_required_by_pins, validate_pins
 from wizard.engine.choice.ranking import (
@@ -222,6 +222,7 @@ class _SizingResult:
     """Sizing results that depend neither on the budget nor on display-only input."""
 
     context: Context
+    backup: BackupPlan | None
     judged: tuple[JudgedTopology, ...]
     demand: DemandSummary
     calculations: tuple[Calculation, ...]
@@ -249,6 +250,7 @@ def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
         judged = (*clusters, size_fleet(context, backup, has_stretch=has_stretch))
         return _SizingResult(
             context,
+            backup,
             judged,
             context.demand.summary,
             tuple(ledger.calculations),
@@ -283,7 +285,7 @@ def _assess_existing_servers(
     assessment = _EXISTING_CACHE.get_or_compute(
         (owned, context.answers, catalogue_cache_for(parts, context.rules), context.on),
         lambda: assess_existing(
-            owned, context, parts, integer_cents(cheapest_new.price.total_net) if cheapest_new else None
+            owned, context, parts, sized.backup, integer_cents(cheapest_new.price.total_net) if cheapest_new else None
         ),
     )
     # Manual edits to a bill line change the totals but never the verdict.

@@ -116,7 +116,7 @@ class Part(_FrozenModel):
     available: bool = True
     """Whether the part can be ordered. Unavailable parts stay in the catalogue but are not used in designs."""
 
-    @property
+    @cached_property
     def full_name(self) -> str:
         """The name prefixed with the vendor, unless the part is generic or the name already includes it."""
         omit_vendor = self.vendor == "generic" or self.name.split()[0] == self.vendor.split()[0]
@@ -138,7 +138,7 @@ class Part(_FrozenModel):
         applies = {"rails": mounted, "heat-sinks": server, "management": server, "sas-cable": tape}
         return tuple(accessory for accessory in ACCESSORIES if applies.get(accessory, True))
 
-    @property
+    @cached_property
     def article(self) -> Article:
         """The part's ordering data. A generic name, such as a cable's, is made specific by a part number."""
         is_specific = (

@@ -13,6 +13,7 @@ from tests.engine.choice.choices import SPECS_BY_TOPOLOGY, TWO_SITES
 from tests.engine.choice.test_search import guests_fit
 from tests.engine.conftest import DAY, group, make_context, make_project
 from tests.engine.test_properties import RULES, SMALL_CATALOGUE, groups, property_settings, recommended_price
+from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.cheapest import find_cheapest_design, qdevice_cents
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.existing.verdict import ExistingInputs, assess_existing
@@ -111,7 +112,7 @@ def test_expansion_matches_exhaustive_enumeration(guests, growth):
             extra = (drives - pool.drives) * pool.drive.cents + (modules - old.memory.count) * old.memory.module.cents
             prices.append(shape.nodes * (node_cents + extra) - old.shape.nodes * node_cents)
     inputs = ExistingInputs(Existing(configuration=sold.configuration), Hardware(), False, None)
-    extension = assess_existing(inputs, later, later.catalogue, None).extension
+    extension = assess_existing(inputs, later, later.catalogue, plan_backup(SearchCache(later)), None).extension
     assert (extension and extension.price.total_net * 100) == min(prices, default=None)
 
 

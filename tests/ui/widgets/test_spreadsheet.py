@@ -103,6 +103,7 @@ def test_a_filter_hides_rows_and_protects_them_from_deletion(person: Person) -> 
     table.view.selectAll()
     QTest.keyClick(table.view, Qt.Key.Key_Delete)
     assert guest_names(person) == ["delta", "echo", "bravo", "charlie", "golf"]
+    person.rest()
     assert person.found(QLabel, "total-guests").text() == "5"
     table.filter_edit.setFocus()
     person.press("Ctrl+A")

@@ -9,7 +9,7 @@ from decimal import Decimal
 from itertools import chain
 
 from wizard.engine.backup.expansion import expanded_backups
-from wizard.engine.backup.plan import BackupPlan, backup_configuration, plan_backup
+from wizard.engine.backup.plan import BackupPlan, backup_configuration
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
@@ -52,7 +52,7 @@ class ExistingInputs:
 
 
 def assess_existing(
-    inputs: ExistingInputs, context: Context, parts: Catalogue, new_cents: int | None
+    inputs: ExistingInputs, context: Context, parts: Catalogue, backup: BackupPlan | None, new_cents: int | None
 ) -> ExistingAssessment:
     """Assess the existing servers and find extensions for them.
 
@@ -64,11 +64,13 @@ def assess_existing(
         The context of the new designs.
     parts
         The complete catalogue, since existing servers accept parts that no new one would use.
+    backup
+        The backup servers of the new designs.
     new_cents
         Price of the cheapest new design, which no extension may exceed [cents].
     """
     existing, built = _without_retired(inputs.existing, inputs.hardware), inputs.existing.configuration
-    backup, full_context = plan_backup(SearchCache(context)), replace(context, catalogue=parts)
+    full_context = replace(context, catalogue=parts)
     has_nodes = bool(inputs.existing.servers or (built and built.clusters))
     shared = _shared_machines(built, backup if inputs.backup or not has_nodes else None, full_context)
     needs_subscriptions = built is None and inputs.subscription not in (None, existing.subscription)

@@ -139,6 +139,10 @@ def _insert_custom_lines(
     return order
 
 
+def _at_position(priced: PricedLine, position: str) -> PricedLine:
+    return priced if priced.line.position == position else replace(priced, line=replace(priced.line, position=position))
+
+
 def _number_lines(members: list[PricedLine], group: str, revisions: Sequence[Revision]) -> Iterator[PricedLine]:
     """Number a heading's positions. Sent positions keep their number and stay listed when dropped."""
     prefix = f"{OFFER_HEADINGS.index(group) + 1:02}"
@@ -153,11 +157,7 @@ def _number_lines(members: list[PricedLine], group: str, revisions: Sequence[Rev
     numbers = assign_position_numbers([priced.line.key for priced in members], sent_numbers)
     present = {priced.line.key for priced in members}
     numbered = [
-        (
-            numbers[priced.line.key],
-            replace(priced, line=replace(priced.line, position=f"{prefix}.{numbers[priced.line.key]:04}")),
-        )
-        for priced in members
+        (number := numbers[priced.line.key], _at_position(priced, f"{prefix}.{number:04}")) for priced in members
     ]
     numbered += [
         (sent_numbers[key], _dropped_line(position, group, last_revision[key]))
