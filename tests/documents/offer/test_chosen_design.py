@@ -152,3 +152,8 @@ def test_hardware_without_guests_states_its_failover_but_no_demand():
 def test_stored_storage_system_keeps_its_drives():
     assert offer_of("fixed-array").design.storage_system
     assert not offer_of("fixed-array").design.blockers
+
+
+@pytest.mark.parametrize("case", ["fixed", *BLOCKED])
+def test_only_hardware_without_blockers_has_a_downtime_estimate(case):
+    assert (offer_of(case).design.downtime is None) == (case in BLOCKED)

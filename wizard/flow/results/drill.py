@@ -40,10 +40,10 @@ def with_drill_results(project: Project, assessment: Assessment, only: Design | 
         if not is_wanted or not can_drill(design):
             return design
         drill = build_drill(project, design)
-        downtime = drill.downtime.calculations if drill.downtime else ()
-        for calculations in (downtime, *(row.calculations for row in drill.scenarios)):
+        downtime = None if design.blockers else drill.downtime  # blocked hardware has no availability to state
+        for calculations in (downtime.calculations if downtime else (), *(row.calculations for row in drill.scenarios)):
             used_rules.update(rule for calculation in calculations for rule in calculation.rules)
-        return replace(design, failures=drill.scenarios, downtime=drill.downtime)
+        return replace(design, failures=drill.scenarios, downtime=downtime)
 
     assessment = assessment.with_designs(drilled)
     sources = assessment.rule_sources | {rule: bundled_rulebook()[rule].source for rule in used_rules}
