@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
-from pydantic import TypeAdapter
-
-from wizard.checkpoint import batches_with_checkpoints
 from wizard.engine.backup.plan import BackupPlan, plan_backup
 from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
 from wizard.engine.choice.pin_validation import parts_required_by_pins, validate_pins
@@ -33,6 +29,7 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.edits.reductions import with_sold_hardware
 from wizard.engine.evaluate import evaluate
+from wizard.engine.fingerprint import fingerprint
 from wizard.engine.fleet_sizing import size_fleet
 from wizard.engine.pinned_design import design_for_pins
 from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
@@ -48,7 +45,7 @@ from wizard.model.configuration import NO_HARDWARE
 from wizard.model.existing import ExistingAssessment
 from wizard.model.faults import InputFault
 from wizard.model.money import integer_cents
-from wizard.model.project import HARDWARE_PINS, GuestGroup, Project, Topology
+from wizard.model.project import HARDWARE_PINS, Project, Topology
 from wizard.model.revisions import revision_with_kept_hardware
 from wizard.model.rulebook import RETIRED_RULES, Rulebook
 from wizard.model.text import Text
@@ -101,15 +98,7 @@ def assess(
     priced = catalogue_at_selling_prices(catalogue_cache_for(catalogue, rules), project.offer)
     pinned_parts = parts_required_by_pins(searched.preferences, catalogue)
     sized = _size_topologies(answers, catalogue_cache_for(priced, rules).without_dominated(pinned_parts), rules, on)
-    # Manual edits to a bill line change the totals but never the ranking.
-    ranked_without_edits = rank_by_price(map(replace(prices, apply_edits=False).reprice_topology, sized.judged))
-    ranked = explain_ranking(map(prices.reprice_topology, ranked_without_edits), answers)
-    judged = tuple(apply_budget(topology, answers.budget_net, total) for topology in ranked)
-    recommended, recommendation = recommend_topology(judged, answers)
-    _, choice = recommend_topology(ranked, replace(answers, budget_net=None))
-    recommendation, choice = (
-        append_witness_hint(text, sized.with_witness, prices) for text in (recommendation, choice)
-    )
+    judged, recommended, recommendation, choice = _rank_and_recommend(sized, answers, prices, total)
     existing = None
     has_nodes = bool(project.existing.servers or (project.existing.configuration or NO_HARDWARE).clusters)
     if project.workload.groups and (has_nodes or project.existing.keep_nodes):
@@ -117,11 +106,7 @@ def assess(
         if not has_nodes:
             recommended, recommendation, choice = None, existing.because, existing.because
     best = next((topology for topology in judged if topology.id is recommended), None)
-    configured, context = None, replace(sized.context, catalogue=priced)
-    if project.configuration is not None:
-        configured = prices.reprice_design(evaluate(with_subscription_level(project.configuration, context), context))
-    elif not (existing and any(way.chosen for way in existing.ways)) and sized.pinned is not None:
-        configured = prices.reprice_design(sized.pinned)
+    context = replace(sized.context, catalogue=priced)
     assessment = Assessment(
         recommended=recommended,
         recommendation=recommendation,
@@ -139,11 +124,9 @@ def assess(
         workload_as_of=answers.as_of or on,
         catalogue_label=catalogue.label,
         catalogue_indicative=catalogue.indicative,
-        rule_sources=_collect_rule_sources(
-            judged, configured, (*sized.calculations, *_existing_calculations(existing)), rules
-        ),
+        rule_sources={},
         existing=existing,
-        configured=configured,
+        configured=_fixed_design(project, sized, existing, context, prices),
         rules_changed=(*_describe_rule_overrides(rules), *_describe_retired_rules(project)),
         fingerprint=fingerprint(project, catalogue, rules),
     )
@@ -156,7 +139,35 @@ def assess(
         assessment = with_sold_hardware(assessment, context, prices)
     else:
         assessment = with_sent_hardware(assessment, project, context, prices, resize)
-    return _with_retained_servers_checked(assessment, project, hardware, context)
+    assessment = _with_retained_servers_checked(assessment, project, hardware, context)
+    return replace(assessment, rule_sources=_collect_rule_sources(assessment, rules))
+
+
+def _rank_and_recommend(
+    sized: _SizingResult, answers: Answers, prices: OfferPrices, total: TotalPriceFunction
+) -> tuple[tuple[JudgedTopology, ...], Topology | None, Text, Text]:
+    """Return the ranked topologies, the recommended one, and its explanation with and without the budget."""
+    # Manual edits to a bill line change the totals but never the ranking.
+    ranked_without_edits = rank_by_price(map(replace(prices, apply_edits=False).reprice_topology, sized.judged))
+    ranked = explain_ranking(map(prices.reprice_topology, ranked_without_edits), answers)
+    judged = tuple(apply_budget(topology, answers.budget_net, total) for topology in ranked)
+    recommended, recommendation = recommend_topology(judged, answers)
+    _, choice = recommend_topology(ranked, replace(answers, budget_net=None))
+    recommendation, choice = (
+        append_witness_hint(text, sized.with_witness, prices) for text in (recommendation, choice)
+    )
+    return judged, recommended, recommendation, choice
+
+
+def _fixed_design(
+    project: Project, sized: _SizingResult, existing: ExistingAssessment | None, context: Context, prices: OfferPrices
+) -> Design | None:
+    """Return the design of the stored configuration, or of pins that nothing fits unless an extension is chosen."""
+    if project.configuration is not None:
+        return prices.reprice_design(evaluate(with_subscription_level(project.configuration, context), context))
+    if sized.pinned is None or (existing and any(way.chosen for way in existing.ways)):
+        return None
+    return prices.reprice_design(sized.pinned)
 
 
 def _with_retained_servers_checked(
@@ -168,10 +179,7 @@ def _with_retained_servers_checked(
     from wizard.model.hardware import Hardware
 
     inputs = ExistingInputs(project.existing, hardware or Hardware(), False, None)
-    design = check_retained_servers(assessment.configured, inputs, context)
-    rules = (finding.rule for finding in design.findings if finding.rule in context.rules)
-    sources = assessment.rule_sources | {rule: context.rules[rule].source for rule in rules}
-    return replace(assessment, configured=design, rule_sources=dict(sorted(sources.items())))
+    return replace(assessment, configured=check_retained_servers(assessment.configured, inputs, context))
 
 
 def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date) -> Context:
@@ -336,15 +344,14 @@ def _general_assumptions(answers: Answers, on: date) -> Iterable[Assumption]:
     )
 
 
-def _collect_rule_sources(
-    judged: tuple[JudgedTopology, ...],
-    configured: Design | None,
-    calculations: tuple[Calculation, ...],
-    rules: Rulebook,
-) -> dict[str, str]:
+def _collect_rule_sources(assessment: Assessment, rules: Rulebook) -> dict[str, str]:
+    judged, calculations = (
+        assessment.topologies,
+        (*assessment.calculations, *_existing_calculations(assessment.existing)),
+    )
     used = {id for calculation in calculations for id in calculation.rules}
     used |= {reason.rule for topology in judged for reason in topology.reasons}
-    for design in filter(None, (configured, *(topology.design for topology in judged))):
+    for design in filter(None, (assessment.configured, *(topology.design for topology in judged))):
         used |= {id for calculation in design.calculations for id in calculation.rules}
         used |= {finding.rule for finding in design.findings}
     return {id: rules[id].source for id in sorted(used) if id in rules}
@@ -372,41 +379,3 @@ def _describe_retired_rules(project: Project) -> Iterable[Assumption]:
 
 def _format_rule_value(value: Fraction | None, unit: str) -> Text:
     return Text("{value:size}", value=value) if unit == "bytes" else Text("{value:number}", value=value)
-
-
-_GROUP_JSON_CACHE = EqualityCache[tuple[GuestGroup, ...], bytes](maxsize=64)
-"""JSON of the guest groups, cached in chunks so that a keystroke re-serialises only one chunk."""
-
-
-def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
-    """Return a digest of the customer-visible inputs of an assessment, excluding the dates.
-
-    Offer terms and purchase prices are left out, because guesses could be tested against the digest.
-    """
-    parts, values = catalogue_cache_for(catalogue, rules).fingerprint_texts
-    workload = project.workload
-    without_groups = project.model_copy(update={"workload": workload.model_copy(update={"groups": ()})})
-    # User text cannot match this marker, because JSON escapes its quotation marks.
-    before, marker, after = without_groups.model_dump_json(
-        exclude={
-            "offer": True,
-            "revisions": True,
-            "tender": True,
-            "handover": True,
-            "next_revision": True,
-            "workload": {"as_of"},
-        }
-    ).partition('"groups":[]')
-    digest = hashlib.sha256(f'{{"catalogue":{parts},"project":{before}{marker[:-1]}'.encode())
-    for index, chunk in enumerate(batches_with_checkpoints(workload.groups)):
-        digest.update(b"," * (index > 0) + _serialise_groups(chunk))
-    digest.update(f']{after},"rules":{values}}}'.encode())
-    return digest.hexdigest()
-
-
-_GROUPS_ADAPTER = TypeAdapter(tuple[GuestGroup, ...])
-
-
-def _serialise_groups(groups: tuple[GuestGroup, ...]) -> bytes:
-    """Return the JSON of guest groups as it appears in the project, without the enclosing brackets."""
-    return _GROUP_JSON_CACHE.get_or_compute(groups, lambda: _GROUPS_ADAPTER.dump_json(groups)[1:-1])

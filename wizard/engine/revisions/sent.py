@@ -56,16 +56,7 @@ def with_sent_hardware(
         design = as_sent(design, revision, context)
     if design is None or design is assessment.chosen:
         return assessment
-    used = {finding.rule for finding in design.findings} | {
-        rule for calculation in design.calculations for rule in calculation.rules
-    }
-    sources = assessment.rule_sources | {rule: context.rules[rule].source for rule in used if rule in context.rules}
-    return replace(
-        assessment,
-        configured=design,
-        configured_by_revision=project.configuration is None,
-        rule_sources=dict(sorted(sources.items())),
-    )
+    return replace(assessment, configured=design, configured_by_revision=project.configuration is None)
 
 
 def sent_configuration(

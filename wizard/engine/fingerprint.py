@@ -1,0 +1,51 @@
+"""The digest that identifies the inputs of an assessment."""
+
+from __future__ import annotations
+
+import hashlib
+
+from pydantic import TypeAdapter
+
+from wizard.checkpoint import batches_with_checkpoints
+from wizard.engine.choice.catalogue_cache import catalogue_cache_for
+from wizard.engine.demand.equality_cache import EqualityCache
+from wizard.model.catalogue import Catalogue
+from wizard.model.project import GuestGroup, Project
+from wizard.model.rulebook import Rulebook
+
+_GROUP_JSON_CACHE = EqualityCache[tuple[GuestGroup, ...], bytes](maxsize=64)
+"""JSON of the guest groups, cached in chunks so that a keystroke re-serialises only one chunk."""
+
+
+def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
+    """Return a digest of the customer-visible inputs of an assessment, excluding the dates.
+
+    Offer terms and purchase prices are left out, because guesses could be tested against the digest.
+    """
+    parts, values = catalogue_cache_for(catalogue, rules).fingerprint_texts
+    workload = project.workload
+    without_groups = project.model_copy(update={"workload": workload.model_copy(update={"groups": ()})})
+    # User text cannot match this marker, because JSON escapes its quotation marks.
+    before, marker, after = without_groups.model_dump_json(
+        exclude={
+            "offer": True,
+            "revisions": True,
+            "tender": True,
+            "handover": True,
+            "next_revision": True,
+            "workload": {"as_of"},
+        }
+    ).partition('"groups":[]')
+    digest = hashlib.sha256(f'{{"catalogue":{parts},"project":{before}{marker[:-1]}'.encode())
+    for index, chunk in enumerate(batches_with_checkpoints(workload.groups)):
+        digest.update(b"," * (index > 0) + _serialise_groups(chunk))
+    digest.update(f']{after},"rules":{values}}}'.encode())
+    return digest.hexdigest()
+
+
+_GROUPS_ADAPTER = TypeAdapter(tuple[GuestGroup, ...])
+
+
+def _serialise_groups(groups: tuple[GuestGroup, ...]) -> bytes:
+    """Return the JSON of guest groups as it appears in the project, without the enclosing brackets."""
+    return _GROUP_JSON_CACHE.get_or_compute(groups, lambda: _GROUPS_ADAPTER.dump_json(groups)[1:-1])
