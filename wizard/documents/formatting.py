@@ -13,13 +13,12 @@ from typing import Any
 
 from wizard.model.calculation import Calculation
 from wizard.model.text import Language, Text
-from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR, SECONDS_PER_HOUR
+from wizard.model.units import MINUTES_PER_HOUR, SECONDS_PER_DAY
 
 MAX_NAME_LENGTH = 120
 """The longest external name that a document prints; longer ones end in an ellipsis."""
 MAX_SENTENCE_LENGTH = 700
 NBSP = "\u00a0"
-_SECONDS_PER_DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
 _UNIT_SYMBOLS = {"gbps": "Gbit/s", "hours": "h", "iops": "IOPS", "minutes": "min", "watts": "W"}
 _DIMENSIONLESS = ("", "count", "ratio")
 """Units that are not printed, because their numbers are dimensionless."""
@@ -139,8 +138,8 @@ class Formatter:
 
     def seconds(self, value: int | Fraction) -> str:
         """Format a duration: 14 min 21 s, 2 h 50 min, or from three days upwards 3.5 days."""
-        if round(value) >= 3 * _SECONDS_PER_DAY:
-            return self.quantity(round(Fraction(round(value), _SECONDS_PER_DAY), 1), "days")
+        if round(value) >= 3 * SECONDS_PER_DAY:
+            return self.quantity(round(Fraction(round(value), SECONDS_PER_DAY), 1), "days")
         return self.language.duration(value).replace(" ", NBSP)
 
     def value_with_unit(self, value: Any, unit: str) -> str:

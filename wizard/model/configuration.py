@@ -13,7 +13,7 @@ from pydantic import BaseModel, Field, model_validator
 from wizard.model.catalogue import Array, Connector, HostedBackup, Part, QuorumHost, Switch, TapeDrive, TapeMedia
 from wizard.model.input_model import InputModel, Name
 from wizard.model.node_group import Adapters, Cables, Component, Drives, NetworkName, NodeGroup, PoolLayout, total_count
-from wizard.model.topology import Topology
+from wizard.model.topology import SHARED_FAMILY, Topology
 
 MAX_NODES = 256
 """The most nodes of one cluster that are evaluated."""
@@ -54,7 +54,7 @@ _LAYOUTS = {
 _STORAGE_BY_TOPOLOGY = {
     Topology.SINGLE_RAID: "raid",
     **dict.fromkeys((Topology.HCI_CEPH, Topology.HCI_CEPH_MESH, Topology.STRETCH_CEPH), "ceph"),
-    **dict.fromkeys((Topology.SINGLE_EXTERNAL, Topology.TWO_NODE_SHARED, Topology.CLUSTER_SHARED), "external"),
+    **dict.fromkeys(SHARED_FAMILY, "external"),
 }
 
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from functools import reduce
 
 from wizard.model.catalogue import Part
+from wizard.model.names import join_texts
 from wizard.model.text import Text
 
 DRIVE_KIND_LABELS: Mapping[str, Text] = {
@@ -35,4 +35,4 @@ def describe_pinned_properties(pins: object, parts: Mapping[str, Part]) -> Text 
         phrases.append(DRIVE_KIND_LABELS[values["drive_kind"]])
     if values["switch"] in parts:
         phrases.append(Text("{name:part}", name=parts[values["switch"]].name))
-    return reduce(lambda first, second: Text("{a}, {b}", a=first, b=second), phrases) if phrases else None
+    return join_texts(phrases) if phrases else None

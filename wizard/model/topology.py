@@ -18,3 +18,9 @@ class Topology(StrEnum):
     HCI_CEPH_MESH = "hci-ceph-mesh"
     STRETCH_CEPH = "stretch-ceph"
     FLEET = "fleet"
+
+
+SHARED_FAMILY = (Topology.SINGLE_EXTERNAL, Topology.TWO_NODE_SHARED, Topology.CLUSTER_SHARED)
+"""The topologies with external storage, for one, two and more nodes."""
+ZFS_FAMILY = (Topology.SINGLE_ZFS, Topology.TWO_NODE_REPLICATED, Topology.CLUSTER_REPLICATED)
+"""The topologies with redundant local ZFS pools, for one, two and more nodes."""

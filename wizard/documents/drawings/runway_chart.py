@@ -10,10 +10,10 @@ from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene
 from wizard.documents.formatting import Formatter
 from wizard.model.existing import ResourceRunway
 from wizard.model.text import Text
+from wizard.model.units import MONTHS_PER_YEAR
 
 _FONT_SIZE = 7.5
 _TOP, _BOTTOM = 14.0, 92.0
-_MONTHS_PER_YEAR = 12
 _YEAR_LABEL_WIDTH = 30.0
 
 Point = tuple[float, float]
@@ -41,8 +41,8 @@ class RunwayChartData:
 def runway_scene(chart: RunwayChartData, formatter: Formatter, measure: TextMeasurer, width: float) -> Scene:
     """Draw the demand curve and the capacity lines, marking the month of each crossing."""
     levels = chart.capacity_levels(formatter)
-    span = max(chart.years * _MONTHS_PER_YEAR, *(runway.months or 0 for runway, _ in levels)) + _MONTHS_PER_YEAR
-    demands = [chart.current.today * float(1 + chart.growth) ** (month / _MONTHS_PER_YEAR) for month in range(span + 1)]
+    span = max(chart.years * MONTHS_PER_YEAR, *(runway.months or 0 for runway, _ in levels)) + MONTHS_PER_YEAR
+    demands = [chart.current.today * float(1 + chart.growth) ** (month / MONTHS_PER_YEAR) for month in range(span + 1)]
     amounts = [demands[0], demands[-1], *(runway.available for runway, _ in levels)]
     # Without growth all lines are level, and their distance is only meaningful above a zero baseline.
     low, high = min(amounts) if chart.growth else 0, max(amounts)
@@ -93,7 +93,7 @@ class _LabelPlacer:
 def _draw_year_axis(today: date, span: int, width: float) -> list[Shape]:
     shapes: list[Shape] = []
     next_free_x = 0.0
-    for year, month in enumerate(range(_MONTHS_PER_YEAR + 1 - today.month, span, _MONTHS_PER_YEAR), today.year + 1):
+    for year, month in enumerate(range(MONTHS_PER_YEAR + 1 - today.month, span, MONTHS_PER_YEAR), today.year + 1):
         x = width * month / span
         if next_free_x <= x <= width - _YEAR_LABEL_WIDTH:
             shapes.append(Line(((x, _BOTTOM + 17), (x, _BOTTOM + 28)), "line", 0.6))

@@ -35,12 +35,10 @@ from wizard.model.project import Keep
 from wizard.model.selling import missing_subscriptions
 from wizard.model.tender import Amount, Proof
 from wizard.model.text import Text
-from wizard.model.units import HOURS_PER_DAY, SECONDS_PER_HOUR
+from wizard.model.units import MONTHS_PER_YEAR, SECONDS_PER_DAY
 
 _MIN_HA_VOTES = 3
 """With fewer votes there is no majority after a failure, so HA restarts nothing."""
-_SECONDS_PER_DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
-_MONTHS_PER_YEAR = 12
 
 
 def collect_proofs(offer: Offer) -> tuple[Proof, ...]:
@@ -152,7 +150,7 @@ def _retention_proofs(keep: Keep, backup: BackupDesign) -> Iterator[Proof]:
             "backup",
             Text("Retention of daily backups, in days"),
             number_text(keep.daily),
-            Amount("seconds", keep.daily * _SECONDS_PER_DAY),
+            Amount("seconds", keep.daily * SECONDS_PER_DAY),
             kinds=frozenset(("daily",)),
         )
     if keep.monthly:
@@ -170,7 +168,7 @@ def _retention_proofs(keep: Keep, backup: BackupDesign) -> Iterator[Proof]:
             "backup",
             Text("Age of the oldest backup, in days"),
             number_text(backup.oldest_days),
-            Amount("seconds", backup.oldest_days * _SECONDS_PER_DAY),
+            Amount("seconds", backup.oldest_days * SECONDS_PER_DAY),
         )
 
 
@@ -220,7 +218,7 @@ def _operating_proofs(offer: Offer) -> Iterator[Proof]:
 
 
 def _years_proof(subject: str, label: Text, years: int) -> Proof:
-    return Proof(subject, "running", label, number_text(years), Amount("months", years * _MONTHS_PER_YEAR))
+    return Proof(subject, "running", label, number_text(years), Amount("months", years * MONTHS_PER_YEAR))
 
 
 def _support_years(offer: Offer) -> int:

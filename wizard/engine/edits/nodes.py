@@ -20,10 +20,7 @@ from wizard.engine.wiring import connect_cluster
 from wizard.model.answers import validated_copy
 from wizard.model.configuration import ClusterConfiguration, Configuration, allows_node_count
 from wizard.model.node_group import BootDevices, Cards, Controllers, NodeGroup
-from wizard.model.topology import Topology
-
-_SHARED = (Topology.SINGLE_EXTERNAL, Topology.TWO_NODE_SHARED, Topology.CLUSTER_SHARED)
-_REPLICATED = (Topology.SINGLE_ZFS, Topology.TWO_NODE_REPLICATED, Topology.CLUSTER_REPLICATED)
+from wizard.model.topology import SHARED_FAMILY, ZFS_FAMILY, Topology
 
 
 def cluster_context(configuration: Configuration, index: int, context: Context) -> tuple[Context, BackupPlan | None]:
@@ -70,9 +67,9 @@ def _topology_for(topology: Topology, nodes: int, context: Context) -> Topology:
     """Return the topology of the same family for a node count; local storage without such a member becomes ZFS."""
     if topology is Topology.HCI_CEPH_MESH and nodes > context.rules("cluster.mesh_nodes_maximum"):
         return Topology.HCI_CEPH
-    if topology not in (*_SHARED, *_REPLICATED) and allows_node_count(topology, nodes):
+    if topology not in (*SHARED_FAMILY, *ZFS_FAMILY) and allows_node_count(topology, nodes):
         return topology
-    family = _SHARED if topology in _SHARED else _REPLICATED
+    family = SHARED_FAMILY if topology in SHARED_FAMILY else ZFS_FAMILY
     return family[min(nodes, len(family)) - 1]
 
 

@@ -5,13 +5,10 @@ from __future__ import annotations
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.project import Existing, Topology
 from wizard.model.text import Text
+from wizard.model.topology import SHARED_FAMILY, ZFS_FAMILY
 
 _REPLICATED = (Topology.TWO_NODE_REPLICATED, Topology.CLUSTER_REPLICATED)
-_FAMILIES = (
-    {Topology.SINGLE_ZFS, *_REPLICATED},
-    {Topology.SINGLE_EXTERNAL, Topology.TWO_NODE_SHARED, Topology.CLUSTER_SHARED},
-)
-"""Topologies that differ only in their number of nodes."""
+_FAMILIES = (set(ZFS_FAMILY), set(SHARED_FAMILY))
 
 
 def is_rebuild(existing: Existing, topology: Topology, *, adds_nodes: bool) -> bool:

@@ -21,11 +21,10 @@ from wizard.model.running import (
     YearlyCosts,
 )
 from wizard.model.text import Text
-from wizard.model.units import HOURS_PER_DAY
+from wizard.model.units import HOURS_PER_DAY, MONTHS_PER_YEAR
 
 _DAYS_PER_YEAR = 365
 _WATTS_PER_KW = 1000
-_MONTHS_PER_YEAR = 12
 
 
 def calculate_yearly_costs(offer: Offer, costs: RunningCosts, defaults: Mapping[str, object]) -> YearlyCosts:
@@ -100,7 +99,7 @@ def with_expansion_costs(
     """
     months = None if expansion.first is None else expansion.first.months
     months = None if months is None else max(months - elapsed_months, 0)
-    if months is None or expansion.until is None or months >= costs.years * _MONTHS_PER_YEAR:
+    if months is None or expansion.until is None or months >= costs.years * MONTHS_PER_YEAR:
         return costs
     if not expansion.parts:
         note = Text(
@@ -108,7 +107,7 @@ def with_expansion_costs(
             month=f"{expansion.until:%m/%Y}",
         )
         return replace(costs, assumptions=(*costs.assumptions, note))
-    due = months // _MONTHS_PER_YEAR
+    due = months // MONTHS_PER_YEAR
     factors = [(1 + costs.rise_percent / 100) ** year if year >= due else ZERO for year in range(costs.years)]
     amounts = list(_escalate(expansion.sum("year"), factors))
     amounts[due] += expansion.sum("once")

@@ -16,16 +16,15 @@ from unicodedata import normalize
 
 from wizard.flow.tender.vocabulary import LEXICON, SUBJECT_RULES, UNIT_PATTERNS, WORD_PATTERNS, SubjectRule
 from wizard.model.tender import Amount, AmountScope
-from wizard.model.units import HOURS_PER_DAY, SECONDS_PER_HOUR, SECONDS_PER_MINUTE, SIZE_UNITS
+from wizard.model.units import SECONDS_PER_DAY, SECONDS_PER_HOUR, SECONDS_PER_MINUTE, SIZE_UNITS
 
 ComparisonOperator = Literal["at least", "more", "exactly", "at most", "less"]
-_SECONDS_PER_DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
 _SECONDS_PER_UNIT = {
     "s": 1,
     "m": SECONDS_PER_MINUTE,
     "h": SECONDS_PER_HOUR,
-    "d": _SECONDS_PER_DAY,
-    "w": 7 * _SECONDS_PER_DAY,
+    "d": SECONDS_PER_DAY,
+    "w": 7 * SECONDS_PER_DAY,
 }
 _GERMAN_TIME_UNITS = {"std": "h", "stu": "h", "tag": "d"}
 """Time units that their first letter does not identify."""
