@@ -122,7 +122,7 @@ def api_token_commands(user: str, path: str, role: str) -> Iterator[str]:
 
 def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: HandoverPlan) -> RunbookStep:
     first = cluster.first_node
-    several = len(cluster.targets) > 1 or any(server.running for server in plan.having("backup"))
+    uses_pools = len(cluster.targets) > 1 or any(server.running for server in plan.having("backup"))
     minutes = MINUTES_PER_HOUR if plan.keep.hourly else int(plan.rules("recovery.backup_interval_minutes"))
     schedule = f"{_BACKUP_START_HOUR}:00" if minutes >= HOURS_PER_DAY * MINUTES_PER_HOUR else interval_schedule(minutes)
     actions: list[StepAction] = [
@@ -139,7 +139,7 @@ def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: Handove
             f"pvesh create /cluster/backup --id {target.name} --storage "
             f"{target.name} --mode snapshot --schedule {schedule}"
         )
-        jobs = [f"pveum pool add {target.name}", f"{job} --pool {target.name}"] if several else [f"{job} --all 1"]
+        jobs = [f"pveum pool add {target.name}", f"{job} --pool {target.name}"] if uses_pools else [f"{job} --all 1"]
         actions.append(
             run_on(
                 target.server,
@@ -148,32 +148,35 @@ def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: Handove
             )
         )
         actions.append(run_on(first, *_CREDENTIAL_PROMPTS, add + " --encryption-key autogen" * design.encrypted, *jobs))
-    if cluster.running is not None:
-        actions.append(Text("Keep the existing backup jobs until a restore from the new server has been tested."))
-    if several and (cluster.running is not None or len(cluster.targets) == 1):
-        actions.append(Text("Each job backs up the resource pool of the same name: add its VMs to that pool."))
-    elif several:
-        actions.append(
-            Text(
-                "Each job backs up the resource pool of the same name. guests.sh populates the pools; edit it if a VM "
-                "belongs in another datastore. Every VM created later must be added to a pool."
-            )
-        )
-    if design.encrypted:
-        actions.append(Text("No backup can be read without its key. Store the key in the safe and print it:"))
-        actions.append(
-            run_on(
-                first,
-                *(
-                    f"proxmox-backup-client key paperkey /etc/pve/priv/storage/{target.name}.enc --output-format text"
-                    for target in cluster.targets
-                ),
-            )
-        )
+    actions += _after_job_creation_actions(cluster, design, uses_pools=uses_pools)
     expected = Text("Active on every node: {names}.", names=", ".join(target.name for target in cluster.targets))
     return RunbookStep(
         Text("{name}: set up backups", name=cluster.name), actions, expected, [run_on(cluster.nodes, "pvesm status")]
     )
+
+
+def _after_job_creation_actions(
+    cluster: Installation, design: BackupDesign, *, uses_pools: bool
+) -> Iterator[StepAction]:
+    """Yield the notes on earlier jobs and resource pools, and the commands that print the encryption keys."""
+    if cluster.running is not None:
+        yield Text("Keep the existing backup jobs until a restore from the new server has been tested.")
+    if uses_pools and (cluster.running is not None or len(cluster.targets) == 1):
+        yield Text("Each job backs up the resource pool of the same name: add its VMs to that pool.")
+    elif uses_pools:
+        yield Text(
+            "Each job backs up the resource pool of the same name. guests.sh populates the pools; edit it if a VM "
+            "belongs in another datastore. Every VM created later must be added to a pool."
+        )
+    if design.encrypted:
+        yield Text("No backup can be read without its key. Store the key in the safe and print it:")
+        yield run_on(
+            cluster.first_node,
+            *(
+                f"proxmox-backup-client key paperkey /etc/pve/priv/storage/{target.name}.enc --output-format text"
+                for target in cluster.targets
+            ),
+        )
 
 
 def _sync_job_actions(job: str, target: Target, replica: Machine, design: BackupDesign) -> Iterator[StepAction]:
