@@ -25,6 +25,7 @@ from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.equality_cache import EqualityCache
+from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.edits.reductions import with_sold_hardware
@@ -95,9 +96,10 @@ def assess(
     _validate_project(project, (catalogue.currency, prices.offer_currency))
     searched = _with_possible_pins(project, catalogue)
     answers = resolve_answers(searched, rules)
-    priced = catalogue_at_selling_prices(catalogue_cache_for(catalogue, rules), project.offer)
+    priced = _at_selling_prices(project, catalogue, rules)
     pinned_parts = parts_required_by_pins(searched.preferences, catalogue)
-    sized = _size_topologies(answers, catalogue_cache_for(priced, rules).without_dominated(pinned_parts), rules, on)
+    parts = catalogue_cache_for(priced, rules).without_dominated(pinned_parts, _has_licences(project))
+    sized = _size_topologies(answers, parts, rules, on)
     judged, recommended, recommendation, choice = _rank_and_recommend(sized, answers, prices, total)
     existing = None
     has_nodes = bool(project.existing.servers or (project.existing.configuration or NO_HARDWARE).clusters)
@@ -143,6 +145,15 @@ def assess(
     return replace(assessment, rule_sources=_collect_rule_sources(assessment, rules))
 
 
+def _has_licences(project: Project) -> bool:
+    return bool(summarise_guests(project.workload.groups).licensed)
+
+
+def _at_selling_prices(project: Project, catalogue: Catalogue, rules: Rulebook) -> Catalogue:
+    cache = catalogue_cache_for(catalogue, rules)
+    return catalogue_at_selling_prices(cache, project.offer, has_licences=_has_licences(project))
+
+
 def _rank_and_recommend(
     sized: _SizingResult, answers: Answers, prices: OfferPrices, total: TotalPriceFunction
 ) -> tuple[tuple[JudgedTopology, ...], Topology | None, Text, Text]:
@@ -185,7 +196,7 @@ def _with_retained_servers_checked(
 def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date) -> Context:
     """Return the context in which :func:`assess` evaluates a project's hardware."""
     rules = rulebook.with_changes(project.rules)
-    priced = catalogue_at_selling_prices(catalogue_cache_for(catalogue, rules), project.offer)
+    priced = _at_selling_prices(project, catalogue, rules)
     return build_context(resolve_answers(project, rules), priced, Ledger(rules), on)
 
 
@@ -289,18 +300,18 @@ def _assess_existing_servers(
         for topology in sized.judged
         if topology.design and not topology.reasons and context.answers.pinned in (None, topology.id)
     )
-    cheapest_new = min(feasible_designs, key=lambda design: design.price.total_net, default=None)
+    cheapest_new = min(feasible_designs, key=lambda design: design.comparison_net, default=None)
     assessment = _EXISTING_CACHE.get_or_compute(
         (owned, context.answers, catalogue_cache_for(parts, context.rules), context.on),
         lambda: assess_existing(
-            owned, context, parts, sized.backup, integer_cents(cheapest_new.price.total_net) if cheapest_new else None
+            owned, context, parts, sized.backup, integer_cents(cheapest_new.comparison_net) if cheapest_new else None
         ),
     )
     # Manual edits to a bill line change the totals but never the verdict.
     assessment = select_extension(
         unedited_prices.reprice_existing(assessment),
         project.existing,
-        unedited_prices.reprice_design(cheapest_new).price.total_net if cheapest_new else None,
+        unedited_prices.reprice_design(cheapest_new).comparison_net if cheapest_new else None,
         context.rules,
     )
     return replace(prices, currency=prices.offer_currency, catalogue=None).reprice_existing(assessment)

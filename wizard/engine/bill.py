@@ -10,12 +10,12 @@ from wizard.engine.bill_item import BillItem
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import BillLine
 from wizard.model.catalogue import NO_PRICE
-from wizard.model.commercial import KEPT_HEADING
+from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING
 from wizard.model.configuration import Configuration
 from wizard.model.money import ZERO, to_cents
 from wizard.model.text import Text
 
-BILL_GROUP_ORDER = ("nodes", "network", "quorum", "backup", "subscriptions")
+BILL_GROUP_ORDER = ("nodes", "network", "quorum", "backup", "subscriptions", KEPT_HEADING, LICENCE_HEADING)
 """Bill headings in order; a position number starts with the number of its heading."""
 
 
@@ -49,12 +49,12 @@ def build_bill(items: Iterable[BillItem], context: Context) -> tuple[BillLine, .
 
 def _build_line(position: str, item: BillItem, context: Context) -> BillLine:
     """Return an item at its catalogue price; a part that the catalogue does not list is priced on request."""
-    part, listed = item.part, context.catalogue.parts.get(item.part.id)
+    part, listed = item.part, item.part if item.text else context.catalogue.parts.get(item.part.id)
     price = NO_PRICE.model_copy(update={"date": context.on}) if listed is None else listed.price
     return BillLine(
         position=position,
         part=part.id,
-        text=Text("{name:part}", name=part.full_name),
+        text=item.text or Text("{name:part}", name=part.full_name),
         quantity=item.quantity,
         unit_net=to_cents(price.net),
         net=to_cents(item.quantity * price.net),
@@ -85,7 +85,7 @@ def retained_server_lines(configuration: Configuration, context: Context) -> Ite
     for number, (server, count) in enumerate(servers, start=1):
         name = server.name or Text("Server")
         yield BillLine(
-            position=f"{len(BILL_GROUP_ORDER) + 1:02}.{number:03}0",
+            position=f"{BILL_GROUP_ORDER.index(KEPT_HEADING) + 1:02}.{number:03}0",
             part=f"kept-{number}",
             text=Text("{name}, {n:core|cores}, {size:size}", name=name, n=server.cores, size=server.memory),
             quantity=count,

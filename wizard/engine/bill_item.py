@@ -20,3 +20,5 @@ class BillItem:
     purpose: Text
     per: Literal["once", "year"] = "once"
     sources: tuple[PartSource, ...] = ()
+    text: Text | None = None
+    """The description of an item that no catalogue lists; its part then has the price."""

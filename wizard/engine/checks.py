@@ -8,7 +8,6 @@ from wizard.engine import part_findings
 from wizard.engine.backup import findings as backup
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute import findings as compute
-from wizard.engine.compute import licences
 from wizard.engine.demand.context import Context
 from wizard.engine.network import findings as network
 from wizard.engine.storage import findings as storage
@@ -56,7 +55,6 @@ _CHECKS: tuple[DesignCheck, ...] = (
     part_findings.check_chassis,
     part_findings.check_power_supplies,
     part_findings.check_expansion_room,
-    licences.check_windows_licences,
     part_findings.check_core_performance,
     network.check_uplinks,
     backup.check_missing_backup,

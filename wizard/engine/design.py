@@ -19,12 +19,12 @@ from wizard.engine.compute.anti_affinity import record_anti_affinity_nodes
 from wizard.engine.compute.chassis import group_power_draw
 from wizard.engine.compute.figures import build_compute_figures
 from wizard.engine.compute.guest_placement import GuestPlacements
-from wizard.engine.compute.licences import record_licence_cores
 from wizard.engine.compute.migration import check_migration_obstacles
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.findings import check_workload_age
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.licences.items import plan_licences, record_host_licences
 from wizard.engine.network.cabling import describe_redundancy
 from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
 from wizard.engine.network.links import diagram_links
@@ -33,7 +33,7 @@ from wizard.engine.network.port_findings import check_cable_runs, check_existing
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
 from wizard.engine.node_sets import auxiliary_node_sets, cluster_node_sets
 from wizard.engine.power import estimate_power
-from wizard.engine.pricing import total_bill
+from wizard.engine.pricing import total_bill, total_licences
 from wizard.engine.recovery import compute_recovery, rto_violation
 from wizard.engine.resolve import resolve_cluster
 from wizard.engine.runway import resource_runways
@@ -125,7 +125,7 @@ def build_design(
 
 def _record_node_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> None:
     record_anti_affinity_nodes(cluster.shape, context, ledger)
-    record_licence_cores(cluster, context, ledger)
+    record_host_licences(cluster, context, ledger)
     draws = [draw for group, _ in cluster.kinds if (draw := group_power_draw(group)) is not None]
     if draws:
         highest = max(draws, key=lambda draw: draw.value(context.rules)) if len(draws) > 1 else draws[0]
@@ -212,7 +212,11 @@ def complete_design(
     """Add the QDevice host, the backup servers, the bill and the project-wide checks to the clusters' figures."""
     answers, parts = context.answers, configuration.parts()
     items = [*figures.items, *auxiliary_items(configuration, backup), *companion_items(context)]
-    lines = build_bill(items, context)
+    licence_items, licence_findings = plan_licences(figures.per_site, context, ledger) if figures.nodes else ([], ())
+    licences, currency = build_bill(licence_items, context), context.catalogue.currency
+    licence_cost, licence_calculations = total_licences(licences, currency, answers.subscription_years)
+    ledger.add_calculations(licence_calculations)
+    lines = (*build_bill(items, context), *(licences if answers.licences.in_offer else ()))
     sites = backup_site_names(answers, is_fleet=bool(figures.per_site))
     auxiliary = tuple(auxiliary_node_sets(configuration, sites))
     cabled = (*figures.runs, *(run for site in figures.per_site for run in site.design.cabling))
@@ -221,6 +225,7 @@ def complete_design(
     node_count = sum(node_set.count for node_set in own_nodes if node_set.role == "compute")
     findings = (
         *figures.findings,
+        *licence_findings,
         *as_blockers(backup_violations(configuration.backup, backup, context)),
         *as_blockers(quorum_cable_violations(configuration, context)),
         *check_cable_runs(runs.cables, (*own_nodes, *auxiliary), parts, context),
@@ -240,7 +245,7 @@ def complete_design(
         backup=backup_design,
         recovery=figures.recovery,
         power=estimate_power(items, ledger),
-        price=total_bill(lines, context.catalogue.currency, answers.subscription_years, ledger),
+        price=total_bill(lines, currency, answers.subscription_years, ledger),
         bill=(*lines, *retained_server_lines(configuration, context)) if lines else lines,
         findings=sort_by_severity(findings),
         calculations=tuple(ledger.calculations),
@@ -253,6 +258,8 @@ def complete_design(
         topology=configuration.topology,
         configuration=configuration,
         assumed_cabling=runs.assumed,
+        licence_cost_net=licence_cost,
+        separate_licences=() if answers.licences.in_offer else licences,
     )
 
 

@@ -82,7 +82,7 @@ def size_site(search: ClusterSearch) -> JudgedTopology:
     for kind in TOPOLOGY_SPECS:
         judged.append(size_cluster(kind, *search, limit))
         if (design := judged[-1].design) is not None:
-            limit = integer_cents(design.price.total_net)
+            limit = integer_cents(design.comparison_net)
     best = next((topology for topology in rank_by_price(judged) if topology.rank == 1), None)
     if best is not None:
         return replace(best, candidates=sum(topology.candidates for topology in judged))

@@ -65,7 +65,7 @@ def _least_blocked(designs: Iterable[Design], context: Context) -> Design | None
             bool(design.blockers) and design.topology in ruled_out,
             len(design.blockers),
             _missing_share(design),
-            design.price.total_net,
+            design.comparison_net,
         ),
         default=None,
     )

@@ -16,9 +16,10 @@ from wizard.engine.demand.ledger import Ledger, build_calculation
 from wizard.model.assessment import BillLine, Design, DesignPrice, JudgedTopology, SiteDesign
 from wizard.model.calculation import Calculation, FormulaInputs, with_provenance
 from wizard.model.catalogue import Catalogue, Part, Price
-from wizard.model.commercial import OfferTerms, SizedEdit
+from wizard.model.commercial import LICENCE_HEADING, OfferTerms, SizedEdit
 from wizard.model.existing import ExistingAssessment
-from wizard.model.money import to_cents
+from wizard.model.money import ZERO, to_cents
+from wizard.model.promised import LICENCE_COST_PATH
 from wizard.model.selling import NO_EDIT, line_keys, markup_ratio, selling_price
 from wizard.model.text import Text
 
@@ -80,6 +81,27 @@ def _calculate_totals(
     )
 
 
+def total_licences(lines: Iterable[BillLine], currency: str, years: int) -> tuple[Decimal, tuple[Calculation, ...]]:
+    """Return the cost of the licences among some bill lines over the years, and its calculations."""
+    amounts = [
+        build_calculation(
+            f"{LICENCE_COST_PATH}.{line.part}",
+            line.text,
+            "packs * price" if line.per == "once" else "packs * price * years",
+            currency,
+            {"packs": (line.quantity, ""), "price": (line.unit_net, currency)}
+            | ({} if line.per == "once" else {"years": (years, "years")}),
+        )
+        for line in lines
+        if line.group == LICENCE_HEADING
+    ]
+    if not amounts:
+        return ZERO, ()
+    inputs = {"licences": ([amount.figure for amount in amounts], currency)}
+    total = build_calculation(LICENCE_COST_PATH, Text("Licence cost over the term"), "sum(licences)", currency, inputs)
+    return _net_amount(total), (*amounts, total)
+
+
 def _net_amount(calculation: Calculation) -> Decimal:
     assert isinstance(calculation.result, int | Fraction)
     net: Decimal = with_provenance(to_cents(calculation.result), calculation.unit, calculation.key)
@@ -92,26 +114,29 @@ def with_bill(
     """Return a design with another bill and its totals; ``sites`` replace the site designs of a fleet."""
     sites = design.per_site if sites is None else sites
     totals, total_calculations = _calculate_totals(lines, currency, design.price.years)
-    updated = {calculation.key: calculation for calculation in total_calculations}
+    licence_cost, licence_calculations = total_licences((*lines, *design.separate_licences), currency, totals.years)
+    updated = {calculation.key: calculation for calculation in (*total_calculations, *licence_calculations)}
     updated |= {
-        f"{number}.{calculation.key}": replace(calculation, key=f"{number}.{calculation.key}")
+        f"{number}.{calculation.key}": calculation.renamed(f"{number}.{{}}".format)
         for number, site in enumerate(sites, start=1)
         for calculation in site.design.calculations
-        if calculation.key in updated
+        if calculation.key in updated or calculation.key.startswith(LICENCE_COST_PATH)
     }
     calculations = tuple(updated.get(calculation.key, calculation) for calculation in design.calculations)
-    return replace(design, price=totals, bill=lines, per_site=sites, calculations=calculations)
+    return replace(
+        design, price=totals, bill=lines, per_site=sites, calculations=calculations, licence_cost_net=licence_cost
+    )
 
 
-def catalogue_at_selling_prices(stock: CatalogueCache, terms: OfferTerms) -> Catalogue:
+def catalogue_at_selling_prices(stock: CatalogueCache, terms: OfferTerms, *, has_licences: bool = False) -> Catalogue:
     """Return the catalogue at the offer's selling prices, as the search compares them.
 
     The offer-wide markup is divided out because it affects no choice. If every part has a purchase price, changing that
-    markup therefore needs no new search.
+    markup therefore needs no new search. It is kept if hardware is weighed against licences, which have no markup.
     """
     if markup_ratio(terms) is None and all(markup_ratio(group) is None for group in terms.groups):
         return stock.catalogue
-    numerator, denominator = markup_ratio(terms) or (Decimal(1), Decimal(1))
+    numerator, denominator = (None if has_licences else markup_ratio(terms)) or (Decimal(1), Decimal(1))
     nets = (
         selling_price(
             NO_EDIT, terms, _BILL_GROUP_BY_PART_LIST.get(name, "nodes"), None, part.price.purchase_net, part.price.net
@@ -166,7 +191,8 @@ class OfferPrices:
         ):
             return design
         sites = tuple(replace(site, design=self.reprice_design(site.design)) for site in design.per_site)
-        return with_bill(design, lines, self.offer_currency, sites)
+        licences = tuple(self._reprice_line(line, NO_EDIT) for line in design.separate_licences)
+        return with_bill(replace(design, separate_licences=licences), lines, self.offer_currency, sites)
 
     def reprice_existing(self, assessment: ExistingAssessment) -> ExistingAssessment:
         """Return an assessment of existing servers with its extensions at these prices."""

@@ -29,7 +29,7 @@ OfferMode = Literal["indication", "binding", "tender"]
 OfferOutcome = Literal["accepted", "declined"]
 SalesUnit = Literal["piece", "day", "hour", "month", "year", "metre", "lump"]
 OfferGroup = Literal[
-    "nodes", "network", "quorum", "backup", "subscriptions", "services", "training", "support", "other"
+    "nodes", "network", "quorum", "backup", "subscriptions", "services", "training", "support", "other", "licences"
 ]
 OFFER_GROUPS: tuple[OfferGroup, ...] = (
     "nodes",
@@ -42,10 +42,12 @@ OFFER_GROUPS: tuple[OfferGroup, ...] = (
     "support",
     "other",
 )
-"""Headings under which positions are sold."""
+"""Headings under which hardware, subscriptions and services are sold."""
 KEPT_HEADING = "kept"
 """Heading for equipment that the customer owns and keeps; its positions have no price."""
-OFFER_HEADINGS: tuple[str, ...] = (*OFFER_GROUPS, KEPT_HEADING)
+LICENCE_HEADING = "licences"
+"""Heading for Windows Server and SQL Server. It is last because sent offers fix the numbers of the others."""
+OFFER_HEADINGS: tuple[str, ...] = (*OFFER_GROUPS, KEPT_HEADING, LICENCE_HEADING)
 """Headings of an offer in order; a position number starts with the number of its heading."""
 KEPT_EDITABLE_FIELDS = frozenset(("text", "note", "support", "support_years", "removed"))
 """The fields that can be edited on a position for retained equipment."""

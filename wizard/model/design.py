@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from decimal import Decimal
 from typing import Annotated, Literal
 
 from pydantic import Field
@@ -15,6 +16,7 @@ from wizard.model.configuration import NO_HARDWARE, Configuration
 from wizard.model.failures import Downtime, DriveGroups, Failure
 from wizard.model.findings import Finding
 from wizard.model.judgement import Level
+from wizard.model.money import ZERO, Money
 from wizard.model.pools import Storage
 from wizard.model.runway import ResourceRunway
 from wizard.model.text import Text
@@ -179,6 +181,15 @@ class Design:
     """How long the totals of cores, memory and storage last; for a fleet, at the site that is full first."""
     assumed_cabling: tuple[CableRun, ...] = ()
     """The cables that existing servers are assumed to have. They have no part and are numbered after ``cabling``."""
+    licence_cost_net: Money = ZERO
+    """Cost of the Windows Server and SQL Server licences to buy over the years of the offer, in the bill or not."""
+    separate_licences: tuple[BillLine, ...] = ()
+    """The licences to buy, if they are not in the bill."""
+
+    @property
+    def comparison_net(self) -> Decimal:
+        """The amount by which designs are compared: the total of the bill plus the licences that it omits."""
+        return self.price.total_net + self.licence_cost_net if self.separate_licences else self.price.total_net
 
     @property
     def has_nodes(self) -> bool:

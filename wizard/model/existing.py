@@ -14,7 +14,7 @@ from wizard.model.bought import BillLine, DesignPrice, NodeSet, Power
 from wizard.model.calculation import Calculation
 from wizard.model.design import Design
 from wizard.model.findings import Finding, Reason
-from wizard.model.money import Money
+from wizard.model.money import ZERO, Money
 from wizard.model.project import ExtensionKind, Server, Topology
 from wizard.model.runway import Resource as Resource
 from wizard.model.runway import ResourceRunway as ResourceRunway
@@ -65,6 +65,7 @@ class Extension:
     lasting: tuple[ResourceRunway, ...]
     findings: tuple[Finding, ...]
     calculations: tuple[Calculation, ...]
+    licence_cost_net: Money = ZERO
     chosen: bool = False
     """Whether this is the extension that is offered."""
     design: Annotated[Design | None, Field(exclude=True)] = None
@@ -74,6 +75,11 @@ class Extension:
     def of(cls, design: Design, **description: Any) -> Extension:
         """Return the extension that results in a design; ``description`` has the fields that a design lacks."""
         return cls(**_design_views(design), **description)
+
+    @property
+    def comparison_net(self) -> Money:
+        """See :attr:`Design.comparison_net`."""
+        return self.price.total_net if self.design is None else self.design.comparison_net
 
     def with_design(self, design: Design) -> Extension:
         """Return the extension for a changed design, for example at other prices."""
@@ -87,6 +93,7 @@ def _design_views(design: Design) -> dict[str, Any]:
         "once_net": design.price.once_net,
         "per_year_net": design.price.per_year_net,
         "price": design.price,
+        "licence_cost_net": design.licence_cost_net,
         "bill": design.bill,
         "nodes": tuple(node_set for node_set in design.nodes if not node_set.owned),
         "backup": design.backup,

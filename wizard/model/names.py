@@ -74,6 +74,7 @@ BILL_GROUP_LABELS: Mapping[str, Text] = {
     "support": Text("Support and maintenance"),
     "other": Text("Other"),
     "kept": Text("Retained hardware"),
+    "licences": Text("Licences"),
 }
 POSITION_KIND_LABELS: Mapping[str, Text] = {
     "normal": Text("Standard item"),

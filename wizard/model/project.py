@@ -12,6 +12,7 @@ from wizard.model.commercial import OfferTerms, SentOffer
 from wizard.model.configuration import Configuration
 from wizard.model.input_model import InputModel
 from wizard.model.input_model import Name as Name
+from wizard.model.licences import Licences, Software
 from wizard.model.money import Money
 from wizard.model.servers import Server as Server
 from wizard.model.servers import ServerDrives as ServerDrives
@@ -121,8 +122,8 @@ class GuestGroup(InputModel):
     """
     measured: Measured | None = None
     """Measured usage, which applies if ``workload.size_by`` is ``measured``."""
-    software: Annotated[tuple[Literal["windows-server"], ...], Field(max_length=10)] = ()
-    """Software that is licensed per core."""
+    software: Annotated[tuple[Software, ...], Field(max_length=10)] = ()
+    """Software that is licensed per core; see ``licences``."""
 
 
 class Workload(InputModel):
@@ -428,6 +429,8 @@ class Project(InputModel):
     """The customer's details."""
     workload: Workload = Workload()
     """The VMs and their growth."""
+    licences: Licences = Licences()
+    """How Windows Server and SQL Server are licensed."""
     sites: tuple[Site, ...] = Field(default=(), max_length=1000)
     """The sites. If empty, everything is planned at a single site."""
     site_links: tuple[SiteLink, ...] = ()

@@ -9,7 +9,9 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.model.design import Design
+from wizard.model.money import to_cents
 
+LICENCE_COST_PATH = "licence_cost_net"
 _PATHS = (
     "compute.failures_tolerated",
     "compute.cores_available",
@@ -27,9 +29,10 @@ _PATHS = (
 
 
 def promised_figures(design: Design) -> dict[str, str]:
-    """Return a design's capacity, recovery and power figures as exact numbers, such as ``29/2``."""
+    """Return a design's capacity, recovery, power and separate licence cost as exact numbers, such as ``29/2``."""
     pools = (f"storage.pools.{index}.usable_bytes" for index in range(len(design.storage.pools)))
-    values = ((path, _read(design, path)) for path in (*_PATHS, *pools))
+    licences = (LICENCE_COST_PATH,) if design.separate_licences else ()
+    values = ((path, _read(design, path)) for path in (*_PATHS, *pools, *licences))
     return {path: str(Fraction(value)) for path, value in values if value is not None}
 
 
@@ -42,7 +45,8 @@ def with_promised_figures(design: Design, promised: Mapping[str, str]) -> Design
     """Return a design with the promised values in place of its own."""
     for path in differing_figures(design, promised):
         value = Fraction(promised[path])
-        design = _write(design, path.split("."), value if path.endswith("rpo_minutes") else int(value))
+        number = to_cents(value) if path == LICENCE_COST_PATH else value if path.endswith("rpo_minutes") else int(value)
+        design = _write(design, path.split("."), number)
     return design
 
 

@@ -11,15 +11,19 @@ from typing import Literal
 from wizard.model.calculation import Calculation, with_provenance
 from wizard.model.text import Text
 
-CostKey = Literal["hardware", "services", "subscriptions", "support", "energy", "replacement", "expansion", "today"]
+CostKey = Literal[
+    "hardware", "services", "subscriptions", "licences", "support", "energy", "replacement", "expansion", "today"
+]
 ONE_OFF_COST_HEADINGS: Mapping[CostKey, tuple[str, ...]] = {
     "hardware": ("nodes", "network", "quorum", "backup", "other"),
     "services": ("services", "training", "support"),
     "subscriptions": ("subscriptions",),
+    "licences": ("licences",),
 }
 """The bill headings whose one-off positions go into each cost row."""
 RECURRING_COST_HEADINGS: Mapping[CostKey, tuple[str, ...]] = {
     "subscriptions": ("subscriptions",),
+    "licences": ("licences",),
     "support": ("nodes", "network", "quorum", "backup", "services", "training", "support", "other"),
 }
 """The bill headings whose yearly positions go into each cost row."""

@@ -1,10 +1,10 @@
 """Windows Server licences per host, checked against resellers' worked examples."""
 
 import pytest
+from wizard.engine.compute.licences import DATACENTER_FORMULA, STANDARD_FORMULA
 
 from tests.engine.conftest import group
 from tests.engine.designs import design_for
-from wizard.engine.compute.licences import DATACENTER_FORMULA, STANDARD_FORMULA
 
 RULES = {"host_least": 16, "socket_least": 8, "pack": 2}
 

@@ -3,6 +3,7 @@
 Prices are additive and the constraints are coupled through few variables, so the optimum is found by elimination. For a
 node count, the drives determine the memory and threads reserved for the host; these determine the minimum memory and
 cores, each of which has a cheapest part. A candidate is accepted only after the actual guests have been placed.
+Licences depend only on the shape and the processors, so they are added to the processors' price.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.choice.candidate import Candidate
-from wizard.engine.choice.platforms import PlatformVariant
+from wizard.engine.choice.platforms import LicenceCost, PlatformVariant
 from wizard.engine.choice.power_supplies import has_sufficient_power
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.cluster import ComputeCapacity
@@ -111,9 +112,11 @@ def qdevice_cents(context: Context) -> int:
 
 
 def _min_node_prices(shape: Shape, need: NodeRequirement, search_cache: SearchCache) -> list[int]:
-    """Return, per platform, the lowest price of a node that meets the need, without drives and cards [cents]."""
+    """Return, per platform, the lowest price of a node with its licences, without drives and cards [cents]."""
     memory = need.memory + min_host_memory(shape, search_cache.context)
-    return [variant.min_cents_for(need.cores, memory) for variant in search_cache.compute_variants]
+    licences = search_cache.licence_cost(shape)
+    per_node = None if licences is None else lambda sockets, cpu: licences(sockets, cpu) // shape.nodes
+    return [variant.min_cents_for(need.cores, memory, per_node) for variant in search_cache.compute_variants]
 
 
 def _search_shape(
@@ -184,7 +187,8 @@ def _try_cpus_and_memory(
     state: _SearchState,
 ) -> None:
     """Try processors and memory by ascending price until the guests fit or the best price is exceeded."""
-    for cents, cpu, memory in _cpu_memory_pairs(shape, need, variant, option, base_cents, state):
+    licences = search_cache.licence_cost(shape)
+    for cents, cpu, memory in _cpu_memory_pairs(shape, need, variant, option, base_cents, licences, state):
         if not state.would_improve(cents, shape.nodes):
             return
         candidate = Candidate(shape, variant, cpu, memory, option, network, cents, search_cache.array_for(shape))
@@ -198,7 +202,7 @@ def _try_cpus_and_memory(
 
 
 class _CpuMemoryPair(NamedTuple):
-    """A processor and memory set, with the price of all nodes."""
+    """A processor and memory set, with the price of all nodes and their licences."""
 
     cents: int
     cpu: Cpu
@@ -211,6 +215,7 @@ def _cpu_memory_pairs(
     variant: PlatformVariant,
     option: StorageOption,
     base_cents: int,
+    licences: LicenceCost | None,
     state: _SearchState,
 ) -> Iterator[_CpuMemoryPair]:
     """Yield the processor and memory combinations that meet the node's totals, cheapest first."""
@@ -222,8 +227,11 @@ def _cpu_memory_pairs(
     nodes, sockets = shape.nodes, variant.sockets
 
     def priced(cpu: Cpu, memory: MemorySet) -> _CpuMemoryPair:
-        return _CpuMemoryPair(base_cents + nodes * (memory.cents + sockets * cpu.cents), cpu, memory)
+        licence_cents = 0 if licences is None else licences(sockets, cpu)
+        return _CpuMemoryPair(base_cents + nodes * (memory.cents + sockets * cpu.cents) + licence_cents, cpu, memory)
 
+    if licences is not None:
+        cpus.sort(key=lambda cpu: priced(cpu, sufficient[0]).cents)
     if sufficient[0].bytes <= cpus[0].maximum_memory * sockets:
         yield priced(cpus[0], sufficient[0])
     pairs = [

@@ -80,14 +80,19 @@ _DOMINANCE_KEYS: Mapping[type[Part], DominanceKey] = {
 }
 
 
-def drop_dominated_parts(catalogue: Catalogue, keep_ids: frozenset[str]) -> Catalogue:
-    """Return the catalogue without dominated parts, except those in ``keep_ids``."""
-    groups = {name: tuple(_undominated_parts(parts, keep_ids)) for name, parts in catalogue.groups.items()}
+def drop_dominated_parts(catalogue: Catalogue, keep_ids: frozenset[str], licensed_cores: bool = False) -> Catalogue:
+    """Return the catalogue without dominated parts, except those in ``keep_ids``.
+
+    With ``licensed_cores``, more cores may cost more in licences, so only processors with equal cores are compared.
+    """
+    groups = {
+        name: tuple(_undominated_parts(parts, keep_ids, licensed_cores)) for name, parts in catalogue.groups.items()
+    }
     changed = any(len(groups[name]) < len(parts) for name, parts in catalogue.groups.items())
     return catalogue.replaced(groups) if changed else catalogue
 
 
-def _undominated_parts(parts: Iterable[Part], keep_ids: frozenset[str]) -> Iterator[Part]:
+def _undominated_parts(parts: Iterable[Part], keep_ids: frozenset[str], licensed_cores: bool) -> Iterator[Part]:
     """Yield the undominated parts in their original order; ties go to the cheapest, then the lowest id."""
     parts = tuple(parts)
     kept: dict[tuple[object, ...], list[tuple[float, ...]]] = {}
@@ -97,6 +102,8 @@ def _undominated_parts(parts: Iterable[Part], keep_ids: frozenset[str]) -> Itera
         if key_of is None:
             continue
         group, scores = key_of(part)
+        if licensed_cores and isinstance(part, Cpu):
+            group = (*group, part.cores)
         kept_scores = kept.setdefault(group, [])
         if any(all(more >= less for more, less in zip(other, scores, strict=True)) for other in kept_scores):
             dominated.add(part.id)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import accumulate
 from typing import Any
@@ -20,6 +20,9 @@ from wizard.model.units import ceil_exact, floor_exact
 
 INFEASIBLE_CENTS = sys.maxsize
 """Price of a node that cannot be built [cents]."""
+
+LicenceCost = Callable[[int, Cpu], int]
+"""Returns the licence cost that follows from a number of sockets and their processor [cents]."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +46,8 @@ class PlatformFilter:
 
     This compares parts, never designs. The choices are the same for any demand, so more demand never costs less.
     """
+    licensed_cores: bool = False
+    """Whether software is licensed by the nodes' cores, so that a dearer processor with fewer cores can win."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,16 +102,20 @@ class PlatformVariant:
         cards, connections = network.cards.as_components(), network.connections()
         return NodeGroup(**self.base_components(cpu, memory), cards=cards, connections=connections, **other_parts)
 
-    def min_cents_for(self, cores: int, memory: int) -> int:
+    def min_cents_for(self, cores: int, memory: int, node_licences: LicenceCost | None = None) -> int:
         """Return the lowest price of a node with these cores and memory [bytes], without drives and cards.
 
-        Return :data:`INFEASIBLE_CENTS` if no such node can be built.
+        The price includes ``node_licences``, if given. Return :data:`INFEASIBLE_CENTS` if no such node can be built.
         """
         cpu_index = bisect_left(self.running_max_cores, -(-cores // self.sockets))
         memory_index = bisect_left(self.running_max_memory, memory)
         if cpu_index == len(self.cpus) or memory_index == len(self.memories):
             return INFEASIBLE_CENTS
-        return self.cents + self.sockets * self.cpus[cpu_index].cents + self.memories[memory_index].cents
+        cpu_cents = self.sockets * self.cpus[cpu_index].cents
+        if node_licences is not None:
+            sufficient = (cpu for cpu in self.cpus[cpu_index:] if self.sockets * cpu.full_cores >= cores)
+            cpu_cents = min(self.sockets * cpu.cents + node_licences(self.sockets, cpu) for cpu in sufficient)
+        return self.cents + cpu_cents + self.memories[memory_index].cents
 
 
 def platform_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFilter) -> tuple[PlatformVariant, ...]:
@@ -150,7 +159,9 @@ def _capacity_limits(variant: PlatformVariant) -> tuple[int, ...]:
 def _build_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFilter) -> Iterator[PlatformVariant]:
     for platform in (platform for platform in catalogue.platforms if _is_allowed(platform, criteria)):
         for sockets in _socket_counts(platform, criteria):
-            cpus = _undominated_cpus(_allowed_cpus(platform, sockets, catalogue.cpus, criteria))
+            cpus = _undominated_cpus(
+                _allowed_cpus(platform, sockets, catalogue.cpus, criteria), criteria.licensed_cores
+            )
             memories = _allowed_memory(platform, sockets, catalogue, rules, criteria)
             subscription = cheapest_covering_subscription(catalogue, criteria.product, criteria.subscription, sockets)
             if subscription is None and not criteria.must_fit:
@@ -218,7 +229,7 @@ def _allowed_cpus(platform: Platform, sockets: int, cpus: Iterable[Cpu], criteri
     return fitting if criteria.must_fit else fitting or cooled or same_family or allowed
 
 
-def _undominated_cpus(cpus: Iterable[Cpu]) -> tuple[Cpu, ...]:
+def _undominated_cpus(cpus: Iterable[Cpu], licensed_cores: bool) -> tuple[Cpu, ...]:
     """Drop processors that another one equals or beats in price and in every searched property."""
     kept: list[Cpu] = []
     # A dominating processor sorts first, and dominance is transitive, so comparing with the kept ones is enough.
@@ -227,6 +238,7 @@ def _undominated_cpus(cpus: Iterable[Cpu]) -> tuple[Cpu, ...]:
             other.full_cores >= cpu.full_cores
             and other.threads >= cpu.threads
             and other.maximum_memory >= cpu.maximum_memory
+            and (not licensed_cores or other.cores <= cpu.cores)
             for other in kept
         ):
             kept.append(cpu)

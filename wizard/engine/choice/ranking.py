@@ -69,7 +69,7 @@ def explain_ranking(judged: Iterable[JudgedTopology], answers: Answers) -> tuple
 def _total_net(topology: JudgedTopology) -> Decimal:
     if topology.design is None:
         raise ValueError(f"{topology.id} has no design to rank")
-    return topology.design.price.total_net
+    return topology.design.comparison_net
 
 
 def _price_key(topology: JudgedTopology) -> tuple[Decimal, int]:

@@ -6,9 +6,10 @@ from functools import cached_property
 from typing import Any
 
 from wizard.engine.choice.catalogue_cache import catalogue_cache_for
-from wizard.engine.choice.platforms import PlatformFilter, PlatformVariant, cheapest_covering_subscription
+from wizard.engine.choice.platforms import LicenceCost, PlatformFilter, PlatformVariant, cheapest_covering_subscription
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
+from wizard.engine.licences.calculator import Hosts, LicenceCalculator
 from wizard.engine.network.cabling import Cabling, CablingPlanner
 from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays
 from wizard.engine.storage.options import pinned_drive_kind
@@ -45,7 +46,20 @@ class SearchCache:
             sockets=answers.sockets,
             memory=answers.memory_per_node,
             must_fit=must_fit,
+            licensed_cores=self.licences is not None and bool(self.licences.host_editions),
         )
+
+    @cached_property
+    def licences(self) -> LicenceCalculator | None:
+        """The calculator of the guests' licences; None if they need none."""
+        return LicenceCalculator(self.context) if self.context.demand.licensed else None
+
+    def licence_cost(self, shape: Shape) -> LicenceCost | None:
+        """Return the licence cost of all nodes of a shape; None if the guests need no licences."""
+        if (licences := self.licences) is None:
+            return None
+        nodes, survivors = shape.nodes, shape.survivors
+        return lambda sockets, cpu: licences.cluster_cents((Hosts(nodes, sockets, cpu.cores),), survivors)
 
     @cached_property
     def arrays(self) -> tuple[PopulatedArray, ...]:

@@ -8,6 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from wizard.model.assessment import Assumption
+from wizard.model.licences import Licences
 from wizard.model.project import (
     Backup,
     ExternalStorage,
@@ -27,6 +28,7 @@ class Answers:
     groups: tuple[GuestGroup, ...]
     obstacles: tuple[Obstacle, ...]
     """Migration obstacles, reported once for all sites."""
+    licences: Licences
     growth: Fraction
     """Annual growth as a share."""
     years: int
@@ -110,7 +112,9 @@ class Answers:
     def for_site(self, site: Site, groups: tuple[GuestGroup, ...]) -> Answers:
         """Return the answers for one site of a fleet: its guests, and no other site."""
         site_answers = replace(self, groups=groups, obstacles=(), sites=(site,), occupied=1, witnesses=(), links=())
-        return site_answers.without_unused_ha()
+        # The fleet deducts the owned licences and bills the others once for all sites.
+        licences = Licences(windows=self.licences.windows, sql_enterprise=self.licences.sql_enterprise)
+        return replace(site_answers, licences=licences).without_unused_ha()
 
     def without_unused_ha(self) -> Answers:
         """Return the answers with HA turned off if there are guests and none uses it."""

@@ -82,6 +82,7 @@ def resolve_answers(project: Project, rules: Rulebook) -> Answers:
         groups=workload.groups if reserve is None else size_by_usage(workload.groups, percent_to_share(reserve)),
         reserve_percent=reserve,
         obstacles=workload.obstacles,
+        licences=project.licences,
         as_of=project.workload_date,
         growth=percent_to_share(
             defaults.value_or_rule(

@@ -5,11 +5,14 @@ The summary is cached, because a project is sized on every keystroke and its gue
 
 from __future__ import annotations
 
+from collections import Counter
 from dataclasses import dataclass
 from fractions import Fraction
 from operator import attrgetter
+from typing import NamedTuple
 
 from wizard.engine.demand.equality_cache import EqualityCache
+from wizard.model.licences import Software
 from wizard.model.project import GuestGroup
 
 
@@ -21,6 +24,14 @@ class IdenticalGuests:
     guest_count: int
     names: tuple[str, ...]
     """Names of their groups."""
+
+
+class LicensedGuests(NamedTuple):
+    """The guests with the same number of vCPUs that run a product licensed per core."""
+
+    software: Software
+    vcpus: int
+    number: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +52,7 @@ class GuestSummary:
     max_disk_bytes: int
     identical: tuple[IdenticalGuests, ...]
     """All guests, grouped by kind in order of first appearance."""
+    licensed: tuple[LicensedGuests, ...]
 
 
 _GET_COUNT, _GET_NAME, _GET_DISK = attrgetter("count"), attrgetter("name"), attrgetter("disk")
@@ -79,7 +91,16 @@ def _build_summary(groups: tuple[GuestGroup, ...]) -> GuestSummary:
         max_vcpus=max((guests.first_group.vcpus for guests in identical), default=0),
         max_disk_bytes=max(map(_GET_DISK, groups), default=0),
         identical=identical,
+        licensed=_count_licensed(groups),
     )
+
+
+def _count_licensed(groups: tuple[GuestGroup, ...]) -> tuple[LicensedGuests, ...]:
+    counts: Counter[tuple[Software, int]] = Counter()
+    for group in filter(attrgetter("software"), groups):
+        for software in set(group.software):
+            counts[software, group.vcpus] += group.count
+    return tuple(LicensedGuests(*key, number) for key, number in sorted(counts.items()))
 
 
 def _group_identical(groups: tuple[GuestGroup, ...]) -> tuple[IdenticalGuests, ...]:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.formula import Formula
-from wizard.engine.demand.guests import IdenticalGuests, summarise_guests
+from wizard.engine.demand.guests import IdenticalGuests, LicensedGuests, summarise_guests
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.media import average_write_share, classify_by_medium
 from wizard.engine.demand.usage_sizing import VCPUS_PER_CORE_FORMULA
@@ -115,6 +115,8 @@ class Demand:
     """Storage demand of the guests that need flash."""
     disk: StorageDemand | None
     """Storage demand of the guests for which hard disks are fast enough."""
+    licensed: tuple[LicensedGuests, ...]
+    """Today's guests with software that is licensed per core."""
 
     @property
     def uses_ha(self) -> bool:
@@ -189,6 +191,7 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
     )
     return Demand(
         guests=guests.guest_count,
+        licensed=guests.licensed,
         vcpus=grown["vcpus"],
         memory_bytes=grown["memory_bytes"],
         disk_bytes=grown["disk_bytes"],

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Sequence
+from itertools import islice
 
-from wizard.engine.choice.platforms import INFEASIBLE_CENTS, PlatformVariant
+from wizard.engine.choice.platforms import INFEASIBLE_CENTS, LicenceCost, PlatformVariant
 from wizard.engine.cluster import ComputeResource
 from wizard.engine.compute.chassis import NVME_LANES_RULE, occupied_bays, used_lanes
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA
 from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.existing.plan import ExtensionPlan
+from wizard.engine.licences.calculator import Hosts, LicenceCalculator
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
 from wizard.engine.violations.capacity import compute_shortfall, required_capacity
 from wizard.model.node_group import BootDevices, Controllers, total_count
@@ -92,7 +94,7 @@ def _cheapest_nodes(
     # The ZFS cache grows with the memory, so reserve for a node that is certainly large enough.
     host = host_reservation(plan.cluster.shape.storage, plan.new[0], rules, memory_bytes=2 * memory)
     host_threads, size = host.threads.value(rules), memory + host.memory.value(rules)
-    best, best_cents = None, INFEASIBLE_CENTS
+    best, best_cents, licences = None, INFEASIBLE_CENTS, _licence_cost(plan)
     for variant in variants:
         if variant.min_cents_for(cores, size) >= best_cents:
             continue
@@ -104,8 +106,17 @@ def _cheapest_nodes(
             if GUEST_CORES_FORMULA(threads=sockets * cpu.threads, cores=sockets * cpu.cores, reserved=host_threads)
             >= cores
         )
-        if (cpu := next(suitable, None)) is not None and (
-            cents := variant.cents + sockets * cpu.cents + kit.cents
-        ) < best_cents:
-            best, best_cents = (variant, cpu, kit), cents
+        for cpu in islice(suitable, None if licences else 1):
+            cents = variant.cents + sockets * cpu.cents + kit.cents + (licences(sockets, cpu) if licences else 0)
+            if cents < best_cents:
+                best, best_cents = (variant, cpu, kit), cents
     return None if best is None else plan.with_new_nodes(**best[0].base_components(*best[1:]))
+
+
+def _licence_cost(plan: ExtensionPlan) -> LicenceCost | None:
+    """Return the cluster's licence cost per new node; None if the guests need no licences."""
+    if not plan.context.demand.licensed:
+        return None
+    calculator, survivors, nodes = LicenceCalculator(plan.context), plan.cluster.shape.survivors, plan.new_node_count
+    kept = tuple(map(Hosts.of, plan.kept))
+    return lambda sockets, cpu: calculator.cluster_cents((*kept, Hosts(nodes, sockets, cpu.cores)), survivors) // nodes

@@ -9,6 +9,7 @@ from functools import cached_property
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.chassis import SlotKind, used_slots
 from wizard.engine.demand.context import Context
+from wizard.engine.licences.calculator import Hosts, LicenceCalculator
 from wizard.engine.resolve import resolve_cluster
 from wizard.engine.runway import context_after_months
 from wizard.engine.violations.capacity import total_shortfall
@@ -67,6 +68,14 @@ class ExtensionPlan:
 
     @cached_property
     def cents(self) -> int:
+        """Price with subscriptions and licences over the years [cents]; a lower bound until processors are chosen."""
+        if not self.context.demand.licensed:
+            return self.hardware_cents
+        hosts = tuple(Hosts.of(group) if group.cores else Hosts(group.count, 1, 1) for group in self.hardware.groups)
+        return self.hardware_cents + LicenceCalculator(self.context).cluster_cents(hosts, self.cluster.shape.survivors)
+
+    @cached_property
+    def hardware_cents(self) -> int:
         """Price with subscriptions over the years [cents]."""
         hardware = self.hardware
         shared = (

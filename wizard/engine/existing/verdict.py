@@ -26,6 +26,7 @@ from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.existing.rebuild import is_rebuild
 from wizard.engine.existing.search import ExtensionSearch
 from wizard.engine.fleet.sites import build_site_context, guests_by_site, require_site
+from wizard.engine.licences.calculator import LicenceCalculator
 from wizard.engine.runway import runway_end_date, runway_months
 from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.capacity import capacity_violations
@@ -67,7 +68,7 @@ def assess_existing(
     backup
         The backup servers of the new designs.
     new_cents
-        Price of the cheapest new design, which no extension may exceed [cents].
+        Price of the cheapest new design with its licences, which no extension may exceed [cents].
     """
     existing, built = _without_retired(inputs.existing, inputs.hardware), inputs.existing.configuration
     full_context = replace(context, catalogue=parts)
@@ -88,6 +89,8 @@ def assess_existing(
         else _searches_for_configuration(built.all_owned(), existing, context, parts)
     )
     limit = INFEASIBLE_CENTS if new_cents is None else new_cents - (0 if backup is None else backup.cents)
+    if len(searches) > 1 and context.demand.licensed:
+        limit += LicenceCalculator(context).owned_cents  # the plans of a fleet's sites do not deduct them
     plans_by_site = {
         search.name: search.cheapest_plans(limit) if existing.servers or built else {} for search in searches
     }
@@ -210,7 +213,7 @@ def _combine_site_plans(
     if len(ranked) == 1:
         yield from ((plan.way, {name: plan}) for name, plans in ranked.items() for plan in plans)
     elif all(ranked.values()):
-        ways = {plans[0].way for plans in ranked.values() if plans[0].cents} or {"parts"}
+        ways = {plans[0].way for plans in ranked.values() if plans[0].hardware_cents} or {"parts"}
         yield ways.pop() if len(ways) == 1 else "both", {name: plans[0] for name, plans in ranked.items()}
 
 
@@ -318,7 +321,7 @@ def select_extension(
     affordable = [
         option
         for option in assessment.ways
-        if assessment.verdict == "enough" or new_net is None or option.price.total_net <= new_net
+        if assessment.verdict == "enough" or new_net is None or option.comparison_net <= new_net
     ]
     if not affordable:
         text = Text(

@@ -18,6 +18,7 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.design import ClusterFigures, build_design, complete_design
 from wizard.engine.fleet.findings import check_fleet, merge_site_findings
 from wizard.engine.fleet.sites import build_site_context, guests_by_site, require_site, site_backup, workload_key
+from wizard.engine.licences.items import LICENCE_FINDING_RULES
 from wizard.model.assessment import BillLine, Compute, Design, Quorum, Recovery, SiteDesign, Storage
 from wizard.model.calculation import with_site_prefix
 from wizard.model.catalogue import Part
@@ -53,7 +54,11 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
         runs=[],
         findings=(
             *check_fleet(configuration, per_site, context, ledger),
-            *merge_site_findings(per_site, configuration),
+            *(
+                found
+                for found in merge_site_findings(per_site, configuration)
+                if found.rule not in LICENCE_FINDING_RULES
+            ),
         ),
         per_site=per_site,
     )

@@ -14,13 +14,13 @@ from wizard.engine.pricing import OfferPrices, with_bill
 from wizard.engine.revisions.positions import configuration_from_positions, sized_positions, sold_parts, split_key
 from wizard.model.assessment import Assessment, BillLine, Design, Level
 from wizard.model.catalogue import Cable, Catalogue
-from wizard.model.commercial import KEPT_HEADING, SentPosition
+from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING, SentPosition
 from wizard.model.configuration import NO_HARDWARE, Configuration
 from wizard.model.faults import InputFault
-from wizard.model.money import to_cents
+from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import EXTENSION_SOLUTION
 from wizard.model.project import Project, Revision
-from wizard.model.promised import differing_figures, with_promised_figures
+from wizard.model.promised import LICENCE_COST_PATH, differing_figures, with_promised_figures
 from wizard.model.revisions import is_unchanged_since_sent
 from wizard.model.selling import NO_EDIT, line_keys, quantity_edits
 from wizard.model.text import Text
@@ -103,7 +103,9 @@ def _hardware_of(parts: Iterable[tuple[str, str, int]], context: Context) -> Cou
     """Count parts by heading and id, without cables, which earlier releases counted differently."""
     counts: Counter[tuple[str, str]] = Counter()
     for heading, part, quantity in parts:
-        if heading not in (KEPT_HEADING, "subscriptions") and not isinstance(context.catalogue.parts.get(part), Cable):
+        if heading not in (KEPT_HEADING, LICENCE_HEADING, "subscriptions") and not isinstance(
+            context.catalogue.parts.get(part), Cable
+        ):
             counts[heading, part] += quantity
     return +counts
 
@@ -120,6 +122,8 @@ def positions_only_design(revision: Revision, context: Context) -> Design:
 
 def as_sent(design: Design, revision: Revision, context: Context) -> Design:
     """Return a revision's design with its sent positions, prices and figures; the same object if nothing differs."""
+    if design.separate_licences and LICENCE_COST_PATH not in revision.promised:
+        design = _without_licence_cost(design)
     bill = tuple(_sent_bill(design.bill, revision))
     if [(line.part, line.quantity, line.unit_net) for line in bill] != [
         (line.part, line.quantity, line.unit_net) for line in design.bill
@@ -144,6 +148,13 @@ def as_sent(design: Design, revision: Revision, context: Context) -> Design:
     )
     design = replace(design, findings=(context.finding(Level.WARNING, _RULE, text), *findings))
     return with_promised_figures(design, revision.promised)
+
+
+def _without_licence_cost(design: Design) -> Design:
+    """Return the design of a revision that stated no licence cost."""
+    calculations = tuple(entry for entry in design.calculations if LICENCE_COST_PATH not in entry.key)
+    sites = tuple(replace(site, design=_without_licence_cost(site.design)) for site in design.per_site)
+    return replace(design, licence_cost_net=ZERO, separate_licences=(), calculations=calculations, per_site=sites)
 
 
 def _sent_bill(bill: Sequence[BillLine], revision: Revision) -> Iterator[BillLine]:

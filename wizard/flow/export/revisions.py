@@ -23,7 +23,7 @@ from wizard.flow.offers import make_offer
 from wizard.flow.project.answer_names import ANSWER_NAMES
 from wizard.flow.project.answers import validated_copy
 from wizard.model.assessment import Assessment, Design
-from wizard.model.commercial import KEPT_HEADING, OfferTerms, SentPosition
+from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING, OfferTerms, SentPosition
 from wizard.model.faults import InputFault
 from wizard.model.money import ZERO
 from wizard.model.names import POOL_LABELS, SOLUTION_LABELS, join_texts
@@ -190,7 +190,8 @@ def _describe_part_changes(before: Mapping[str, Decimal], after: Mapping[str, De
             part=names.get(key, split_key(key)[1]),
         )
         for key in {**before, **after}
-        if before.get(key) != after.get(key) and split_key(key)[0] not in ("subscriptions", KEPT_HEADING)
+        if before.get(key) != after.get(key)
+        and split_key(key)[0] not in ("subscriptions", LICENCE_HEADING, KEPT_HEADING)
     ]
     return join_texts(changes) if changes else None
 

@@ -77,6 +77,7 @@ def _cost_rows(offer: Offer, factors: list[Decimal], energy: Decimal, life: int)
         "hardware": Text("Hardware"),
         "services": Text("Services and training"),
         "subscriptions": Text("Subscriptions"),
+        "licences": Text("Licences"),
         "support": Text("Support and maintenance"),
     }
     for key, title in titles.items():
