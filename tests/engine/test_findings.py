@@ -244,11 +244,26 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "Windows Server on 10 VMs needs licences that are not included: Datacenter for * cores, Standard for * cores "
-        "or, with Software Assurance, per-VM Standard for 80 cores. Client access licences (CALs) are extra. Ask your "
-        "licensing partner to confirm the number.",
+        "Windows Server Standard for the current VMs: * cores, licensed per host. The licence desk confirms the count; "
+        "client access licences (CALs) are extra.",
         ("hci-ceph", with_groups(group(software=["windows-server"]), group(count=5))),
         ("hci-ceph", with_groups(group())),
+    ),
+    (
+        ADVICE,
+        "SQL Server Standard with Software Assurance for the current VMs: 40 cores, licensed per VM, "
+        "8 already owned. The licence desk confirms the count; client access licences (CALs) are extra.",
+        (
+            "hci-ceph",
+            with_groups(group(software=["sql-server-standard"])) | {"licences": {"owned": {"sql_standard": 8}}},
+        ),
+        ("hci-ceph", with_groups(group(software=["windows-server"]))),
+    ),
+    (
+        ADVICE,
+        "Windows Server would cost less per VM; that needs Software Assurance, also for the CALs.",
+        ("hci-ceph", with_groups(group(count=1, software=["windows-server"]), group())),
+        ("hci-ceph", with_groups(group(count=100, vcpus=1, memory="2 GiB", software=["windows-server"]))),
     ),
     # --- sites
     (
@@ -913,6 +928,13 @@ CATALOGUE_CASES = [
         "* does not support MLAG: the bonds are active-backup, not LACP.",
         without_mlag,
         ("hci-ceph", {}),
+    ),
+    (
+        WARNING,
+        "The default licence prices are in EUR and were not converted. Enter prices in CHF for the rules "
+        "sql.standard_price.",
+        lambda catalogue: catalogue.model_copy(update={"currency": "CHF"}),
+        ("hci-ceph", with_groups(group(software=["sql-server-standard"]))),
     ),
     # 16 ports are too few for 20 nodes with a port for production and one for Ceph at each of a pair
     (

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from wizard.flow.results import verdict
 from wizard.model.assessment import Assessment, Design, DesignPrice, Finding, JudgedTopology, Storage
 from wizard.model.existing import ExistingAssessment
+from wizard.model.licence_notes import separate_licence_note
 from wizard.model.loads import used_share
 from wizard.model.measured import total_measured_use
 from wizard.model.names import LEVEL_LABELS, NETWORK_LABELS, POOL_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, VERDICT_LABELS
@@ -139,6 +140,12 @@ def _price_line(price: DesignPrice, language: Language) -> str:
     ).render(language)
 
 
+def _licence_lines(design: Design, language: Language) -> Iterator[str]:
+    note = separate_licence_note(design, lambda amount: f"{language.money(amount)} {design.price.currency}")
+    if note is not None:
+        yield note.render(language)
+
+
 def _design_lines(design: Design, assessment: Assessment, language: Language) -> Iterator[str]:
     yield from (_finding_line(finding, language) for finding in design.blockers)
     yield from _node_lines(design, language)
@@ -148,6 +155,7 @@ def _design_lines(design: Design, assessment: Assessment, language: Language) ->
     if not has_guests:
         yield from (text.render(language) for text in _describe_hardware(design))
     yield _price_line(design.price, language)
+    yield from _licence_lines(design, language)
     yield Text(
         "Prices: {n:line|lines}, {estimated} estimated, {stale} no longer valid on {day}",
         n=len(design.bill),
@@ -234,7 +242,7 @@ def _topology_line(judged: JudgedTopology, currency: str, language: Language) ->
         reasons = " ".join(reason.text.render(language) for reason in judged.reasons)
         return f"{judged.id:<20} {verdict:<14} {reasons}"
     total = f"{language.money(judged.design.price.total_net)} {currency}"
-    return f"{judged.id:<20} {verdict:<14} {total}"
+    return "  ".join((f"{judged.id:<20} {verdict:<14} {total}", *_licence_lines(judged.design, language)))
 
 
 def inventory_lines(inventory: Inventory, language: Language) -> Iterator[str]:

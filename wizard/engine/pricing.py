@@ -184,33 +184,37 @@ class OfferPrices:
 
     def reprice_design(self, design: Design) -> Design:
         """Return a design at these prices, with updated totals and calculations."""
-        lines = self._reprice_lines(design.bill)
+        lines = self._reprice_lines(design.bill, design.price.currency)
         if (
             all(new is old for new, old in zip(lines, design.bill, strict=True))
             and self.offer_currency == design.price.currency
         ):
             return design
         sites = tuple(replace(site, design=self.reprice_design(site.design)) for site in design.per_site)
-        licences = tuple(self._reprice_line(line, NO_EDIT) for line in design.separate_licences)
+        licences = tuple(self._reprice_line(line, NO_EDIT, design.price.currency) for line in design.separate_licences)
         return with_bill(replace(design, separate_licences=licences), lines, self.offer_currency, sites)
 
     def reprice_existing(self, assessment: ExistingAssessment) -> ExistingAssessment:
         """Return an assessment of existing servers with its extensions at these prices."""
         return assessment.with_designs(self.reprice_design)
 
-    def _reprice_lines(self, bill: tuple[BillLine, ...]) -> tuple[BillLine, ...]:
+    def _reprice_lines(self, bill: tuple[BillLine, ...], currency: str) -> tuple[BillLine, ...]:
         edits = {edit.key: edit for edit in self.terms.edits} if self.apply_edits else {}
         return tuple(
-            self._reprice_line(line, edits.get(key, NO_EDIT)) for key, line in zip(line_keys(bill), bill, strict=True)
+            self._reprice_line(line, edits.get(key, NO_EDIT), currency)
+            for key, line in zip(line_keys(bill), bill, strict=True)
         )
 
-    def _reprice_line(self, line: BillLine, edit: SizedEdit) -> BillLine:
+    def _reprice_line(self, line: BillLine, edit: SizedEdit, currency: str) -> BillLine:
+        """Return a line at these prices; ``currency`` is the line's own, which may already be the offer's."""
         if line.as_sent:
             return line
         part = None if self.catalogue is None else self.catalogue.parts.get(line.part)
         catalogue_price: Price | None = None if part is None else part.price
-        net = self.convert(line.usual_net if catalogue_price is None else catalogue_price.net)
-        list_net, purchase = self.convert(line.list_net), self.convert(line.purchase_net)
+        recorded = (line.usual_net, line.list_net, line.purchase_net)
+        net, list_net, purchase = recorded if currency == self.offer_currency else map(self.convert, recorded)
+        if catalogue_price is not None:
+            net = self.convert(catalogue_price.net)
         selling = selling_price(edit, self.terms, line.group, list_net, purchase, net)
         unit_net = to_cents(selling.unit_net or Decimal(0))
         has_list_discount = edit.discount_percent is not None and edit.list_net is not None
@@ -220,7 +224,7 @@ class OfferPrices:
             line.unit_net,
             line.usual_net,
             line.at_cost,
-        ) and self.offer_currency == self.currency:
+        ) and self.offer_currency == currency:
             return line
         return replace(
             line,

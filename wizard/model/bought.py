@@ -112,7 +112,7 @@ class BillLine:
     per: Literal["once", "year"]
     because: Text
     group: str
-    """Heading of the line: nodes, network, quorum, backup, subscriptions, licences, or ``kept`` for retained servers."""
+    """Heading: nodes, network, quorum, backup, subscriptions, licences, or ``kept`` for retained servers."""
     price_date: date
     price_valid_until: date
     price_source: str

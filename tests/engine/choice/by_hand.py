@@ -127,3 +127,33 @@ def meets_iops(shape, drive, drive_count, context):
         read, write = (rate * rules("local.iops_share") for rate in (drive.read_iops, drive.write_iops))
         copies = max(2, context.answers.disk_failures + 1)
     return iops * (1 - write_share) / (total_drives * read) + iops * write_share * copies / (total_drives * write) <= 1
+
+
+def expected_licence_cents(shape, sockets, cores, context):
+    """Return the cost of Windows Server and SQL Server on nodes with these processors, over the term."""
+    terms, years = context.answers.licences, context.answers.subscription_years
+
+    def vcpus_of(software):
+        return [
+            group.vcpus for group in context.answers.groups if software in group.software for _ in range(group.count)
+        ]
+
+    def cents(edition, licensed, assurance_years=years):
+        price = int(100 * context.rules(edition.replace("_", ".") + "_price"))
+        packs = (max(0, licensed - getattr(terms.owned, edition)) + 1) // 2
+        return packs * (price + assurance_years * ((price + 2) // 4))
+
+    def even(number):
+        return number + number % 2
+
+    windows, enterprise = vcpus_of("windows-server"), vcpus_of("sql-server-enterprise")
+    total = cents("sql_standard", sum(even(max(4, vcpus)) for vcpus in vcpus_of("sql-server-standard")))
+    if enterprise and terms.sql_enterprise == "per-host":
+        total += cents("sql_enterprise", shape.nodes * even(sockets * max(4, cores)))
+    else:
+        total += cents("sql_enterprise", sum(even(max(4, vcpus)) for vcpus in enterprise))
+    if not windows or terms.windows == "per-vm":
+        return total + cents("windows_standard", sum(even(max(8, vcpus)) for vcpus in windows))
+    one_set = shape.nodes * max(16, even(sockets * max(8, cores)))
+    sets = -(-len(windows) // (2 * (shape.nodes - shape.failures)))
+    return total + min(cents("windows_datacenter", one_set, 0), cents("windows_standard", sets * one_set, 0))

@@ -89,6 +89,34 @@ SEARCH_CASES = {
             "availability": {"ha": False, "disk_failures": 2},
         },
     ),
+    "Windows Datacenter": (
+        Topology.CLUSTER_SHARED,
+        {
+            "workload": growing_workload(group(count=150, memory="12 GiB", software=["windows-server"])),
+            "existing": EXISTING_STORAGE,
+            "preferences": {"max_nodes_per_site": 12},
+        },
+    ),
+    "Windows Standard, partly owned": (
+        Topology.HCI_CEPH,
+        {
+            "workload": growing_workload(group(count=12, software=["windows-server"]), group(count=50, vcpus=2)),
+            "licences": {"owned": {"windows_standard": 101, "windows_datacenter": 16}},
+            "preferences": {"max_nodes_per_site": 7},
+        },
+    ),
+    "Windows per VM and SQL Server per host": (
+        Topology.CLUSTER_SHARED,
+        {
+            "workload": growing_workload(
+                group(count=21, vcpus=5, memory="8 GiB", software=["windows-server", "sql-server-enterprise"]),
+                group(count=3, vcpus=2, software=["sql-server-standard"]),
+            ),
+            "licences": {"windows": "per-vm", "sql_enterprise": "per-host"},
+            "existing": EXISTING_STORAGE,
+            "preferences": {"max_nodes_per_site": 8},
+        },
+    ),
     "stretched over two sites": (
         Topology.STRETCH_CEPH,
         {

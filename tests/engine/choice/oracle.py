@@ -4,9 +4,9 @@ The search prunes; the oracle does not. For every shape it models purchasable pa
 linear constraints: one platform with a number of sockets, one processor per socket, one balanced set of memory modules,
 one count of one drive model, a controller, a boot device and one set of networks; then bays, lanes, slots, memory,
 cores and threads. Every drive count is a variable, not just the smallest sufficient one, and no part is dropped as
-dominated. Host reserves, node requirements, drive capacity and IOPS are calculated independently (``by_hand``). ZFS
-pool capacity and the network cost for a given number of slots come from the engine's functions, which have their own
-tests.
+dominated. Host reserves, node requirements, drive capacity, IOPS and licences are calculated independently
+(``by_hand``). ZFS pool capacity and the network cost for a given number of slots come from the engine's functions,
+which have their own tests.
 
 Only totals are constrained here. The placement of individual guests is tested separately.
 """
@@ -21,6 +21,7 @@ from tests.engine.choice.by_hand import (
     cpu_fits_platform,
     expected_ceph_usable_bytes,
     expected_host_reserve,
+    expected_licence_cents,
     meets_iops,
     required_node_resources,
 )
@@ -166,7 +167,8 @@ def _add_cpus(program, shape, context, variants):
                 if filled == sockets and cpu_fits_platform(cpu, platform)
             ]
             if hosts and context.answers.cpu_vendor in (None, cpu.vendor):
-                column = program.column(shape.nodes * sockets * cpu.cents)
+                licences = expected_licence_cents(shape, sockets, cpu.cores, context)
+                column = program.column(shape.nodes * sockets * cpu.cents + licences)
                 program.only_with(column, hosts)
                 columns[column] = (cpu, sockets)
     program.exactly_one(columns)

@@ -293,7 +293,6 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
         reachable |= person.paths()
     imported = (
         "workload.groups.measured.",
-        "workload.groups.software",
         "workload.obstacles.",
         "existing.servers.drives.",
         "existing.servers.ports.",

@@ -15,6 +15,7 @@ COST_COLOURS: dict[CostKey, ColourRole] = {
     "hardware": "accent",
     "services": "accent-mid",
     "subscriptions": "blue",
+    "licences": "ink",
     "support": "violet",
     "energy": "amber",
     "replacement": "slate",

@@ -29,6 +29,7 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.source_urls import source_url
 from wizard.model.assessment import Finding, JudgedTopology, Level, Reason
 from wizard.model.calculation import Calculation
+from wizard.model.licence_notes import separate_licence_note
 from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS, abbreviate_names
 from wizard.model.text import Text
 
@@ -135,6 +136,8 @@ def _topology_row(judged: JudgedTopology, source: DocumentSource) -> Row:
     sentences = list(_format_reasons(judged.reasons[:4], source))
     if judged.ranking is not None and not formatter.approximate:  # The ranking quotes prices to the cent.
         sentences.insert(0, source.format_sentence(judged.ranking))
+    if (licences := separate_licence_note(judged.design, formatter.money)) is not None:
+        sentences.append(render(licences))
     if judged.missing_net is not None:
         amount = formatter.money(judged.missing_net)
         shortfall = Text("The budget is exceeded by {amount}.", amount=amount)

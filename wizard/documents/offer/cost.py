@@ -8,6 +8,7 @@ from decimal import Decimal
 from wizard.documents.blocks import Block, Figure, Heading, KeyFigure, KeyFigures, Paragraph
 from wizard.documents.drawings.charts import cost_breakdown_alt_text, cost_breakdown_scene
 from wizard.documents.offer.plain_language import price_range, price_range_percent
+from wizard.documents.offer.price import licence_notes
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.text import Text
 
@@ -41,6 +42,7 @@ def price_range_chapter(source: DocumentSource) -> Iterable[Block]:
         )
     )
     yield KeyFigures(price_range_figures(source))
+    yield from map(Paragraph, licence_notes(source))
     if source.offer.caveat is not None:
         yield Paragraph(render(source.offer.caveat), "strong")
     yield from cost_chapter(source)

@@ -27,7 +27,7 @@ from wizard.documents.offer.deliverables import deliverables_blocks
 from wizard.documents.offer.existing_servers import describe_replacement_price
 from wizard.documents.offer.failure_table import failure_table_blocks
 from wizard.documents.offer.parties import address_lines, contact_notice
-from wizard.documents.offer.price import SUMS_ANCHOR, indicative_price_notes, tax_notes
+from wizard.documents.offer.price import SUMS_ANCHOR, indicative_price_notes, licence_notes, tax_notes
 from wizard.documents.offer.scope import scope_lists
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import eyebrow_text, format_offer_number
@@ -76,7 +76,7 @@ def _price_section(source: DocumentSource) -> Iterator[Block]:
         "Over {years:year|years}, this comes to {net} excluding VAT.", years=offer.years, net=money(offer.total_net)
     )
     totals = (*([total] if offer.per_year_net else []), *describe_replacement_price(source))
-    notes = [*map(render, totals), *tax_notes(source), *indicative_price_notes(source)]
+    notes = [*map(render, totals), *licence_notes(source), *tax_notes(source), *indicative_price_notes(source)]
     if notes:
         yield Paragraph(" ".join(notes), "small")
     if offer.caveat is not None:

@@ -10,7 +10,9 @@ from wizard.documents.blocks import UNKNOWN_MARK, Block, Column, Heading, Paragr
 from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
 from wizard.documents.offer.design import MAX_DESIGN_ROWS
 from wizard.documents.offer.source import DocumentSource
+from wizard.model.design import Design
 from wizard.model.existing import ResourceRunway, has_ended
+from wizard.model.licence_notes import separate_licence_note
 from wizard.model.loads import growth_parameters
 from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS
 from wizard.model.project import Server, Topology
@@ -234,7 +236,8 @@ def _extension_option_rows(source: DocumentSource) -> Iterator[Row]:
         total = source.extension_total(option)
         price = render(Text("on request")) if price_missing else source.money_cell(total)
         cells = (source.format_sentence(title), source.format_sentence(option.work), until, price)
-        yield Row(cells, "total" if option.chosen else "body", links=(None, None, None, source.link_to(total)))
+        links, note = (None, None, None, source.link_to(total)), _licence_note(option.design, source)
+        yield Row(cells, "total" if option.chosen else "body", note=note, links=links)
     best = source.offer.assessment.best
     if best is not None and (replacement_total := source.topology_total(best)) is not None:
         title = Text("Full replacement: {topology}", topology=TOPOLOGY_LABELS[best.id])
@@ -247,5 +250,11 @@ def _extension_option_rows(source: DocumentSource) -> Iterator[Row]:
         )
         yield Row(
             (*map(render, texts), source.money_cell(replacement_total)),
+            note=_licence_note(best.design, source),
             links=(None, None, None, source.link_to(replacement_total)),
         )
+
+
+def _licence_note(design: Design | None, source: DocumentSource) -> str:
+    note = separate_licence_note(design, source.formatter.money)
+    return "" if note is None else source.formatter.render(note)

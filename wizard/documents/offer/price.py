@@ -18,6 +18,7 @@ from wizard.documents.blocks import (
 )
 from wizard.documents.offer.bill import bill_table, discount_label, group_title, open_items_notice, options_section
 from wizard.documents.offer.source import ESTIMATED_MARK, STALE_MARK, DocumentSource
+from wizard.model.licence_notes import licence_note
 from wizard.model.text import Text
 
 SUMS_ANCHOR = "sums"
@@ -40,8 +41,16 @@ def price_chapters(source: DocumentSource) -> Iterable[Block]:
     yield from options_section(source)
     yield Heading(1, render(Text("Price summary")), SUMS_ANCHOR)
     yield totals_table(source, short=False)
+    yield from map(Paragraph, licence_notes(source))
     notes = (*validity_notes(source), *indicative_price_notes(source), *tax_notes(source))
     yield Paragraph(" ".join(notes), "small")
+
+
+def licence_notes(source: DocumentSource) -> Iterator[str]:
+    """Yield the note on Microsoft licences. A bid states no amount beside its price."""
+    note = licence_note(source.offer.sized, source.formatter.money)
+    if note is not None and not (source.is_bid and source.offer.sized.separate_licences):
+        yield source.formatter.render(note)
 
 
 def totals_scope_notes(source: DocumentSource, *, columns: bool = False) -> Iterable[str]:

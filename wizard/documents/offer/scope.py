@@ -9,7 +9,7 @@ from wizard.documents.blocks import Block, Fact, FactList, Heading, Paragraph, S
 from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.cabling import CableRun
-from wizard.model.commercial import KEPT_HEADING
+from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING
 from wizard.model.names import STORAGE_LABELS
 from wizard.model.offer import PACKAGE_HEADING, OfferLine
 from wizard.model.survey_answers import has_core_licences, lacks_linux_skills
@@ -64,6 +64,8 @@ def _included_items(source: DocumentSource) -> Iterator[str]:
         yield render(Text("Per year: tested updates from Proxmox"))
         if not _has_forum_support_only(source):
             yield from _shared_service_level(source, subscriptions)
+    if any(line.group == LICENCE_HEADING for line in counted):
+        yield render(Text("The Microsoft licences in the bill of materials"))
     items = [
         truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH)
         for line in counted
@@ -143,7 +145,10 @@ def _count_required_ports(runs: Iterable[CableRun], device: str) -> list[tuple[i
 
 def _excluded_items(source: DocumentSource) -> Iterator[Text]:
     lines = [line for line in source.offer.lines if line.priced]
-    yield Text("Licences for operating systems and applications")
+    if any(line.counted and line.group == LICENCE_HEADING for line in lines):
+        yield Text("Other licences, including CALs")
+    else:
+        yield Text("Licences for operating systems and applications")
     yield Text("Changes to your network")
     for group, label in (
         (

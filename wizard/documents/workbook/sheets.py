@@ -11,7 +11,7 @@ from wizard.documents.blocks import Cell
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import group_title
 from wizard.documents.offer.existing_servers import describe_existing_verdict
-from wizard.documents.offer.price import indicative_price_notes, validity_notes
+from wizard.documents.offer.price import indicative_price_notes, licence_notes, validity_notes
 from wizard.documents.offer.source import STALE_MARK
 from wizard.documents.offer.titles import format_contact
 from wizard.documents.workbook.bill import BillReferences, gross_total_label, net_total_label
@@ -39,6 +39,7 @@ def write_summary_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
         *((title, text) for title, text in _reference_and_terms(offer) if text),
         (Text("Fingerprint"), offer.assessment.fingerprint),
         (Text("Prices"), " ".join(indicative_price_notes(source))),
+        *((Text("Licences"), note) for note in licence_notes(source)),
     )
     row = 2
     for label, value in facts:

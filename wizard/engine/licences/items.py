@@ -25,6 +25,7 @@ from wizard.model.assessment import Finding, Level, SiteDesign
 from wizard.model.calculation import Calculation, with_site_prefix
 from wizard.model.catalogue import Part, Price
 from wizard.model.commercial import LICENCE_HEADING
+from wizard.model.licence_notes import LICENCE_CAVEAT
 from wizard.model.text import Text
 
 WINDOWS_RULE, SQL_RULE, PRICE_RULE = "windows.host_cores", "sql.guest_cores", "licence.assurance_share"
@@ -77,7 +78,7 @@ def plan_licences(
     if not context.demand.licensed:
         return [], ()
     calculator = LicenceCalculator(context)
-    clusters = [
+    clusters: list[ClusterCores] = [
         {
             edition: with_site_prefix(cores, number)
             for edition, cores in _recorded_cores(site.design.calculations, calculator.host_editions).items()
@@ -138,8 +139,8 @@ def _describe_cores(edition: Edition, cores: int, calculator: LicenceCalculator)
 
 def _describe_edition(edition: Edition, cores: int, calculator: LicenceCalculator, context: Context) -> Finding:
     text = Text(
-        "{edition} for the current VMs: {cores}. The licence desk confirms the count; client access licences (CALs) "
-        "are extra.",
+        "{edition} for the current VMs: {cores}. {caveat}",
+        caveat=LICENCE_CAVEAT,
         edition=Text("{edition} with Software Assurance", edition=edition.name)
         if calculator.needs_assurance(edition)
         else edition.name,

@@ -236,7 +236,7 @@ def _capacity_totals(design: Design) -> dict[str, int]:
     }
 
 
-_COMPARED_PER_FIELD = ("workload", "availability", "existing", "backup", "budget", "preferences", "offer")
+_COMPARED_PER_FIELD = ("workload", "licences", "availability", "existing", "backup", "budget", "preferences", "offer")
 _IGNORED_FIELDS = {"title", "format", "revisions", "next_revision"}
 
 

@@ -278,7 +278,12 @@ WIZARD_STEPS: tuple[WizardStep, ...] = (
         _customer_problems,
     ),
     WizardStep(
-        StepId.WORKLOAD, Text("Workload"), Text("Current systems"), ("workload",), _workload_summary, _workload_problems
+        StepId.WORKLOAD,
+        Text("Workload"),
+        Text("Current systems"),
+        ("workload", "licences"),
+        _workload_summary,
+        _workload_problems,
     ),
     WizardStep(StepId.SITES, Text("Sites"), Text("Locations"), ("sites", "site_links"), _sites_summary, _site_problems),
     WizardStep(

@@ -146,7 +146,10 @@ def _extension_rows(extension: Extension) -> tuple[tuple[Text, Text], ...]:
 def _comparison_rows(
     end: Text, warranty: Text, solution: Extension | Design, work: Text
 ) -> tuple[tuple[Text, Text], ...]:
+    design = solution if isinstance(solution, Design) else solution.design
+    licences = Text("{net:money} {currency}", net=solution.licence_cost_net, currency=solution.price.currency)
     return (
+        *([(Text("Plus licences"), licences)] if design is not None and design.separate_licences else []),
         (Text("Sufficient until"), end),
         (Text("Warranty"), warranty),
         (Text("Backup"), Text("not included") if solution.backup is None else Text("included")),

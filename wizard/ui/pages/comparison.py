@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.model.assessment import Assessment, JudgedTopology, Verdict
+from wizard.model.licence_notes import separate_licence_note
 from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS
 from wizard.model.project import Topology
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -121,7 +122,7 @@ class TopologyComparison(QWidget):
 def _format_reasons(judged: JudgedTopology, formatter: Formatter) -> str:
     if judged.design is None:
         return "\n".join(localise(reason.text) for reason in judged.reasons)
-    lines = [localise(judged.ranking)] if judged.ranking else []
+    lines = [localise(text) for text in (judged.ranking, separate_licence_note(judged.design, formatter.money)) if text]
     lines += [localise(reason.text) for reason in judged.reasons]
     if judged.missing_net:
         lines.append(tr("{missing} over budget", missing=formatter.money(judged.missing_net)))

@@ -29,6 +29,7 @@ from wizard.ui.widgets.fields.form import FieldGrid, LineField
 from wizard.ui.widgets.inventory.import_report import ImportReport
 from wizard.ui.widgets.inventory.measured_usage import MeasuredUsageCard
 from wizard.ui.widgets.inventory.totals import TOTALS_PATH, TotalsEditor
+from wizard.ui.widgets.licences import LicencesCard, ordered_software, software_options
 from wizard.ui.widgets.tables.table import RowsTable
 
 
@@ -75,6 +76,9 @@ def _guest_columns() -> tuple[EditableColumn, ...]:
         EditableColumn("apart", Text("Anti-affinity"), TextCodec(optional=True), 92),
         EditableColumn("migratable", Text("Migratable"), TextCodec(), 102, options=_yes_no_options),
         EditableColumn("site", Text("Site"), TextCodec(), 96, options=_site_options, is_visible=_has_sites),
+        EditableColumn(
+            "software", Text("Licences"), TextCodec(), 180, options=software_options, getter=ordered_software
+        ),
     )
     return tuple(replace(column, heading_aliases=GUEST_HEADINGS.get(column.key, ())) for column in columns)
 
@@ -143,10 +147,11 @@ class WorkloadPage(Page):
         )
 
     def create_cards(self) -> Iterator[QWidget]:
-        """Yield the cards for guests, totals, measured usage and growth."""
+        """Yield the cards for guests, totals, measured usage, licences and growth."""
         yield self._build_guests_card()
         yield self._build_totals_card()
         yield self._build_usage_card()
+        yield self._build_licences_card()
         yield self._build_growth_card()
         QWidget.setTabOrder(self.paste_button, self.import_button)
 
@@ -193,6 +198,11 @@ class WorkloadPage(Page):
         self.usage_card = MeasuredUsageCard(self.session)
         self.register_refreshable(self.usage_card)
         return self.usage_card
+
+    def _build_licences_card(self) -> Card:
+        self.licences_card = LicencesCard(self.session)
+        self.register_refreshable(self.licences_card)
+        return self.licences_card
 
     def refresh_in_steps(self) -> WorkSteps:
         """Refresh the rows, and hide the totals card once the project has individual groups."""

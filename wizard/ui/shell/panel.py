@@ -24,6 +24,7 @@ from wizard.flow.results.verdict import (
     verdict_summary,
 )
 from wizard.model.assessment import Assessment, Compute, Design, Finding, Level
+from wizard.model.licence_notes import licence_note
 from wizard.model.loads import used_share
 from wizard.model.names import LEVEL_LABELS, POOL_LABELS
 from wizard.model.offer import blocker_notice
@@ -305,7 +306,12 @@ class SizingPanel(ScrollArea):
         self.price_figure.show_figure(formatter.money(total))
         self.price_remark.setText(describe_budget_gap(total, budget, formatter))
         savings = [assumption.saves for assumption in assessment.assumptions if assessment.offers_recommendation]
-        notes = [blocker_notice(solution), unpriced_items_note(solution.bill), *savings]
+        notes = [
+            blocker_notice(solution),
+            unpriced_items_note(solution.bill),
+            licence_note(solution, formatter.money),
+            *savings,
+        ]
         self.price_notes.setText("\n".join(localise(note) for note in notes if note is not None))
         self.price_notes.setVisible(bool(self.price_notes.text()))
         self.budget_bar.show_share(None if not budget else used_share(Fraction(total), Fraction(budget)))

@@ -117,7 +117,10 @@ class CellEditDelegate(CellPainter):
         if isinstance(editor, CellLineEdit):
             editor.set_initial_text(index.data(Qt.ItemDataRole.EditRole))
         elif isinstance(editor, ComboBox) and not editor.view().isVisible():
-            editor.setCurrentIndex(max(editor.findData(index.data(Qt.ItemDataRole.UserRole)), 0))
+            # Qt's findData() compares Python objects, such as tuples, by identity.
+            values = [editor.itemData(row) for row in range(editor.count())]
+            value = index.data(Qt.ItemDataRole.UserRole)
+            editor.setCurrentIndex(values.index(value) if value in values else 0)
             editor.setProperty("offered", editor.currentIndex())
 
     def setModelData(self, editor: QWidget, model: Any, index: QModelIndex | QPersistentModelIndex) -> None:

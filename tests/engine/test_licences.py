@@ -1,0 +1,239 @@
+"""Windows Server and SQL Server licences, checked against resellers' worked examples."""
+
+from decimal import Decimal
+
+import pytest
+
+from tests.engine.choice.choices import EXISTING_STORAGE, prepare_search
+from tests.engine.conftest import DAY, group, make_context, make_project
+from tests.engine.designs import design_for
+from wizard.engine.assess import assess
+from wizard.engine.choice.cheapest import find_cheapest_design
+from wizard.engine.choice.dominance import drop_dominated_parts
+from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.licences.calculator import (
+    SQL_ENTERPRISE,
+    WINDOWS_DATACENTER,
+    WINDOWS_STANDARD,
+    Hosts,
+    LicenceCalculator,
+)
+from wizard.engine.sizing import evaluate_proposal
+from wizard.model.money import integer_cents
+from wizard.persistence.catalogues import bundled_catalogue
+from wizard.persistence.rulebook import bundled_rulebook
+
+WINDOWS = ["windows-server"]
+LIST_PRICES = {
+    "windows.standard_price": 1176,
+    "windows.datacenter_price": 6771,
+    "sql.standard_price": 8 * 3945,
+    "sql.enterprise_price": 8 * 15123,
+}
+"""USD for 16 cores. They are used as pack prices because an eighth of 6,771 is not a whole number of cents."""
+
+
+def calculator_for(*groups, years=3, assurance=0.25, **licences):
+    project = make_project(
+        workload={"groups": groups},
+        licences=licences,
+        budget={"subscription_years": years},
+        rules={**LIST_PRICES, "licence.assurance_share": assurance},
+    )
+    return LicenceCalculator(make_context(project))
+
+
+def list_price(calculator, hosts, survivors=1):
+    return calculator.cluster_cents((Hosts(*hosts),), survivors) / 800
+
+
+def licensed_cores(edition, hosts, guests=1, survivors=1):
+    formula = calculator_for(group(count=guests, software=WINDOWS)).host_formula(edition, Hosts(*hosts), survivors)
+    return formula.value(bundled_rulebook())
+
+
+@pytest.mark.parametrize(
+    ("sockets", "cores", "licensed"),
+    [(1, 4, 16), (1, 16, 16), (2, 6, 16), (2, 8, 16), (2, 9, 18), (1, 17, 18), (2, 12, 24), (1, 24, 24), (2, 32, 64)],
+)
+def test_licensed_cores_have_a_minimum_and_come_in_pairs(sockets, cores, licensed):
+    assert licensed_cores(WINDOWS_DATACENTER, (1, sockets, cores)) == licensed
+
+
+@pytest.mark.parametrize(
+    ("hosts", "guests", "survivors", "standard_cores", "price"),
+    [
+        ((1, 2, 8), 3, 1, 32, 2352),
+        ((1, 1, 24), 5, 1, 72, 5292),
+        ((1, 2, 32), 10, 1, 320, 23_520),
+        ((1, 2, 32), 11, 1, 384, 27_084),
+        ((3, 2, 32), 30, 3, 960, 70_560),
+        ((3, 2, 32), 30, 2, 1536, 81_252),
+        ((2, 2, 32), 30, 1, 1920, 54_168),
+        ((3, 1, 32), 30, 2, 768, 40_626),
+    ],
+)
+def test_hosts_get_the_cheaper_edition_for_the_planned_failure(hosts, guests, survivors, standard_cores, price):
+    assert licensed_cores(WINDOWS_STANDARD, hosts, guests, survivors) == standard_cores
+    assert list_price(calculator_for(group(count=guests, software=WINDOWS)), hosts, survivors) == price
+
+
+@pytest.mark.parametrize(
+    ("vcpus", "years", "assurance", "price"),
+    [(4, 3, 0, 17_640), (8, 3, 0.25, 30_870), (8, 5, 0.25, 39_690), (16, 3, 0, 35_280)],
+)
+def test_windows_per_vm_includes_software_assurance(vcpus, years, assurance, price):
+    guests = group(count=30, vcpus=vcpus, software=WINDOWS)
+    assert list_price(calculator_for(guests, years=years, assurance=assurance, windows="per-vm"), (3, 2, 32)) == price
+
+
+@pytest.mark.parametrize(
+    ("edition", "vcpus", "basis", "price"),
+    [
+        ("standard", 2, "per-vm", 7890),
+        ("standard", 5, "per-host", 11_835),
+        ("enterprise", 8, "per-vm", 60_492),
+        ("enterprise", 8, "per-host", 483_936),
+    ],
+)
+def test_sql_server(edition, vcpus, basis, price):
+    guests = group(count=1, vcpus=vcpus, software=[f"sql-server-{edition}"])
+    assert list_price(calculator_for(guests, assurance=0, sql_enterprise=basis), (1, 2, 32)) == price
+    assert list_price(calculator_for(guests, years=4, sql_enterprise=basis), (1, 2, 32)) == 2 * price
+
+
+def test_sql_server_per_host_has_a_minimum_per_processor():
+    assert licensed_cores(SQL_ENTERPRISE, (1, 2, 2)) == 8
+
+
+@pytest.mark.parametrize(
+    ("owned", "price"),
+    [({"windows_standard": 16}, 1176), ({"windows_standard": 99}, 0), ({"windows_datacenter": 14}, 6771 / 8)],
+)
+def test_owned_licences_reduce_the_purchase_and_can_change_the_edition(owned, price):
+    assert list_price(calculator_for(group(count=3, software=WINDOWS), owned=owned), (1, 2, 8)) == price
+
+
+def windows_project(count=10, **parts):
+    return {"workload": {"groups": [group(count=count, software=WINDOWS), group(count=5)], "years": 0}, **parts}
+
+
+def assessed(parts):
+    return assess(make_project(**parts), bundled_catalogue(), bundled_rulebook(), DAY)
+
+
+def catalogue_at_factor(factor, purchase):
+    def priced(part):
+        price = {"net": part.price.net * factor, "purchase_net": part.price.net if purchase else None}
+        return part.model_copy(update={"price": part.price.model_copy(update=price)})
+
+    lists = bundled_catalogue().groups.items()
+    return bundled_catalogue().replaced({name: tuple(map(priced, parts)) for name, parts in lists})
+
+
+def test_licences_are_beside_the_bill_or_in_it_at_the_same_cost():
+    beside = design_for("hci-ceph", windows_project(licences={"windows": "per-vm"}))
+    billed = design_for("hci-ceph", windows_project(licences={"windows": "per-vm", "in_offer": True}))
+    assert beside.licence_cost_net == billed.licence_cost_net == 40 * (Decimal("140.46") + 3 * Decimal("35.12"))
+    assert beside.comparison_net == billed.comparison_net == billed.price.total_net
+    assert billed.bill == (*beside.bill, *beside.separate_licences)
+    results = {calculation.key: calculation.result for calculation in beside.calculations}
+    assert (results["licences.windows_standard.cores"], results["licences.windows_standard.packs"]) == (80, 40)
+    assert results["licence_cost_net"] == beside.licence_cost_net
+
+
+def test_a_design_without_such_software_has_no_licences():
+    design = design_for("hci-ceph")
+    assert (design.licence_cost_net, design.comparison_net) == (0, design.price.total_net)
+    assert not [calculation for calculation in design.calculations if "licence" in calculation.key]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["Windows Datacenter", "Windows Standard, partly owned"])
+def test_the_search_and_the_evaluation_agree(name):
+    context, shapes, _ = prepare_search(name)
+    cache = SearchCache(context)
+    candidate = find_cheapest_design(shapes, cache).candidate
+    design = evaluate_proposal(cache, None, candidate.as_configuration([""], context.catalogue))
+    assert design.licence_cost_net
+    assert integer_cents(design.comparison_net) == candidate.cents
+
+
+@pytest.mark.slow
+def test_a_dearer_processor_with_fewer_cores_wins():
+    small = bundled_catalogue().parts["epyc-9124"]
+    large = small.model_copy(update={"id": "large", "cores": 32, "threads": 64}).at(Decimal(1))
+    catalogue = bundled_catalogue().replaced({"cpus": (small, large)})
+    assert small.id not in drop_dominated_parts(catalogue, frozenset()).parts
+    for licences, winner in (({}, small), ({"windows": "per-vm"}, large)):
+        design = assess(make_project(**windows_project(licences=licences)), catalogue, bundled_rulebook(), DAY).chosen
+        assert design.nodes[0].cpu == winner.id
+
+
+@pytest.mark.slow
+def test_topologies_are_ranked_with_licences_and_only_items_count_against_the_budget():
+    result = assessed(windows_project(200))
+    ranked = sorted((judged for judged in result.topologies if judged.design), key=lambda judged: judged.rank)
+    totals = [judged.design.comparison_net for judged in ranked]
+    assert totals == sorted(totals)
+    budget = {"net": str(result.chosen.price.total_net)}
+    assert assessed(windows_project(200, budget=budget)).best.missing_net is None
+    billed = assessed(windows_project(200, budget=budget, licences={"in_offer": True}))
+    assert billed.best.missing_net == result.chosen.licence_cost_net
+
+
+@pytest.mark.slow
+def test_a_markup_on_hardware_is_weighed_against_licences():
+
+    project = windows_project(200, existing=EXISTING_STORAGE)
+    marked_up = make_project(**project, offer={"markup_percent": 4900})
+    design = assess(marked_up, catalogue_at_factor(1, purchase=True), bundled_rulebook(), DAY).chosen
+    expected = assess(make_project(**project), catalogue_at_factor(50, purchase=False), bundled_rulebook(), DAY).chosen
+    assert design.comparison_net == expected.comparison_net
+    assert design.licence_cost_net > assessed(project).chosen.licence_cost_net
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("in_offer", [False, True])
+def test_licences_are_converted_to_the_currency_of_the_offer(in_offer):
+    project = windows_project(licences={"in_offer": in_offer})
+    currency = {"code": "CHF", "rate": "2", "date": str(DAY)}
+    design = assessed({**project, "offer": {"currency": currency}}).chosen
+    assert design.licence_cost_net == 2 * assessed(project).chosen.licence_cost_net
+    (total,) = [calculation for calculation in design.calculations if calculation.key == "licence_cost_net"]
+    assert (total.result, total.unit) == (design.licence_cost_net, "CHF")
+
+
+@pytest.mark.slow
+def test_a_fleet_deducts_owned_licences_once():
+    groups = [group(count=4, software=WINDOWS, site=site) for site in "AB"]
+    parts = {"workload": {"groups": groups}, "sites": [{"name": "A"}, {"name": "B", "role": "branch"}]}
+    design = design_for("fleet", parts)
+    assert design.licence_cost_net == sum(site.design.licence_cost_net for site in design.per_site) > 0
+    owning = design_for("fleet", {**parts, "licences": {"owned": {"windows_standard": 16}, "in_offer": True}})
+    assert owning.licence_cost_net == design.licence_cost_net - 8 * Decimal("140.46")
+    assert [line.part for line in owning.bill if line.group == "licences"] == ["windows-standard"]
+    assert sum("licence desk" in str(finding.text) for finding in owning.findings) == 1
+
+
+@pytest.mark.slow
+def test_keeping_servers_is_compared_with_their_licences():
+    servers = [{"count": 3, "sockets": 2, "cores": 256, "memory": "1 TiB"}]
+    existing = {**EXISTING_STORAGE, "servers": servers, "keep_nodes": True}
+    extension = assessed(windows_project(30, existing=existing)).extension
+    assert extension.licence_cost_net == 3 * 128 * Decimal("808.49")
+
+    existing["servers"] = [{**servers[0], "memory": "128 GiB", "memory_type": "DDR5 RDIMM", "free_memory_slots": 16}]
+    assert assessed(windows_project(30, existing=existing)).existing.verdict == "replace"
+    owned = {"owned": {"windows_datacenter": 768}}
+    assert assessed(windows_project(30, existing=existing, licences=owned)).extension.licence_cost_net == 0
+
+
+@pytest.mark.slow
+def test_purchase_prices_are_converted_only_once():
+    project = {"offer": {"markup_percent": 100}}
+    catalogue, currency = catalogue_at_factor(1, purchase=True), {"code": "CHF", "rate": "2", "date": str(DAY)}
+    plain = assess(make_project(**project), catalogue, bundled_rulebook(), DAY).chosen
+    project["offer"]["currency"] = currency
+    converted = assess(make_project(**project), catalogue, bundled_rulebook(), DAY).chosen
+    assert converted.price.total_net == 2 * plain.price.total_net

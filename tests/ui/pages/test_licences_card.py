@@ -1,0 +1,43 @@
+"""Marking VMs as licensed, and choosing how they are licensed."""
+
+from dataclasses import replace
+
+import pytest
+from PySide6.QtWidgets import QWidget
+
+from tests.engine.conftest import DAY, group, make_project
+from wizard.app import build_services
+from wizard.flow.guided.steps import StepId
+from wizard.ui.widgets.base import ComboBox
+from wizard.ui.widgets.licences import LicencesCard
+
+pytestmark = pytest.mark.slow
+
+
+def test_the_card_appears_with_licensed_software_and_the_cost_beside_the_price(open_window):
+    person = open_window(replace(build_services(), today=lambda: DAY))
+    person.session.open(make_project(workload={"groups": [group(software=["sql-server-standard"])]}), None)
+    person.go(StepId.WORKLOAD)
+    card, view = person.window.findChild(LicencesCard), person.table("workload.groups").view
+    assert not card.findChild(QWidget, "licences.windows").isVisible()
+
+    def choose_software(before, after):
+        index = view.model().index(0, view.model().columnCount() - 1)
+        view.setCurrentIndex(index)
+        view.edit(index)
+        combo = view.indexWidget(index)
+        assert isinstance(combo, ComboBox)
+        assert combo.currentText() == before
+        combo.setCurrentText(after)
+        combo.activated.emit(combo.currentIndex())
+        person.wait()
+
+    choose_software("SQL Standard", "Windows Server")
+    assert person.session.project.workload.groups[0].software == ("windows-server",)
+    person.choose("licences.windows", "per VM")
+    person.fill("licences.owned.windows_standard", "60")
+    person.wait()
+    assert "2,458.20" in person.words(person.window)
+    choose_software("Windows Server", "–")
+    assert not card.isVisible()
+    assert "licence desk" not in person.words(person.window)
