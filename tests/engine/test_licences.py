@@ -138,7 +138,7 @@ def test_licences_are_beside_the_bill_or_in_it_at_the_same_cost():
     assert beside.comparison_net == billed.comparison_net == billed.price.total_net
     assert billed.bill == (*beside.bill, *beside.separate_licences)
     results = {calculation.key: calculation.result for calculation in beside.calculations}
-    assert (results["licences.windows_standard.cores"], results["licences.windows_standard.packs"]) == (80, 40)
+    assert (results["licences.cores.windows_standard"], results["licences.packs.windows_standard"]) == (80, 40)
     assert results["licence_cost_net"] == beside.licence_cost_net
 
 

@@ -120,7 +120,7 @@ def with_bill(
         f"{number}.{calculation.key}": calculation.renamed(f"{number}.{{}}".format)
         for number, site in enumerate(sites, start=1)
         for calculation in site.design.calculations
-        if calculation.key in updated or calculation.key.startswith(LICENCE_COST_PATH)
+        if calculation.key in updated
     }
     calculations = tuple(updated.get(calculation.key, calculation) for calculation in design.calculations)
     return replace(

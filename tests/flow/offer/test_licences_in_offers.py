@@ -1,11 +1,15 @@
 """Licences beside an offer and as its items, also after sending."""
 
+from contextlib import closing
 from dataclasses import replace
 from decimal import Decimal
 
+import openpyxl
+import pypdfium2
 import pytest
 
 from tests.engine.conftest import DAY, group, make_project
+from wizard.cli import main
 from wizard.cli.report import _design_lines
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offers import make_offer
@@ -59,3 +63,14 @@ def test_an_offer_sent_without_a_licence_cost_gets_none():
     promised = {path: value for path, value in project.revisions[0].promised.items() if path != "licence_cost_net"}
     older = project.model_copy(update={"revisions": (project.revisions[0].model_copy(update={"promised": promised}),)})
     assert licence_note(offer_of(older).sized, str) is None
+
+
+def test_pdf_and_workbook_state_the_cost_beside_the_offer(tmp_path):
+    path = tmp_path / "project.json"
+    path.write_text(windows_project().model_dump_json(exclude_defaults=True), encoding="utf-8")
+    assert main(["quote", str(path), "--out", str(tmp_path)]) == 0
+    note = "Plus an estimated 9,832.80 EUR for Microsoft licences. The licence desk confirms the count"
+    cells = openpyxl.load_workbook(next(tmp_path.glob("*.xlsx"))).worksheets[0].iter_rows(values_only=True)
+    assert any(note in " ".join(str(value).split()) for row in cells for value in row)
+    with closing(pypdfium2.PdfDocument(next(tmp_path.glob("*.pdf")))) as pdf:
+        assert note in " ".join(pdf[0].get_textpage().get_text_range().split())

@@ -22,6 +22,7 @@ from wizard.engine.compute.cores import NodeRequirement, node_requirement
 from wizard.engine.compute.memory import MemorySet
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.demand.context import Context
+from wizard.engine.licences.calculator import Hosts
 from wizard.engine.network.cabling import Cabling, CablingPlanner, qdevice_cable
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.lower_bounds import min_host_memory, min_storage_cents
@@ -91,7 +92,9 @@ def find_cheapest_design(
         if not state.would_improve(shape.nodes * min_node_cents + extra_cents, shape.nodes):
             continue
         need = node_requirement(shape, context.demand)
-        min_prices = _min_node_prices(shape, need, search_cache)
+        if _licences_rule_out(shape, need, search_cache, extra_cents, state):
+            continue
+        min_prices = _min_node_prices(shape, need, search_cache, search_cache.licence_cost(shape))
         if not min_prices:
             continue
         lower_bound = shape.nodes * min(min_prices) + min_storage_cents(shape, context) + extra_cents
@@ -111,10 +114,23 @@ def qdevice_cents(context: Context) -> int:
     return min(host.cents for host in context.catalogue.quorum_hosts) + (0 if cable is None else cable.cents)
 
 
-def _min_node_prices(shape: Shape, need: NodeRequirement, search_cache: SearchCache) -> list[int]:
+def _licences_rule_out(
+    shape: Shape, need: NodeRequirement, search_cache: SearchCache, extra_cents: int, state: _SearchState
+) -> bool:
+    """Return whether a shape is too dear even if only the required cores are licensed; this saves time."""
+    if search_cache.licences is None:
+        return False
+    licence_cents = search_cache.licences.cluster_cents((Hosts(shape.nodes, 1, need.cores),), shape.survivors)
+    node_cents = min(_min_node_prices(shape, need, search_cache, None), default=0)
+    storage_cents = min_storage_cents(shape, search_cache.context)
+    return not state.would_improve(shape.nodes * node_cents + storage_cents + licence_cents + extra_cents, shape.nodes)
+
+
+def _min_node_prices(
+    shape: Shape, need: NodeRequirement, search_cache: SearchCache, licences: LicenceCost | None
+) -> list[int]:
     """Return, per platform, the lowest price of a node with its licences, without drives and cards [cents]."""
     memory = need.memory + min_host_memory(shape, search_cache.context)
-    licences = search_cache.licence_cost(shape)
     per_node = None if licences is None else lambda sockets, cpu: licences(sockets, cpu) // shape.nodes
     return [variant.min_cents_for(need.cores, memory, per_node) for variant in search_cache.compute_variants]
 

@@ -113,9 +113,17 @@ class PlatformVariant:
             return INFEASIBLE_CENTS
         cpu_cents = self.sockets * self.cpus[cpu_index].cents
         if node_licences is not None:
-            sufficient = (cpu for cpu in self.cpus[cpu_index:] if self.sockets * cpu.full_cores >= cores)
-            cpu_cents = min(self.sockets * cpu.cents + node_licences(self.sockets, cpu) for cpu in sufficient)
+            contenders = self._cpus_with_ever_fewer_cores(cpu_index, cores)
+            cpu_cents = min(self.sockets * cpu.cents + node_licences(self.sockets, cpu) for cpu in contenders)
         return self.cents + cpu_cents + self.memories[memory_index].cents
+
+    def _cpus_with_ever_fewer_cores(self, start: int, cores: int) -> Iterator[Cpu]:
+        """Yield the processors from ``start`` that suffice for a node and have fewer cores than each cheaper one."""
+        fewest = sys.maxsize
+        for cpu in self.cpus[start:]:
+            if cpu.cores < fewest and self.sockets * cpu.full_cores >= cores:
+                fewest = cpu.cores
+                yield cpu
 
 
 def platform_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFilter) -> tuple[PlatformVariant, ...]:

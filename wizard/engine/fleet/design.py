@@ -18,7 +18,7 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.design import ClusterFigures, build_design, complete_design
 from wizard.engine.fleet.findings import check_fleet, merge_site_findings
 from wizard.engine.fleet.sites import build_site_context, guests_by_site, require_site, site_backup, workload_key
-from wizard.engine.licences.items import LICENCE_FINDING_RULES
+from wizard.engine.licences.items import LICENCE_FINDING_RULES, is_purchase_calculation
 from wizard.model.assessment import BillLine, Compute, Design, Quorum, Recovery, SiteDesign, Storage
 from wizard.model.calculation import with_site_prefix
 from wizard.model.catalogue import Part
@@ -68,6 +68,7 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
         calculation.renamed(f"{number}.{{}}".format)
         for number, site in enumerate(designs, start=1)
         for calculation in site.calculations
+        if not is_purchase_calculation(calculation)
     )
     return replace(design, calculations=(*design.calculations, *site_calculations), runway=_shortest_runway(designs))
 

@@ -26,15 +26,22 @@ from wizard.model.calculation import Calculation, with_site_prefix
 from wizard.model.catalogue import Part, Price
 from wizard.model.commercial import LICENCE_HEADING
 from wizard.model.licence_notes import LICENCE_CAVEAT
+from wizard.model.promised import LICENCE_COST_PATH
 from wizard.model.text import Text
 
 WINDOWS_RULE, SQL_RULE, PRICE_RULE = "windows.host_cores", "sql.guest_cores", "licence.assurance_share"
 LICENCE_FINDING_RULES = (WINDOWS_RULE, SQL_RULE, PRICE_RULE)
 """The rules of the licence findings, which a fleet states once for all sites."""
+_PACKS_KEY = "licences.packs"
 
 
 def _cores_key(edition: Edition) -> str:
-    return f"licences.{edition.key}.cores"
+    return f"licences.cores.{edition.key}"
+
+
+def is_purchase_calculation(calculation: Calculation) -> bool:
+    """Return whether a calculation gives the licences to buy or their cost, which a fleet has only for all sites."""
+    return calculation.key.startswith((_PACKS_KEY, LICENCE_COST_PATH))
 
 
 def _record_cores(edition: Edition, amounts: Sequence[BoundFormula], ledger: Ledger) -> int:
@@ -105,7 +112,7 @@ def _items(
 ) -> Iterator[BillItem]:
     """Yield the packs of an edition and, if it needs that, their Software Assurance."""
     title = Text("Licence packs to buy for {edition}", edition=edition.name)
-    packs = ledger.record_amount(f"licences.{edition.key}.packs", title, calculator.packs_formula(edition, cores), "")
+    packs = ledger.record_amount(f"{_PACKS_KEY}.{edition.key}", title, calculator.packs_formula(edition, cores), "")
     rule, pack_cores = context.rules[edition.price_rule], context.rules.whole(edition.pack_rule)
     is_default = rule.changed_from is None
 

@@ -10,6 +10,7 @@ from dataclasses import replace
 from wizard.engine.demand.context import Context
 from wizard.engine.edits.reductions import apply_reductions, with_sold_hardware
 from wizard.engine.evaluate import evaluate
+from wizard.engine.licences.items import is_purchase_calculation
 from wizard.engine.pricing import OfferPrices, with_bill
 from wizard.engine.revisions.positions import configuration_from_positions, sized_positions, sold_parts, split_key
 from wizard.model.assessment import Assessment, BillLine, Design, Level
@@ -152,9 +153,8 @@ def as_sent(design: Design, revision: Revision, context: Context) -> Design:
 
 def _without_licence_cost(design: Design) -> Design:
     """Return the design of a revision that stated no licence cost."""
-    calculations = tuple(entry for entry in design.calculations if LICENCE_COST_PATH not in entry.key)
-    sites = tuple(replace(site, design=_without_licence_cost(site.design)) for site in design.per_site)
-    return replace(design, licence_cost_net=ZERO, separate_licences=(), calculations=calculations, per_site=sites)
+    calculations = tuple(entry for entry in design.calculations if not is_purchase_calculation(entry))
+    return replace(design, licence_cost_net=ZERO, separate_licences=(), calculations=calculations)
 
 
 def _sent_bill(bill: Sequence[BillLine], revision: Revision) -> Iterator[BillLine]:

@@ -116,6 +116,8 @@ def _expansion_step(forecast: Expansion, grown: Design, horizon: int, offer: Off
     before, after = (sum(cluster.nodes for cluster in design.configuration.clusters) for design in (offer.sized, grown))
     if after > before:
         remarks.append(Text("The expansion takes it from {before} to {after:node|nodes}.", before=before, after=after))
+    if after > before and grown.licence_cost_net > offer.sized.licence_cost_net:
+        remarks.append(Text("Microsoft licences for the added nodes are extra."))
     if (backup := grown.configuration.backup) is not None and backup.added_servers:
         remark = Text("Backups also grow: the parts include {n:additional backup server|additional backup servers}.")
         remarks.append(remark.filled(n=backup.added_servers))

@@ -49,9 +49,9 @@ class LicencesCard(Card):
             windows: "windows-server",
             self._owned_field("windows_standard", Text("Windows Standard owned")): "windows-server",
             self._owned_field("windows_datacenter", Text("Windows Datacenter owned")): "windows-server",
+            self._owned_field("sql_standard", Text("SQL Standard owned")): "sql-server-standard",
             sql: "sql-server-enterprise",
             self._owned_field("sql_enterprise", Text("SQL Enterprise owned")): "sql-server-enterprise",
-            self._owned_field("sql_standard", Text("SQL Standard owned")): "sql-server-standard",
         }
         self._in_offer = CheckField(session, "licences.in_offer", Text("List the licences as items of the offer"))
         grid = FieldGrid(3)
