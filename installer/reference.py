@@ -22,6 +22,7 @@ from wizard.cli import build_parser
 from wizard.documents.offer.source_urls import source_url
 from wizard.model.catalogue import Catalogue, Part
 from wizard.model.json_schema import DescribedSchema
+from wizard.model.standard import DESIGN_STANDARDS
 from wizard.persistence.projects import schema
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -33,6 +34,7 @@ _MIN_SHARED_FIELDS = 5
 """An object refers to another one's table instead of repeating at least this many fields."""
 _SUBJECTS = {
     "Defaults": ("default",),
+    "Design standards": ("standard", "budget"),
     "Compute": ("host", "measured", "placement", "windows"),
     "Cluster and fleet": ("cluster", "fleet"),
     "Ceph": ("ceph",),
@@ -203,7 +205,14 @@ def _rule_tables() -> str:
 
 
 def _rule_cells(rule: Schema) -> Iterator[str]:
-    yield from (f"`{rule['id']}`", str(rule["value"]), rule["unit"], rule["kind"], _escape(rule["text"]))
+    by_standard = (str(rule.get("standards", {}).get(name, "–")) for name in DESIGN_STANDARDS)
+    yield from (
+        f"`{rule['id']}`",
+        str(rule.get("value", " / ".join(by_standard))),
+        rule["unit"],
+        rule["kind"],
+        _escape(rule["text"]),
+    )
     source, url = _escape(rule["source"]), source_url(rule["source"])
     yield source if url is None else f"[{source}]({url})"
 

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from wizard.flow.results import verdict
+from wizard.flow.results.outcome import describe_standard
 from wizard.model.assessment import Assessment, Design, DesignPrice, Finding, JudgedTopology, Storage
 from wizard.model.existing import ExistingAssessment
 from wizard.model.licence_notes import separate_licence_note
@@ -116,6 +117,7 @@ def _recommendation_lines(assessment: Assessment, language: Language) -> Iterato
     if best is not None and best.design is not None:
         yield f"  {TOPOLOGY_LABELS[best.id].render(language)}"
         yield f"  {assessment.recommendation.render(language)}"
+        yield from (f"  {text.render(language)}" for text in describe_standard(assessment))
         yield from (f"  {line}" for line in _design_lines(best.design, assessment, language))
     else:
         yield f"  {assessment.recommendation.render(language)}"
@@ -163,6 +165,7 @@ def _design_lines(design: Design, assessment: Assessment, language: Language) ->
         stale=sum(line.price_stale for line in design.bill),
         day=assessment.priced_on,
     ).render(language)
+    yield from (Text("Deviation: {text}", text=missed.text).render(language) for missed in design.deviations)
     yield from (_finding_line(finding, language) for finding in design.findings if finding not in design.blockers)
 
 

@@ -3,50 +3,43 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
-from wizard.engine.backup.plan import BackupPlan, plan_backup
-from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
+from wizard.engine.budget import propose_within_budget
+from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.choice.pin_validation import parts_required_by_pins, validate_pins
 from wizard.engine.choice.ranking import (
     TotalPriceFunction,
-    apply_budget,
     design_net_total,
-    explain_ranking,
-    rank_by_price,
-    recommend_topology,
+    rank_designs,
 )
-from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.default_savings import RelaxedDefault, annotate_savings, find_relaxed_defaults
+from wizard.engine.default_savings import annotate_savings
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.deviations import subscription_level
 from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.edits.reductions import with_sold_hardware
 from wizard.engine.evaluate import evaluate
 from wizard.engine.fingerprint import fingerprint
-from wizard.engine.fleet_sizing import size_fleet
-from wizard.engine.pinned_design import design_for_pins
 from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
+from wizard.engine.proposal import Proposer, SizingResult
 from wizard.engine.revisions.sent import with_sent_hardware
-from wizard.engine.sizing import size_topology
-from wizard.engine.topologies import TOPOLOGY_SPECS
-from wizard.engine.witness_hint import append_witness_hint, size_with_witness
 from wizard.model.answers import with_answer
-from wizard.model.assessment import Assessment, Assumption, DemandSummary, Design, JudgedTopology
+from wizard.model.assessment import Assessment, Assumption, Design
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import Catalogue
 from wizard.model.configuration import NO_HARDWARE
 from wizard.model.existing import ExistingAssessment
 from wizard.model.faults import InputFault
 from wizard.model.money import integer_cents
-from wizard.model.project import HARDWARE_PINS, Project, Topology
+from wizard.model.project import HARDWARE_PINS, Project
 from wizard.model.revisions import revision_with_kept_hardware
 from wizard.model.rulebook import RETIRED_RULES, Rulebook
 from wizard.model.text import Text
@@ -95,19 +88,18 @@ def assess(
     prices = OfferPrices(project.offer, catalogue.currency, catalogue)
     _validate_project(project, (catalogue.currency, prices.offer_currency))
     searched = _with_possible_pins(project, catalogue)
-    answers = resolve_answers(searched, rules)
     priced = _at_selling_prices(project, catalogue, rules)
     pinned_parts = parts_required_by_pins(searched.preferences, catalogue)
     parts = catalogue_cache_for(priced, rules).without_dominated(pinned_parts, _has_licences(project))
-    sized = _size_topologies(answers, parts, rules, on)
-    judged, recommended, recommendation, choice = _rank_and_recommend(sized, answers, prices, total)
+    proposal, relaxation = propose_within_budget(searched, Proposer(parts, rules, on, prices, total))
+    answers, sized, judged, recommended, recommendation, choice = proposal
     existing = None
     has_nodes = bool(project.existing.servers or (project.existing.configuration or NO_HARDWARE).clusters)
     if project.workload.groups and (has_nodes or project.existing.keep_nodes):
         existing = _assess_existing_servers(project, hardware, sized, priced, prices)
         if not has_nodes:
             recommended, recommendation, choice = None, existing.because, existing.because
-    best = next((topology for topology in judged if topology.id is recommended), None)
+    best = None if recommended is None else proposal.best
     context = replace(sized.context, catalogue=priced)
     assessment = Assessment(
         recommended=recommended,
@@ -128,6 +120,8 @@ def assess(
         catalogue_indicative=catalogue.indicative,
         rule_sources={},
         existing=existing,
+        standard=answers.standard,
+        budget_relaxation=relaxation,
         configured=_fixed_design(project, sized, existing, context, prices),
         rules_changed=(*_describe_rule_overrides(rules), *_describe_retired_rules(project)),
         fingerprint=fingerprint(project, catalogue, rules),
@@ -142,6 +136,7 @@ def assess(
     else:
         assessment = with_sent_hardware(assessment, project, context, prices, resize)
     assessment = _with_retained_servers_checked(assessment, project, hardware, context)
+    assessment = _without_unused_subscription_level(assessment)
     return replace(assessment, rule_sources=_collect_rule_sources(assessment, rules))
 
 
@@ -154,31 +149,24 @@ def _at_selling_prices(project: Project, catalogue: Catalogue, rules: Rulebook) 
     return catalogue_at_selling_prices(cache, project.offer, has_licences=_has_licences(project))
 
 
-def _rank_and_recommend(
-    sized: _SizingResult, answers: Answers, prices: OfferPrices, total: TotalPriceFunction
-) -> tuple[tuple[JudgedTopology, ...], Topology | None, Text, Text]:
-    """Return the ranked topologies, the recommended one, and its explanation with and without the budget."""
-    # Manual edits to a bill line change the totals but never the ranking.
-    ranked_without_edits = rank_by_price(map(replace(prices, apply_edits=False).reprice_topology, sized.judged))
-    ranked = explain_ranking(map(prices.reprice_topology, ranked_without_edits), answers)
-    judged = tuple(apply_budget(topology, answers.budget_net, total) for topology in ranked)
-    recommended, recommendation = recommend_topology(judged, answers)
-    _, choice = recommend_topology(ranked, replace(answers, budget_net=None))
-    recommendation, choice = (
-        append_witness_hint(text, sized.with_witness, prices) for text in (recommendation, choice)
-    )
-    return judged, recommended, recommendation, choice
-
-
 def _fixed_design(
-    project: Project, sized: _SizingResult, existing: ExistingAssessment | None, context: Context, prices: OfferPrices
+    project: Project, sized: SizingResult, existing: ExistingAssessment | None, context: Context, prices: OfferPrices
 ) -> Design | None:
     """Return the design of the stored configuration, or of pins that nothing fits unless an extension is chosen."""
     if project.configuration is not None:
-        return prices.reprice_design(evaluate(with_subscription_level(project.configuration, context), context))
+        is_level_stated = project.preferences.subscription or project.existing.subscription or project.air_gapped
+        hardware = with_subscription_level(project.configuration, context) if is_level_stated else project.configuration
+        return prices.reprice_design(evaluate(hardware, context))
     if sized.pinned is None or (existing and any(way.chosen for way in existing.ways)):
         return None
     return prices.reprice_design(sized.pinned)
+
+
+def _without_unused_subscription_level(assessment: Assessment) -> Assessment:
+    """Drop the assumed subscription level if fixed hardware has another one."""
+    level = assessment.configured and subscription_level(assessment.configured.configuration)
+    used = (item for item in assessment.assumptions if item.key != "preferences.subscription" or item.value == level)
+    return replace(assessment, assumptions=tuple(used)) if level else assessment
 
 
 def _with_retained_servers_checked(
@@ -236,56 +224,11 @@ def _validate_project(project: Project, currencies: tuple[str, str]) -> None:
             )
 
 
-@dataclass(frozen=True, slots=True)
-class _SizingResult:
-    """Sizing results that depend neither on the budget nor on display-only input."""
-
-    context: Context
-    backup: BackupPlan | None
-    judged: tuple[JudgedTopology, ...]
-    demand: DemandSummary
-    calculations: tuple[Calculation, ...]
-    relaxed_defaults: tuple[RelaxedDefault, ...]
-    with_witness: JudgedTopology | None
-    """The stretch cluster that would be feasible if the two sites had a witness site."""
-    pinned: Design | None
-    """The pinned hardware, if no topology fits with it."""
-
-
-_SIZING_CACHE = EqualityCache[tuple[Answers, CatalogueCache, date], _SizingResult](maxsize=16)
-
-
-def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on: date) -> _SizingResult:
-    """Size every topology. Cached, so that editing a name or an amount, or undoing, responds at once."""
-    sizing_answers = replace(answers, budget_net=None, currency="", assumptions=())
-
-    def compute() -> _SizingResult:
-        ledger = Ledger(rules)
-        context = build_context(sizing_answers, catalogue, ledger, on)
-        cache = SearchCache(context)
-        backup = plan_backup(cache)
-        clusters = [size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS]
-        has_stretch = any(judged.design and judged.id is Topology.STRETCH_CEPH for judged in clusters)
-        judged = (*clusters, size_fleet(context, backup, has_stretch=has_stretch))
-        return _SizingResult(
-            context,
-            backup,
-            judged,
-            context.demand.summary,
-            tuple(ledger.calculations),
-            find_relaxed_defaults(context, backup),
-            size_with_witness(context, backup),
-            design_for_pins(judged, cache, backup),
-        )
-
-    return _SIZING_CACHE.get_or_compute((sizing_answers, catalogue_cache_for(catalogue, rules), on), compute)
-
-
 _EXISTING_CACHE = EqualityCache[tuple[object, ...], ExistingAssessment](maxsize=16)
 
 
 def _assess_existing_servers(
-    project: Project, hardware: Hardware | None, sized: _SizingResult, parts: Catalogue, prices: OfferPrices
+    project: Project, hardware: Hardware | None, sized: SizingResult, parts: Catalogue, prices: OfferPrices
 ) -> ExistingAssessment:
     """Assess the existing servers. Cached, so that selecting another extension option responds at once."""
     from wizard.engine.existing.verdict import ExistingInputs, assess_existing, select_extension
@@ -295,23 +238,20 @@ def _assess_existing_servers(
     existing = project.existing.model_copy(update={"keep_nodes": False, "way": None})
     backup = project.backup is not None and bool(project.backup.wanted)
     owned = ExistingInputs(existing, hardware or Hardware(), backup, project.preferences.subscription)
-    feasible_designs = (
-        topology.design
-        for topology in sized.judged
-        if topology.design and not topology.reasons and context.answers.pinned in (None, topology.id)
-    )
-    cheapest_new = min(feasible_designs, key=lambda design: design.comparison_net, default=None)
+    feasible = (topology for topology in sized.judged if not topology.reasons)
+    ranked = rank_designs((other for other in feasible if context.answers.pinned in (None, other.id)), context.rules)
+    best_new = next((topology.design for topology in ranked if topology.rank == 1), None)
     assessment = _EXISTING_CACHE.get_or_compute(
         (owned, context.answers, catalogue_cache_for(parts, context.rules), context.on),
         lambda: assess_existing(
-            owned, context, parts, sized.backup, integer_cents(cheapest_new.comparison_net) if cheapest_new else None
+            owned, context, parts, sized.backup, integer_cents(best_new.comparison_net) if best_new else None
         ),
     )
     # Manual edits to a bill line change the totals but never the verdict.
     assessment = select_extension(
         unedited_prices.reprice_existing(assessment),
         project.existing,
-        unedited_prices.reprice_design(cheapest_new).comparison_net if cheapest_new else None,
+        unedited_prices.reprice_design(best_new).comparison_net if best_new else None,
         context.rules,
     )
     return replace(prices, currency=prices.offer_currency, catalogue=None).reprice_existing(assessment)
@@ -327,14 +267,9 @@ def _existing_calculations(existing: ExistingAssessment | None) -> list[Calculat
 
 def _general_assumptions(answers: Answers, on: date) -> Iterable[Assumption]:
     """Yield the assumptions that apply however complete the project's input is."""
-    yield Assumption(
-        "existing.switch_gbps",
-        str(answers.switch_gbps),
-        Text(
-            "The existing switches have enough free {gbps} Gbit/s ports and operate as a pair.",
-            gbps=answers.switch_gbps,
-        ),
-    )
+    if (gbps := answers.switch_gbps_stated) is not None:
+        text = Text("The existing switches have enough free {gbps} Gbit/s ports and operate as a pair.", gbps=gbps)
+        yield Assumption("existing.switch_gbps", str(gbps), text)
     if answers.storage:
         yield Assumption("existing.storage", "", Text("The existing storage fabric has free ports for the new nodes."))
     if len(answers.sites) > 1 or answers.witnesses:

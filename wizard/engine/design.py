@@ -24,6 +24,7 @@ from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.findings import check_workload_age
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.deviations import cluster_deviations, in_rule_order, project_deviations
 from wizard.engine.licences.items import plan_licences, record_host_licences
 from wizard.engine.network.cabling import describe_redundancy
 from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
@@ -62,6 +63,7 @@ from wizard.model.backup import BackupDesign
 from wizard.model.cabling import CableRun
 from wizard.model.calculation import traced_input
 from wizard.model.configuration import BackupConfiguration, Configuration
+from wizard.model.standard import Deviation
 from wizard.model.text import Text
 
 
@@ -80,7 +82,8 @@ def build_design(
     cluster = resolve_cluster(hardware, context, backup, has_quorum_host=configuration.quorum_host is not None)
     ledger, shape = Ledger(context.rules), cluster.shape
     storage, layout_findings = build_storage_figures(cluster, context, ledger)
-    gbps = backup_link_gbps({need.name: kind.gbps for need, kind in cluster.network.ports}, context, shape.sites)
+    speeds = {need.name: kind.gbps for need, kind in cluster.network.ports}
+    gbps = backup_link_gbps(speeds, context, shape.sites, shares_switches=cluster.network.backup_stack is not None)
     restore_rate = restore_write_rate(cluster, context)
     source, own_backup = restore_source(backup, gbps, restore_rate), backup if configuration.backup else None
     backup_design = (
@@ -111,6 +114,7 @@ def build_design(
         items=cluster_items(cluster, context),
         runs=runs,
         findings=findings,
+        deviations=cluster_deviations(cluster, compute, runs, context),
     )
     return replace(
         complete_design(configuration, figures, own_backup, backup_design, context, ledger),
@@ -199,6 +203,7 @@ class ClusterFigures(NamedTuple):
     runs: list[CableRun]
     findings: tuple[Finding, ...]
     per_site: tuple[SiteDesign, ...] = ()
+    deviations: tuple[Deviation, ...] = ()
 
 
 def complete_design(
@@ -260,6 +265,7 @@ def complete_design(
         assumed_cabling=runs.assumed,
         licence_cost_net=licence_cost,
         separate_licences=() if answers.licences.in_offer else licences,
+        deviations=in_rule_order((*figures.deviations, *project_deviations(configuration, backup_design, context))),
     )
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from wizard.engine.backup.plan import BackupPlan, backup_configuration
-from wizard.engine.choice.ranking import judge_topology, rank_by_price
+from wizard.engine.backup.plan import BackupPlan, backup_configuration, with_ports_of
+from wizard.engine.choice.ranking import judge_topology, rank_designs, unexplained_deviations
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
@@ -28,6 +28,7 @@ from wizard.model.configuration import ClusterConfiguration, Configuration
 from wizard.model.money import integer_cents
 from wizard.model.project import GuestGroup, Site, Topology
 from wizard.model.text import Text
+from wizard.model.units import floor_exact
 
 
 def size_fleet(context: Context, backup: BackupPlan | None, *, has_stretch: bool = False) -> JudgedTopology:
@@ -57,6 +58,8 @@ def occupied_sites(answers: Answers) -> list[tuple[Site, tuple[GuestGroup, ...]]
 
 def evaluate_fleet(clusters: Sequence[ClusterConfiguration], backup: BackupPlan | None, context: Context) -> Design:
     """Evaluate the proposed clusters of all sites together with the backup servers and, if needed, a QDevice host."""
+    if central := [cluster for cluster in clusters if cluster.site == context.answers.headquarters.name]:
+        backup = with_ports_of(central[0], backup, SearchCache(context))
     configuration = Configuration(backup=backup_configuration(backup, context)).changed(clusters=tuple(clusters))
     if any(needs_qdevice(cluster.nodes) for cluster in clusters):
         configuration = with_quorum_host(configuration, context)
@@ -77,13 +80,14 @@ def site_search(
 
 
 def size_site(search: ClusterSearch) -> JudgedTopology:
-    """Return the cheapest topology of one site, or the first exclusion reason of each topology."""
-    judged, limit = [], None
+    """Return the best topology of one site, or the first exclusion reason of each topology."""
+    judged, limit, rules = [], None, search.cache.context.rules
     for kind in TOPOLOGY_SPECS:
         judged.append(size_cluster(kind, *search, limit))
-        if (design := judged[-1].design) is not None:
-            limit = integer_cents(design.comparison_net)
-    best = next((topology for topology in rank_by_price(judged) if topology.rank == 1), None)
+        if (design := judged[-1].design) is not None and not unexplained_deviations(design) - {"subscription"}:
+            cents = floor_exact(integer_cents(design.comparison_net) * (1 + rules("standard.near_tie")))
+            limit = min(cents, limit or cents)
+    best = next((topology for topology in rank_designs(judged, rules) if topology.rank == 1), None)
     if best is not None:
         return replace(best, candidates=sum(topology.candidates for topology in judged))
     reasons = tuple(reason for topology in judged for reason in topology.reasons[:1])

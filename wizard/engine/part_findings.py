@@ -9,6 +9,7 @@ from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.chassis import NVME_LANES_RULE, chassis_limits, free_bays, group_power_draw, used_lanes
 from wizard.engine.compute.memory import larger_memory_sets
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import NO_LIMITS, enforced_limits
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.catalogue import Platform
@@ -118,11 +119,13 @@ def _describe_drive_bays(cluster: ResolvedCluster, context: Context) -> Text | N
 
 
 def efficiency_cores_finding(cpu: str, share: Fraction, context: Context) -> Finding:
-    """Return the warning for a processor whose cores each count as a fraction of a full core."""
+    """Return the finding for a processor whose cores each count as a fraction of a full core."""
     text = Text(
         "Each {cpu} core counts as {share:percent} of a two-thread core: it suits many small VMs, but not databases."
     )
-    return context.finding(Level.WARNING, "default.vcpus_per_core", text.filled(cpu=cpu, share=share))
+    limits = enforced_limits(context.answers, context.rules)
+    level = Level.ADVICE if limits.efficiency_cores and limits is not NO_LIMITS else Level.WARNING
+    return context.finding(level, "default.vcpus_per_core", text.filled(cpu=cpu, share=share))
 
 
 def check_core_performance(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:

@@ -6,15 +6,17 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
-from wizard.engine.backup.plan import BackupPlan, backup_configuration, with_separate_networks
+from wizard.engine.backup.plan import BackupPlan, backup_configuration, local_server_count, with_separate_networks
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.pins import SHARED_STORAGE_TOPOLOGIES, needs_local_drives
+from wizard.engine.choice.planned_networks import with_planned_networks
 from wizard.engine.choice.port_pins import with_pinned_ports
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.closest_candidate import find_closest_candidate, for_largest_share
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import NO_LIMITS, enforced_limits
 from wizard.engine.design import as_blockers
 from wizard.engine.evaluate import evaluate
 from wizard.engine.fleet.sites import with_fleet_locations, workload_key
@@ -108,7 +110,7 @@ def _closest_clusters(kinds: Iterable[TopologySpec], search: ClusterSearch) -> I
         arrays: Sequence[PopulatedArray] = ()
         if kind.id in SHARED_STORAGE_TOPOLOGIES:
             shapes, arrays = _with_closest_external_storage(shapes, context)
-        shapes = list(with_pinned_ports(with_separate_networks(shapes, search.backup, context), context))
+        shapes = _with_networks(shapes, search)
         # The search still finds the best nodes if the obstacle is a requirement or the backup server.
         candidate = None
         if not arrays or arrays == cache.arrays:
@@ -119,6 +121,17 @@ def _closest_clusters(kinds: Iterable[TopologySpec], search: ClusterSearch) -> I
         if candidate.shape.tie_breaker and (witness := cheapest_tie_breaker(cache)) is not None:
             cluster = cluster.changed(tie_breaker=witness.machine)
         yield search.evaluate_cluster(_with_pinned_switch(cluster, candidate.shape, search))
+
+
+def _with_networks(shapes: Sequence[Shape], search: ClusterSearch) -> list[Shape]:
+    """Return the shapes with the standard's port speeds if the catalogue has the parts, and with the pins."""
+    context = search.cache.context
+    shapes = with_separate_networks(shapes, search.backup, context)
+    ports = replace(context, limits=NO_LIMITS.with_rule("ports", enforced_limits(context.answers, context.rules)))
+    planned = list(with_pinned_ports(with_planned_networks(shapes, ports, local_server_count(search.backup)), context))
+    if planned and search.cache.best_case_cabling(planned[0]) is not None:
+        return planned
+    return list(with_pinned_ports(shapes, context))
 
 
 def _can_hold_replicas(shape: Shape) -> bool:

@@ -2,20 +2,23 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
-from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.backup.plan import BackupPlan, local_server_count
 from wizard.engine.capacity.external import BLOCK_KINDS
 from wizard.engine.cluster import NodeKind, ResolvedCluster
 from wizard.engine.compute.node_capacity import node_capacity
 from wizard.engine.demand.context import Context
 from wizard.engine.network.layout import resolve_network, with_installed_links
+from wizard.engine.network.switching import ClusterNetwork, PortClass
 from wizard.engine.storage import rebuild
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, networks
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.requirements import best_existing_storage
 from wizard.engine.topologies.spec import NetworkNeed, Shape, StorageKind
 from wizard.model.configuration import ClusterConfiguration
+from wizard.model.node_group import NodeGroup
 from wizard.model.project import ExternalStorage
 
 
@@ -34,15 +37,36 @@ def resolve_cluster(
         groups.sort(key=lambda group: (site_order.get(group.site or "", len(site_order)), group.site or ""))
     needs = (*shape.networks, *_further_networks(hardware, shape, external, backup, context))
     shape = replace(shape, networks=tuple(with_installed_links(need, groups) for need in needs))
+    shape, network = _connect_backup_servers(shape, groups, hardware, backup, context)
     return ResolvedCluster(
         hardware,
         shape,
         tuple(NodeKind(group, node_capacity(shape.storage, group, context.rules)) for group in groups),
-        resolve_network(shape, groups, hardware.switch_sets, context),
+        network,
         external,
         backup,
         has_quorum_host,
     )
+
+
+def _connect_backup_servers(
+    shape: Shape,
+    groups: Sequence[NodeGroup],
+    hardware: ClusterConfiguration,
+    backup: BackupPlan | None,
+    context: Context,
+) -> tuple[Shape, ClusterNetwork]:
+    """Return shape and network, with the backup servers on the VM network's new switches if these have their ports."""
+    network = resolve_network(shape, groups, hardware.switch_sets, context)
+    stack, servers = network.stack_for("production"), local_server_count(backup)
+    if stack is None or backup is None or backup.server is None or not servers or shape.find_network("backup"):
+        return shape, network
+    if any(PortClass(ports.gbps, ports.connector) != stack.kind for ports in backup.server.machine.connections):
+        return shape, network
+    shared = replace(shape, networks=(replace(shape.networks[0], backup_servers=servers), *shape.networks[1:]))
+    shared_network = resolve_network(shared, groups, hardware.switch_sets, context)
+    has_ports = shared_network.backup_stack is not None and shared_network.backup_stack.sets == stack.sets
+    return (shared, shared_network) if has_ports else (shape, network)
 
 
 def _derive_shape(hardware: ClusterConfiguration, context: Context, has_quorum_host: bool) -> Shape:

@@ -2,32 +2,43 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from dataclasses import replace
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import NamedTuple
 
 from wizard.engine.backup.findings import backups_too_large_finding
-from wizard.engine.backup.plan import BackupPlan, backup_configuration, with_separate_networks
+from wizard.engine.backup.plan import (
+    BackupPlan,
+    backup_configuration,
+    local_server_count,
+    with_ports_of,
+    with_separate_networks,
+)
 from wizard.engine.checks import sort_by_severity
-from wizard.engine.choice.cheapest import find_cheapest_design
+from wizard.engine.choice.cheapest import SearchResult, find_cheapest_design
 from wizard.engine.choice.exclusion_reasons import no_design_reason, slow_restart_reason
 from wizard.engine.choice.pins import pin_exclusion_reasons, pinned_parts_reason, pinned_shapes
+from wizard.engine.choice.planned_networks import with_planned_networks
 from wizard.engine.choice.port_pins import with_pinned_ports
 from wizard.engine.choice.ranking import judge_topology
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.choice.within_standard import has_avoidable_warning, search_closest_to_standard, topology_limits
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import Limits
 from wizard.engine.evaluate import evaluate
 from wizard.engine.recovery import meets_rto
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons
 from wizard.engine.tie_breaker import cheapest_tie_breaker, with_quorum_host
+from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.quorum import needs_qdevice
 from wizard.engine.topologies.racks import distribute_over_racks, rack_loss_reason
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
 from wizard.model.assessment import Design, JudgedTopology, Reason, Verdict
 from wizard.model.configuration import ClusterConfiguration, Configuration
 from wizard.model.project import Topology
+from wizard.model.units import floor_exact
 
 
 class ClusterSearch(NamedTuple):
@@ -45,6 +56,7 @@ def size_topology(kind: TopologySpec, cache: SearchCache, backup: BackupPlan | N
 
 def evaluate_proposal(cache: SearchCache, backup: BackupPlan | None, cluster: ClusterConfiguration) -> Design:
     """Evaluate a proposed cluster together with the backup servers and, if needed, a QDevice host."""
+    backup = with_ports_of(cluster, backup, cache)
     configuration = Configuration(clusters=(cluster,), backup=backup_configuration(backup, cache.context))
     if needs_qdevice(cluster.nodes) and cluster.topology is not Topology.STRETCH_CEPH:
         configuration = with_quorum_host(configuration, cache.context)
@@ -58,9 +70,9 @@ def size_cluster(
     evaluate_cluster: Callable[[ClusterConfiguration], Design],
     limit: int | None = None,
 ) -> JudgedTopology:
-    """Search for the cheapest cluster of a topology and judge the design that ``evaluate_cluster`` makes of it.
+    """Search for the best cluster of a topology and judge the design that ``evaluate_cluster`` makes of it.
 
-    If nothing is found up to ``limit`` cents, the topology is excluded without a reason.
+    If nothing within the standard is found up to ``limit`` cents, the topology is excluded without a reason.
     """
     context = cache.context
     allowed, reasons = possible_shapes(kind, cache)
@@ -70,7 +82,13 @@ def size_cluster(
     if not shapes:
         return _excluded(kind.id, slow_restart_reason(allowed, context))
     witness = cheapest_tie_breaker(cache) if shapes[0].tie_breaker else None
-    result = find_cheapest_design(with_pinned_ports(shapes, context), cache, witness.cents if witness else 0, limit)
+    search = _ShapeSearch(kind, shapes, cache, backup, witness.cents if witness else 0)
+    limits = topology_limits(shapes, context)
+    if limit is None:
+        result, limits = search_closest_to_standard(search.run, limits, context)
+    else:
+        result = search.run(limits, limit)
+    result = search.without_warning(result, limits)
     if result.candidate is None and limit is not None:
         return _excluded(kind.id, candidates=result.evaluated)
     if result.candidate is None:
@@ -80,6 +98,46 @@ def size_cluster(
     if witness is not None:
         cluster = cluster.changed(tie_breaker=witness.machine)
     return judge_topology(kind.id, evaluate_cluster(cluster), result.evaluated)
+
+
+@dataclass(frozen=True, slots=True)
+class _ShapeSearch:
+    """The search among the shapes that the requirements allow a topology."""
+
+    kind: TopologySpec
+    shapes: Sequence[Shape]
+    cache: SearchCache
+    backup: BackupPlan | None
+    fixed_cents: int
+
+    def run(self, limits: Limits, max_cents: int | None = None, *, avoid_warnings: bool = False) -> SearchResult:
+        cache = self.cache.with_limits(limits)
+        context, shapes = cache.context, self.shapes
+        if shapes[0].array is not None:  # the limits decide which storage systems there are
+            allowed = [shape for shape in possible_shapes(self.kind, cache)[0] if meets_rto(shape, context)]
+            shapes = with_separate_networks(allowed, self.backup, context)
+        shapes = [
+            shape
+            for shape in shapes
+            if not any(missed_node_limits(shape, limits, context))
+            and not (avoid_warnings and has_avoidable_warning(shape, context))
+        ]
+        planned = with_planned_networks(shapes, context, local_server_count(self.backup))
+        return find_cheapest_design(with_pinned_ports(planned, context), cache, self.fixed_cents, max_cents)
+
+    def without_warning(self, result: SearchResult, limits: Limits) -> SearchResult:
+        """Return a result without the cheapest one's avoidable warning if it is a near tie, else the cheapest."""
+        context, cheapest = self.cache.context, result.candidate
+        if cheapest is None or context.answers.standard is None:
+            return result
+        has_several_pairs = any(stack.sets > 1 and stack.width > 1 for stack in cheapest.network.stacks)
+        if not (has_several_pairs or has_avoidable_warning(cheapest.shape, context)):
+            return result
+        total = cheapest.cents + (self.backup.cents if self.backup else 0)
+        max_cents = cheapest.cents + floor_exact(total * context.rules("standard.near_tie"))
+        limits = replace(limits, single_switch_pair=True)
+        better = self.run(limits, max_cents, avoid_warnings=not has_several_pairs)
+        return result if better.candidate is None else replace(better, evaluated=result.evaluated + better.evaluated)
 
 
 def explain_missing_backup(design: Design, backup: BackupPlan | None, context: Context) -> Design:

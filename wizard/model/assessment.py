@@ -37,6 +37,7 @@ from wizard.model.judgement import Verdict as Verdict
 from wizard.model.money import Money
 from wizard.model.pools import Storage as Storage
 from wizard.model.project import Topology
+from wizard.model.standard import DesignStandard, StandardRule
 from wizard.model.text import Text
 from wizard.model.units import Exact
 
@@ -92,6 +93,17 @@ class JudgedTopology:
 
 
 @dataclass(frozen=True, slots=True)
+class BudgetRelaxation:
+    """The rules of the standard that were lowered to those of economy because of the budget."""
+
+    rules: tuple[StandardRule, ...]
+    standard_design: Design
+    """The design that would be recommended without a budget."""
+    affordable_guests: int | None = None
+    """If even economy exceeds the budget: about how many of today's guests fit it, with all other requirements."""
+
+
+@dataclass(frozen=True, slots=True)
 class Assessment:
     """The result for every topology, in the order of :class:`Topology`."""
 
@@ -122,6 +134,10 @@ class Assessment:
     """Assessment of the existing servers; null if the project neither lists nor keeps any."""
     workload_as_of: date | None = None
     """Date of the workload figures; null means ``priced_on``."""
+    standard: DesignStandard | None = None
+    """The project's design standard; null while it keeps the hardware of a revision that was sent without one."""
+    budget_relaxation: BudgetRelaxation | None = None
+    """How the budget changed the recommendation; null if the design within the standard fits it."""
     configured: Annotated[Design | None, Field(exclude=True)] = None
     """The design of hardware that the user fixed, which is offered instead of a proposal. Read :attr:`chosen`."""
     configured_by_revision: Annotated[bool, Field(exclude=True)] = False
@@ -171,6 +187,7 @@ class Assessment:
 
     def with_designs(self, change: Callable[[Design], Design]) -> Assessment:
         """Return the assessment with a change applied to every design: proposed, extended or fixed."""
+        relaxation = self.budget_relaxation
         topologies = (
             judged
             if judged.design is None or (design := change(judged.design)) is judged.design
@@ -182,6 +199,7 @@ class Assessment:
             topologies=tuple(topologies),
             existing=self.existing and self.existing.with_designs(change),
             configured=self.configured and change(self.configured),
+            budget_relaxation=relaxation and replace(relaxation, standard_design=change(relaxation.standard_design)),
             reduced_topologies={topology: change(design) for topology, design in self.reduced_topologies.items()},
         )
 

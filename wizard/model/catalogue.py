@@ -27,6 +27,7 @@ Connector = Literal["RJ45", "SFP+", "SFP28", "QSFP28", "FC", "SAS"]
 Interface = Literal["nvme", "sata", "sas"]
 Medium = Literal["ethernet", "fc", "sas"]
 DriveForm = Literal["2.5in", "3.5in"]
+Grade = Literal["entry", "data-centre"]
 ArrayProtocol = Literal["iscsi", "fc", "sas", "nfs"]
 Slot = Literal["pcie", "ocp"]
 Confidence = Literal["A", "B", "C"]
@@ -339,6 +340,8 @@ class Array(Part):
     """Number of drive bays."""
     iops: Annotated[int, Field(gt=0)]
     """Planned I/O operations per second with only one controller running."""
+    grade: Grade = "entry"
+    """``data-centre`` for a midrange or larger system; design standards limit the workload of ``entry`` systems."""
 
 
 class ArrayDrive(Drive):
@@ -399,6 +402,8 @@ class Switch(Part):
     """Whether two switches can act as one partner of a bond (MLAG)."""
     role: Literal["ethernet", "fc"] = "ethernet"
     """Whether this is an Ethernet or a Fibre Channel switch."""
+    grade: Grade = "entry"
+    """``data-centre`` if it has two power supplies and a support contract; design standards can require that."""
 
     @property
     def main_ports(self) -> Ports | None:

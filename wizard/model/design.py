@@ -19,6 +19,7 @@ from wizard.model.judgement import Level
 from wizard.model.money import ZERO, Money
 from wizard.model.pools import Storage
 from wizard.model.runway import ResourceRunway
+from wizard.model.standard import Deviation
 from wizard.model.text import Text
 from wizard.model.topology import Topology
 from wizard.model.units import Exact
@@ -177,6 +178,8 @@ class Design:
     """The hardware that was evaluated. A project that stores it as its ``configuration`` offers exactly this."""
     unedited: Annotated[Configuration | None, Field(exclude=True)] = None
     """The hardware before the offer's edits reduced it, if they did."""
+    deviations: tuple[Deviation, ...] = ()
+    """The rules of the project's design standard that the design does not meet."""
     runway: tuple[ResourceRunway, ...] = ()
     """How long the totals of cores, memory and storage last; for a fleet, at the site that is full first."""
     assumed_cabling: tuple[CableRun, ...] = ()
@@ -215,6 +218,11 @@ class Design:
     def has_assumed_cabling(self) -> bool:
         """Whether some connections, at any site, use existing cables that are not known."""
         return bool(self.assumed_cabling) or any(site.design.assumed_cabling for site in self.per_site)
+
+    @property
+    def warnings(self) -> tuple[Finding, ...]:
+        """The findings that need a decision."""
+        return tuple(finding for finding in self.findings if finding.level is Level.WARNING)
 
     @property
     def blockers(self) -> tuple[Finding, ...]:

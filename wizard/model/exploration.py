@@ -16,6 +16,7 @@ from wizard.model.money import Money
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.pools import PoolSize
 from wizard.model.project import Topology
+from wizard.model.standard import DesignStandard, StandardRule
 from wizard.model.text import Text
 from wizard.model.units import Exact
 
@@ -88,6 +89,25 @@ class Variant:
 
 
 @dataclass(frozen=True, slots=True)
+class StandardOption:
+    """The recommendation within one design standard, regardless of the budget."""
+
+    standard: DesignStandard
+    figures: DesignSummary
+    difference: Difference | None
+    missing_net: Money | None
+
+
+@dataclass(frozen=True, slots=True)
+class RuleCost:
+    """The amount by which one rule of the project's standard raises the price, compared with economy's limit."""
+
+    rule: StandardRule
+    waived: bool
+    cost_net: Money
+
+
+@dataclass(frozen=True, slots=True)
 class Relaxation:
     """The result of relaxing a single requirement. ``figures`` is null if there is still no design."""
 
@@ -138,6 +158,8 @@ class Exploration:
     """Calculations of the price differences of variants and relaxations from the recommended design."""
     at_cost: bool = False
     """Whether any of these designs has a part with only a purchase price. If so, not for the customer."""
+    standards: tuple[StandardOption, ...] = ()
+    rule_costs: tuple[RuleCost, ...] = ()
 
     @property
     def moving(self) -> tuple[Sensitivity, ...]:

@@ -17,6 +17,7 @@ from wizard.model.money import Money
 from wizard.model.servers import Server as Server
 from wizard.model.servers import ServerDrives as ServerDrives
 from wizard.model.servers import ServerPorts as ServerPorts
+from wizard.model.standard import DesignStandard, StandardRule
 from wizard.model.tender import TenderAnswer
 from wizard.model.topology import Topology as Topology
 from wizard.model.units import CapacitySize, Exact
@@ -247,7 +248,7 @@ class Existing(InputModel):
     quorum_host: bool | None = None
     """Whether a machine outside the cluster can host the QDevice. Default: false; one is offered if needed."""
     switch_gbps: Annotated[Exact, Field(gt=0)] | None = None
-    """Port speed of the existing switches in Gbit/s. Default: rule ``default.switch_gbps``."""
+    """Port speed of the existing switches in Gbit/s. If unset, the ports that the design needs are a prerequisite."""
     keep_nodes: bool = False
     """Whether to offer an extension of the servers, and new servers only if an extension is not enough."""
     way: ExtensionKind | None = None
@@ -365,14 +366,18 @@ HARDWARE_PINS = (*NODE_PINS, *BACKUP_PINS)
 class Preferences(InputModel):
     """Choices that narrow the search. An unset field leaves the choice to the sizing."""
 
+    standard: DesignStandard | None = None
+    """The design standard within which the lowest cost wins. Default: ``standard``."""
+    waived: Annotated[tuple[StandardRule, ...], Field(max_length=20)] = ()
+    """Rules of the standard for which the limits of ``economy`` apply instead."""
     topology: Topology | None = None
-    """The topology to use instead of the cheapest suitable one."""
+    """The topology to use instead of the recommended one."""
     cpu_vendor: Literal["AMD", "Intel"] | None = None
     """Processor manufacturer."""
     subscription: Literal["community", "basic", "standard", "premium"] | None = None
     """Subscription level.
 
-    Default: ``existing.subscription``, else ``basic``, or ``standard`` if ``air_gapped`` is true.
+    Default: ``existing.subscription``, else that of the design standard, and at least ``standard`` if ``air_gapped``.
     """
     max_nodes_per_site: Annotated[int, Field(ge=1, le=1000)] | None = None
     """Maximum number of nodes per site. Default and upper limit: rule ``cluster.nodes_reported``."""
@@ -410,6 +415,8 @@ class Preferences(InputModel):
     """Catalogue ID of the backup server's data drives."""
     array: Literal["iscsi", "fc", "sas", "nfs", "none"] | None = None
     """The protocol of a new storage system, or ``none`` to rule out buying one."""
+    new_switches: bool = False
+    """Whether the VM network gets new switches, even if the existing ones may be fast enough."""
     management_network: bool = False
     """Whether each node has dedicated ports for its web interface and SSH, not shared with VMs."""
 
@@ -448,7 +455,7 @@ class Project(InputModel):
     configuration: Configuration | None = None
     """Hardware that is evaluated and offered as it is, in the form of an assessment's ``chosen.configuration``.
 
-    Only its subscriptions follow ``preferences.subscription``.
+    Only its subscriptions follow ``preferences.subscription``, if that is set.
     """
     air_gapped: bool = False
     """Whether the machines have no Internet access."""
@@ -524,6 +531,8 @@ class Revision(SentOffer):
     """The capacity, recovery and power figures of the offer as exact numbers, by their path in a design."""
     indicative: bool | None = None
     """Whether the catalogue's prices were only indicative."""
+    standard: DesignStandard | None = None
+    """The design standard that the hardware was judged by; missing in older revisions."""
 
     @model_validator(mode="after")
     def _reject_nested_revisions(self) -> Revision:

@@ -9,7 +9,9 @@ from typing import Literal
 from wizard.model.findings import Finding
 from wizard.model.text import Text
 
-RemedyKey = Literal["backup", "drives", "failover", "offsite", "offline", "history", "restore", "healing", "switches"]
+RemedyKey = Literal[
+    "backup", "drives", "failover", "offsite", "offline", "history", "restore", "healing", "switches", "network"
+]
 
 
 @dataclass(frozen=True, slots=True)

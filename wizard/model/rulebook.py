@@ -22,6 +22,9 @@ _MAX_CACHED_OVERRIDES = 8
 RETIRED_RULES = ("expansion.first_years", "expansion.first_nodes", "expansion.second_years")
 """Rules that older projects may override. They have no effect: what is bought today is sized as one purchase."""
 
+_REPLACED_RULES = ("network.guests_per_gbps",)
+"""Warning thresholds that older projects may override, and that the design standards have replaced."""
+
 
 class RuleKind(StrEnum):
     """The origin of a rule. Only ``vendor`` rules may be presented as a Proxmox recommendation."""
@@ -121,7 +124,7 @@ class Rulebook(Mapping[str, Rule]):
         InputFault
             If a rule does not exist, is not of kind ``practice`` or has an invalid value; one sentence for each.
         """
-        changes = {id: value for id, value in changes.items() if id not in RETIRED_RULES}
+        changes = {id: value for id, value in changes.items() if id not in (*RETIRED_RULES, *_REPLACED_RULES)}
         if not changes:
             return self
         # A project is resized on every keystroke. Equal overrides return the same rulebook object, so results cached

@@ -56,12 +56,24 @@ class ScenarioRunner:
         project = self.project
         try:
             project = apply_scenario(project, scenario)
-            assessment = self.size(project)
+            assessment = self.size(_without_budget_relaxation(project, self.baseline))
         except InputFault as fault:
             return Comparison(scenario, project, fault=fault)
         design = feasible_design(assessment)
         difference = None if design is None or self.baseline is None else self.total(design) - self.total(self.baseline)
         return Comparison(scenario, project, assessment, design, difference)
+
+
+def _without_budget_relaxation(project: Project, baseline: Design | None) -> Project:
+    """Return the project with the rules waived that the budget relaxed for the baseline, and with no budget.
+
+    Otherwise the budget would offset a scenario's cost by relaxing further rules.
+    """
+    if project.budget.net is None:
+        return project
+    relaxed = (deviation.rule for deviation in (baseline.deviations if baseline else ()) if deviation.cause)
+    waived = tuple(dict.fromkeys((*project.preferences.waived, *relaxed)))
+    return with_answers(project, {"budget.net": None, "preferences.waived": waived})
 
 
 def apply_scenario(project: Project, scenario: Scenario) -> Project:

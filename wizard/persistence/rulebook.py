@@ -37,7 +37,7 @@ def _parse_rulebook(entries: list[Mapping[str, Any]]) -> Rulebook:
     for number, entry in enumerate(entries):
         name = entry.get("id", f"rule.{number}")
         try:
-            rules.append(_parse_rule(entry))
+            rules += map(_parse_rule, _for_each_standard(entry))
         except KeyError as missing:
             faults.append(with_location((name, missing.args[0]), Text("is missing")))
         except ValueError as error:
@@ -47,6 +47,13 @@ def _parse_rulebook(entries: list[Mapping[str, Any]]) -> Rulebook:
     if faults:
         raise InputFault(*faults)
     return Rulebook(rules)
+
+
+def _for_each_standard(entry: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    """Return one entry for each design standard that an entry has a value for, or else the entry itself."""
+    if "standards" not in entry:
+        return [entry]
+    return [{**entry, "id": f"{entry['id']}.{name}", "value": value} for name, value in entry["standards"].items()]
 
 
 def _parse_rule(entry: Mapping[str, Any]) -> Rule:

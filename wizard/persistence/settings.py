@@ -59,6 +59,8 @@ class Settings(BaseModel):
     """The default edition of an offer."""
     chapters: dict[str, tuple[str, ...]] = {}
     """The selected chapters by edition, where they differ from its defaults."""
+    house_standard: str = ""
+    """The design standard that new projects start with, as JSON."""
     columns: str = ""
     """The name or file of the layout for exporting offer lines to the partner's ERP."""
 

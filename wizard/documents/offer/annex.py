@@ -38,7 +38,7 @@ MAX_FINDINGS = 80
 
 def findings_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the findings chapter: warnings with their remedies, accepted findings and advice."""
-    render, rows = source.formatter.render, tuple(_finding_rows(source))
+    render, rows = source.formatter.render, (*_finding_rows(source), *_deviation_rows(source))
     if not rows and not source.has_chapter("advice"):
         return
     yield Heading(1, render(Text("Warnings and advice")), "findings")
@@ -96,6 +96,13 @@ def _finding_rows(source: DocumentSource) -> Iterator[Row]:
             yield Row((text, finding.rule), links=(None, rule_anchor(finding.rule)))
         if len(entries) > MAX_FINDINGS:
             yield Row((render(Text("and {n:more|more}", n=len(entries) - MAX_FINDINGS)), ""))
+
+
+def _deviation_rows(source: DocumentSource) -> Iterator[Row]:
+    if deviations := source.offer.sized.deviations:
+        yield Row((source.formatter.render(Text("Deviations from the design standard")), ""), "group")
+    for deviation in deviations[:MAX_FINDINGS]:
+        yield Row((source.format_sentence(deviation.text), ""))
 
 
 def topologies_chapter(source: DocumentSource) -> Iterable[Block]:

@@ -24,6 +24,7 @@ from wizard.model.measured import total_measured_use
 from wizard.model.names import OFFSITE_LABELS, ROLE_LABELS, STORAGE_LABELS, abbreviate_names
 from wizard.model.pin_names import describe_pinned_properties
 from wizard.model.project import Backup, GuestGroup, Keep, SiteLink
+from wizard.model.standard import STANDARD_LABELS
 from wizard.model.text import Text
 
 MAX_GROUP_ROWS = 40
@@ -323,6 +324,10 @@ def _extra_requirement_facts(source: DocumentSource) -> Iterable[Fact]:
     project, formatter, render = source.offer.project, source.formatter, source.formatter.render
     if pins := describe_pinned_properties(project.preferences, source.offer.design.configuration.parts()):
         yield Fact(render(Text("Specified hardware")), render(pins))
+    if (standard := source.offer.assessment.standard) is not None and project.workload.groups:
+        yield Fact(render(Text("Design standard")), render(STANDARD_LABELS[standard]))
+    if project.preferences.new_switches:
+        yield Fact(render(Text("New switches for the VM network")), formatter.yes_no(True))
     if project.preferences.management_network:
         yield Fact(render(Text("Separate management network")), formatter.yes_no(True))
     if project.air_gapped:

@@ -180,7 +180,7 @@ def _write_table(
 
 
 def write_assumptions_sheet(book: WorkbookWriter) -> None:
-    """Write the assumptions and changed rules."""
+    """Write the assumptions, changed rules and deviations from the design standard."""
     assessment, render = book.source.offer.assessment, book.render
     sheet = book.add_sheet(Text("Assumptions"), (18, 70, 24, 44))
     rows = [
@@ -190,6 +190,10 @@ def write_assumptions_sheet(book: WorkbookWriter) -> None:
             (Text("Changed rule"), assessment.rules_changed),
         )
         for entry in group
+    ]
+    rows += [
+        (render(Text("Deviation")), render(deviation.text), "", "preferences.standard")
+        for deviation in book.source.offer.sized.deviations
     ]
     _write_table(book, sheet, (Text("Kind"), Text("Assumption"), Text("Value"), Text("Project file field")), rows)
 

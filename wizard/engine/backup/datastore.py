@@ -89,7 +89,7 @@ def build_datastore(
 def min_drive_groups(
     pool_bytes: int, drive: Drive, layout: str, width: int, max_groups: int, min_rate: int, rules: Rulebook
 ) -> int | None:
-    """Return the fewest drive groups whose pool is large enough and keeps tape drives streaming.
+    """Return the fewest drive groups whose pool is large and fast enough.
 
     Parameters
     ----------

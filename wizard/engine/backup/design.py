@@ -11,6 +11,7 @@ from wizard.engine.backup.datastore_usage import guest_used_bytes, retention_gap
 from wizard.engine.backup.media import REMOVABLE_CAPACITY_FORMULA, cartridges_per_set, disks_per_set
 from wizard.engine.backup.offsite import build_offsite_copy
 from wizard.engine.backup.plan import BackupPlan, required_hosted_units
+from wizard.engine.backup.restore import restore_rate_rule
 from wizard.engine.backup.server import BackupServer, backup_server_cores, backup_server_memory
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
@@ -32,20 +33,20 @@ VERIFY_FORMULA = "ceil(stored / min(drives * chunks, threads * thread) / minute)
 TAPE_HOURS_FORMULA = "ceil(stored / min(mb_s * mega, disks * chunks) / hour)"
 
 
-def backup_link_gbps(ports: Mapping[str, int], context: Context, sites: int = 1) -> int:
+def backup_link_gbps(
+    ports: Mapping[str, int], context: Context, sites: int = 1, *, shares_switches: bool = False
+) -> int:
     """Return the speed between the backup servers and nodes with these port speeds by network [Gbit/s].
 
-    Without a backup network the existing switches limit it; with one, only the link between two sites does.
+    The existing switches limit it, unless there is a backup network or the servers share the nodes' new switches; then
+    only the link between two sites does. Unknown switches are a prerequisite at the speed of the nodes' ports.
     """
-    if "backup" not in ports:
-        lan = floor_exact(context.answers.switch_gbps)
-        return min(ports.get("production", lan), lan)
+    lan = floor_exact(context.answers.switch_gbps)
+    gbps = ports.get("backup") or ports.get("production", lan)
+    if "backup" not in ports and not shares_switches:
+        return gbps if context.answers.switch_gbps_stated is None else min(gbps, lan)
     site_link = inter_site_link(context) if sites > 1 else None
-    return (
-        ports["backup"]
-        if site_link is None or site_link.gbps is None
-        else min(ports["backup"], max(1, floor_exact(site_link.gbps)))
-    )
+    return gbps if site_link is None or site_link.gbps is None else min(gbps, max(1, floor_exact(site_link.gbps)))
 
 
 def build_backup_design(
@@ -154,7 +155,6 @@ def _record_durations(
         "minute": (SECONDS_PER_MINUTE, "s"),
     }
     target_input = {} if target_rate is None else {"target": (target_rate, "bytes/s")}
-    restore_rule = "backup.rate_restore_hdd" if server.store.drive.kind == "hdd" else "backup.rate_restore_flash"
     times: dict[str, int] = {
         "backup_window_minutes": ledger.record_figure(
             "backup.backup_window_minutes",
@@ -183,7 +183,7 @@ def _record_durations(
             RESTORE_FORMULA if target_rate is None else RESTORE_TO_TARGET_FORMULA,
             "minutes",
             {"data": (data, "bytes"), "servers": (servers, "servers"), **limits, **target_input},
-            rate=restore_rule,
+            rate=restore_rate_rule(server.store.drive),
             link_share="backup.link_share",
             chunks=chunk_rate_rule(server.store.drive),
         )

@@ -7,8 +7,10 @@ from fractions import Fraction
 
 from wizard.engine.backup.copy_rule import copy_rule_violations
 from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.backup.restore import flash_restore_hours
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import enforced_limits
 from wizard.model.assessment import Finding, Level
 from wizard.model.backup import BackupDesign, OffsiteCopy
 from wizard.model.text import Text
@@ -107,7 +109,9 @@ def _check_slow_restore(plan: BackupPlan, design: BackupDesign, nodes: int, cont
         )
         if nodes and not context.answers.backup.own_network:
             text = Text("{told} A separate backup network includes them.", told=text)
-        yield context.finding(Level.WARNING, "backup.link_share", text)
+        limit = enforced_limits(context.answers, context.rules).restore_hours
+        is_in_time = limit is not None and flash_restore_hours(design, context) <= limit
+        yield context.finding(Level.ADVICE if is_in_time else Level.WARNING, "backup.link_share", text)
     else:
         text = Text(
             "Even at {gbps} Gbit/s, restoring all VMs takes {time:minutes}: decide which to restore first.",

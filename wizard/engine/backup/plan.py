@@ -9,7 +9,8 @@ from fractions import Fraction
 from wizard.engine.backup.datastore import datastore_of, datastore_usable_bytes
 from wizard.engine.backup.datastore_usage import estimate_stored_bytes
 from wizard.engine.backup.media import BackupMedia, RemovableChoice, TapeChoice, choose_backup_media
-from wizard.engine.backup.server import BackupServer, cheapest_backup_server, closest_pinned_server
+from wizard.engine.backup.restore import required_restore_rate
+from wizard.engine.backup.server import BackupServer, cheapest_backup_server, closest_pinned_server, with_server_ports
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
@@ -17,15 +18,24 @@ from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.horizon import Demand
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.limits import enforced_limits, standard_limits
 from wizard.engine.recovery import RestoreSource
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.spec import NetworkNeed, Shape
 from wizard.model.backup import BackupRange
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import HostedBackup
-from wizard.model.configuration import BackupConfiguration, Cartridges, HostedUnits, TapeDrives, TapeSetup
+from wizard.model.configuration import (
+    BackupConfiguration,
+    Cartridges,
+    ClusterConfiguration,
+    HostedUnits,
+    TapeDrives,
+    TapeSetup,
+)
 from wizard.model.node_group import Adapters, Drives, total_count
 from wizard.model.rulebook import Rulebook
+from wizard.model.units import BITS_PER_BYTE, GB, ceil_exact
 
 HOSTED_UNITS_FORMULA = Formula("max(1, ceil(stored / each))")
 
@@ -88,7 +98,7 @@ def stored_backups(context: Context) -> tuple[BackupRange, tuple[Calculation, ..
 def plan_backup(search_cache: SearchCache) -> BackupPlan | None:
     """Size the backup servers, if backups are wanted, at one location or, with an off-site copy, at two.
 
-    Data that exceeds one machine is divided equally among the fewest servers that hold it.
+    The guests are divided equally among several servers if one is too small, or too slow for the standard.
 
     Returns
     -------
@@ -102,18 +112,60 @@ def plan_backup(search_cache: SearchCache) -> BackupPlan | None:
     stored_range, calculations = stored_backups(context)
     hosted = _cheapest_hosted_backup(stored_range.typical_bytes, context)
     locations = 1 if context.answers.offsite == "none" or hosted is not None else 2
-    for per_location in range(1, context.rules.whole("backup.servers_of_a_place") + 1):
-        plan = BackupPlan(None, locations, per_location, stored_range, calculations, hosted=hosted)
-        backup_media = choose_backup_media(plan.bytes_per_server, context)
-        server = cheapest_backup_server(plan.bytes_per_server, search_cache, backup_media)
-        if server is None and backup_media.removable is not None:  # no server has enough bays for a removable set
-            backup_media = replace(backup_media, removable=None)
-            server = cheapest_backup_server(plan.bytes_per_server, search_cache, backup_media)
-        if server is not None:
-            return replace(plan, server=server, media=backup_media)
+    empty = BackupPlan(None, locations, 1, stored_range, calculations, hosted=hosted)
+    hours = enforced_limits(context.answers, context.rules).restore_hours
+    economy_hours = standard_limits(context.answers, context.rules, "economy").restore_hours
+    for rate in dict.fromkeys(required_restore_rate(limit, context) for limit in (hours, economy_hours, None)):
+        if (plan := _cheapest_servers(empty, rate, search_cache)) is not None:
+            return plan
     backup_media = choose_backup_media(stored_range.typical_bytes, context)
     server = closest_pinned_server(stored_range.typical_bytes, search_cache)
     return BackupPlan(server, locations, 1, stored_range, calculations, backup_media, hosted=hosted if server else None)
+
+
+def _cheapest_servers(empty: BackupPlan, restore_rate: int, search_cache: SearchCache) -> BackupPlan | None:
+    """Return the plan whose servers restore at this total rate [bytes/s].
+
+    It has the fewest servers that suffice, unless more servers with hard disks cost less than those with flash.
+    """
+    context, rules = search_cache.context, search_cache.context.rules
+    gbps = rules("backup.gbps")
+    if not context.answers.backup.own_network:
+        gbps = max(gbps, Fraction(context.answers.vm_gbps or enforced_limits(context.answers, rules).vm_gbps))
+    fewest = max(1, ceil_exact(restore_rate / (gbps * GB / BITS_PER_BYTE * rules("backup.link_share"))))
+    with_disks = ceil_exact(restore_rate / rules("backup.rate_restore_hdd"))
+    best: BackupPlan | None = None
+    for count in range(fewest, rules.whole("backup.servers_of_a_place") + 1):
+        if best is None or count == with_disks:
+            plan = _with_server(replace(empty, servers_per_location=count), -(-restore_rate // count), search_cache)
+            if plan is not None and (best is None or plan.cents < best.cents):
+                best = plan
+    return best
+
+
+def _with_server(plan: BackupPlan, restore_rate: int, search_cache: SearchCache) -> BackupPlan | None:
+    media = choose_backup_media(plan.bytes_per_server, search_cache.context)
+    server = cheapest_backup_server(plan.bytes_per_server, search_cache, media, restore_rate)
+    if server is None and media.removable is not None:  # no server has enough bays for a removable set
+        media = replace(media, removable=None)
+        server = cheapest_backup_server(plan.bytes_per_server, search_cache, media, restore_rate)
+    return None if server is None else replace(plan, server=server, media=media)
+
+
+def with_ports_of(cluster: ClusterConfiguration, plan: BackupPlan | None, cache: SearchCache) -> BackupPlan | None:
+    """Return a proposed plan whose servers have the port type of a cluster's VM network, to share its switches."""
+    group = cluster.groups[0]
+    if plan is None or plan.server is None or plan.remote or group.connections_to("backup"):
+        return plan
+    ports = group.connections_to("production")[0]
+    if ports.gbps < cache.context.rules("backup.gbps"):
+        return plan
+    return replace(plan, server=with_server_ports(plan.server, ports, cache))
+
+
+def local_server_count(plan: BackupPlan | None) -> int:
+    """Return the number of backup servers at the site of the nodes."""
+    return 0 if plan is None or plan.server is None or plan.remote else plan.servers_per_location
 
 
 def separate_networks(shape: Shape, plan: BackupPlan | None, context: Context) -> tuple[NetworkNeed, ...]:

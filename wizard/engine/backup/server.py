@@ -15,15 +15,16 @@ from wizard.engine.backup.datastore import (
     required_pool_bytes,
 )
 from wizard.engine.backup.media import BackupMedia
+from wizard.engine.backup.restore import restore_rate_rule
 from wizard.engine.choice.platforms import PlatformVariant
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.network.cabling import CablingPlanner
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller, needs_controller
-from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape, StorageKind
+from wizard.engine.topologies.spec import Fabric, NetworkNeed, PortPin, Shape, StorageKind
 from wizard.model.catalogue import Cpu
-from wizard.model.node_group import BootDevices, Controllers, NodeGroup
+from wizard.model.node_group import BootDevices, Connection, Controllers, NodeGroup
 from wizard.model.project import Topology
 from wizard.model.text import Text
 from wizard.model.units import TIB
@@ -42,6 +43,8 @@ class BackupServer:
     """Backup capacity within the fill limit [bytes]."""
     cents: int = 0
     """Price with its subscription, if the search proposed the server."""
+    free_slots: tuple[int, int] | None = None
+    """The PCIe and OCP slots for network cards, if the search proposed the server."""
 
     @property
     def gbps(self) -> int:
@@ -85,7 +88,7 @@ def _match_new_switch_ports(need: NetworkNeed, context: Context) -> NetworkNeed:
 
 
 def cheapest_backup_server(
-    typical_bytes: int, search_cache: SearchCache, media: BackupMedia | None = None
+    typical_bytes: int, search_cache: SearchCache, media: BackupMedia | None = None, restore_rate: int = 0
 ) -> BackupServer | None:
     """Return the cheapest backup server that holds the typical amount within the fill limit.
 
@@ -97,9 +100,13 @@ def cheapest_backup_server(
         Parts and rules.
     media
         Additional media that occupy slots, bays and datastore space.
+    restore_rate
+        Lowest rate at which the server restores [bytes/s].
     """
     media, context = media or BackupMedia(), search_cache.context
     rules, wiring = context.rules, search_cache.wiring_for(backup_server_shape(context))
+    drives = [drive for drive in search_cache.backup_drives if rules(restore_rate_rule(drive)) >= restore_rate]
+    read_rate = max(restore_rate, media.tape_feed_rate)
     best: BackupServer | None = None
     pool_bytes = required_pool_bytes(typical_bytes + media.cache).value(rules)
     cores = backup_server_cores(context.answers.backup.streams or 0).value(rules)
@@ -113,7 +120,7 @@ def cheapest_backup_server(
         processor = next((cpu for cpu in variant.cpus if cpu.cores * variant.sockets >= cores), None)
         if processor is None or _lacks_removable_bays(media, variant):
             continue
-        for drive in search_cache.backup_drives:
+        for drive in drives:
             bays = variant.bays_for(drive) - media.occupied_bays(drive)
             # A pool holds less than its raw size: skip all layouts if even that many drives do not fit or cost too
             # much.
@@ -121,7 +128,7 @@ def cheapest_backup_server(
             if min_drives > bays or cannot_beat_best(variant, min_drives * drive.cents):
                 continue
             for layout, width in datastore_layouts(rules):
-                groups = min_drive_groups(pool_bytes, drive, layout, width, bays // width, media.tape_feed_rate, rules)
+                groups = min_drive_groups(pool_bytes, drive, layout, width, bays // width, read_rate, rules)
                 if groups is None or cannot_beat_best(variant, width * groups * drive.cents):
                     continue
                 store = build_datastore(drive, layout, width, groups, variant, context)
@@ -198,7 +205,21 @@ def build_backup_server(
         boot=BootDevices(part=boot, count=boot_count),
         cables=network.cable_components(context.catalogue),
     )
-    return BackupServer(machine, store, usable, cents)
+    return BackupServer(machine, store, usable, cents, (slots, variant.ocp_slots))
+
+
+def with_server_ports(server: BackupServer, ports: Connection, search_cache: SearchCache) -> BackupServer:
+    """Return a proposed server with this type of port; unchanged if no such card fits."""
+    context, current = search_cache.context, server.machine.connections[0]
+    if server.free_slots is None or (current.gbps, current.connector) == (ports.gbps, ports.connector):
+        return server
+    shape = backup_server_shape(context)
+    need = replace(shape.networks[0], gbps=ports.gbps, connector=ports.connector, pin=PortPin(ports.gbps))
+    network = search_cache.wiring_for(replace(shape, networks=(need,))).cheapest_cabling(*server.free_slots)
+    if network is None:
+        return server
+    parts = {"cards": network.cards.as_components(), "cables": network.cable_components(context.catalogue)}
+    return replace(server, machine=server.machine.changed(connections=network.connections(), **parts))
 
 
 def backup_server_cores(streams: int | None) -> BoundFormula:

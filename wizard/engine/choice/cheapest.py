@@ -18,7 +18,7 @@ from wizard.engine.choice.platforms import LicenceCost, PlatformVariant
 from wizard.engine.choice.power_supplies import has_sufficient_power
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.cluster import ComputeCapacity
-from wizard.engine.compute.cores import NodeRequirement, node_requirement
+from wizard.engine.compute.cores import NodeRequirement, node_requirement, with_headroom
 from wizard.engine.compute.memory import MemorySet
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.demand.context import Context
@@ -91,7 +91,7 @@ def find_cheapest_design(
         extra_cents = fixed_cents + (qdevice_price if shape.qdevice else 0) + (0 if array is None else array.cents)
         if not state.would_improve(shape.nodes * min_node_cents + extra_cents, shape.nodes):
             continue
-        need = node_requirement(shape, context.demand)
+        need = with_headroom(node_requirement(shape, context.demand), shape, context)
         if _licences_rule_out(shape, need, search_cache, extra_cents, state):
             continue
         min_prices = _min_node_prices(shape, need, search_cache, search_cache.licence_cost(shape))
@@ -161,7 +161,7 @@ def _search_shape(
             if not storage_fits_platform(variant, option) or sum(option.bays.values()) > variant.max_drives:
                 continue
             final_shape = shape
-            if rebuild.needs_fast_ceph_ports(option.nvme_drives, context):
+            if context.limits.ceph_gbps is None and rebuild.needs_fast_ceph_ports(option.nvme_drives, context):
                 final_shape = nvme_shape = nvme_shape or rebuild.with_fast_ceph_ports(shape, context)
             network = _cheapest_network(search_cache.wiring_for(final_shape), variant, option)
             if network is None:

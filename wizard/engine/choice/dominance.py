@@ -31,7 +31,7 @@ DominanceKey = Callable[[Any], tuple[tuple[object, ...], tuple[float, ...]]]
 
 
 def _cpu_key(cpu: Cpu) -> tuple[tuple[object, ...], tuple[float, ...]]:
-    scores = cpu.full_cores, cpu.threads, cpu.maximum_memory, cpu.maximum_sockets, -cpu.tdp_watts
+    scores = cpu.full_cores, cpu.threads, cpu.maximum_memory, cpu.maximum_sockets, -cpu.tdp_watts, cpu.base_ghz
     return (cpu.vendor, cpu.family, cpu.memory_channels, cpu.core_share), tuple(map(float, scores))
 
 
@@ -69,12 +69,15 @@ _DOMINANCE_KEYS: Mapping[type[Part], DominanceKey] = {
     Cpu: _cpu_key,
     Drive: _drive_key,
     ArrayDrive: _array_drive_key,
-    Array: lambda array: ((array.protocol, array.ports, array.family, array.form), (array.bays, array.iops)),
+    Array: lambda array: (
+        (array.protocol, array.ports, array.family, array.form),
+        (array.bays, array.iops, array.grade != "entry"),
+    ),
     MemoryModule: lambda module: ((module.type, module.size), (module.mts,)),
     BootDevice: lambda device: ((device.mirrored,), (device.bytes,)),
     Adapter: lambda card: ((card.ports.gbps, card.ports.connector, card.slots), (card.ports.count, -card.lanes)),
     Controller: lambda card: ((card.mode, card.interfaces, card.slots), (card.drives, -card.lanes)),
-    Switch: lambda switch: ((switch.role, switch.ports), (switch.mlag,)),
+    Switch: lambda switch: ((switch.role, switch.ports), (switch.mlag, switch.grade != "entry")),
     Cable: lambda cable: ((cable.connector, cable.metres), (cable.gbps,)),
     QuorumHost: lambda host: ((), ()),
 }

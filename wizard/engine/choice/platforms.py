@@ -12,6 +12,7 @@ from typing import Any
 
 from wizard.engine.compute.chassis import BayKind, chassis_limits, find_bay_shortage
 from wizard.engine.compute.memory import MemorySet, exact_memory_set, platform_memory_sets
+from wizard.engine.demand.limits import NO_LIMITS, Limits
 from wizard.engine.network.cabling import Cabling
 from wizard.model.catalogue import Catalogue, Cpu, Drive, Platform, Subscription
 from wizard.model.node_group import Chassis, Cpus, Modules, NodeGroup, Subscriptions
@@ -39,6 +40,7 @@ class PlatformFilter:
     vendor: str | None = None
     sockets: int | None = None
     memory: int | None = None
+    cpu_class: Limits = NO_LIMITS
     must_fit: bool = True
     """If false, pinned parts are combined even if they are incompatible, so that the evaluation can report it."""
     room: bool = False
@@ -231,7 +233,7 @@ def _count_bays(platform: Platform) -> Counter[BayKind]:
 def _allowed_cpus(platform: Platform, sockets: int, cpus: Iterable[Cpu], criteria: PlatformFilter) -> list[Cpu]:
     """Return the processors that the pins allow and that fit; without ``must_fit``, else those that come closest."""
     allowed = [cpu for cpu in cpus if criteria.cpu_vendor in (None, cpu.vendor) and criteria.cpu in (None, cpu.id)]
-    same_family = [cpu for cpu in allowed if cpu.family in platform.cpu_families]
+    same_family = [cpu for cpu in allowed if cpu.family in platform.cpu_families and criteria.cpu_class.allows_cpu(cpu)]
     cooled = [cpu for cpu in same_family if cpu.tdp_watts <= (platform.maximum_cpu_watts or cpu.tdp_watts)]
     fitting = [cpu for cpu in cooled if sockets <= cpu.maximum_sockets]
     return fitting if criteria.must_fit else fitting or cooled or same_family or allowed

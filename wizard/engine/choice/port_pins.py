@@ -33,7 +33,7 @@ def _pin_storage(need: NetworkNeed, context: Context) -> NetworkNeed:
     gbps, switch = context.answers.storage_gbps, context.answers.switch
     if switch is not None and need.fabric is Fabric.PAIR:
         gbps = gbps or (need.gbps if need.connector else _switch_gbps(context))
-        return replace(need, pin=PortPin(gbps, switch, new_switches=True))
+        return replace(need, pin=_switch_pin(need, gbps, switch, is_new=True))
     return _with_speed(need, gbps, context)
 
 
@@ -43,9 +43,13 @@ def _pin_production(need: NetworkNeed, storage: NetworkNeed | None, context: Con
     if answers.switch is None:
         return _with_speed(need, answers.vm_gbps, context)
     if storage is not None and storage.fabric is Fabric.PAIR and (answers.vm_gbps or need.gbps) <= answers.switch_gbps:
-        return replace(need, pin=PortPin(answers.vm_gbps, answers.switch))
-    pin = PortPin(answers.vm_gbps or _switch_gbps(context), answers.switch, new_switches=True)
+        return replace(need, pin=_switch_pin(need, answers.vm_gbps, answers.switch, is_new=answers.new_switches))
+    pin = _switch_pin(need, answers.vm_gbps or _switch_gbps(context), answers.switch, is_new=True)
     return replace(need, fabric=Fabric.PAIR, pin=pin)
+
+
+def _switch_pin(need: NetworkNeed, gbps: int | None, switch: str, *, is_new: bool) -> PortPin:
+    return PortPin(gbps, switch, new_switches=is_new, two_cards=need.pin.two_cards)
 
 
 def _with_speed(need: NetworkNeed, gbps: int | None, context: Context) -> NetworkNeed:
@@ -53,7 +57,7 @@ def _with_speed(need: NetworkNeed, gbps: int | None, context: Context) -> Networ
     if gbps is None:
         return need
     outgrows_lan = need.fabric is Fabric.LAN and gbps > context.answers.switch_gbps
-    return replace(need, fabric=Fabric.PAIR if outgrows_lan else need.fabric, pin=PortPin(gbps))
+    return replace(need, fabric=Fabric.PAIR if outgrows_lan else need.fabric, pin=need.pin._replace(gbps=gbps))
 
 
 def _switch_gbps(context: Context) -> int | None:

@@ -1,15 +1,18 @@
-"""Verdicts and ranking of sized topologies; the cheapest that meets all requirements and the budget wins."""
+"""Verdicts and ranking of sized topologies; the cheapest within the design standard wins."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from decimal import Decimal
+from fractions import Fraction
 
 from wizard.engine.demand.answers import Answers
 from wizard.model.assessment import Design, JudgedTopology, Level, Reason, Verdict
-from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.names import TOPOLOGY_LABELS, join_labels
 from wizard.model.project import Topology
+from wizard.model.rulebook import Rulebook
+from wizard.model.standard import STANDARD_RULE_LABELS, STANDARD_RULES, StandardRule
 from wizard.model.text import Text
 
 
@@ -44,10 +47,24 @@ def apply_budget(
     return replace(judged, verdict=verdict, missing_net=shortfall)
 
 
-def rank_by_price(judged: Iterable[JudgedTopology]) -> tuple[JudgedTopology, ...]:
-    """Assign ranks to the sized topologies by price, keeping the order of the list."""
+def unexplained_deviations(design: Design) -> set[StandardRule]:
+    """Return the rules that a design misses although neither a waiver nor the budget has lowered them."""
+    return {deviation.rule for deviation in design.deviations if deviation.cause is None}
+
+
+def rank_designs(judged: Iterable[JudgedTopology], rules: Rulebook) -> tuple[JudgedTopology, ...]:
+    """Assign ranks to the sized topologies, keeping the order of the list.
+
+    Designs that miss fewer rules of the standard come first, then cheaper ones. Among those within rule
+    ``standard.near_tie`` of the first, the one with the fewest warnings takes its place.
+    """
     judged = tuple(judged)
-    sized = sorted((topology for topology in judged if topology.design is not None), key=_price_key)
+    sized = sorted((topology for topology in judged if topology.design is not None), key=_rank_key)
+    if sized:
+        max_price = Fraction(_total_net(sized[0])) * (1 + rules("standard.near_tie"))
+        ties = (other for other in _equally_compliant(sized[0], sized) if Fraction(_total_net(other)) <= max_price)
+        best = min(ties, key=lambda topology: len(_design_of(topology).warnings))
+        sized.sort(key=lambda topology: topology is not best)
     ranks = {topology.id: number for number, topology in enumerate(sized, start=1)}
     return tuple(
         topology if topology.design is None else replace(topology, rank=ranks[topology.id]) for topology in judged
@@ -55,25 +72,42 @@ def rank_by_price(judged: Iterable[JudgedTopology]) -> tuple[JudgedTopology, ...
 
 
 def explain_ranking(judged: Iterable[JudgedTopology], answers: Answers) -> tuple[JudgedTopology, ...]:
-    """Add to each ranked topology how much more it costs than the cheapest."""
+    """Add to each ranked topology how it compares with the first."""
     judged = tuple(judged)
-    lowest_price = min((_total_net(topology) for topology in judged if topology.design is not None), default=Decimal(0))
+    first = next((topology for topology in judged if topology.rank == 1), None)
     return tuple(
         topology
-        if topology.design is None
-        else replace(topology, ranking=_describe_rank(topology, lowest_price, answers))
+        if first is None or topology.design is None
+        else replace(topology, ranking=_describe_rank(topology, first, judged, answers))
         for topology in judged
     )
 
 
-def _total_net(topology: JudgedTopology) -> Decimal:
+def _design_of(topology: JudgedTopology) -> Design:
     if topology.design is None:
         raise ValueError(f"{topology.id} has no design to rank")
-    return topology.design.comparison_net
+    return topology.design
 
 
-def _price_key(topology: JudgedTopology) -> tuple[Decimal, int]:
-    return _total_net(topology), list(Topology).index(topology.id)
+def _missed_count(topology: JudgedTopology) -> int:
+    return len(unexplained_deviations(_design_of(topology)))
+
+
+def _equally_compliant(first: JudgedTopology, judged: Iterable[JudgedTopology]) -> list[JudgedTopology]:
+    return [other for other in judged if other.design is not None and _missed_count(other) == _missed_count(first)]
+
+
+def _wins_near_tie(first: JudgedTopology, judged: Iterable[JudgedTopology]) -> bool:
+    cheapest = min(_equally_compliant(first, judged), key=_rank_key)
+    return len(_design_of(first).warnings) < len(_design_of(cheapest).warnings)
+
+
+def _total_net(topology: JudgedTopology) -> Decimal:
+    return _design_of(topology).comparison_net
+
+
+def _rank_key(topology: JudgedTopology) -> tuple[int, Decimal, int]:
+    return _missed_count(topology), _total_net(topology), list(Topology).index(topology.id)
 
 
 def _needs_manual_site_recovery(topology: JudgedTopology, answers: Answers) -> bool:
@@ -81,24 +115,42 @@ def _needs_manual_site_recovery(topology: JudgedTopology, answers: Answers) -> b
     return answers.survive_site_loss and topology.design is not None and not topology.design.recovery.site_loss_survived
 
 
-def _describe_rank(topology: JudgedTopology, lowest_price: Decimal, answers: Answers) -> Text:
-    difference = _total_net(topology) - lowest_price
-    if topology.rank == 1 and _needs_manual_site_recovery(topology, answers):
+def _describe_rank(
+    topology: JudgedTopology, first: JudgedTopology, judged: Sequence[JudgedTopology], answers: Answers
+) -> Text:
+    design, difference = _design_of(topology), _total_net(topology) - _total_net(first)
+    if topology is first and _needs_manual_site_recovery(topology, answers):
         return Text("Closest match: if a site is lost, its VMs are restored manually at another site.")
-    if not difference:
-        return Text("Cheapest design that meets every requirement.")
-    return Text(
-        "{more:money} {currency} more than the cheapest design that meets every requirement.",
-        more=difference,
-        currency=topology.design.price.currency if topology.design else "",
-    )
+    if topology is first:
+        return _describe_first(first, judged)
+    amount = {"amount": abs(difference), "currency": design.price.currency}
+    if difference >= 0:
+        return Text("{amount:money} {currency} more than the first choice.", **amount)
+    if missed := unexplained_deviations(design) - unexplained_deviations(_design_of(first)):
+        labels = join_labels(STANDARD_RULE_LABELS, *(rule for rule in STANDARD_RULES if rule in missed))
+        return Text("{amount:money} {currency} less, but outside the design standard: {rules}.", rules=labels, **amount)
+    if len(design.warnings) > len(_design_of(first).warnings):
+        return Text("{amount:money} {currency} less, but with more warnings.", **amount)
+    return Text("{amount:money} {currency} less than the first choice.", **amount)  # prices were edited manually
+
+
+def _describe_first(first: JudgedTopology, judged: Sequence[JudgedTopology]) -> Text:
+    """Return why a design ranks first."""
+    if _wins_near_tie(first, judged):
+        return Text("It meets every requirement, has fewer warnings than the cheapest design and costs little more.")
+    if _total_net(first) > min(map(_total_net, _equally_compliant(first, judged))):  # prices were edited manually
+        return Text("It meets every requirement.")
+    if _missed_count(first):
+        return Text("The cheapest design that meets every requirement and comes closest to the design standard.")
+    if _design_of(first).deviations:
+        return Text("The cheapest design that meets every requirement and the remaining rules of the design standard.")
+    return Text("The cheapest design that meets every requirement and the design standard.")
 
 
 def recommend_topology(judged: tuple[JudgedTopology, ...], answers: Answers) -> tuple[Topology | None, Text]:
     """Return the recommended topology and the reason.
 
-    In order of preference: the pinned topology, if it can be sized; the cheapest within the budget; the cheapest that
-    meets the requirements, with its shortfall; None.
+    In order of preference: the pinned topology, if it can be sized; the first by rank, with its shortfall; None.
     """
     sized = sorted(
         (topology for topology in judged if topology.design is not None), key=lambda topology: topology.rank or 0
@@ -136,24 +188,11 @@ def _recommend_cheapest(sized: list[JudgedTopology], answers: Answers) -> tuple[
             "No topology survives the loss of a site automatically. This one comes closest: the VMs are restored "
             "manually at another site. The reasons for excluding a stretch cluster show what is missing."
         )
-    return first.id, _describe_cheapest(first, fitting, answers) if first in fitting else _describe_over_budget(
-        first, fitting, answers
-    )
-
-
-def _describe_cheapest(first: JudgedTopology, fitting: list[JudgedTopology], answers: Answers) -> Text:
-    if len(fitting) == 1:
-        if answers.budget_net is None:
-            return Text("The only topology that meets every requirement.")
-        return Text("The only topology that meets every requirement within budget.")
-    if _total_net(first) > min(map(_total_net, fitting)):  # position prices were overridden manually
-        return Text("One of {n} topologies that meet every requirement.", n=len(fitting))
-    if answers.budget_net is None:
-        return Text("The cheapest of {n} topologies that meet every requirement.", n=len(fitting))
-    return Text(
-        "The cheapest of {n} topologies that meet every requirement within budget.",
-        n=len(fitting),
-    )
+    if first not in fitting:
+        return first.id, _describe_over_budget(first, fitting, answers)
+    if len(sized) == 1:
+        return first.id, Text("The only topology that meets every requirement.")
+    return first.id, _describe_first(first, sized)
 
 
 def _describe_over_budget(first: JudgedTopology, fitting: list[JudgedTopology], answers: Answers) -> Text:

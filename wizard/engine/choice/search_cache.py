@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
@@ -9,6 +10,7 @@ from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.choice.platforms import LicenceCost, PlatformFilter, PlatformVariant, cheapest_covering_subscription
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import NO_LIMITS, Limits
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
 from wizard.engine.network.cabling import Cabling, CablingPlanner
 from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays
@@ -21,11 +23,20 @@ from wizard.model.units import floor_exact
 class SearchCache:
     """Platforms, placements and cablings cached for one assessment."""
 
-    def __init__(self, context: Context) -> None:
+    def __init__(self, context: Context, placements: GuestPlacements | None = None) -> None:
         self.context = context
         self._catalogue_cache = catalogue_cache_for(context.catalogue, context.rules)
-        self.placements = GuestPlacements(context)
+        self.placements = placements or GuestPlacements(context)
+        self._by_limits: dict[Limits, SearchCache] = {context.limits: self}
         self._wirings: dict[tuple[object, ...], CablingPlanner] = {}
+
+    def with_limits(self, limits: Limits) -> SearchCache:
+        """Return the cache for a search within these limits; it shares the placements and cablings."""
+        if limits not in self._by_limits:
+            cache = SearchCache(replace(self.context, limits=limits), self.placements)
+            cache._wirings, cache._by_limits = self._wirings, self._by_limits
+            self._by_limits[limits] = cache
+        return self._by_limits[limits]
 
     @cached_property
     def compute_variants(self) -> tuple[PlatformVariant, ...]:
@@ -47,6 +58,7 @@ class SearchCache:
             memory=answers.memory_per_node,
             must_fit=must_fit,
             licensed_cores=self.licences is not None and bool(self.licences.host_editions),
+            cpu_class=NO_LIMITS.with_rule("processors", self.context.limits),
         )
 
     @cached_property
@@ -121,7 +133,10 @@ def _networks_key(shape: Shape) -> tuple[object, ...]:
         shape.topology,
         shape.nodes,
         shape.array,
-        tuple((need.name, need.gbps, need.backup_servers, need.pin) for need in shape.networks),
+        tuple(
+            (need.name, need.gbps, need.fabric, need.connector, need.backup_servers, need.pin)
+            for need in shape.networks
+        ),
     )
 
 

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from fractions import Fraction
 
+from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.horizon import Demand
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.catalogue import Drive
+from wizard.model.units import ceil_exact
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +67,22 @@ def node_requirement(shape: Shape, demand: Demand) -> NodeRequirement:
     )
     # Even in a project without guests, the host must leave something for them.
     return NodeRequirement(max(1, cores), max(1, memory), demand.largest_vcpus)
+
+
+def with_headroom(need: NodeRequirement, shape: Shape, context: Context) -> NodeRequirement:
+    """Return the resources per node that keep the search's highest fill, before and after the planned failure."""
+    demand, limits = context.demand, context.limits
+
+    def per_node(total: int, surviving: int, fill: Fraction) -> int:
+        return max(ceil_exact(total / (shape.nodes * fill)), ceil_exact(surviving / (shape.survivors * fill)))
+
+    all_cores, surviving_cores = (
+        CORES_NEEDED_FORMULA(vcpus=vcpus, ratio=demand.vcpus_per_core)
+        for vcpus in (demand.weighted_vcpus, demand.surviving_vcpus)
+    )
+    cores = per_node(all_cores, surviving_cores, limits.cpu_fill) if limits.cpu_fill < 1 else 0
+    memory = per_node(demand.memory_bytes, demand.surviving_memory_bytes, limits.memory_fill)
+    return replace(need, cores=max(need.cores, cores), memory=max(need.memory, memory))
 
 
 RESERVED_CEPH_FORMULA = Formula("host + osds * osd_threads + monitor + manager")

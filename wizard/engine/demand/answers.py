@@ -19,6 +19,7 @@ from wizard.model.project import (
     SiteLink,
     Topology,
 )
+from wizard.model.standard import DesignStandard, StandardRule
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +61,7 @@ class Answers:
     quorum_host: bool
     """Whether the QDevice needs no new machine: the customer has one, or it runs on the backup server."""
     switch_gbps: Fraction
-    """Speed of the existing switches; if unknown, the lowest that any switch has."""
+    """Speed that the existing switches are known to have; if unspecified, the lowest that any switch has."""
     switch_gbps_stated: Fraction | None
     backup_wanted: bool
     keep: Keep
@@ -74,6 +75,12 @@ class Answers:
     currency: str
     subscription_years: int
     subscription: str
+    standard: DesignStandard | None
+    """The design standard; None sizes without limits."""
+    waived: tuple[StandardRule, ...]
+    relaxed: tuple[StandardRule, ...]
+    """Further rules that are lowered to economy's because of the budget."""
+    new_switches: bool
     cpu_vendor: str | None
     platform: str | None
     nodes_maximum: int

@@ -8,6 +8,7 @@ from datetime import date
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.horizon import Demand, project_demand
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.limits import NO_LIMITS, Limits
 from wizard.model.assessment import Finding, Level, Reason
 from wizard.model.catalogue import Catalogue, Drive
 from wizard.model.rulebook import Rulebook
@@ -23,6 +24,8 @@ class Context:
     catalogue: Catalogue
     rules: Rulebook
     on: date
+    limits: Limits = NO_LIMITS
+    """The limits of the current search. An evaluation never reads them."""
 
     @property
     def growth_start(self) -> date:

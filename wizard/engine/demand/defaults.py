@@ -9,6 +9,7 @@ from typing import Any
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.existing_availability import availability_from_existing
 from wizard.engine.demand.guests import summarise_guests
+from wizard.engine.demand.limits import enforced_limits
 from wizard.engine.demand.media import average_write_share, classify_by_medium
 from wizard.engine.demand.usage_sizing import size_by_usage
 from wizard.model.assessment import Assumption
@@ -26,7 +27,9 @@ from wizard.model.project import (
     Site,
     Workload,
 )
+from wizard.model.revisions import revision_with_kept_hardware
 from wizard.model.rulebook import Rulebook
+from wizard.model.standard import DEFAULT_STANDARD, SUBSCRIPTION_LEVELS, DesignStandard, StandardRule
 from wizard.model.text import Text
 from wizard.model.units import percent_to_share
 
@@ -52,7 +55,7 @@ class _DefaultTracker:
         return int(self.value_or_rule(key, specified, rule_id, text))
 
 
-def resolve_answers(project: Project, rules: Rulebook) -> Answers:
+def resolve_answers(project: Project, rules: Rulebook, relaxed: tuple[StandardRule, ...] = ()) -> Answers:
     """Fill in every default of the project.
 
     Parameters
@@ -61,6 +64,8 @@ def resolve_answers(project: Project, rules: Rulebook) -> Answers:
         The project to resolve.
     rules
         The rulebook, with the project's overrides.
+    relaxed
+        Rules of the design standard that the budget lowers.
 
     Returns
     -------
@@ -117,8 +122,11 @@ def resolve_answers(project: Project, rules: Rulebook) -> Answers:
         **_resolve_existing(project.existing, backup, defaults),
         **_resolve_preferences(project, defaults),
         **availability,
+        relaxed=relaxed,
         assumptions=tuple(defaults.assumptions),
     )
+    if not answers.subscription:
+        answers = _with_default_subscription(answers, rules)
     return answers.without_unused_ha() if workload.groups else _without_workload_assumptions(answers)
 
 
@@ -340,40 +348,35 @@ def _resolve_existing(existing: Existing, backup: Backup, defaults: _DefaultTrac
             "false",
             Text("No QDevice machine specified: one is included if needed."),
         )
-    switch_text = Text(
-        "The speed of the existing switches is unknown: {value} Gbit/s is assumed. Faster switches shorten backups, "
-        "restores and migrations."
-    )
+    if existing.switch_gbps is None:
+        text = Text("The existing switches are unknown: the ports that the design needs there are a prerequisite.")
+        defaults.record("existing.switch_gbps", "unknown", text)
     return {
         "storage": existing.storage,
         "quorum_host": bool(existing.quorum_host) or qdevice_on_backup,
         "switch_gbps_stated": existing.switch_gbps,
-        "switch_gbps": defaults.value_or_rule(
-            "existing.switch_gbps", existing.switch_gbps, "default.switch_gbps", switch_text
-        ),
+        "switch_gbps": existing.switch_gbps or defaults.rules("default.switch_gbps"),
     }
 
 
-def _resolve_subscription(project: Project, defaults: _DefaultTracker) -> str:
-    stated = project.preferences.subscription or project.existing.subscription
-    if stated is not None:
-        return stated
-    if project.air_gapped:
-        defaults.record(
-            "preferences.subscription",
-            "standard",
-            Text(
-                "No subscription level specified: for an air-gapped system, Standard is assumed, the lowest level "
-                "with an offline key."
-            ),
+def _with_default_subscription(answers: Answers, rules: Rulebook) -> Answers:
+    """Return the answers with the subscription level of the design standard, and at least Basic."""
+    level = max(enforced_limits(answers, rules).subscription, "basic", key=SUBSCRIPTION_LEVELS.index)
+    text = Text("No subscription level specified: {level} is assumed.", level=level.title())
+    if level == "basic" and answers.air_gapped:
+        level = "standard"
+        text = Text(
+            "No subscription level specified: for an air-gapped system, Standard is assumed, the lowest level with an "
+            "offline key."
         )
-        return "standard"
-    defaults.record(
-        "preferences.subscription",
-        "basic",
-        Text("No subscription level specified: Basic is assumed, the lowest level with support tickets."),
-    )
-    return "basic"
+    assumption = Assumption("preferences.subscription", level, text)
+    return replace(answers, subscription=level, assumptions=(*answers.assumptions, assumption))
+
+
+def _resolve_standard(project: Project) -> DesignStandard | None:
+    """Return the design standard. Hardware that was sent before there were standards is not judged by one."""
+    sent = revision_with_kept_hardware(project)
+    return None if sent is not None and sent.standard is None else project.preferences.standard or DEFAULT_STANDARD
 
 
 def _resolve_budget(project: Project) -> dict[str, Any]:
@@ -390,7 +393,9 @@ def _resolve_budget(project: Project) -> dict[str, Any]:
 def _resolve_preferences(project: Project, defaults: _DefaultTracker) -> dict[str, Any]:
     budget, preferences = project.budget, project.preferences
     if budget.net is None:
-        defaults.record("budget.net", "none", Text("No budget specified: the cheapest design is recommended."))
+        defaults.record(
+            "budget.net", "none", Text("No budget specified: the cheapest design within the standard is recommended.")
+        )
     return {
         **_resolve_budget(project),
         "subscription_years": defaults.int_or_rule(
@@ -399,7 +404,10 @@ def _resolve_preferences(project: Project, defaults: _DefaultTracker) -> dict[st
             "default.subscription_years",
             Text("No subscription term specified: {value:year is|years are} assumed."),
         ),
-        "subscription": _resolve_subscription(project, defaults),
+        "subscription": preferences.subscription or project.existing.subscription or "",
+        "standard": _resolve_standard(project),
+        "waived": preferences.waived,
+        "new_switches": preferences.new_switches,
         "cpu_vendor": preferences.cpu_vendor,
         "nodes_maximum": min(
             preferences.max_nodes_per_site or defaults.rules.whole("cluster.nodes_reported"),

@@ -10,13 +10,15 @@ from wizard.engine.demand.ledger import build_calculation
 from wizard.engine.explore.baseline import Baseline, is_closest_match, summarise_design
 from wizard.engine.explore.relaxation import find_relaxations, first_affordable_relaxation
 from wizard.engine.explore.sensitivity import compute_sensitivities
+from wizard.engine.explore.standards import rule_costs, standard_options
 from wizard.engine.explore.variants import economy_variant, growth_variant
 from wizard.model.assessment import Assessment
 from wizard.model.calculation import Calculation, DecimalFigure
-from wizard.model.exploration import DesignSummary, Exploration, Relaxation, Variant
+from wizard.model.exploration import DesignSummary, Exploration, Relaxation, StandardOption, Variant
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
 from wizard.model.scenario import ScenarioRunner, feasible_design, with_recommendation_chosen
+from wizard.model.standard import STANDARD_LABELS
 
 
 def explore_alternatives(
@@ -46,7 +48,7 @@ def explore_alternatives(
 
     Notes
     -----
-    This takes about thirty assessments, so it runs only on request.
+    This takes about forty assessments, so it runs only on request.
     """
     at_cost = False
 
@@ -58,13 +60,15 @@ def explore_alternatives(
 
     assessment = with_recommendation_chosen(assessment)
     rules, design = rulebook.with_changes(project.rules), feasible_design(assessment)
-    answers, summary = resolve_answers(project, rules), summarise_design(design, total)
+    relaxed_rules = assessment.budget_relaxation.rules if assessment.budget_relaxation else ()
+    answers, summary = resolve_answers(project, rules, relaxed_rules), summarise_design(design, total)
     runner = ScenarioRunner(project, size_scenario, design, total)
     baseline = Baseline(runner, answers, rules, assessment.priced_on, summary, is_closest_match(assessment))
     relaxed = find_relaxations(baseline)
     runway = baseline.runway_years(runner.baseline, answers.years)
     variants = (economy_variant(relaxed, baseline), growth_variant(baseline))
     sensitivities = compute_sensitivities(baseline)
+    standards, costs = tuple(standard_options(baseline)), tuple(rule_costs(baseline))
     return Exploration(
         recommended=summary,
         lasts_years=runway,
@@ -75,12 +79,18 @@ def explore_alternatives(
         share=rules("choice.sensitivity_share"),
         sensitivities=sensitivities,
         at_cost=at_cost,
-        calculations=tuple(_price_difference_calculations(summary, variants, relaxed, assessment.currency)),
+        standards=standards,
+        rule_costs=costs,
+        calculations=tuple(_price_difference_calculations(summary, variants, standards, relaxed, assessment.currency)),
     )
 
 
 def _price_difference_calculations(
-    baseline: DesignSummary | None, variants: Sequence[Variant | None], relaxed: Sequence[Relaxation], currency: str
+    baseline: DesignSummary | None,
+    variants: Sequence[Variant | None],
+    standards: Sequence[StandardOption],
+    relaxed: Sequence[Relaxation],
+    currency: str,
 ) -> Iterator[Calculation]:
     """Yield the calculation of each alternative's price difference from the recommended design."""
     alternatives = [
@@ -88,6 +98,10 @@ def _price_difference_calculations(
             (variant.title, variant.figures, variant.difference and variant.difference.total_net)
             for variant in variants
             if variant is not None
+        ),
+        *(
+            (STANDARD_LABELS[option.standard], option.figures, option.difference and option.difference.total_net)
+            for option in standards
         ),
         *((relaxation.text, relaxation.figures, relaxation.difference_net) for relaxation in relaxed),
     ]

@@ -69,6 +69,7 @@ def without_budget_info(exploration: Exploration) -> Exploration:
             replace(variant, missing_net=None, title=_CHEAPEST_TITLE if variant.kind == "economy" else variant.title)
             for variant in exploration.variants
         ),
+        standards=tuple(replace(option, missing_net=None) for option in exploration.standards),
         relaxations=tuple(replace(relaxation, missing_net=None) for relaxation in exploration.relaxations),
     )
 

@@ -16,7 +16,7 @@ from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.design import ClusterFigures, build_design, complete_design
-from wizard.engine.fleet.findings import check_fleet, merge_site_findings
+from wizard.engine.fleet.findings import check_fleet, merge_site_deviations, merge_site_findings
 from wizard.engine.fleet.sites import build_site_context, guests_by_site, require_site, site_backup, workload_key
 from wizard.engine.licences.items import LICENCE_FINDING_RULES, is_purchase_calculation
 from wizard.model.assessment import BillLine, Compute, Design, Quorum, Recovery, SiteDesign, Storage
@@ -61,6 +61,7 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
             ),
         ),
         per_site=per_site,
+        deviations=tuple(merge_site_deviations(per_site)),
     )
     backup_design = build_backup_design(backup, context, ledger, gbps, is_fleet=True) if backup else None
     design = complete_design(configuration, figures, backup, backup_design, context, ledger)

@@ -11,6 +11,7 @@ from wizard.engine.fleet.sites import guests_by_site
 from wizard.model.assessment import Finding, Level, SiteDesign
 from wizard.model.configuration import Configuration
 from wizard.model.names import abbreviate_names
+from wizard.model.standard import Deviation
 from wizard.model.text import Text
 from wizard.model.units import GB
 
@@ -105,7 +106,21 @@ def merge_site_findings(sites: tuple[SiteDesign, ...], configuration: Configurat
             if configuration.quorum_host is None or finding.rule != "cluster.qdevice_port":
                 sites_by_finding.setdefault(finding, []).append(site.site)
     for finding, names in sites_by_finding.items():
-        text = Text("At each of the {n:site|sites}: {text}", n=len(names), text=finding.text)
-        if len(names) < len(sites) or len(names) == 1:
-            text = Text("{sites}: {text}", sites=abbreviate_names(names), text=finding.text)
-        yield replace(finding, text=text)
+        yield replace(finding, text=_at_sites(finding.text, names, len(sites)))
+
+
+def merge_site_deviations(sites: tuple[SiteDesign, ...]) -> Iterator[Deviation]:
+    """Yield each distinct deviation of the sites once; the subscription level is judged for the whole fleet."""
+    sites_by_deviation: dict[Deviation, list[str]] = {}
+    for site in sites:
+        for deviation in site.design.deviations:
+            if deviation.rule != "subscription":
+                sites_by_deviation.setdefault(deviation, []).append(site.site)
+    for deviation, names in sites_by_deviation.items():
+        yield replace(deviation, text=_at_sites(deviation.text, names, len(sites)))
+
+
+def _at_sites(text: Text, names: list[str], site_count: int) -> Text:
+    if len(names) < site_count or len(names) == 1:
+        return Text("{sites}: {text}", sites=abbreviate_names(names), text=text)
+    return Text("At each of the {n:site|sites}: {text}", n=len(names), text=text)

@@ -201,13 +201,14 @@ def _suitable_port_classes(need: NetworkNeed, existing_gbps: int, catalogue: Cat
 
 
 def _is_port_compatible(need: NetworkNeed, connector: str, existing_gbps: int, catalogue: Catalogue, gbps: int) -> bool:
-    if need.backup_servers and gbps != need.gbps:
+    if need.name == "backup" and need.backup_servers and gbps != need.gbps:
         return False
     match need.fabric:
         case Fabric.LAN:
             # Copper ports negotiate down to the existing speed; a fast LAN is assumed to have the usual connector for
-            # its speed.
-            return connector in ("RJ45", need.connector) or gbps <= existing_gbps
+            # its speed. The VM network is planned on the LAN only if that has, or must provide, its speed.
+            lan_gbps = max(existing_gbps, need.pin.gbps or need.gbps) if need.name == "production" else existing_gbps
+            return connector in ("RJ45", need.connector) or gbps <= lan_gbps
         case Fabric.MANAGEMENT:
             return connector == "RJ45"
         case Fabric.PAIR:
@@ -251,14 +252,18 @@ class CardSetCache:
         """Return the card sets that provide all ports: the cheapest, then those that fit where it does not."""
         required = _count_required_ports(ports)
         # Not sorted: the cards follow the order of the ports, which must not depend on an earlier project.
-        key = tuple((kind.gbps, kind.connector, owner, links) for (kind, owner), links in required.items())
+        spread = frozenset(kind for need, kind in ports if need.pin.two_cards and not need.dedicated_cards)
+        key = tuple((kind.gbps, kind.connector, owner, n, kind in spread) for (kind, owner), n in required.items())
         if key not in self._cache:
-            self._cache[key] = tuple(self._undominated_sets(required))
+            self._cache[key] = tuple(self._undominated_sets(required, spread))
         return self._cache[key]
 
-    def _undominated_sets(self, required: dict[tuple[PortClass, str], int]) -> Iterator[NetworkCards]:
+    def _undominated_sets(
+        self, required: dict[tuple[PortClass, str], int], spread: frozenset[PortClass]
+    ) -> Iterator[NetworkCards]:
         kept: list[_SlotUsage] = []
-        for cards in sorted(_enumerate_card_sets(required, self.slots, self.adapters), key=lambda option: option.cents):
+        card_sets = _enumerate_card_sets(required, spread, self.slots, self.adapters)
+        for cards in sorted(card_sets, key=lambda option: option.cents):
             if not any(other.fits_within(cards.slots) for other in kept):
                 kept.append(cards.slots)
                 yield cards
@@ -274,10 +279,11 @@ def _count_required_ports(ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> d
 
 
 def _enumerate_card_sets(
-    required: dict[tuple[PortClass, str], int], slots: int, adapters: tuple[Adapter, ...]
+    required: dict[tuple[PortClass, str], int], spread: frozenset[PortClass], slots: int, adapters: tuple[Adapter, ...]
 ) -> Iterator[NetworkCards]:
     groups = [
-        list(_card_combinations(kind, links, bool(owner), slots, adapters)) for (kind, owner), links in required.items()
+        list(_card_combinations(kind, links, bool(owner), range(1 + (kind in spread), slots + 1), adapters))
+        for (kind, owner), links in required.items()
     ]
     for chosen in product(*groups):
         cards = tuple(card for group in chosen for card in group)
@@ -292,19 +298,23 @@ def _enumerate_card_sets(
 
 
 def _card_combinations(
-    kind: PortClass, port_count: int, card_per_port: bool, slots: int, adapters: tuple[Adapter, ...]
+    kind: PortClass, port_count: int, card_per_port: bool, sizes: range, adapters: tuple[Adapter, ...]
 ) -> Iterator[tuple[Adapter, ...]]:
-    """Yield card sets with ``port_count`` ports of a type; with ``card_per_port``, one card for each."""
+    """Yield card sets with ``port_count`` ports of a type; with ``card_per_port``, one card for each.
+
+    Where ``sizes`` requires several cards, they have equally many ports, so that a bond's links alternate between them.
+    """
     matching = [
         adapter for adapter in adapters if (adapter.ports.gbps, adapter.ports.connector) == (kind.gbps, kind.connector)
     ]
     if card_per_port:
         yield from combinations_with_replacement(matching, port_count)
         return
-    for size in range(1, slots + 1):
+    for size in sizes:
         any_sufficient = False
         for cards in combinations_with_replacement(matching, size):
-            if sum(card.ports.count for card in cards) >= port_count:
+            is_even = sizes.start == 1 or len({card.ports.count for card in cards}) == 1
+            if is_even and sum(card.ports.count for card in cards) >= port_count:
                 any_sufficient = True
                 yield cards
         if any_sufficient and size * min((card.ports.count for card in matching), default=1) >= port_count:

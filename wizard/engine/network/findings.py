@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import standard_limits
 from wizard.engine.network.switching import SwitchStack
 from wizard.model.assessment import Finding, Level
 from wizard.model.names import NETWORK_LABELS, short_part_name
@@ -26,20 +27,13 @@ def check_corosync_link(cluster: ResolvedCluster, context: Context) -> Iterator[
 
 
 def check_production_speed(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
-    """Warn if the existing switches limit many VMs to less than the default speed, and suggest a fix."""
-    rules, shape = context.rules, cluster.shape
-    gbps = next(min(need.gbps, kind.gbps) for need, kind in cluster.network.ports if need.name == "production")
-    guests, default_gbps = sum(group.count for group in context.answers.groups), rules("network.production_gbps")
-    if gbps < default_gbps and guests > shape.nodes * gbps * rules("network.guests_per_gbps"):
-        text = Text(
-            "{n:VM reaches|VMs reach} the network over ports of only {gbps} Gbit/s, the assumed speed of the existing "
-            "switches. This is too slow for so many VMs. If the switches support {usual} Gbit/s, specify this and the "
-            "nodes will get matching cards. If not, switches of that speed should also be purchased.",
-            n=guests,
-            gbps=gbps,
-            usual=default_gbps,
-        )
-        yield context.finding(Level.WARNING, "network.guests_per_gbps", text)
+    """Warn if the VM network is slower than even the economy standard plans it."""
+    gbps = next(kind.gbps for need, kind in cluster.network.ports if need.name == "production")
+    if cluster.network.stack_for("production") is None and context.answers.switch_gbps_stated is not None:
+        gbps = min(gbps, cluster.network.lan_gbps)
+    if gbps < (needed := standard_limits(context.answers, context.rules, "economy").vm_gbps):
+        text = Text("The VM network runs at only {gbps} Gbit/s; this workload needs {needed}.")
+        yield context.finding(Level.WARNING, "network.production_links", text.filled(gbps=gbps, needed=needed))
 
 
 def check_uplinks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:

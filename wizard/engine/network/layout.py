@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import enforced_limits
 from wizard.engine.network.switching import ClusterNetwork, PortClass, SwitchStack, stack_layouts, stack_request
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 from wizard.model.configuration import SwitchSet
@@ -53,6 +54,12 @@ def resolve_network(
         if needs and (stack := _arrange_switches(switch_set, needs, shape, groups, context.rules)) is not None:
             stacks.append(stack)
     return ClusterNetwork(ports, tuple(stacks), links, lan_gbps)
+
+
+def planned_lan_gbps(context: Context) -> int:
+    """Return the speed of the customer's switches; if unknown, the speed that the standard plans for the VMs."""
+    stated = context.answers.switch_gbps_stated
+    return enforced_limits(context.answers, context.rules).vm_gbps if stated is None else max(1, floor_exact(stated))
 
 
 def _slowest_first(link: PortClass) -> tuple[int, bool]:

@@ -14,7 +14,7 @@ from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.network.cabling import BMC_NETWORK, PEER_NETWORK, is_array_on_lan, qdevice_port, uplink_network_name
-from wizard.engine.network.layout import POINT_TO_POINT, machine_links
+from wizard.engine.network.layout import POINT_TO_POINT, machine_links, planned_lan_gbps
 from wizard.engine.network.switching import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.topologies.networks import tie_breaker_networks
 from wizard.engine.topologies.site_pairs import tie_breaker_site
@@ -240,7 +240,7 @@ def _standalone_runs(
     context: Context,
 ) -> Iterator[CableRun]:
     """Yield the cable runs of a machine that is connected to the customer's switches, given its links by network."""
-    ports, lan_gbps = _NodePortAllocator(device, machine.cards), max(1, int(context.answers.switch_gbps))
+    ports, lan_gbps = _NodePortAllocator(device, machine.cards), planned_lan_gbps(context)
     for network, kinds in links:
         for path, kind in enumerate(kinds, start=1):
             link = Link(network, kind, ports.allocate(kind, network), PortEnd("lan", path=path), site)
@@ -260,7 +260,7 @@ def cluster_cable_runs(
             (need.name, machine_links(machine, need, lan_gbps, context.rules)) for need in tie_breaker_networks(context)
         ]
         runs += _standalone_runs("tie-breaker", machine, links, (site.name or None) if site else None, context)
-    if backup is not None and (stack := cluster.network.stack_for("backup")) is not None:
+    if backup is not None and (stack := cluster.network.backup_stack) is not None:
         allocator = _StackPortAllocator(stack, cluster.network.switch_names(stack))
         runs += tuple(_as_runs(_backup_network_links(backup, allocator, runs, context), backup.servers.cables))
     return runs
@@ -278,7 +278,7 @@ def _backup_server_devices(backup: BackupConfiguration, context: Context) -> Ite
 def _backup_network_links(
     backup: BackupConfiguration, allocator: _StackPortAllocator, other_runs: Sequence[CableRun], context: Context
 ) -> Iterator[Link]:
-    """Yield the links of the backup servers at sites with new switches for a backup network."""
+    """Yield the links of the backup servers at the sites of the new switches that they use."""
     stack, used_ports = allocator.stack, {end for run in other_runs for end in (run.start, run.end)}
     for device, site_index, site in _backup_server_devices(backup, context):
         server = _NodePortAllocator(device, backup.servers.cards)

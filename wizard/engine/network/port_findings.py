@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from wizard.engine.demand.context import Context
-from wizard.engine.network.cabling import BMC_NETWORK
+from wizard.engine.network.cabling import BMC_NETWORK, UPLINK_NETWORK
 from wizard.model.assessment import Finding, Level, NodeSet
 from wizard.model.cabling import CableRun
 from wizard.model.catalogue import Cable, Part
@@ -40,15 +40,22 @@ def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], contex
     if not required:
         return
     text = Text("These ports must be free in the existing network: {ports}.", ports=_format_port_counts(required))
-    existing_gbps = context.answers.switch_gbps
-    if existing_gbps < max(gbps for gbps, _ in required):
+    existing_gbps = context.answers.switch_gbps_stated
+    has_fast_nodes = any(run.network == "production" and run.end.device == "lan" and run.gbps > 1 for run in runs)
+    if existing_gbps is None and has_fast_nodes:
+        text = Text("Prerequisite: two existing switches with these free ports: {ports}.")
+        yield context.finding(Level.ADVICE, "network.production_gbps", text.filled(ports=_format_port_counts(required)))
+    elif existing_gbps is not None and existing_gbps < max(gbps for gbps, _ in required):
         text = Text(
             "{told} That network is assumed to run at {stated} Gbit/s. RJ45 ports adapt to this speed; other types "
             "need a faster port or a matching transceiver there.",
             told=text,
             stated=existing_gbps,
         )
-        yield context.finding(Level.WARNING, "network.uplinks_per_switch", text)
+        # A new switch's SFP28 uplink also runs at the 10 Gbit/s of a fast existing network.
+        too_fast = {run.network for run in runs if run.end.device == "lan" and run.gbps > existing_gbps}
+        is_minor = too_fast == {UPLINK_NETWORK} and existing_gbps >= context.rules("network.production_gbps")
+        yield context.finding(Level.ADVICE if is_minor else Level.WARNING, "network.uplinks_per_switch", text)
     else:
         yield context.finding(Level.ADVICE, "network.uplinks_per_switch", text)
 
@@ -92,15 +99,20 @@ def _check_bmc_ports(runs: Sequence[CableRun], machines: Iterable[NodeSet], cont
         yield context.finding(Level.ADVICE, "network.management_switches", text)
 
 
-def _check_single_card_networks(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
-    """Report networks whose ports are all on one card, so that a card failure takes down the whole bond."""
+def single_card_networks(runs: Sequence[CableRun]) -> tuple[str, ...]:
+    """Return the networks of a cluster whose ports are all on one card in some node."""
     cards: dict[tuple[str, str], list[int]] = {}
     for run in runs:
         for end in (run.start, run.end):
             if end.device.startswith("node-") and end.card is not None:
                 cards.setdefault((run.network, end.device), []).append(end.card)
     on_one_card = dict.fromkeys(name for (name, _), used in cards.items() if len(used) > 1 and len(set(used)) == 1)
-    if on_one_card and any(device != "node-1" for _, device in cards):
+    return tuple(on_one_card) if any(device != "node-1" for _, device in cards) else ()
+
+
+def _check_single_card_networks(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
+    """Report networks whose ports are all on one card, so that a card failure takes down the whole bond."""
+    if on_one_card := single_card_networks(runs):
         text = Text(
             "Networks with all their ports on a single card in a node: {networks}. If that card fails, the node loses "
             "these networks. HA responds only if the node also loses quorum; otherwise, VMs cut off from users or "

@@ -115,6 +115,12 @@ class ClusterNetwork:
         first = 1 + sum(other.switch_count for other in earlier if other.switch.id == stack.switch.id)
         return tuple(f"{stack.switch.id}-{number}" for number in range(first, first + stack.switch_count))
 
+    @property
+    def backup_stack(self) -> SwitchStack | None:
+        """The new switches that the backup servers are connected to, if any."""
+        names = (need.name for need, _ in self.ports if need.name == "backup" or need.backup_servers)
+        return next(filter(None, map(self.stack_for, names)), None)
+
     def stack_for(self, network: str) -> SwitchStack | None:
         """Return the new switches of a network, if it has any."""
         return next((stack for stack in self.stacks if network in stack.networks), None)
@@ -141,6 +147,7 @@ class StackRequest(NamedTuple):
     uplinks: tuple[tuple[str, int], ...]
     switch: str | None
     """Id of the pinned model."""
+    data_centre: bool
 
 
 def stack_request(shape: Shape, kind: PortClass, needs: Sequence[NetworkNeed], rules: Rulebook) -> StackRequest:
@@ -167,6 +174,7 @@ def stack_request(shape: Shape, kind: PortClass, needs: Sequence[NetworkNeed], r
             for target in targets
         ),
         next((need.pin.switch for need in needs if need.pin.switch), None),
+        any(need.pin.data_centre for need in needs),
     )
 
 
@@ -226,7 +234,7 @@ class SwitchPlanner:
                     groups.setdefault(kind, []).append(need)
             for kind, needs in groups.items():
                 stack = self.cheapest_stack(stack_request(shape, kind, needs, self.rules))
-                if stack is None:
+                if stack is None or (stack.sets > 1 and any(need.pin.single_pair for need in needs)):
                     return None
                 selected.append(stack)
         return tuple(selected)
@@ -247,7 +255,7 @@ class SwitchPlanner:
                 replace(stack, peer_cable_cents=cable.cents)
                 for switch in self.catalogue.switches
                 if switch.role == "ethernet" and request.switch in (None, switch.id)
-                if _count_ports(switch, request.kind)
+                if _count_ports(switch, request.kind) and (switch.grade != "entry" or not request.data_centre)
                 for stack in stack_layouts(request, switch)
                 if (cable := self.cable_for_port(stack.peer_port or stack.kind)) is not None
             )

@@ -10,6 +10,7 @@ from itertools import product
 
 from wizard.engine.capacity import external
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import Limits
 from wizard.engine.storage.options import context_for_medium, demand_by_medium
 from wizard.engine.storage.pools import DrivePool, PoolRequest, raid_pools
 from wizard.engine.topologies import networks
@@ -67,9 +68,25 @@ def cheapest_arrays(context: Context) -> tuple[PopulatedArray, ...]:
     )
     best: dict[object, PopulatedArray] = {}
     for array in sorted(arrays, key=lambda array: (array.cents, array.drive_count)):
-        if array.drive_count <= array.part.bays:
+        missed_limits = missed_array_limits(array.part, array.drive_count, context.limits, context)
+        if array.drive_count <= array.part.bays and next(missed_limits, None) is None:
             best.setdefault((array.part.protocol, array.part.ports), array)
     return tuple(best.values())
+
+
+def missed_array_limits(part: Array, drives: int, limits: Limits, context: Context) -> Iterator[Text]:
+    """Yield the limits of a design standard that a storage system with this many drives does not keep."""
+    if part.grade == "entry" and not limits.entry_array:
+        yield Text("For this workload, the standard does not use an entry-level storage system.")
+    if part.ports.gbps < limits.min_array_gbps:
+        text = Text("The storage system has {gbps} Gbit/s ports; the standard asks for {least}.")
+        yield text.filled(gbps=part.ports.gbps, least=limits.min_array_gbps)
+    if limits.array_bay_fill < 1 and drives > part.bays * limits.array_bay_fill:
+        text = Text("The storage system uses {n} of {bays} bays; the standard allows {most:percent}.")
+        yield text.filled(n=drives, bays=part.bays, most=limits.array_bay_fill)
+    if limits.array_iops_fill < (load := Fraction(context.demand.iops or 0, part.iops)) <= 1:
+        text = Text("The storage system runs at {load:percent} of its IOPS; the standard allows {most:percent}.")
+        yield text.filled(load=load, most=limits.array_iops_fill)
 
 
 def _array_pool_sets(

@@ -12,6 +12,7 @@ from wizard.engine.compute.chassis import BayKind, bay_kind_of
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import Formula
+from wizard.engine.demand.limits import NO_LIMITS
 from wizard.engine.storage.iops import (
     ceph_seconds_per_io,
     drive_sets_for_iops,
@@ -309,8 +310,11 @@ def _ceph_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
         osds_for_iops = drive_sets_for_iops(ceph_seconds_per_io(shape, drive, 1, context), context)
     if osds_for_rebuild is None or osds_for_iops is None:
         return
+    limits = context.limits if request.medium == "flash" else NO_LIMITS
+    max_drives = min(request.max_drives, limits.max_osds or request.max_drives)
     for database, disks in _database_drive_options(drive, context):
         min_groups = max(
+            limits.min_osds,
             request.min_groups(disks) if request.exact_drives else _min_osds_per_node(shape.nodes, context.rules),
             -(-max(osds_for_rebuild, request.min_drives(drive), osds_for_iops) // disks),
         )
@@ -318,7 +322,7 @@ def _ceph_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
         # OSDs that share a database drive fail together, so they count as one OSD for capacity.
         capacity_of = partial(_ceph_capacity, shape, disks * drive.bytes, context.rules)
         groups = find_smallest(
-            min_groups, request.max_drives // disks, partial(_has_capacity, capacity_of, request.required_bytes)
+            min_groups, max_drives // disks, partial(_has_capacity, capacity_of, request.required_bytes)
         )
         if groups is not None:
             specials = 0 if database is None else groups

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import enforced_limits
 from wizard.engine.topologies.quorum import new_membership_seconds, required_monitors
 from wizard.engine.topologies.site_pairs import all_site_pairs, data_site_pairs
 from wizard.engine.topologies.spec import StorageKind
@@ -92,7 +93,8 @@ def check_mesh_size(cluster: ResolvedCluster, context: Context) -> Iterator[Find
         text = Text(
             "A mesh of {n:node|nodes}; switches are recommended above {most}.", n=cluster.shape.nodes, most=max_nodes
         )
-        yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended", text)
+        is_allowed = cluster.shape.nodes <= (enforced_limits(context.answers, context.rules).max_mesh_nodes or 0)
+        yield context.finding(Level.ADVICE if is_allowed else Level.WARNING, "cluster.mesh_nodes_recommended", text)
     if context.answers.growth and context.answers.years:
         text = Text("Growth is planned: without switches, each additional node needs a port on every other node.")
         yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended", text)

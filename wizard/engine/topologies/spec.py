@@ -43,7 +43,7 @@ class Fabric(StrEnum):
 
 
 class PortPin(NamedTuple):
-    """What the project's pins demand of a network. Only the search reads it."""
+    """What the project's pins and standard demand of a network. Only the search reads it."""
 
     gbps: int | None = None
     """Exact port speed, which replaces the recommended minimum."""
@@ -51,6 +51,12 @@ class PortPin(NamedTuple):
     """Id of the model to use for new switches."""
     new_switches: bool = False
     """Whether new switches are bought even if the existing ones are fast enough."""
+    data_centre: bool = False
+    """Whether new switches must be of data-centre class."""
+    two_cards: bool = False
+    """Whether the ports must be on at least two cards."""
+    single_pair: bool = False
+    """Whether one pair of new switches must serve all nodes of a site."""
 
 
 NO_PORT_PIN = PortPin()

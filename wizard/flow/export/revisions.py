@@ -82,6 +82,7 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
         unedited_configuration=offer.sized.unedited,
         promised=promised_figures(offer.sized),
         indicative=offer.assessment.catalogue_indicative,
+        standard=offer.assessment.standard,
     )
     return project.model_copy(update={"revisions": (*project.revisions, revision), "next_revision": None})
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from functools import partial
 
 from wizard.checkpoint import with_checkpoints
 from wizard.documents.offer.plain_language import PriceRange, price_range
@@ -15,6 +16,7 @@ from wizard.flow.guided.questions import (
     load_questionnaire,
     option_changes,
 )
+from wizard.flow.offers import offered_total
 from wizard.flow.results.changes import count_compute_nodes
 from wizard.flow.results.outcome import budget_shortfall, offered_solution, offered_solution_name
 from wizard.model.assessment import Assessment
@@ -85,9 +87,11 @@ def find_concessions(project: Project, size: Callable[[Project], Assessment]) ->
     For each negotiable question, propose the answer that concedes least. If no single answer is enough, combine those
     that save most.
     """
-    runner = ScenarioRunner(project, size)
+    assessment = size(project)
+    current, budget = feasible_design(assessment), assessment.budget_net
+    runner = ScenarioRunner(project, size, current, partial(offered_total, project, assessment.priced_on))
     per_question = [
-        _try_options(question, runner)
+        _try_options(question, runner, budget)
         for question in load_questionnaire().questions
         if question.negotiable and is_applicable(question, project)
     ]
@@ -96,10 +100,9 @@ def find_concessions(project: Project, size: Callable[[Project], Assessment]) ->
     single = tuple(max(trials, key=_trial_total).concession for trials in affordable if trials)
     if single:
         return ConcessionProposal(single)
-    current = feasible_design(size(project))
     cheapest = sorted((min(trials, key=_trial_total) for trials in per_question if trials), key=_trial_total)
     saving = [trial for trial in cheapest if current is not None and trial.total_net < current.price.total_net]
-    return _combine_concessions(saving, runner)
+    return _combine_concessions(saving, runner, budget)
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,7 +117,7 @@ def _trial_total(trial: _ConcessionTrial) -> Decimal:
     return trial.total_net
 
 
-def _try_options(question: SurveyQuestion, runner: ScenarioRunner) -> list[_ConcessionTrial]:
+def _try_options(question: SurveyQuestion, runner: ScenarioRunner, budget: Decimal | None) -> list[_ConcessionTrial]:
     """Price every option of a question, skipping those that yield no design."""
     trials = []
     for option in with_checkpoints(question.visible_options):
@@ -124,12 +127,16 @@ def _try_options(question: SurveyQuestion, runner: ScenarioRunner) -> list[_Conc
             price = result.design.price
             concession = Concession(question, option, price_range(price.total_net), price.currency)
             trials.append(
-                _ConcessionTrial(concession, scenario, price.total_net, not is_over_budget(result.assessment))
+                _ConcessionTrial(
+                    concession, scenario, price.total_net, budget is None or runner.total(result.design) <= budget
+                )
             )
     return trials
 
 
-def _combine_concessions(saving: list[_ConcessionTrial], runner: ScenarioRunner) -> ConcessionProposal:
+def _combine_concessions(
+    saving: list[_ConcessionTrial], runner: ScenarioRunner, budget: Decimal | None
+) -> ConcessionProposal:
     """Apply concessions one at a time, largest saving first, until the budget is met."""
     applied = []
     for trial in with_checkpoints(saving):
@@ -139,7 +146,7 @@ def _combine_concessions(saving: list[_ConcessionTrial], runner: ScenarioRunner)
             continue
         runner = replace(runner, project=result.project, baseline=result.design)
         applied.append(trial.concession)
-        if not is_over_budget(result.assessment):
+        if budget is None or runner.total(result.design) <= budget:
             return ConcessionProposal(tuple(applied), together=True)
     lowest = None if runner.baseline is None else price_range(runner.baseline.price.total_net)
     return ConcessionProposal(tuple(applied), together=True, lowest_band=lowest)

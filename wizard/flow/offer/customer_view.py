@@ -168,9 +168,12 @@ def check_omitted_comparisons(assessment: Assessment, offered: Design) -> Iterat
 
 
 def _without_budget(assessment: Assessment) -> Assessment:
-    """Return the assessment as if no budget were set; the cheapest design does not depend on it."""
+    """Return the assessment as if no budget were set. Rules that it relaxed appear as waived."""
+    if assessment.budget_relaxation is not None:
+        assessment = assessment.with_designs(_without_budget_causes)
     return replace(
         assessment,
+        budget_relaxation=None,
         budget_net=None,
         recommendation=assessment.choice or assessment.recommendation,
         topologies=tuple(
@@ -186,6 +189,12 @@ def _without_budget(assessment: Assessment) -> Assessment:
         ),
         exploration=None if assessment.exploration is None else _exploration_without_budget(assessment.exploration),
     )
+
+
+def _without_budget_causes(design: Design) -> Design:
+    deviations = (replace(missed, cause="waived") if missed.cause else missed for missed in design.deviations)
+    sites = (replace(site, design=_without_budget_causes(site.design)) for site in design.per_site)
+    return replace(design, deviations=tuple(deviations), per_site=tuple(sites))
 
 
 def _exploration_without_budget(exploration: Exploration) -> Exploration:

@@ -9,10 +9,11 @@ from functools import partial
 from wizard.engine.explore.baseline import summarise_design
 from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
-from wizard.model.exploration import DesignSummary, Relaxation, Sensitivity, Variant
+from wizard.model.exploration import DesignSummary, Exploration, Relaxation, Sensitivity, Variant
 from wizard.model.pools import describe_pools
 from wizard.model.project import Project
 from wizard.model.scenario import with_recommendation_chosen
+from wizard.model.standard import STANDARD_LABELS, STANDARD_RULE_LABELS
 from wizard.model.text import Language, Text
 
 
@@ -21,6 +22,7 @@ def exploration_lines(assessment: Assessment, language: Language) -> Iterator[st
     exploration, currency = assessment.exploration, assessment.currency
     if exploration is None:
         return
+    yield from _standard_lines(exploration, currency, language)
     yield ""
     yield Text("Alternatives:").render(language)
     for variant in exploration.variants:
@@ -48,6 +50,20 @@ def recommended_key_figures(project: Project, assessment: Assessment) -> DesignS
     return summarise_design(
         with_recommendation_chosen(assessment).chosen, partial(offered_total, project, assessment.priced_on)
     )
+
+
+def _standard_lines(exploration: Exploration, currency: str, language: Language) -> Iterator[str]:
+    standards = [
+        (STANDARD_LABELS[item.standard], _format_price(item.figures, currency)) for item in exploration.standards
+    ]
+    costs = [
+        (STANDARD_RULE_LABELS[cost.rule], _format_price_change(cost.cost_net, currency))
+        for cost in exploration.rule_costs
+    ]
+    for title, rows in ((Text("Design standards:"), standards), (Text("What each rule costs:"), costs)):
+        if rows:
+            yield from ("", title.render(language))
+            yield from (f"  {name.render(language)}: {value.render(language)}" for name, value in rows)
 
 
 def _variant_lines(variant: Variant, currency: str, language: Language) -> Iterator[str]:

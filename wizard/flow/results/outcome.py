@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.offer import SPECIFIED_NOTICE, default_solution, solution_title
+from wizard.model.standard import STANDARD_LABELS
 from wizard.model.text import Text
 
 if TYPE_CHECKING:
@@ -33,6 +35,21 @@ def describe_choice(assessment: Assessment) -> Text | None:
     if extension.topology is None:
         return None
     return Text("Calculated for: {topology}.", topology=TOPOLOGY_LABELS[extension.topology])
+
+
+def describe_standard(assessment: Assessment) -> Iterator[Text]:
+    """Yield the design standard and, if the budget relaxed it, the design that meets it."""
+    if assessment.standard is not None and assessment.demand.guests:
+        yield Text("Design standard: {name}", name=STANDARD_LABELS[assessment.standard])
+    relaxation = assessment.budget_relaxation
+    if relaxation is not None and relaxation.rules and (design := relaxation.standard_design).topology is not None:
+        yield Text(
+            "Within the standard: {topology}, {n:node|nodes}, {total:money} {currency}",
+            topology=TOPOLOGY_LABELS[design.topology],
+            n=sum(nodes.count for nodes in design.nodes if nodes.role == "compute"),
+            total=design.price.total_net,
+            currency=design.price.currency,
+        )
 
 
 def budget_shortfall(assessment: Assessment) -> Decimal | None:

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from wizard.flow.offer.revision_labels import release_hardware
-from wizard.flow.project.answers import validated_copy
+from wizard.flow.project.answers import validated_copy, with_answer
 from wizard.model.assessment import Assessment, Reason
-from wizard.model.exploration import Variant
 from wizard.model.project import HARDWARE_PINS, Preferences, Project
+from wizard.model.standard import DesignStandard
 
 
 def pinned_fields(project: Project) -> tuple[str, ...]:
@@ -14,9 +14,9 @@ def pinned_fields(project: Project) -> tuple[str, ...]:
     return project.preferences.pinned()
 
 
-def apply_variant(project: Project, variant: Variant) -> Project:
-    """Return the project with a variant's settings applied and fixed hardware released; other answers are kept."""
-    return validated_copy(release_hardware(project), **dict(variant.asks))
+def with_standard(project: Project, standard: DesignStandard) -> Project:
+    """Return the project with another design standard and fixed hardware released; other answers are kept."""
+    return with_answer(release_hardware(project), "preferences.standard", standard)
 
 
 def clear_pins(project: Project) -> Project:

@@ -70,13 +70,12 @@ def _try_remedy(
     remedy_rule: RemedyRule, offer: Offer, base_answers: AnswerChanges, size: SizeFunction
 ) -> Iterator[RemedyTrial]:
     findings = offer.sized.findings if remedy_option_lines(offer, remedy_rule.key) else offer.findings
-    # With existing servers, a backup is only advice, because the customer may already have one.
-    relevant = [finding for finding in findings if finding.level is Level.WARNING or remedy_rule.key == "backup"]
+    relevant = [finding for finding in findings if finding.level is Level.WARNING or remedy_rule.for_advice]
     cause = next((finding for rule in remedy_rule.rules for finding in relevant if finding.rule == rule), None)
     if cause is None:
         return
     project = without_remedy_option(offer.project, remedy_rule.key)
-    runner = ScenarioRunner(project, lambda changed: size(_as_binding(changed), offer.date))
+    runner = ScenarioRunner(project, lambda changed: size(_as_binding(changed), offer.date), offer.sized)
     for comparison in map(runner.run, remedy_rule.scenarios(offer, base_answers)):
         after = _binding_offer(comparison, offer.date)
         if after is None or not _is_comparable(offer, after):

@@ -27,6 +27,8 @@ class RemedyRule:
     effect: Text
     rules: tuple[str, ...]
     candidates: Callable[[Offer], Iterator[AnswerChanges]]
+    for_advice: bool = False
+    """Whether advice counts too, because the customer may already have what it asks for."""
 
     def scenarios(self, offer: Offer, base: AnswerChanges) -> Iterator[Scenario]:
         """Yield the ways to apply this remedy to an offer, each on top of the changes in ``base``."""
@@ -117,6 +119,11 @@ def _add_switches(offer: Offer) -> Iterator[AnswerChanges]:
     yield {"preferences.topology": Topology.HCI_CEPH}
 
 
+def _add_vm_switches(offer: Offer) -> Iterator[AnswerChanges]:
+    if not offer.design.keeps_servers:
+        yield {"preferences.new_switches": True, "preferences.topology": offer.topology}
+
+
 REMEDY_RULES = (
     RemedyRule(
         "backup",
@@ -124,6 +131,7 @@ REMEDY_RULES = (
         Text("Deleted or damaged data can be restored."),
         ("recovery.backup_interval_minutes", "backup.copies"),
         _add_backup,
+        for_advice=True,
     ),
     RemedyRule(
         "drives",
@@ -180,6 +188,14 @@ REMEDY_RULES = (
         Text("More servers can be added without recabling the others."),
         ("cluster.mesh_nodes_recommended",),
         _add_switches,
+    ),
+    RemedyRule(
+        "network",
+        Text("Switches for the VM network"),
+        Text("The servers no longer depend on fast ports in your existing switches."),
+        ("network.production_gbps",),
+        _add_vm_switches,
+        for_advice=True,
     ),
 )
 """Ordered by severity, most severe first."""

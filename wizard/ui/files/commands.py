@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QWidget
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.inventory.file_drop import preview_drop
 from wizard.flow.project.answers import validated_copy
+from wizard.flow.project.house_standard import HOUSE_STANDARD_SETTING, read_house_standard, with_house_standard
 from wizard.model.faults import FileFault, InputFault
 from wizard.model.text import Text
 from wizard.persistence.versions import file_version
@@ -89,8 +90,12 @@ class FileCommands(QObject):
     def create_project(self, project: Project | None = None, step: StepId = StepId.CUSTOMER) -> None:
         """Start a new project, empty or from a template."""
         if self.confirm_leave():
-            self._replace_project(project or new_project(i18n.current_language().code), None)
+            self._replace_project(project or self._new_project(), None)
             self.opened.emit(step)
+
+    def _new_project(self) -> Project:
+        house = read_house_standard(self._session.services.preferences.get(HOUSE_STANDARD_SETTING))
+        return with_house_standard(new_project(i18n.current_language().code), house)
 
     def copy_project(self, *, variant: bool) -> None:
         """Continue with an unsaved copy of the project, as a variant or a new offer."""
@@ -203,7 +208,7 @@ class FileCommands(QObject):
         from wizard.flow.inventory.machine_lists import read_machine_list
 
         def start_project() -> None:
-            self._replace_project(new_project(i18n.current_language().code), None)
+            self._replace_project(self._new_project(), None)
             # A user with a hypervisor inventory continues in expert mode, as the start page announces.
             self._session.set_plain(plain=False)
 

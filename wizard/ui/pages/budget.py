@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from PySide6.QtWidgets import QWidget
 
+from wizard.model.standard import STANDARD_LABELS
 from wizard.model.text import Text
 from wizard.ui.pages.page import Page
 from wizard.ui.state.session import Session
@@ -17,15 +18,17 @@ from wizard.ui.widgets.fields.form import ChoiceField, FieldGrid, FieldOption, L
 from wizard.ui.widgets.fields.pins import TOPOLOGY_OPTIONS, create_pin_fields
 from wizard.ui.widgets.fields.rules import RulesCard
 from wizard.ui.widgets.fields.search import SearchField
+from wizard.ui.widgets.fields.standard import HouseStandardButtons
 from wizard.ui.widgets.fixed_hardware import FixedHardwareNotice
 
 _SUBSCRIPTION_OPTIONS: tuple[FieldOption, ...] = (
-    (None, Text("default: Basic (Standard if offline)")),
+    (None, Text("default: as the design standard asks")),
     ("community", Text("Community")),
     ("basic", Text("Basic")),
     ("standard", Text("Standard")),
     ("premium", Text("Premium")),
 )
+_STANDARD_OPTIONS: tuple[FieldOption, ...] = ((None, Text("default: Standard")), *STANDARD_LABELS.items())
 _CPU_VENDOR_OPTIONS: tuple[FieldOption, ...] = (
     (None, Text("no preference")),
     ("AMD", Text("AMD")),
@@ -49,6 +52,7 @@ class BudgetPage(Page):
         fixed_notice = FixedHardwareNotice(self.session)
         self.register_refreshable(fixed_notice)
         yield fixed_notice
+        yield self._build_standard_card()
         yield self._build_preferences_card()
         yield self._build_pins_card()
         rules = RulesCard(self.session, self.session.services.rulebook())
@@ -73,6 +77,18 @@ class BudgetPage(Page):
         )
         self.add_field(grid, years)
         card.add(grid)
+        return card
+
+    def _build_standard_card(self) -> Card:
+        card, grid = Card(tr("Design standard"), tr("The lowest cost within the standard wins.")), FieldGrid()
+        hint = Text("Sets headroom, port speeds, restore time and the class of parts. A budget can relax it.")
+        self.add_field(
+            grid, ChoiceField(self.session, "preferences.standard", Text("Design standard"), _STANDARD_OPTIONS, hint)
+        )
+        card.add(grid)
+        self.house_standard = HouseStandardButtons(self.session)
+        self.register_refreshable(self.house_standard)
+        card.add(self.house_standard)
         return card
 
     def _create_currency_field(self) -> SearchField:

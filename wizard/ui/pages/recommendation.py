@@ -20,14 +20,14 @@ from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.explaining import describe_capacity_limit
 from wizard.flow.results.exploring import recommended_key_figures
 from wizard.flow.results.outcome import describe_choice, offered_solution, offered_solution_name
-from wizard.flow.results.pins import apply_variant, pinned_fields
+from wizard.flow.results.pins import pinned_fields, with_standard
 from wizard.model.assessment import Assessment, Design, JudgedTopology
 from wizard.model.calculation import Calculation
-from wizard.model.exploration import Variant
 from wizard.model.failures import ASSUMED_CABLING_NOTICE
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE
 from wizard.model.project import Topology
+from wizard.model.standard import STANDARD_LABELS, DesignStandard
 from wizard.model.text import Text
 from wizard.ui.models.grid import RECORD_ROLE
 from wizard.ui.models.records import RecordColumn
@@ -44,6 +44,7 @@ from wizard.ui.widgets.base import Card, create_button, create_label
 from wizard.ui.widgets.graphics.diagram_tabs import DiagramTabs
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.graphics.zoom import SceneBuilder
+from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.results.findings import FindingList
 from wizard.ui.widgets.results.placeholder import MissingResultCard, explain_missing_result
 from wizard.ui.widgets.source_label import SourceLabel
@@ -69,9 +70,11 @@ class RecommendationPage(ResultPage):
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the cards for the design, its variants and its calculations."""
         yield self._build_placeholder()
-        self.variants = VariantsPanel(self.session.explorer)
-        self.variants.variant_chosen.connect(self._on_variant_chosen)
+        self.variants = VariantsPanel(self.session)
+        self.variants.standard_chosen.connect(self._on_standard_chosen)
         yield self.variants
+        self.deviations = Notice()
+        yield self.deviations
         yield self._build_topology_card()
         self.whatif = WhatIfCard(self.session)
         yield self.whatif
@@ -154,6 +157,7 @@ class RecommendationPage(ResultPage):
         judged = self._displayed_topology(assessment)
         design = judged.design if judged else offered_solution(assessment)
         self._show_cards(assessment, design)
+        self._show_deviations(design)
         self._update_header(assessment, judged)
         for panel in (self.variants, self.sensitivity_card):
             panel.setVisible(False)
@@ -249,11 +253,16 @@ class RecommendationPage(ResultPage):
         yield
         self.calculations.show_records((*design.calculations, *assessment.calculations))
 
-    def _on_variant_chosen(self, variant: Variant) -> None:
-        session = self.session
-        # The variant is only valid for the project as it was assessed.
-        if session.project is session.assessed_project:
-            session.apply_change(apply_variant(session.project, variant), variant.title)
+    def _on_standard_chosen(self, standard: DesignStandard) -> None:
+        title = Text("Design standard: {name}", name=STANDARD_LABELS[standard])
+        self.session.apply_change(with_standard(self.session.project, standard), title)
+
+    def _show_deviations(self, design: Design | None) -> None:
+        texts = [deviation.text for deviation in design.deviations] if design else []
+        self.deviations.setVisible(bool(texts))
+        self.deviations.set_message(
+            "advice", tr("Deviations from the design standard"), "\n".join(map(localise, texts))
+        )
 
     def _show_exploration(self, assessment: Assessment) -> None:
         """Show the variants, if exploration has found some or is still running."""
@@ -261,7 +270,7 @@ class RecommendationPage(ResultPage):
         recommended = (exploration.recommended if exploration else None) or recommended_key_figures(
             self.session.project, assessment
         )
-        self.variants.setVisible(recommended is not None or (exploration is not None and bool(exploration.variants)))
+        self.variants.setVisible(recommended is not None or (exploration is not None and bool(exploration.relaxation)))
         self.variants.show_assessment(assessment, recommended, self._formatter)
         self.variants.show_progress()
         self.sensitivity_card.setVisible(exploration is not None)

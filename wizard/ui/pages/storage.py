@@ -101,7 +101,7 @@ class StoragePage(Page):
             Text("Switch speed"),
             NumberCodec("Gbit/s"),
             unit="Gbit/s",
-            hint=Text("Per port. Empty: unknown; new switches are then added to the bill of materials where needed."),
+            hint=Text("Per port. Empty: unknown; the ports that the design needs are then a prerequisite."),
             placeholder=unknown_placeholder(),
         )
         quorum = ChoiceField(
@@ -115,5 +115,7 @@ class StoragePage(Page):
         self.add_field(grid, quorum)
         name, hint = Text("Separate management network"), Text("The web interface and SSH get ports that no VM uses.")
         self.add_field(grid, CheckField(session, "preferences.management_network", name, hint))
+        name, hint = Text("New switches for the VM network"), Text("Even if the existing ones may be fast enough.")
+        self.add_field(grid, CheckField(session, "preferences.new_switches", name, hint))
         card.add(grid)
         return card

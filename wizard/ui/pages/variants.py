@@ -1,4 +1,4 @@
-"""Design variants side by side, the smallest relaxation that makes a design fit, and price sensitivity."""
+"""The design standards side by side, the smallest relaxation that makes a design fit, and price sensitivity."""
 
 from __future__ import annotations
 
@@ -12,34 +12,42 @@ from wizard.documents.drawings.scene import Scene, TextMeasurer
 from wizard.documents.formatting import Formatter
 from wizard.flow.results.changes import signed_nodes, signed_number, signed_size
 from wizard.model.assessment import Assessment, Verdict
-from wizard.model.exploration import DesignSummary, Difference, Exploration, Relaxation, Variant
+from wizard.model.exploration import DesignSummary, Difference, Exploration, Relaxation
 from wizard.model.pools import with_pool_name
+from wizard.model.standard import (
+    DEFAULT_STANDARD,
+    DESIGN_STANDARDS,
+    STANDARD_LABELS,
+    STANDARD_SUMMARIES,
+    DesignStandard,
+)
 from wizard.model.text import Text
-from wizard.ui.state.explorer import TYPICAL_TRIAL_COUNT, WhatIfExplorer
+from wizard.ui.state.explorer import TYPICAL_TRIAL_COUNT
+from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator, set_style_property
 from wizard.ui.widgets.busy import DeferredProgressBar
+from wizard.ui.widgets.fields.standard import RuleWaivers
 from wizard.ui.widgets.glossary import GLOSSARY_BUTTON_SIZE, GlossaryButton
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
 _MAX_SENSITIVITY_BARS = 8
-_MIN_CARDS_HEIGHT = 326
+_MIN_CARDS_HEIGHT = 300
 """Height of the three variant cards with a typical amount of text."""
 
 
 class VariantCard(Card):
     """Key figures of one design, with its gains and losses relative to the recommended design."""
 
-    def __init__(self, kind: str, heading: str, *, chosen: bool = False) -> None:
-        super().__init__(heading)
-        self.setObjectName(f"variant-{kind}")
-        set_style_property(self, "chosen", chosen)
-        if chosen:
-            # Its frame is one pixel thicker; compensate so that the text lines up with the adjacent cards.
-            self.body.setContentsMargins(self.body.contentsMargins() - QMargins(1, 1, 1, 1))
+    def __init__(self) -> None:
+        super().__init__()
+        self.heading = create_label("", "heading", wrap=True)
+        self.header.addWidget(self.heading, 1)
+        self.body.addLayout(self.header)
+        self._margins = self.body.contentsMargins()
         # Same height with or without a glossary button, so that adjacent prices line up.
         self.header.addStrut(GLOSSARY_BUTTON_SIZE)
         self.change = create_label("", "change")
@@ -54,12 +62,21 @@ class VariantCard(Card):
         for widget in (self.title, self.price, self.figures, self.notes_label):
             self.add(widget)
         self.body.addStretch(1)
-        hint = tr("Use this design; you can undo this")
-        self.select_button = create_button(tr("Select"), name=f"take-{kind}", hint=hint)
-        self.select_button.setAccessibleName(tr("Select: {name}", name=heading))
+        self.select_button = create_button(tr("Select"), hint=tr("Use this design standard; you can undo this"))
         self.body.addWidget(self.select_button, 0, Qt.AlignmentFlag.AlignLeft)
-        self._chosen, self._heading = chosen, heading
-        self.select_button.setVisible(not chosen)
+        self.standard: DesignStandard | None = None
+        """The standard that the button selects, if it is not the project's."""
+
+    def set_role(self, kind: str, heading: str, *, chosen: bool = False) -> None:
+        """Set which design the card shows, and whether that is the recommended one."""
+        self.standard = None
+        self.setObjectName(f"variant-{kind}")
+        self.heading.setText(heading)
+        set_style_property(self, "chosen", chosen)
+        # Its frame is one pixel thicker; compensate so that the text lines up with the adjacent cards.
+        self.body.setContentsMargins(self._margins - QMargins(1, 1, 1, 1) if chosen else self._margins)
+        self.select_button.setObjectName(f"take-{kind}")
+        self.select_button.setAccessibleName(tr("Select: {name}", name=heading))
 
     def show_pending(self) -> None:
         """Show a placeholder while the variant is being computed."""
@@ -75,11 +92,10 @@ class VariantCard(Card):
         notes: list[str],
         formatter: Formatter,
         difference: Difference | None = None,
-        glossary_texts: Sequence[Text] = (),
     ) -> None:
-        """Show a design and its difference from the recommended one; ``glossary_texts`` are searched for terms."""
-        self.glossary_button.set_texts(figures.label, *glossary_texts)
-        self.select_button.setVisible(not self._chosen)
+        """Show a design and its difference from the recommended one."""
+        self.glossary_button.set_texts(figures.label)
+        self.select_button.setVisible(self.standard is not None)
         name = localise(figures.label)
         self.title.setText(
             tr("{topology}, 1 node", topology=name)
@@ -107,7 +123,7 @@ class VariantCard(Card):
         self._update_accessible_name(self.title.text(), self.price.text(), self.change.text(), *lines, *notes)
 
     def _update_accessible_name(self, *parts: str) -> None:
-        self.setAccessibleName(f"{self._heading}: {'. '.join(part.removesuffix('.') for part in parts if part)}")
+        self.setAccessibleName(f"{self.heading.text()}: {'. '.join(part.removesuffix('.') for part in parts if part)}")
 
 
 def _storage_parts(figures: DesignSummary, difference: Difference | None) -> list[tuple[str, str]]:
@@ -125,26 +141,26 @@ def _storage_parts(figures: DesignSummary, difference: Difference | None) -> lis
 
 
 class VariantsPanel(QWidget):
-    """The economy, recommended and growth variants side by side, with the progress of the search."""
+    """The design within each standard, the cost of its rules and the progress of the search."""
 
-    variant_chosen = Signal(object)
+    standard_chosen = Signal(str)
 
-    def __init__(self, explorer: WhatIfExplorer) -> None:
+    def __init__(self, session: Session) -> None:
         super().__init__()
-        self._explorer = explorer
+        self._explorer = session.explorer
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(10)
         self._cards = ResponsiveColumns(3, gaps=(12, 12), fill=True)
-        self.economy = VariantCard("economy", tr("Economy"))
-        self.recommended = VariantCard("recommended", tr("Recommended"), chosen=True)
-        self.growth = VariantCard("growth", tr("Growth"))
-        self._variants_by_card: dict[VariantCard, Variant] = {}
-        for card in (self.economy, self.recommended, self.growth):
+        self.cards = [VariantCard() for _ in DESIGN_STANDARDS]
+        for card, standard in zip(self.cards, DESIGN_STANDARDS, strict=True):
+            card.set_role(standard, localise(STANDARD_LABELS[standard]))
             self._cards.add(card)
             card.select_button.clicked.connect(self._on_select)
         column.addWidget(self._cards)
         column.addWidget(self._build_progress_row())
+        self.waivers = RuleWaivers(session)
+        column.addWidget(self.waivers)
         self.relaxation = Notice()
         column.addWidget(self.relaxation)
 
@@ -187,31 +203,19 @@ class VariantsPanel(QWidget):
         self.progress.setValue(explorer.trial_count)
 
     def show_assessment(self, assessment: Assessment, recommended: DesignSummary | None, formatter: Formatter) -> None:
-        """Show the recommended design and its variants."""
+        """Show the recommended design beside those of the other standards."""
         exploration = assessment.exploration
-        # Reserve space for pending variants so that the layout does not shift when they arrive.
-        is_pending = exploration is None and recommended is not None and not self._explorer.is_cancelled
         self._cards.setMinimumHeight(_MIN_CARDS_HEIGHT if recommended is not None else 0)
-        self.recommended.setVisible(recommended is not None)
-        if recommended is not None:
-            notes = [localise(assessment.best.ranking)] if assessment.best else []
-            if exploration is not None and exploration.lasts_until is not None:
-                notes.append(tr("Sufficient until {day}.", day=i18n.format_date(exploration.lasts_until)))
-            self.recommended.show_figures(recommended, notes, formatter)
-        for card, kind in ((self.economy, "economy"), (self.growth, "growth")):
-            variant = (
-                next((candidate for candidate in exploration.variants if candidate.kind == kind), None)
-                if exploration
-                else None
-            )
-            card.setVisible(variant is not None or is_pending)
-            if is_pending:
-                card.show_pending()
-            if variant is not None:
-                self._variants_by_card[card] = variant
-                trade_offs = (*variant.given_up, *variant.gained)
-                card.show_figures(variant.figures, _variant_notes(variant), formatter, variant.difference, trade_offs)
+        for card, standard in zip(self.cards, _standards_by_card(assessment), strict=True):
+            if standard is None:
+                _show_recommended(card, assessment, recommended, formatter)
+            else:
+                self._show_standard(card, standard, assessment, formatter)
         self._cards.arrange_widgets()
+        costs = exploration.rule_costs if exploration else ()
+        prices = {cost.rule: format_price_change(cost.cost_net, formatter) for cost in costs if cost.cost_net}
+        self.waivers.show_costs(prices if exploration else None)
+        self.waivers.setVisible(recommended is not None and assessment.standard not in (None, "economy"))
         needs_relaxation = assessment.best is None or assessment.best.verdict is Verdict.OVER_BUDGET
         self._show_relaxation(exploration.relaxation if exploration else None, formatter)
         if exploration is None and needs_relaxation and not self._explorer.is_cancelled:
@@ -220,10 +224,29 @@ class VariantsPanel(QWidget):
             )
             self.relaxation.show()
 
+    def _show_standard(
+        self, card: VariantCard, standard: DesignStandard, assessment: Assessment, formatter: Formatter
+    ) -> None:
+        exploration = assessment.exploration
+        card.set_role(standard, localise(STANDARD_LABELS[standard]))
+        option = (
+            next((item for item in exploration.standards if item.standard == standard), None) if exploration else None
+        )
+        # Reserve space for pending cards so that the layout does not shift when they arrive.
+        is_pending = exploration is None and assessment.best is not None and not self._explorer.is_cancelled
+        card.setVisible(option is not None or (is_pending and bool(assessment.demand.guests)))
+        if option is None:
+            card.show_pending()
+            return
+        card.standard = None if standard == assessment.standard else standard
+        notes = [localise(STANDARD_SUMMARIES[standard])]
+        if option.missing_net is not None:
+            notes.append(tr("The budget is exceeded by {amount}.", amount=formatter.money(option.missing_net)))
+        card.show_figures(option.figures, notes, formatter, option.difference)
+
     def _on_select(self) -> None:
-        card = next((card for card in self._variants_by_card if card.select_button is self.sender()), None)
-        if card is not None:
-            self.variant_chosen.emit(self._variants_by_card[card])
+        card = next(card for card in self.cards if card.select_button is self.sender())
+        self.standard_chosen.emit(card.standard)
 
     def _show_relaxation(self, relaxation: Relaxation | None, formatter: Formatter) -> None:
         self.relaxation.setVisible(relaxation is not None and relaxation.figures is not None)
@@ -237,12 +260,32 @@ class VariantsPanel(QWidget):
             )
 
 
-def _variant_notes(variant: Variant) -> list[str]:
-    notes = [tr("Trade-off: {text}", text=localise(text)) for text in variant.given_up]
-    notes += [tr("Benefit: {text}", text=localise(text)) for text in variant.gained]
-    if variant.lasts_until is not None:
-        notes.append(tr("Sufficient until {day}.", day=i18n.format_date(variant.lasts_until)))
-    return notes
+def _is_relaxed(assessment: Assessment) -> bool:
+    return assessment.budget_relaxation is not None and bool(assessment.budget_relaxation.rules)
+
+
+def _standards_by_card(assessment: Assessment) -> Sequence[DesignStandard | None]:
+    """Return the standard of each card, with None for the recommendation; a relaxed one stands beside its standard."""
+    own = assessment.standard or DEFAULT_STANDARD
+    if _is_relaxed(assessment) or assessment.standard is None:
+        return "economy", None, own
+    return [None if standard == own else standard for standard in DESIGN_STANDARDS]
+
+
+def _show_recommended(
+    card: VariantCard, assessment: Assessment, recommended: DesignSummary | None, formatter: Formatter
+) -> None:
+    standard = None if _is_relaxed(assessment) or not assessment.demand.guests else assessment.standard
+    card.set_role("recommended", localise(STANDARD_LABELS[standard]) if standard else tr("Recommended"), chosen=True)
+    card.setVisible(recommended is not None)
+    if recommended is None:
+        return
+    notes = [localise(STANDARD_SUMMARIES[standard])] if standard else []
+    if _is_relaxed(assessment):
+        notes.append(tr("Relaxed for the budget."))
+    if assessment.exploration is not None and assessment.exploration.lasts_until is not None:
+        notes.append(tr("Sufficient until {day}.", day=i18n.format_date(assessment.exploration.lasts_until)))
+    card.show_figures(recommended, notes, formatter)
 
 
 class PriceSensitivityCard(Card):

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from wizard.ui.state.services import Services
 
 _DEBOUNCE_MS: Final = 500
-TYPICAL_TRIAL_COUNT: Final = 36
+TYPICAL_TRIAL_COUNT: Final = 52
 """Approximate number of trials in an exploration, used to scale the progress bar."""
 
 

@@ -11,6 +11,7 @@ from wizard.documents.formatting import Formatter
 from wizard.flow.project.answers import with_answer
 from wizard.model.faults import InputFault
 from wizard.model.rulebook import Rule, Rulebook, RuleKind, parse_rule_value
+from wizard.model.standard import STANDARD_LABELS
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
@@ -101,7 +102,9 @@ class RulesCard(Card):
             self.edits[id] = edit
 
     def _rule_text(self, rule: Rule) -> str:
-        return i18n.current_language().translate(rule.text)
+        text = i18n.current_language().translate(rule.text)
+        labels = (label for standard, label in STANDARD_LABELS.items() if rule.id.endswith(f".{standard}"))
+        return ": ".join((*map(i18n.localise, labels), text))
 
     def _entry_for_rule(self, id: str) -> FieldCodec:
         return SizeCodec() if self._rules[id].unit == "bytes" else NumberCodec()

@@ -1,0 +1,33 @@
+"""The restore time that a design standard limits: that of all guests on flash."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from wizard.engine.demand.context import Context
+from wizard.model.backup import BackupDesign
+from wizard.model.catalogue import Drive
+from wizard.model.units import MINUTES_PER_HOUR, SECONDS_PER_MINUTE, ceil_exact, floor_exact
+
+
+def flash_restore_hours(backup: BackupDesign, context: Context) -> Fraction:
+    """Return the share of a full restore that the guests on flash take [h]."""
+    return _flash_share(context) * int(backup.restore_all_minutes) / MINUTES_PER_HOUR
+
+
+def required_restore_rate(hours: Fraction | None, context: Context) -> int:
+    """Return the rate of all backup servers together that keeps :func:`flash_restore_hours` in time [bytes/s]."""
+    if hours is None or not (share := _flash_share(context)):
+        return 0
+    minutes = max(1, floor_exact(hours * MINUTES_PER_HOUR / share))
+    return ceil_exact(Fraction(context.demand.disk_bytes, minutes * SECONDS_PER_MINUTE))
+
+
+def restore_rate_rule(drive: Drive) -> str:
+    """Return the id of the rule for the highest rate at which a server with these drives restores."""
+    return "backup.rate_restore_hdd" if drive.kind == "hdd" else "backup.rate_restore_flash"
+
+
+def _flash_share(context: Context) -> Fraction:
+    demand = context.demand
+    return Fraction(demand.flash.disk_bytes, demand.disk_bytes) if demand.flash and demand.disk_bytes else Fraction(0)

@@ -1,0 +1,77 @@
+"""Steer the design by the budget: relax the standard towards economy, and say how much of the workload fits."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from dataclasses import replace
+from functools import cache
+from itertools import accumulate, pairwise
+
+from wizard.engine.demand.answers import Answers
+from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.demand.guests import summarise_guests
+from wizard.engine.demand.limits import relaxable_rules
+from wizard.engine.proposal import Proposal, Proposer
+from wizard.model.assessment import BudgetRelaxation
+from wizard.model.project import GuestGroup, Project
+from wizard.model.standard import StandardRule
+from wizard.model.text import Text
+
+
+def propose_within_budget(project: Project, proposer: Proposer) -> tuple[Proposal, BudgetRelaxation | None]:
+    """Return the proposal within the standard or, if that exceeds the budget, with the fewest rules relaxed.
+
+    Rules are lowered to economy's in their fixed order. Relaxing one never raises the lowest price, so their number is
+    found by bisection. The budget does not steer fixed hardware or an extension.
+    """
+    rules = proposer.rules
+
+    @cache
+    def propose(relaxed: tuple[StandardRule, ...]) -> Proposal:
+        return proposer.propose(resolve_answers(project, rules, relaxed))
+
+    standard = propose(())
+    design = standard.best.design if standard.best else None
+    if design is None or standard.fits_budget or project.configuration is not None or project.existing.keep_nodes:
+        return standard, None
+    relaxable = relaxable_rules(standard.answers, rules)
+    if (economy := propose(relaxable)).fits_budget:
+        count = bisect_left(range(len(relaxable)), True, lo=1, key=lambda n: propose(relaxable[:n]).fits_budget)
+        proposal = propose(relaxable[:count])
+        text = Text("The design standard was relaxed to fit the budget. {why}", why=proposal.recommendation)
+        return proposal._replace(recommendation=text), BudgetRelaxation(relaxable[:count], design)
+    guests = _affordable_guests(economy.answers, proposer)
+    text = _describe_affordable(guests, economy)
+    return economy._replace(recommendation=text), BudgetRelaxation(relaxable, design, guests)
+
+
+def _describe_affordable(guests: int, economy: Proposal) -> Text:
+    values = {"why": economy.recommendation, "n": guests, "all": economy.sized.demand.guests}
+    if not guests:
+        return economy.recommendation
+    if economy.answers.ha:
+        return Text("{why} With HA, the budget covers about {n} of the {all} VMs.", **values)
+    return Text("{why} The budget covers about {n} of the {all} VMs.", **values)
+
+
+def _affordable_guests(answers: Answers, proposer: Proposer) -> int:
+    """Return how many of today's guests fit the budget with all other requirements, in ``budget.steps`` steps."""
+    total = summarise_guests(answers.groups).guest_count
+    steps = min(total, proposer.rules.whole("budget.steps"))
+
+    def exceeds_budget(step: int) -> bool:
+        groups = _sample_guests(answers.groups, total * step // steps, total)
+        return not proposer.propose(replace(answers, groups=groups)).fits_budget
+
+    if steps <= 1 or exceeds_budget(1):
+        return 0
+    return total * (bisect_left(range(steps), True, lo=2, key=exceeds_budget) - 1) // steps
+
+
+def _sample_guests(groups: tuple[GuestGroup, ...], count: int, total: int) -> tuple[GuestGroup, ...]:
+    """Return ``count`` of the ``total`` guests, taken evenly from the smallest to the largest."""
+    by_size = sorted(groups, key=lambda group: (group.memory, group.disk, group.vcpus))
+    # Rounding to the nearest guest favours neither the small nor the large ones.
+    bounds = ((2 * seen * count + total) // (2 * total) for seen in accumulate((g.count for g in by_size), initial=0))
+    taken = (end - start for start, end in pairwise(bounds))
+    return tuple(group.model_copy(update={"count": n}) for group, n in zip(by_size, taken, strict=True) if n)

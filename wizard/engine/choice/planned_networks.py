@@ -1,0 +1,60 @@
+"""Plan the networks of a shape for the workload: port speeds, and which switches are bought."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from wizard.engine.demand.context import Context
+from wizard.engine.network.layout import POINT_TO_POINT
+from wizard.engine.topologies.networks import production_network
+from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
+from wizard.model.units import BITS_PER_BYTE, GB, ceil_exact
+
+BONDED_NETWORKS = ("production", "ceph", "replication", "storage")
+"""The networks whose two ports a standard can require on different cards."""
+
+
+def with_planned_networks(shapes: Iterable[Shape], context: Context, backup_servers: int = 0) -> Iterator[Shape]:
+    """Yield the shapes with networks that meet the limits, and switch ports for this many backup servers."""
+    for shape in shapes:
+        needs = (_plan_production(shape, context, backup_servers), *shape.networks[1:])
+        yield replace(shape, networks=tuple(_within_limits(need, shape, context) for need in needs))
+
+
+def _plan_production(shape: Shape, context: Context, backup_servers: int) -> NetworkNeed:
+    """Return the VM network.
+
+    It shares the switches that the storage needs. Without those, it uses the customer's unless they are known to be
+    too slow, so that no topology pays for VM switches that another one takes for granted.
+    """
+    answers, gbps = context.answers, context.limits.vm_gbps
+    has_storage_switches = any(need.fabric is Fabric.PAIR and need.name != "backup" for need in shape.networks[1:])
+    is_too_slow = answers.switch_gbps_stated is not None and 1 < gbps > answers.switch_gbps_stated
+    on_lan = not (has_storage_switches or is_too_slow or answers.new_switches)
+    need = production_network(context, Fabric.LAN if on_lan else Fabric.PAIR)
+    servers = 0 if on_lan or shape.find_network("backup") else backup_servers
+    pin = need.pin._replace(new_switches=answers.new_switches)
+    return replace(need, gbps=max(need.gbps, gbps), backup_servers=servers, pin=pin)
+
+
+def _within_limits(need: NetworkNeed, shape: Shape, context: Context) -> NetworkNeed:
+    limits = context.limits
+    is_bonded = need.name in BONDED_NETWORKS and need.links > 1 and need.fabric not in POINT_TO_POINT
+    pin = need.pin._replace(
+        data_centre=limits.data_centre_switches and need.fabric is Fabric.PAIR,
+        two_cards=limits.two_cards and is_bonded and shape.nodes > 1,
+        single_pair=limits.single_switch_pair and need.fabric is Fabric.PAIR,
+    )
+    if need.name == "ceph" and limits.ceph_gbps is not None:
+        return replace(need, pin=pin, gbps=max(limits.ceph_gbps, _ceph_traffic_gbps(shape, context)))
+    return need if pin == need.pin else replace(need, pin=pin)
+
+
+def _ceph_traffic_gbps(shape: Shape, context: Context) -> int:
+    """Return the port speed for the guests' I/O on a surviving node: each read once, each write once per replica."""
+    demand, rules = context.demand, context.rules
+    if not demand.iops:
+        return 0
+    operations = demand.iops * (1 + demand.write_share * (shape.copies - 1)) / shape.survivors
+    return ceil_exact(operations * rules("network.operation_bytes") * BITS_PER_BYTE / GB / rules("network.link_share"))

@@ -1,0 +1,205 @@
+"""The limits that a design standard sets for one workload."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from fractions import Fraction
+from typing import Any
+
+from wizard.engine.demand.answers import Answers
+from wizard.engine.demand.equality_cache import EqualityCache
+from wizard.engine.demand.guests import summarise_guests
+from wizard.engine.demand.media import classify_by_medium
+from wizard.model.catalogue import Cpu, Drive
+from wizard.model.project import GuestGroup
+from wizard.model.rulebook import Rulebook
+from wizard.model.standard import STANDARD_RULES, DesignStandard, StandardRule, SubscriptionLevel
+from wizard.model.units import BITS_PER_BYTE, GB, SECONDS_PER_HOUR, ceil_exact, percent_to_share
+
+
+@dataclass(frozen=True, slots=True)
+class Limits:
+    """What a design must keep to. The defaults limit nothing."""
+
+    subscription: SubscriptionLevel = "community"
+    nvme: bool = False
+    min_dwpd: Fraction = Fraction(0)
+    min_osds: int = 0
+    max_osds: int | None = None
+    restore_hours: Fraction | None = None
+    """Longest restore of all guests on flash."""
+    data_centre_switches: bool = False
+    entry_array: bool = True
+    min_array_gbps: int = 0
+    array_bay_fill: Fraction = Fraction(1)
+    array_iops_fill: Fraction = Fraction(1)
+    memory_fill: Fraction = Fraction(1)
+    """Highest fill at the planning horizon, which also keeps today's limit; the same holds for ``cpu_fill``."""
+    cpu_fill: Fraction = Fraction(1)
+    two_cards: bool = False
+    efficiency_cores: bool = True
+    min_ghz: Fraction = Fraction(0)
+    max_mesh_nodes: int | None = None
+    min_ceph_nodes: int = 0
+    two_nodes: bool = True
+    vms_per_node: int | None = None
+    vm_gbps: int = 1
+    ceph_gbps: int | None = None
+    """Lowest speed of the Ceph ports. If set, the number of NVMe drives does not raise it; their traffic does."""
+    single_switch_pair: bool = False
+    """Set by no standard, but to look for a design without the warning about several pairs."""
+
+    def with_rule(self, rule: StandardRule, source: Limits) -> Limits:
+        """Return these limits with those of one rule taken from ``source``."""
+        return replace(self, **{name: getattr(source, name) for name in _FIELDS_BY_RULE[rule]})
+
+    def allows_cpu(self, cpu: Cpu) -> bool:
+        """Return whether a processor is of the required class."""
+        return (self.efficiency_cores or cpu.core_share == 1) and cpu.base_ghz >= self.min_ghz
+
+    def allows_flash(self, drive: Drive) -> bool:
+        """Return whether a node's flash drive is of the required class; an unknown endurance passes."""
+        return (drive.kind == "nvme" or not self.nvme) and (drive.dwpd is None or drive.dwpd >= self.min_dwpd)
+
+
+NO_LIMITS = Limits()
+
+_FIELDS_BY_RULE: dict[StandardRule, tuple[str, ...]] = {
+    "subscription": ("subscription",),
+    "drives": ("nvme", "min_dwpd", "min_osds", "max_osds"),
+    "restore": ("restore_hours",),
+    "switches": ("data_centre_switches",),
+    "array": ("entry_array", "min_array_gbps", "array_bay_fill", "array_iops_fill"),
+    "headroom": ("memory_fill", "cpu_fill"),
+    "cards": ("two_cards",),
+    "processors": ("efficiency_cores", "min_ghz"),
+    "nodes": ("max_mesh_nodes", "min_ceph_nodes", "two_nodes", "vms_per_node"),
+    "ports": ("vm_gbps", "ceph_gbps"),
+}
+
+_LIMITS_CACHE = EqualityCache[tuple[DesignStandard, Answers, Rulebook], Limits](maxsize=8)
+
+
+def standard_limits(answers: Answers, rules: Rulebook, standard: DesignStandard | None = None) -> Limits:
+    """Return the limits of a standard, by default the project's. A project without guests has none."""
+    level = standard or answers.standard
+    if level is None or not answers.groups:
+        return NO_LIMITS
+    return _LIMITS_CACHE.get_or_compute((level, answers, rules), lambda: _LimitBuilder(level, answers, rules).build())
+
+
+def enforced_limits(answers: Answers, rules: Rulebook) -> Limits:
+    """Return the limits of the search: the project's standard, with economy's for each waived or relaxed rule."""
+    limits = standard_limits(answers, rules)
+    for rule in (*answers.waived, *answers.relaxed) if limits is not NO_LIMITS else ():
+        limits = limits.with_rule(rule, standard_limits(answers, rules, "economy"))
+    return limits
+
+
+def relaxable_rules(answers: Answers, rules: Rulebook) -> tuple[StandardRule, ...]:
+    """Return the rules that ask for more than economy does, in the order in which a budget relaxes them."""
+    limits, economy = enforced_limits(answers, rules), standard_limits(answers, rules, "economy")
+    if limits is NO_LIMITS:
+        return ()
+    return tuple(rule for rule in STANDARD_RULES if limits.with_rule(rule, economy) != limits)
+
+
+def count_vms(groups: tuple[GuestGroup, ...]) -> int:
+    """Return today's number of virtual machines, without containers."""
+    return sum(guests.guest_count for guests in summarise_guests(groups).identical if guests.first_group.kind == "vm")
+
+
+class _LimitBuilder:
+    """Applies the rules ``standard.<name>.<level>`` to a workload. A rule that a level lacks sets no limit."""
+
+    def __init__(self, level: DesignStandard, answers: Answers, rules: Rulebook) -> None:
+        self.level, self.answers, self.rules = level, answers, rules
+        self.size = summarise_guests(answers.groups).memory_bytes / rules("standard.vm_memory")
+        """Size of the workload in VM equivalents."""
+        self.by_medium = classify_by_medium(answers.groups, rules)
+        self.growth = (1 + answers.growth) ** answers.years
+
+    def value(self, name: str) -> Fraction | None:
+        rule = f"{name}.{self.level}"
+        return self.rules(rule) if rule in self.rules else None
+
+    def whole(self, name: str) -> int | None:
+        value = self.value(name)
+        return None if value is None else ceil_exact(value)
+
+    def exceeds(self, name: str, size: Fraction | None = None) -> bool:
+        threshold = self.value(name)
+        return threshold is not None and (size or self.size) > threshold
+
+    def build(self) -> Limits:
+        premium, standard = self.exceeds("standard.premium_above"), self.exceeds("standard.support_above")
+        is_licensed = any(group.software for group in self.answers.groups)
+        return Limits(
+            subscription="premium" if premium else "standard" if standard else "basic",
+            restore_hours=self.value("standard.restore_hours"),
+            data_centre_switches=self.exceeds("standard.data_centre_switches_above"),
+            memory_fill=self._fill("standard.memory_fill_today", "standard.memory_fill"),
+            cpu_fill=self._fill("standard.cpu_fill_today", "standard.cpu_fill"),
+            two_cards=self.exceeds("standard.two_cards_above"),
+            efficiency_cores=bool(self.value("standard.efficiency_cores")) and not is_licensed,
+            min_ghz=self.value("standard.base_ghz") or Fraction(0),
+            vm_gbps=self._vm_gbps(),
+            ceph_gbps=self.whole("standard.ceph_gbps"),
+            **self._drives(),
+            **self._array(),
+            **self._nodes(),
+        )
+
+    def _fill(self, today: str, horizon: str) -> Fraction:
+        """Return the highest fill at the horizon. A reserve on measured usage is headroom already."""
+        fill = min((self.value(today) or 1) * self.growth, self.value(horizon) or 1)
+        return min(Fraction(1), fill * (1 + percent_to_share(self.answers.reserve_percent or Fraction(0))))
+
+    def _drives(self) -> dict[str, Any]:
+        busy = self.rules("standard.database_iops")
+        has_databases = any(
+            (group.iops and group.iops >= busy) or any(name.startswith("sql-server") for name in group.software)
+            for group in self.by_medium.flash
+        )
+        has_nvme_rule = self.value("standard.nvme_above") is not None
+        return {
+            "nvme": self.exceeds("standard.nvme_above") or (has_databases and has_nvme_rule),
+            "min_dwpd": self.value("standard.database_dwpd" if has_databases else "standard.dwpd") or Fraction(0),
+            "min_osds": self.whole("standard.osds_minimum") or 0,
+            "max_osds": self.whole("standard.osds_maximum"),
+        }
+
+    def _array(self) -> dict[str, Any]:
+        # A storage system is poor value for a few small VMs, unless there is no room for Ceph or much data on disks.
+        has_ceph_room = self.answers.nodes_maximum >= self.rules("cluster.nodes_minimum")
+        is_too_small = self.size < (self.value("standard.array_from") or 0) and not self.by_medium.disk
+        is_too_large = self.exceeds("standard.entry_array_up_to", self.size * self.growth)
+        is_fast = self.exceeds("standard.fast_array_above")
+        return {
+            "entry_array": not is_too_large and not (is_too_small and has_ceph_room),
+            "min_array_gbps": self.rules.whole("standard.fast_gbps") if is_fast else 0,
+            "array_bay_fill": self.value("standard.array_bay_fill") or Fraction(1),
+            "array_iops_fill": self.value("standard.array_iops_fill") or Fraction(1),
+        }
+
+    def _nodes(self) -> dict[str, Any]:
+        has_ceph_minimum = self.exceeds("standard.ceph_nodes_above")
+        return {
+            "max_mesh_nodes": 0 if self.exceeds("standard.mesh_up_to") else self.whole("standard.mesh_nodes"),
+            "min_ceph_nodes": (has_ceph_minimum and self.whole("standard.ceph_nodes")) or 0,
+            "two_nodes": not self.exceeds("standard.two_nodes_up_to"),
+            "vms_per_node": self.whole("standard.vms_per_node"),
+        }
+
+    def _vm_gbps(self) -> int:
+        """Return the speed of the VM ports, which also carry the restore."""
+        size = max(self.size, Fraction(count_vms(self.answers.groups)))
+        if self.exceeds("standard.fast_ports_above", size):
+            return self.rules.whole("standard.fast_gbps")
+        hours = self.value("standard.restore_hours")
+        slow_rate = self.rules("default.switch_gbps") * GB / BITS_PER_BYTE * self.rules("backup.link_share")
+        data = summarise_guests(self.by_medium.flash).disk_bytes * self.growth if self.answers.backup_wanted else 0
+        is_restore_slow = hours is not None and data > slow_rate * hours * SECONDS_PER_HOUR
+        if is_restore_slow or self.exceeds("standard.slow_ports_up_to", size):
+            return self.rules.whole("network.production_gbps")
+        return 1

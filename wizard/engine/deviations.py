@@ -1,0 +1,170 @@
+"""Compare a design with its standard. The search keeps the same limits, so its results deviate only for a cause."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from fractions import Fraction
+
+from wizard.engine.backup.restore import flash_restore_hours
+from wizard.engine.choice.planned_networks import BONDED_NETWORKS
+from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import Limits, enforced_limits, standard_limits
+from wizard.engine.network.port_findings import single_card_networks
+from wizard.engine.storage.arrays import missed_array_limits
+from wizard.engine.topologies.limits import missed_node_limits
+from wizard.engine.topologies.spec import Fabric, StorageKind
+from wizard.engine.violations.assembly import part_text
+from wizard.model.assessment import Compute
+from wizard.model.backup import BackupDesign
+from wizard.model.cabling import CableRun
+from wizard.model.configuration import Configuration
+from wizard.model.names import NETWORK_LABELS, join_labels
+from wizard.model.standard import STANDARD_RULES, SUBSCRIPTION_LEVELS, Deviation, StandardRule, SubscriptionLevel
+from wizard.model.text import Text
+from wizard.model.units import MINUTES_PER_HOUR, ceil_exact
+
+MissedLimits = Iterator[tuple[StandardRule, Text]]
+
+
+def cluster_deviations(
+    cluster: ResolvedCluster, compute: Compute, runs: Sequence[CableRun], context: Context
+) -> tuple[Deviation, ...]:
+    """Return the rules that a cluster does not meet."""
+
+    def check(limits: Limits) -> MissedLimits:
+        checks: dict[StandardRule, Iterator[Text]] = {
+            "drives": _check_drives(cluster, limits),
+            "switches": _check_switches(cluster, limits),
+            "array": _check_array(cluster, limits, context),
+            "headroom": _check_headroom(compute, limits),
+            "cards": _check_cards(cluster, runs, limits),
+            "processors": _check_processors(cluster, limits),
+            "nodes": missed_node_limits(cluster.shape, limits, context),
+            "ports": _check_ports(cluster, limits, context),
+        }
+        return ((rule, text) for rule, texts in checks.items() for text in texts)
+
+    return _with_causes(check, context)
+
+
+def project_deviations(
+    configuration: Configuration, backup: BackupDesign | None, context: Context
+) -> tuple[Deviation, ...]:
+    """Return the rules that the subscriptions and the backup servers do not meet."""
+    level = subscription_level(configuration)
+    # Branches restore over their site links, which the design does not choose.
+    hours = None if backup is None or len(configuration.clusters) > 1 else flash_restore_hours(backup, context)
+
+    def check(limits: Limits) -> MissedLimits:
+        if level is not None and SUBSCRIPTION_LEVELS.index(level) < SUBSCRIPTION_LEVELS.index(limits.subscription):
+            text = Text("The subscription level is {level}; the standard asks for {least}.")
+            yield "subscription", text.filled(level=level.title(), least=limits.subscription.title())
+        if hours is not None and limits.restore_hours is not None and hours > limits.restore_hours:
+            text = Text("A full restore takes {time:minutes}; the standard allows {most:number} h.")
+            yield "restore", text.filled(time=ceil_exact(hours * MINUTES_PER_HOUR), most=limits.restore_hours)
+
+    return _with_causes(check, context)
+
+
+def subscription_level(configuration: Configuration) -> SubscriptionLevel | None:
+    """Return the lowest subscription level of the nodes, if they have any."""
+    groups = (group for cluster in configuration.clusters for group in cluster.groups)
+    levels = (group.subscription.part.level for group in groups if group.subscription)
+    return min(levels, key=SUBSCRIPTION_LEVELS.index, default=None)
+
+
+def in_rule_order(deviations: Sequence[Deviation]) -> tuple[Deviation, ...]:
+    """Return the distinct deviations in the order of the standard's rules."""
+    return tuple(sorted(dict.fromkeys(deviations), key=lambda deviation: STANDARD_RULES.index(deviation.rule)))
+
+
+def _with_causes(check: Callable[[Limits], MissedLimits], context: Context) -> tuple[Deviation, ...]:
+    """Return the deviations. A waiver or the budget explains one only if the design still keeps the lowered limit."""
+    answers = context.answers
+    missed = tuple(check(standard_limits(answers, context.rules)))
+    lowered = {*answers.waived, *answers.relaxed}
+    if missed and lowered:
+        lowered -= {rule for rule, _ in check(enforced_limits(answers, context.rules))}
+    return tuple(
+        Deviation(rule, text, None if rule not in lowered else "waived" if rule in answers.waived else "budget")
+        for rule, text in missed
+    )
+
+
+def _check_drives(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
+    for pool in (pool for pool in cluster.node_pools if pool.medium == "flash"):
+        drives = [component.part for _, layout in pool.members for component in layout.drives]
+        if limits.nvme and any(drive.kind != "nvme" for drive in drives):
+            yield Text("The VM drives are not NVMe, which the standard asks for with this workload.")
+        elif (weak := next((drive for drive in drives if not limits.allows_flash(drive)), None)) is not None:
+            text = Text("The VM drives are rated for {dwpd:number} DWPD; the standard asks for {least:number}.")
+            yield text.filled(dwpd=weak.dwpd, least=limits.min_dwpd)
+        counts = [layout.drive_count for _, layout in pool.members if cluster.shape.storage is StorageKind.CEPH]
+        for count in (min(counts), max(counts)) if counts and limits.max_osds is not None else ():
+            if not limits.min_osds <= count <= (limits.max_osds or 0):
+                text = Text("A node has {n:OSD|OSDs}; the standard asks for {least} to {most}.")
+                yield text.filled(n=count, least=limits.min_osds, most=limits.max_osds)
+
+
+def _check_switches(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
+    for stack in cluster.network.stacks if limits.data_centre_switches else ():
+        if stack.fabric is Fabric.PAIR and stack.switch.grade == "entry":
+            text = Text("{switch} is an entry-level switch; the standard asks for data-centre switches.")
+            yield text.filled(switch=part_text(stack.switch))
+
+
+def _check_array(cluster: ResolvedCluster, limits: Limits, context: Context) -> Iterator[Text]:
+    if (array := cluster.hardware.array) is not None:
+        yield from missed_array_limits(array.chassis.part, array.occupied_bays, limits, context)
+
+
+def _check_headroom(compute: Compute, limits: Limits) -> Iterator[Text]:
+    memory = _highest_fill(
+        (compute.memory_needed_bytes, compute.memory_available_bytes),
+        (compute.memory_needed_after_failure_bytes, compute.memory_after_failure_bytes),
+    )
+    cores = _highest_fill(
+        (compute.cores_needed, compute.cores_available),
+        (compute.cores_needed_after_failure, compute.cores_after_failure),
+    )
+    # A fill above 100 % is a blocker, not a deviation.
+    if limits.memory_fill < memory <= 1:
+        text = Text("Memory fills to {fill:percent}; the standard allows {most:percent}.")
+        yield text.filled(fill=memory, most=limits.memory_fill)
+    if limits.cpu_fill < cores <= 1:
+        text = Text("The cores fill to {fill:percent}; the standard allows {most:percent}.")
+        yield text.filled(fill=cores, most=limits.cpu_fill)
+
+
+def _highest_fill(*loads: tuple[int, int]) -> Fraction:
+    return max((Fraction(int(needed), int(there)) for needed, there in loads if there), default=Fraction(0))
+
+
+def _check_cards(cluster: ResolvedCluster, runs: Sequence[CableRun], limits: Limits) -> Iterator[Text]:
+    if not limits.two_cards:
+        return
+    bonded = [need.name for need in cluster.shape.networks if need.fabric is not Fabric.MESH]
+    if names := [name for name in single_card_networks(runs) if name in BONDED_NETWORKS and name in bonded]:
+        text = Text("Both ports are on one card ({networks}); the standard asks for two cards.")
+        yield text.filled(networks=join_labels(NETWORK_LABELS, *names))
+
+
+def _check_processors(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
+    for group, _ in cluster.kinds:
+        if group.core_share != 1 and not limits.efficiency_cores:
+            yield Text("{cpu} has efficiency cores; the standard asks for full cores.", cpu=group.cpu_name)
+        elif group.cpus is not None and group.cpus.part.base_ghz < limits.min_ghz:
+            text = Text("{cpu} runs at {ghz:number} GHz; the standard asks for {least:number}.")
+            yield text.filled(cpu=group.cpu_name, ghz=group.cpus.part.base_ghz, least=limits.min_ghz)
+
+
+def _check_ports(cluster: ResolvedCluster, limits: Limits, context: Context) -> Iterator[Text]:
+    required = {"production": limits.vm_gbps, "ceph": limits.ceph_gbps or 0}
+    stated = context.answers.switch_gbps_stated
+    for need, kind in cluster.network.ports:
+        is_on_lan = need.fabric in (Fabric.LAN, Fabric.PAIR) and cluster.network.stack_for(need.name) is None
+        gbps = min(kind.gbps, cluster.network.lan_gbps) if is_on_lan and stated is not None else kind.gbps
+        if gbps < required.get(need.name, 0):
+            text = Text("{network} runs at {gbps:number} Gbit/s; the standard asks for {least}.")
+            yield text.filled(network=NETWORK_LABELS[need.name], gbps=gbps, least=required[need.name])

@@ -1,0 +1,35 @@
+"""The project sized to each design standard, and the cost of each rule of its own standard."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from wizard.engine.demand.limits import relaxable_rules
+from wizard.engine.explore.baseline import Baseline, summarise_design
+from wizard.model.exploration import RuleCost, StandardOption
+from wizard.model.scenario import Scenario
+from wizard.model.standard import DESIGN_STANDARDS, STANDARD_LABELS, STANDARD_RULE_LABELS
+
+
+def standard_options(baseline: Baseline) -> Iterator[StandardOption]:
+    """Yield the recommendation within each standard, regardless of the budget."""
+    runner = replace(baseline.runner, baseline=None)
+    for standard in DESIGN_STANDARDS if baseline.answers.groups else ():
+        design = runner.run(Scenario(standard, STANDARD_LABELS[standard], {"preferences.standard": standard})).design
+        if design is not None and (summary := summarise_design(design, runner.total)) is not None:
+            difference = baseline.difference(summary, f"exploration.standard.{standard}")
+            yield StandardOption(standard, summary, difference, baseline.budget_shortfall(summary.total_net))
+
+
+def rule_costs(baseline: Baseline) -> Iterator[RuleCost]:
+    """Yield what each rule that asks for more than economy adds to the price, with all other rules as they are."""
+    runner, waived = replace(baseline.runner, baseline=None), baseline.answers.waived
+    for rule in relaxable_rules(replace(baseline.answers, waived=(), relaxed=()), baseline.rules):
+        others = tuple(other for other in waived if other != rule)
+        kept, dropped = (
+            runner.run(Scenario(rule, STANDARD_RULE_LABELS[rule], {"preferences.waived": rules})).design
+            for rules in (others, waived if rule in waived else (*others, rule))
+        )
+        if kept is not None and dropped is not None:
+            yield RuleCost(rule, rule in waived, runner.total(kept) - runner.total(dropped))

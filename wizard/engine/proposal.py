@@ -1,0 +1,125 @@
+"""Size and rank all topologies for one set of answers."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import NamedTuple
+
+from wizard.engine.backup.plan import BackupPlan, plan_backup
+from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
+from wizard.engine.choice.ranking import (
+    TotalPriceFunction,
+    apply_budget,
+    explain_ranking,
+    rank_designs,
+    recommend_topology,
+)
+from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.default_savings import RelaxedDefault, find_relaxed_defaults
+from wizard.engine.demand.answers import Answers
+from wizard.engine.demand.context import Context, build_context
+from wizard.engine.demand.equality_cache import EqualityCache
+from wizard.engine.demand.ledger import Ledger
+from wizard.engine.fleet_sizing import size_fleet
+from wizard.engine.pinned_design import design_for_pins
+from wizard.engine.pricing import OfferPrices
+from wizard.engine.sizing import size_topology
+from wizard.engine.topologies import TOPOLOGY_SPECS
+from wizard.engine.witness_hint import append_witness_hint, size_with_witness
+from wizard.model.assessment import DemandSummary, Design, JudgedTopology
+from wizard.model.calculation import Calculation
+from wizard.model.catalogue import Catalogue
+from wizard.model.project import Topology
+from wizard.model.rulebook import Rulebook
+from wizard.model.text import Text
+
+
+@dataclass(frozen=True, slots=True)
+class SizingResult:
+    """Sizing results that depend neither on the budget nor on display-only input."""
+
+    context: Context
+    backup: BackupPlan | None
+    judged: tuple[JudgedTopology, ...]
+    demand: DemandSummary
+    calculations: tuple[Calculation, ...]
+    relaxed_defaults: tuple[RelaxedDefault, ...]
+    with_witness: JudgedTopology | None
+    """The stretch cluster that would be feasible if the two sites had a witness site."""
+    pinned: Design | None
+    """The pinned hardware, if no topology fits with it."""
+
+
+_SIZING_CACHE = EqualityCache[tuple[Answers, CatalogueCache, date], SizingResult](maxsize=32)
+
+
+def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on: date) -> SizingResult:
+    """Size every topology. Cached, so that editing a name or an amount, or undoing, responds at once."""
+    sizing_answers = replace(answers, budget_net=None, currency="", assumptions=())
+
+    def compute() -> SizingResult:
+        ledger = Ledger(rules)
+        context = build_context(sizing_answers, catalogue, ledger, on)
+        cache = SearchCache(context)
+        backup = plan_backup(cache)
+        clusters = [size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS]
+        has_stretch = any(judged.design and judged.id is Topology.STRETCH_CEPH for judged in clusters)
+        judged = (*clusters, size_fleet(context, backup, has_stretch=has_stretch))
+        return SizingResult(
+            context,
+            backup,
+            judged,
+            context.demand.summary,
+            tuple(ledger.calculations),
+            find_relaxed_defaults(context, backup),
+            size_with_witness(context, backup),
+            design_for_pins(judged, cache, backup),
+        )
+
+    return _SIZING_CACHE.get_or_compute((sizing_answers, catalogue_cache_for(catalogue, rules), on), compute)
+
+
+class Proposal(NamedTuple):
+    """The ranked topologies at the offer's prices."""
+
+    answers: Answers
+    sized: SizingResult
+    judged: tuple[JudgedTopology, ...]
+    recommended: Topology | None
+    recommendation: Text
+    choice: Text
+    """The reason for the recommended topology, without reference to the budget."""
+
+    @property
+    def best(self) -> JudgedTopology | None:
+        """The recommended topology, if there is one."""
+        return next((topology for topology in self.judged if topology.id is self.recommended), None)
+
+    @property
+    def fits_budget(self) -> bool:
+        """Whether there is a recommendation within the budget."""
+        return self.best is not None and self.best.missing_net is None
+
+
+@dataclass(frozen=True, slots=True)
+class Proposer:
+    """Proposes new hardware with one catalogue at an offer's prices."""
+
+    catalogue: Catalogue
+    rules: Rulebook
+    on: date
+    prices: OfferPrices
+    total: TotalPriceFunction
+
+    def propose(self, answers: Answers) -> Proposal:
+        """Size and rank every topology, and judge it against the budget."""
+        sized, prices = _size_topologies(answers, self.catalogue, self.rules, self.on), self.prices
+        # Manual edits to a bill line change the totals but never the ranking.
+        unedited = rank_designs(map(replace(prices, apply_edits=False).reprice_topology, sized.judged), self.rules)
+        ranked = explain_ranking(map(prices.reprice_topology, unedited), answers)
+        judged = tuple(apply_budget(topology, answers.budget_net, self.total) for topology in ranked)
+        recommended, recommendation = recommend_topology(judged, answers)
+        _, choice = recommend_topology(ranked, replace(answers, budget_net=None))
+        texts = (append_witness_hint(text, sized.with_witness, prices) for text in (recommendation, choice))
+        return Proposal(answers, sized, judged, recommended, *texts)

@@ -1,0 +1,28 @@
+"""The node counts that a design standard allows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import Limits, count_vms
+from wizard.engine.topologies.spec import Shape, StorageKind
+from wizard.model.text import Text
+from wizard.model.topology import Topology
+
+
+def missed_node_limits(shape: Shape, limits: Limits, context: Context) -> Iterator[Text]:
+    """Yield the limits on the number of nodes that a shape does not keep."""
+    if shape.topology is Topology.HCI_CEPH_MESH and limits.max_mesh_nodes is not None:
+        if not limits.max_mesh_nodes:
+            yield Text("Ceph runs on a mesh; for this workload, the standard asks for switches.")
+        elif shape.nodes > limits.max_mesh_nodes:
+            yield Text("The mesh has {n} nodes; the standard allows {most}.", n=shape.nodes, most=limits.max_mesh_nodes)
+    least = limits.min_ceph_nodes if shape.storage is StorageKind.CEPH else 0
+    if shape.nodes == 2 and not limits.two_nodes:
+        least = max(least, context.rules.whole("cluster.nodes_minimum"))
+    if shape.nodes < least:
+        yield Text("The cluster has {n} nodes; the standard asks for {least}.", n=shape.nodes, least=least)
+    if limits.vms_per_node and (vms := count_vms(context.answers.groups)) > limits.vms_per_node * shape.survivors:
+        text = Text("A node runs up to {n} VMs; the standard allows {most}.")
+        yield text.filled(n=-(-vms // shape.survivors), most=limits.vms_per_node)

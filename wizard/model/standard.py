@@ -1,0 +1,58 @@
+"""Design standards: sets of rulebook limits within which the search looks for the lowest cost."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal, get_args
+
+from wizard.model.text import Text
+
+DesignStandard = Literal["economy", "standard", "performance"]
+DESIGN_STANDARDS: tuple[DesignStandard, ...] = get_args(DesignStandard)
+DEFAULT_STANDARD: DesignStandard = "standard"
+
+StandardRule = Literal[
+    "subscription", "drives", "restore", "switches", "array", "headroom", "cards", "processors", "nodes", "ports"
+]
+STANDARD_RULES: tuple[StandardRule, ...] = get_args(StandardRule)
+"""The rules of a standard, in the order in which a budget relaxes them."""
+
+SubscriptionLevel = Literal["community", "basic", "standard", "premium"]
+SUBSCRIPTION_LEVELS: tuple[SubscriptionLevel, ...] = get_args(SubscriptionLevel)
+"""From the lowest level to the highest."""
+
+STANDARD_LABELS: dict[DesignStandard, Text] = {
+    "economy": Text("Economy"),
+    "standard": Text("Standard"),
+    "performance": Text("Performance"),
+}
+
+STANDARD_SUMMARIES: dict[DesignStandard, Text] = {
+    "economy": Text("Every requirement met, with little headroom and entry-level parts."),
+    "standard": Text("Headroom after a failure, and parts that suit the size of the workload."),
+    "performance": Text("More headroom, NVMe, fast cores and the fastest networks."),
+}
+
+STANDARD_RULE_LABELS: dict[str, Text] = {
+    "subscription": Text("Subscription level"),
+    "drives": Text("Drive class"),
+    "restore": Text("Restore time"),
+    "switches": Text("Switch class"),
+    "array": Text("Storage system class"),
+    "headroom": Text("Headroom"),
+    "cards": Text("Bonds over two cards"),
+    "processors": Text("Processor class"),
+    "nodes": Text("Cluster size"),
+    "ports": Text("Port speeds"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Deviation:
+    """A rule of the design standard that a design does not meet."""
+
+    rule: StandardRule
+    text: Text
+    """What the design has, and what the standard asks for."""
+    cause: Literal["waived", "budget"] | None = None
+    """Whether the user waived the rule or the budget relaxed it; null if pins, hardware or catalogue prevent it."""

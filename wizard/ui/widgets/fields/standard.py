@@ -1,0 +1,106 @@
+"""Controls for the design standard: waivers of its rules, and the house standard."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QWidget
+
+from wizard.flow.project.answers import with_answer
+from wizard.flow.project.house_standard import (
+    HOUSE_STANDARD_SETTING,
+    HouseStandard,
+    house_standard_of,
+    read_house_standard,
+    with_house_standard,
+)
+from wizard.model.standard import STANDARD_RULE_LABELS, STANDARD_RULES, StandardRule
+from wizard.model.text import Text
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.collapsible import CollapsibleSection
+
+
+class RuleWaivers(CollapsibleSection):
+    """The rules of the standard, each with its cost and a check box that waives it when cleared."""
+
+    path = "preferences.waived"
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(tr("What each rule costs"), name="rule-costs")
+        self._session = session
+        self.boxes = {rule: QCheckBox(localise(STANDARD_RULE_LABELS[rule])) for rule in STANDARD_RULES}
+        self.costs = {rule: create_label("", "small") for rule in STANDARD_RULES}
+        grid = QGridLayout()
+        grid.setHorizontalSpacing(24)
+        grid.setColumnStretch(2, 1)
+        for row, rule in enumerate(STANDARD_RULES):
+            self.boxes[rule].setObjectName(f"keep-{rule}")
+            self.boxes[rule].clicked.connect(self._on_clicked)
+            grid.addWidget(self.boxes[rule], row, 0)
+            grid.addWidget(self.costs[rule], row, 1, Qt.AlignmentFlag.AlignRight)
+        self.body.addWidget(create_label(tr("Clear a rule to waive it; Economy’s limit then applies."), "caption"))
+        self.body.addLayout(grid)
+
+    def show_costs(self, costs: Mapping[StandardRule, str] | None) -> None:
+        """Show the rules that have these formatted costs; None keeps the rows while the costs are calculated."""
+        waived = self._session.project.preferences.waived
+        for rule, box in self.boxes.items():
+            box.setChecked(rule not in waived)
+            self.costs[rule].setText("…" if costs is None else costs.get(rule, ""))
+            box.setAccessibleDescription(self.costs[rule].text())
+            for widget in (box, self.costs[rule]) if costs is not None else ():
+                widget.setVisible(rule in (costs or ()) or rule in waived)
+
+    def _on_clicked(self) -> None:
+        waived = tuple(rule for rule, box in self.boxes.items() if not box.isChecked())
+        self._session.apply_change(with_answer(self._session.project, self.path, waived or None), Text("Rule changed"))
+
+
+class HouseStandardButtons(QWidget):
+    """Saves the project's standard for new projects, applies the saved one, or forgets it."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        hint = tr("New projects start with this standard, its waivers and its changed planning rules.")
+        self.save_button = create_button(tr("Save as house standard"), name="save-house-standard", hint=hint)
+        self.use_button = create_button(tr("Use house standard"), name="use-house-standard")
+        self.forget_button = create_button(tr("Forget house standard"), "link", name="forget-house-standard")
+        self.state = create_label(tr("This is your house standard."), "caption")
+        self.save_button.clicked.connect(self._on_save)
+        self.use_button.clicked.connect(self._on_use)
+        self.forget_button.clicked.connect(self._on_forget)
+        row = QHBoxLayout(self)
+        row.setContentsMargins(0, 0, 0, 0)
+        for widget in (self.save_button, self.use_button, self.state, self.forget_button):
+            row.addWidget(widget)
+        row.addStretch(1)
+
+    @property
+    def _saved(self) -> HouseStandard | None:
+        return read_house_standard(self._session.services.preferences.get(HOUSE_STANDARD_SETTING))
+
+    def refresh(self) -> None:
+        """Show the actions that apply to the project's standard."""
+        saved = self._saved
+        is_in_use = saved == house_standard_of(self._session.project)
+        self.save_button.setVisible(not is_in_use)
+        self.use_button.setVisible(saved is not None and not is_in_use)
+        for widget in (self.state, self.forget_button):
+            widget.setVisible(is_in_use)
+
+    def _on_save(self) -> None:
+        self._store(house_standard_of(self._session.project).model_dump_json())
+
+    def _on_forget(self) -> None:
+        self._store("")
+
+    def _store(self, setting: str) -> None:
+        self._session.services.preferences.set(HOUSE_STANDARD_SETTING, setting)
+        self.refresh()
+
+    def _on_use(self) -> None:
+        self._session.apply_change(with_house_standard(self._session.project, self._saved), Text("Use house standard"))
