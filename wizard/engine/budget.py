@@ -48,7 +48,7 @@ def propose_within_budget(project: Project, proposer: Proposer) -> tuple[Proposa
 def _describe_affordable(guests: int, economy: Proposal) -> Text:
     values = {"why": economy.recommendation, "n": guests, "all": economy.sized.demand.guests}
     if not guests:
-        return economy.recommendation
+        return Text("{why} The budget does not cover even the smallest design.", **values)
     if economy.answers.ha:
         return Text("{why} With HA, the budget covers about {n} of the {all} VMs.", **values)
     return Text("{why} The budget covers about {n} of the {all} VMs.", **values)

@@ -11,8 +11,11 @@ from tests.engine.conftest import make_context, make_project
 from tests.engine.designs import design_for
 from tests.sentences import sentence_templates, uncovered_templates
 from wizard.engine.choice import ranking
-from wizard.model.assessment import JudgedTopology, Verdict
+from wizard.model.assessment import Finding, JudgedTopology, Level, Verdict
 from wizard.model.project import Topology
+from wizard.model.standard import Deviation
+from wizard.model.text import Text
+from wizard.persistence.rulebook import bundled_rulebook
 
 MESH, CEPH, SAN = Topology.HCI_CEPH_MESH, Topology.HCI_CEPH, Topology.CLUSTER_SHARED
 
@@ -21,9 +24,14 @@ def with_total_price(judged: JudgedTopology, total: int) -> JudgedTopology:
     return replace(judged, design=replace(judged.design, price=replace(judged.design.price, total_net=Decimal(total))))
 
 
-def make_offer(topology: Topology, total: int, *, both_sites: bool = False) -> JudgedTopology:
+def make_offer(topology: Topology, total: int, *, both_sites: bool = False, warnings=0, cause="none") -> JudgedTopology:
     sized = design_for("hci-ceph")
-    sized = replace(sized, recovery=replace(sized.recovery, site_loss_survived=both_sites))
+    sized = replace(
+        sized,
+        recovery=replace(sized.recovery, site_loss_survived=both_sites),
+        findings=(Finding(Level.WARNING, "rule", Text("Warning"), "source"),) * warnings,
+        deviations=() if cause == "none" else (Deviation("nodes", Text("Deviation"), cause),),
+    )
     return with_total_price(JudgedTopology(topology, Verdict.FITS, (), sized), total)
 
 
@@ -33,7 +41,7 @@ def rank_offers(*offers, budget=None, pinned=None, lost=False, then=()):
     answers = replace(
         make_context(make_project()).answers, budget_net=money, pinned=pinned, survive_site_loss=lost, currency="EUR"
     )
-    ranked = ranking.rank_by_price(offers)
+    ranked = ranking.rank_designs(offers, bundled_rulebook())
     ranked = tuple(map(with_total_price, ranked, then)) if then else ranked
     judged = tuple(ranking.apply_budget(offer, money) for offer in ranking.explain_ranking(ranked, answers))
     chosen, why = ranking.recommend_topology(judged, answers)
@@ -41,26 +49,39 @@ def rank_offers(*offers, budget=None, pinned=None, lost=False, then=()):
 
 
 TWO_OFFERS = (make_offer(MESH, 200), make_offer(CEPH, 100))
+WITHIN_STANDARD = "The cheapest design that meets every requirement and the design standard."
 
 CASES = [
-    (TWO_OFFERS, {}, CEPH, "The cheapest of 2 topologies that meet every requirement."),
+    (TWO_OFFERS, {}, CEPH, WITHIN_STANDARD),
+    (TWO_OFFERS, {"budget": "100"}, CEPH, WITHIN_STANDARD),
+    # --- near ties and deviations
     (
-        TWO_OFFERS,
-        {"budget": "200"},
+        (make_offer(MESH, 100, warnings=1), make_offer(CEPH, 103)),
+        {},
         CEPH,
-        "The cheapest of 2 topologies that meet every requirement within budget.",
+        "It meets every requirement, has fewer warnings than the cheapest design and costs little more.",
+    ),
+    ((make_offer(MESH, 1000, warnings=1), make_offer(CEPH, 1031)), {}, MESH, WITHIN_STANDARD),
+    ((make_offer(MESH, 100, warnings=1), make_offer(CEPH, 101, cause=None)), {}, MESH, WITHIN_STANDARD),
+    ((make_offer(MESH, 100, cause=None), make_offer(CEPH, 200)), {}, CEPH, WITHIN_STANDARD),
+    (
+        (make_offer(MESH, 100, cause="waived"), make_offer(CEPH, 200)),
+        {},
+        MESH,
+        "The cheapest design that meets every requirement and the remaining rules of the design standard.",
     ),
     (
-        TWO_OFFERS,
-        {"budget": "199.99"},
-        CEPH,
-        "The only topology that meets every requirement within budget.",
+        (make_offer(MESH, 100, cause=None), make_offer(CEPH, 200, cause=None)),
+        {},
+        MESH,
+        "The cheapest design that meets every requirement and comes closest to the design standard.",
     ),
+    # --- budgets and pins
     (
         TWO_OFFERS,
         {"budget": "99.99"},
         CEPH,
-        "No design is within budget. This is the cheapest that meets the requirements; it is 0.01 EUR over budget.",
+        "No design is within budget. This one meets every requirement and is 0.01 EUR over budget.",
     ),
     (TWO_OFFERS, {"pinned": MESH}, MESH, "This topology is specified in the project."),
     (
@@ -73,7 +94,7 @@ CASES = [
         TWO_OFFERS,
         {"pinned": SAN},
         CEPH,
-        "The project specifies * which is excluded. The cheapest of 2 topologies that meet every requirement.",
+        f"The project specifies * which is excluded. {WITHIN_STANDARD}",
     ),
     ((), {}, None, "No topology meets every requirement; the reasons show which requirement each one fails."),
     # --- the loss of a site
@@ -105,7 +126,7 @@ CASES = [
         "The only topology that meets every requirement.",
     ),
     # --- prices set manually after the ranking make the first offer the most expensive
-    (TWO_OFFERS, {"then": (200, 300)}, CEPH, "One of 2 topologies that meet every requirement."),
+    (TWO_OFFERS, {"then": (200, 300)}, CEPH, "It meets every requirement."),
     (
         TWO_OFFERS,
         {"then": (200, 300), "budget": "250"},
@@ -126,11 +147,13 @@ def test_recommendation_and_reason(offers, asked, topology, sentence):
 
 
 def test_ranking_states_the_extra_cost_of_each_offer():
-    judged, _, _ = rank_offers(*TWO_OFFERS, make_offer(SAN, 100))
+    offers = (make_offer(MESH, 200), make_offer(CEPH, 100), make_offer(SAN, 99, warnings=1))
+    judged, _, _ = rank_offers(*offers, make_offer(Topology.TWO_NODE_SHARED, 80, cause=None))
     assert [(offer.rank, str(offer.ranking)) for offer in judged] == [
-        (3, "100.00 EUR more than the cheapest design that meets every requirement."),
-        (2, "Cheapest design that meets every requirement."),
-        (1, "Cheapest design that meets every requirement."),  # the first in every list
+        (3, "100.00 EUR more than the first choice."),
+        (1, "It meets every requirement, has fewer warnings than the cheapest design and costs little more."),
+        (2, "1.00 EUR less, but with more warnings."),
+        (4, "20.00 EUR less, but outside the design standard: Cluster size."),
     ]
     (closest, *_), _, _ = rank_offers(make_offer(CEPH, 100), make_offer(MESH, 101), lost=True)
     assert str(closest.ranking) == ("Closest match: if a site is lost, its VMs are restored manually at another site.")
@@ -138,7 +161,7 @@ def test_ranking_states_the_extra_cost_of_each_offer():
 
 def test_every_recommendation_text_has_a_test_case():
     covered = [sentence.replace("*", "a topology,") for *_, sentence in CASES]
-    ranking_prefixes = ("Closest match", "Cheapest design", "{more:money}")
+    ranking_prefixes = ("Closest match", "{amount:money}")
     assert (
         uncovered_templates(
             (template for template in sentence_templates(ranking) if not template.startswith(ranking_prefixes)), covered

@@ -206,7 +206,6 @@ def _describe_over_budget(first: JudgedTopology, fitting: list[JudgedTopology], 
             **shortfall,
         )
     return Text(
-        "No design is within budget. This is the cheapest that meets the requirements; it is {missing:money} "
-        "{currency} over budget.",
+        "No design is within budget. This one meets every requirement and is {missing:money} {currency} over budget.",
         **shortfall,
     )

@@ -1,0 +1,95 @@
+"""What a standard cannot get is a named deviation, never "nothing fits"."""
+
+import pytest
+
+from tests.engine.standard.projects import missed, plain_project, size
+from tests.sentences import sentence_templates, uncovered_templates
+from wizard.engine import deviations
+from wizard.engine.topologies import limits
+from wizard.persistence.catalogues import bundled_catalogue
+
+pytestmark = pytest.mark.slow
+
+PINNED = [
+    (
+        100,
+        {"subscription": "basic"},
+        "subscription",
+        "level is Basic; the standard asks for Standard.",
+    ),
+    (200, {"drive_kind": "sata-ssd"}, "drives", "The VM drives are not NVMe, which the standard asks for"),
+    (120, {"drives_per_node": 12}, "drives", "A node has 12 OSDs; the standard asks for 4 to 10."),
+    (120, {"switch": "sw-crs518"}, "switches", "is an entry-level switch"),
+    (200, {"topology": "cluster-shared"}, "array", "the standard does not use an entry-level storage system."),
+    (
+        80,
+        {"topology": "cluster-shared", "array": "nfs"},
+        "array switches",
+        "has 10 Gbit/s ports; the standard asks for 25.",
+    ),
+    (120, {"cpu": "xeon-6710e"}, "processors", "has efficiency cores; the standard asks for full cores."),
+    (120, {"cpu": "epyc-8635p"}, "processors", "runs at 1.6 GHz; the standard asks for 2."),
+    (60, {"topology": "hci-ceph-mesh"}, "nodes", "Ceph runs on a mesh; for this workload"),
+    (40, {"topology": "hci-ceph-mesh", "nodes_per_site": 4}, "nodes", "The mesh has 4 nodes; the standard allows 3."),
+    (60, {"topology": "hci-ceph", "nodes_per_site": 3}, "nodes", "The cluster has 3 nodes; the standard asks for 4."),
+    (240, {"topology": "hci-ceph", "nodes_per_site": 4}, "nodes", "A node runs up to 80 VMs; the standard allows 75."),
+    (120, {"vm_gbps": 1}, "ports restore", "runs at 1 Gbit/s; the standard asks for 10."),
+    (
+        120,
+        {"storage_gbps": 10, "topology": "hci-ceph"},
+        "ports switches",
+        "runs at 10 Gbit/s; the standard asks for 25.",
+    ),
+]
+
+
+@pytest.mark.parametrize(("count", "pins", "rules", "words"), PINNED)
+def test_a_pin_wins_and_only_the_rules_that_it_prevents_are_missed(count, pins, rules, words):
+    """The catalogue has no data-centre switch with 10 Gbit/s ports."""
+    design = size(plain_project(count, **pins)).chosen
+    assert not design.blockers
+    assert missed(design) == dict.fromkeys(rules.split())
+    assert words in " ".join(str(deviation.text) for deviation in design.deviations)
+
+
+def stored_economy_design(count, standard):
+    hardware = size(plain_project(count, standard="economy")).chosen.configuration
+    return size(plain_project(count, standard=standard, parts={"configuration": hardware})).chosen
+
+
+def test_stored_hardware_is_judged_by_the_standard_and_keeps_its_subscriptions():
+    design = stored_economy_design(500, "standard")
+    assert not design.blockers
+    assert {"subscription", "drives", "restore", "switches", "headroom", "ports"} <= set(missed(design))
+    assert not stored_economy_design(500, "economy").deviations
+
+
+def test_a_thin_catalogue_yields_only_the_deviations_that_it_causes():
+    full = bundled_catalogue()
+    thin = full.model_copy(
+        update={
+            "drives": tuple(drive for drive in full.drives if drive.kind != "nvme"),
+            "switches": tuple(switch for switch in full.switches if switch.grade == "entry"),
+            "arrays": (),
+        }
+    )
+    design = size(plain_project(200), thin).chosen
+    assert missed(design) == {"drives": None, "switches": None}
+
+
+def test_a_waiver_lowers_the_price_and_is_named():
+    kept, waived = (size(plain_project(200, waived=rules)).chosen for rules in ([], ["drives", "subscription"]))
+    assert missed(waived) == {"drives": "waived", "subscription": "waived"}
+    assert waived.price.total_net < kept.price.total_net
+
+
+def test_a_waiver_does_not_excuse_less_than_economy():
+    assert missed(size(plain_project(30, waived=["ports"], vm_gbps=1)).chosen) == {"ports": None}
+
+
+def test_every_deviation_has_a_case():
+    designs = [size(plain_project(count, **pins)).chosen for count, pins, *_ in PINNED]
+    designs += [stored_economy_design(count, "standard") for count in (60, 500)]
+    busy = plain_project(4, vm={"iops": 3000}, standard="performance", drive="ssd-nvme-ri-0.96tb")
+    texts = [str(deviation.text) for design in (*designs, size(busy).chosen) for deviation in design.deviations]
+    assert uncovered_templates((*sentence_templates(deviations), *sentence_templates(limits)), texts) == []

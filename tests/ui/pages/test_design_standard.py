@@ -1,0 +1,82 @@
+"""Choosing a design standard, waiving its rules and keeping a house standard."""
+
+from dataclasses import replace
+
+import pytest
+from PySide6.QtWidgets import QCheckBox, QPushButton
+
+from tests.engine.conftest import DAY
+from tests.engine.standard.projects import plain_project, size
+from wizard.app import build_services
+from wizard.flow.guided.steps import StepId
+from wizard.flow.project.house_standard import read_house_standard
+from wizard.ui.pages.variants import VariantCard
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def person(open_window):
+    return open_window(replace(build_services(), today=lambda: DAY))
+
+
+def explore(person, project):
+    person.session.open(project, None)
+    person.go(StepId.RECOMMENDATION)
+    person.qtbot.waitUntil(lambda: person.session.assessment.exploration is not None, timeout=120_000)
+    person.wait()
+
+
+def test_waiving_a_rule_saves_what_it_was_shown_to_cost(person):
+    explore(person, plain_project(60, topology="hci-ceph"))
+    before = person.session.assessment.chosen.price.total_net
+    person.click(person.found(QPushButton, "rule-costs"))
+    box = person.found(QCheckBox, "keep-subscription")
+    shown = box.accessibleDescription()
+    person.click(box)
+    person.wait()
+    assert person.session.project.preferences.waived == ("subscription",)
+    assert shown == f"+{before - person.session.assessment.chosen.price.total_net:,.2f}\u00a0EUR"
+    assert "The subscription level is Basic; the standard asks for Standard." in person.words()
+    person.press("Ctrl+Z")
+    person.wait()
+    assert box.isChecked()
+
+
+def test_a_relaxed_design_stands_beside_the_standard_one(person):
+    price = size(plain_project(60)).chosen.price.total_net
+    explore(person, plain_project(60, budget=price - 1))
+    assert "Relaxed for the budget." in person.words(person.found(VariantCard, "variant-recommended"))
+    standard = person.found(VariantCard, "variant-standard")
+    assert f"{price:,.2f}" in standard.price.text()
+    assert not standard.select_button.isVisible()
+
+
+def test_new_projects_copy_the_house_standard(person):
+    rules = {"standard.memory_fill_today.performance": 0.7}
+    parts = {"rules": {**rules, "zfs.fill_limit": 0.7}}
+    person.session.open(plain_project(5, standard="performance", waived=["ports"], parts=parts), None)
+    person.go(StepId.BUDGET)
+    person.click(person.found(QPushButton, "save-house-standard"))
+    person.press("Ctrl+N")
+    project = person.session.project
+    assert not project.workload.groups
+    assert (project.preferences.standard, project.preferences.waived, project.rules) == (
+        "performance",
+        ("ports",),
+        rules,
+    )
+
+    person.session.open(plain_project(5), None)
+    person.go(StepId.BUDGET)
+    person.click(person.found(QPushButton, "use-house-standard"))
+    person.wait()
+    assert person.session.project.rules == rules
+    person.click(person.found(QPushButton, "forget-house-standard"))
+    assert person.session.project.rules == rules
+    assert person.found(QPushButton, "save-house-standard").isVisible()
+
+
+def test_an_unusable_house_standard_is_ignored():
+    assert read_house_standard("{") is None
+    assert read_house_standard('{"rules": {"standard.retired": 1}}').rules == {}
