@@ -61,6 +61,12 @@ CASES = [
         CEPH,
         "It meets every requirement, has fewer warnings than the cheapest design and costs little more.",
     ),
+    (
+        (make_offer(MESH, 100, warnings=2), make_offer(CEPH, 103, warnings=1), make_offer(SAN, 106)),
+        {},
+        SAN,
+        "It meets every requirement, has fewer warnings than the cheapest design and costs little more.",
+    ),
     ((make_offer(MESH, 1000, warnings=1), make_offer(CEPH, 1031)), {}, MESH, WITHIN_STANDARD),
     ((make_offer(MESH, 100, warnings=1), make_offer(CEPH, 101, cause=None)), {}, MESH, WITHIN_STANDARD),
     ((make_offer(MESH, 100, cause=None), make_offer(CEPH, 200)), {}, CEPH, WITHIN_STANDARD),

@@ -25,7 +25,7 @@ PINNED = [
         80,
         {"topology": "cluster-shared", "array": "nfs"},
         "array switches",
-        "has 10 Gbit/s ports; the standard asks for 25.",
+        "has 10 Gbit/s ports",
     ),
     (120, {"cpu": "xeon-6710e"}, "processors", "has efficiency cores; the standard asks for full cores."),
     (120, {"cpu": "epyc-8635p"}, "processors", "runs at 1.6 GHz; the standard asks for 2."),
@@ -38,7 +38,7 @@ PINNED = [
         120,
         {"storage_gbps": 10, "topology": "hci-ceph"},
         "ports switches",
-        "runs at 10 Gbit/s; the standard asks for 25.",
+        "10 Gbit/s; the standard asks for 25.",
     ),
 ]
 

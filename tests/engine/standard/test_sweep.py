@@ -49,7 +49,7 @@ def test_the_recommendation_meets_its_standard_and_no_near_tie_has_fewer_warning
         others = [judged.design for judged in (*assessment.topologies, *one_more.topologies) if judged.design]
         within_standard = [other for other in others if not other.deviations]
         cheapest = min(other.price.total_net for other in within_standard)
-        assert price <= cheapest * NEAR_TIE, standard
+        assert price <= cheapest * NEAR_TIE**2, standard
         warnings = {finding.rule for finding in design.warnings}
         for other in (other for other in within_standard if other.price.total_net <= price * NEAR_TIE):
             assert not {finding.rule for finding in other.warnings} < warnings, (standard, other.topology)

@@ -23,6 +23,7 @@ def person(open_window):
 def explore(person, project):
     person.session.open(project, None)
     person.go(StepId.RECOMMENDATION)
+    person.wait()
     person.qtbot.waitUntil(lambda: person.session.assessment.exploration is not None, timeout=120_000)
     person.wait()
 
@@ -52,12 +53,13 @@ def test_a_relaxed_design_stands_beside_the_standard_one(person):
     assert not standard.select_button.isVisible()
 
 
-def test_new_projects_copy_the_house_standard(person):
+def test_new_projects_copy_the_house_standard(person, open_window):
     rules = {"standard.memory_fill_today.performance": 0.7}
     parts = {"rules": {**rules, "zfs.fill_limit": 0.7}}
     person.session.open(plain_project(5, standard="performance", waived=["ports"], parts=parts), None)
     person.go(StepId.BUDGET)
     person.click(person.found(QPushButton, "save-house-standard"))
+    person = open_window()
     person.press("Ctrl+N")
     project = person.session.project
     assert not project.workload.groups

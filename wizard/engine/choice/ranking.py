@@ -61,14 +61,20 @@ def rank_designs(judged: Iterable[JudgedTopology], rules: Rulebook) -> tuple[Jud
     judged = tuple(judged)
     sized = sorted((topology for topology in judged if topology.design is not None), key=_rank_key)
     if sized:
-        max_price = Fraction(_total_net(sized[0])) * (1 + rules("standard.near_tie"))
-        ties = (other for other in _equally_compliant(sized[0], sized) if Fraction(_total_net(other)) <= max_price)
-        best = min(ties, key=lambda topology: len(_design_of(topology).warnings))
+        best = _with_fewest_warnings(sized[0], _equally_compliant(sized[0], sized), rules)
         sized.sort(key=lambda topology: topology is not best)
     ranks = {topology.id: number for number, topology in enumerate(sized, start=1)}
     return tuple(
         topology if topology.design is None else replace(topology, rank=ranks[topology.id]) for topology in judged
     )
+
+
+def _with_fewest_warnings(first: JudgedTopology, by_price: Sequence[JudgedTopology], rules: Rulebook) -> JudgedTopology:
+    """Move on to the near tie with the fewest warnings, until no near tie has fewer."""
+    max_price = Fraction(_total_net(first)) * (1 + rules("standard.near_tie"))
+    ties = (other for other in by_price if Fraction(_total_net(other)) <= max_price)
+    best = min(ties, key=lambda topology: len(_design_of(topology).warnings))
+    return first if best is first else _with_fewest_warnings(best, by_price, rules)
 
 
 def explain_ranking(judged: Iterable[JudgedTopology], answers: Answers) -> tuple[JudgedTopology, ...]:

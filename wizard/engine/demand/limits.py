@@ -136,7 +136,7 @@ class _LimitBuilder:
         is_licensed = any(group.software for group in self.answers.groups)
         return Limits(
             subscription="premium" if premium else "standard" if standard else "basic",
-            restore_hours=self.value("standard.restore_hours"),
+            restore_hours=self._restore_hours(),
             data_centre_switches=self.exceeds("standard.data_centre_switches_above"),
             memory_fill=self._fill("standard.memory_fill_today", "standard.memory_fill"),
             cpu_fill=self._fill("standard.cpu_fill_today", "standard.cpu_fill"),
@@ -191,15 +191,30 @@ class _LimitBuilder:
             "vms_per_node": self.whole("standard.vms_per_node"),
         }
 
+    @property
+    def _restored_bytes(self) -> Fraction:
+        flash = summarise_guests(self.by_medium.flash).disk_bytes if self.answers.backup_wanted else 0
+        return flash * self.growth
+
+    def _link_rate(self, gbps: Fraction | int) -> Fraction:
+        return gbps * self.rules("backup.link_share") * GB / BITS_PER_BYTE
+
+    def _restore_hours(self) -> Fraction | None:
+        """Return the longest restore, which is never less than the largest number of backup servers needs."""
+        if (hours := self.value("standard.restore_hours")) is None:
+            return None
+        rate = min(self.rules("backup.rate_restore_flash"), self._link_rate(self.rules("backup.gbps")))
+        fastest = self._restored_bytes / (rate * self.rules("backup.servers_of_a_place") * SECONDS_PER_HOUR)
+        return max(hours, Fraction(ceil_exact(fastest)))
+
     def _vm_gbps(self) -> int:
         """Return the speed of the VM ports, which also carry the restore."""
         size = max(self.size, Fraction(count_vms(self.answers.groups)))
         if self.exceeds("standard.fast_ports_above", size):
             return self.rules.whole("standard.fast_gbps")
         hours = self.value("standard.restore_hours")
-        slow_rate = self.rules("default.switch_gbps") * GB / BITS_PER_BYTE * self.rules("backup.link_share")
-        data = summarise_guests(self.by_medium.flash).disk_bytes * self.growth if self.answers.backup_wanted else 0
-        is_restore_slow = hours is not None and data > slow_rate * hours * SECONDS_PER_HOUR
+        slow_rate = self._link_rate(self.rules("default.switch_gbps"))
+        is_restore_slow = hours is not None and self._restored_bytes > slow_rate * hours * SECONDS_PER_HOUR
         if is_restore_slow or self.exceeds("standard.slow_ports_up_to", size):
             return self.rules.whole("network.production_gbps")
         return 1
