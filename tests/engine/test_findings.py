@@ -970,7 +970,8 @@ def test_tape_set_that_just_fits_needs_no_manual_change():
 
 def design_messages(sized: Design) -> list[tuple[Level | None, str]]:
     """Return the level and text of a design's findings, followed by its traffic summary."""
-    messages: list[tuple[Level | None, str]] = [(finding.level, str(finding.text)) for finding in sized.findings]
+    findings = [part for finding in sized.findings for part in (finding, *finding.combined)]
+    messages: list[tuple[Level | None, str]] = [(finding.level, str(finding.text)) for finding in findings]
     if sized.traffic is not None:
         messages.append((None, str(sized.traffic.text)))
     return messages

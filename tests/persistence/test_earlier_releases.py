@@ -53,7 +53,8 @@ def test_sent_files_are_restored(tmp_path):
 def test_accepted_warnings_stay_accepted():
     project = read_project(RELEASES / "76cffc3" / "sent.rackwright")
     findings = bundled_sizer().size(project, date(2026, 11, 22)).best.design.findings
-    assert len(accepted_warnings(project.offer, findings)) == len(project.offer.set_aside) > 3
+    causes = [cause for entry in accepted_warnings(project.offer, findings) for cause in entry.finding.causes]
+    assert len(causes) == len(project.offer.set_aside) > 3
 
 
 def test_original_wordings_refer_to_current_messages():

@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Annotated
+
+from pydantic import Field
 
 from wizard.model.judgement import Level
 from wizard.model.text import Text
@@ -16,6 +19,13 @@ class Finding:
     rule: str
     text: Text
     source: str
+    combined: Annotated[tuple[Finding, ...], Field(exclude=True)] = ()
+    """The findings that this one summarises, if any. It has the rule of the first."""
+
+    @property
+    def causes(self) -> tuple[Finding, ...]:
+        """The individual findings that can be resolved or accepted: the combined ones, or else this one."""
+        return self.combined or (self,)
 
 
 @dataclass(frozen=True, slots=True)

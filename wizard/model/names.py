@@ -181,6 +181,12 @@ def join_texts(texts: Iterable[Text], separator: str = ", ") -> Text:
     return Text.of(separator.join(f"{{{name}}}" for name in values), **values)
 
 
+def join_with_and(texts: Sequence[Text]) -> Text:
+    """Join one or more texts with commas, and the last one with “and”."""
+    *others, last = texts
+    return Text("{first} and {last}", first=join_texts(others), last=last) if others else last
+
+
 def join_labels(labels: Mapping[str, Text], *keys: str) -> Text:
     """Return the comma-separated labels of the keys; an unknown key is shown unchanged."""
     return join_texts(labels.get(key, Text("{key}", key=key)) for key in keys)

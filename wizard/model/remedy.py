@@ -23,6 +23,7 @@ class Remedy:
     effect: Text
     """The benefit to the customer, in one non-technical sentence."""
     mends: tuple[Finding, ...]
+    """The warnings that it resolves; for a combined warning, at least one cause."""
     once_net: Decimal
     per_year_net: Decimal
     parts: Text

@@ -82,10 +82,8 @@ def test_storage_system_has_specifications_only_if_purchased() -> None:
 
 
 def test_only_headquarters_lacks_an_offsite_copy() -> None:
-    (finding,) = (
-        finding for finding in example_source("fleet").offer.design.findings if finding.rule == "backup.offsite_copies"
-    )
-    assert str(finding.text).startswith("Headquarters: ")
+    (finding,) = (finding for finding in example_source("fleet").offer.design.findings if finding.combined)
+    assert "lacks an off-site copy for Headquarters" in str(finding.text)
 
 
 def test_part_names_use_swiss_number_separators() -> None:

@@ -114,7 +114,7 @@ def test_gap_shows_its_remedy_until_the_warning_is_dismissed() -> None:
     first, second, *_ = page_texts(offer)
     assert "backups are lost. Option A: about" in first
     assert f"A {remedy.title.render(ENGLISH)}" in second
-    dismissed = [{"warning": warning_key(finding), "reason": "Copied by hand"} for finding in remedy.mends]
+    dismissed = [{"warning": warning_key(cause), "reason": "Copied by hand"} for cause in remedy.mends[0].causes]
     first, *rest = page_texts(binding_offer(set_aside=dismissed))
     assert "backups are lost. Ransomware" in first
     assert "Reason: Copied by hand" in " ".join(rest)

@@ -116,6 +116,14 @@ BACKUP_PAIRS = [
         )
         for trigger in (BASELINE, OFFSITE_PUSH, OBJECT_STORE)
     ),
+    (
+        WARNING,
+        "The backup lacks an off-site copy, an offline copy and a second media type (3-2-1 rule).",
+        BASELINE,
+        TAPE,
+        OFFSITE_PUSH,
+    ),
+    (WARNING, "The backup lacks an offline copy and a second media type (3-2-1 rule).", OFFSITE_PUSH, OFFSITE_PULL),
     # 31 daily backups have 30 days between the first and the last
     (
         WARNING,

@@ -44,7 +44,8 @@ def design_with_backup(catalogue, rules, workload=TEN_TIB, **backup):
 
 
 def findings_for_rule(design, rule):
-    return [(finding.level, str(finding.text)) for finding in design.findings if finding.rule == rule]
+    causes = (cause for finding in design.findings for cause in finding.causes)
+    return [(cause.level, str(cause.text)) for cause in causes if cause.rule == rule]
 
 
 def bill_quantities(design):
@@ -333,6 +334,7 @@ def test_3_2_1_rule_counts_and_findings(backup, copies, kinds, away, offline, ca
     }
     assert {name: bool(findings_for_rule(design, name)) for name in unmet} == unmet
     assert len(rule.missing) == sum(unmet.values())
+    assert sum(finding.rule in unmet for finding in design.findings) == any(unmet.values())
 
 
 def test_a_short_history_is_a_warning(catalogue, rules):

@@ -128,6 +128,30 @@ def test_a_bid_lists_no_remedies() -> None:
         assert bool(with_remedies(size_and_build_offer(project), project, SIZER.size).remedies) is has_remedies
 
 
+@pytest.mark.slow
+def test_one_copy_warning_has_both_remedies_and_stays_accepted_after_one() -> None:
+    project = example_with_answers()
+    (warning,) = (finding for finding in size_and_build_offer(project).findings if "3-2-1" in str(finding.text))
+    assert {key for key, trial in remedies_by_key(project).items() if warning in trial.remedy.mends} == {
+        "offsite",
+        "offline",
+    }
+    offsite = size_and_build_offer(with_answer(accept_warning(project, warning, "Later"), "backup.offsite", "one-way"))
+    assert [(entry.finding.rule, entry.reason) for entry in offsite.accepted] == [("backup.media_kinds", "Later")]
+
+
+@pytest.mark.parametrize(("stored", "reasons"), [(4, ["Too dear; Later"]), (3, [])])
+def test_copy_warning_is_accepted_if_an_older_project_accepted_all_four(stored: int, reasons: list[str]) -> None:
+    waivers = (
+        {"warning": "backup.copies/d87e64fc", "reason": "Too dear"},
+        {"warning": "backup.media_kinds/a3a0cc2b", "reason": "Too dear"},
+        {"warning": "backup.offsite_copies/d1b60229", "reason": "Later"},
+        {"warning": "backup.offline_copies/0019997d", "reason": "Later"},
+    )
+    offer = size_and_build_offer(example_with_answers(answers={"offer.set_aside": waivers[:stored]}))
+    assert [entry.reason for entry in offer.accepted] == reasons
+
+
 def test_only_the_accepted_warning_is_removed() -> None:
     project = example_with_answers("small-company-ha", {**MESH, "preferences.nodes_per_site": 4})
     first, second = (

@@ -10,6 +10,7 @@ from tests.engine.standard.projects import plain_project, size
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.house_standard import read_house_standard
+from wizard.ui.pages.start import StartPage
 from wizard.ui.pages.variants import VariantCard
 
 pytestmark = pytest.mark.slow
@@ -60,7 +61,7 @@ def test_new_projects_copy_the_house_standard(person, open_window):
     person.go(StepId.BUDGET)
     person.click(person.found(QPushButton, "save-house-standard"))
     person = open_window()
-    person.press("Ctrl+N")
+    person.click(person.window.findChild(StartPage).empty_tile)
     project = person.session.project
     assert not project.workload.groups
     assert (project.preferences.standard, project.preferences.waived, project.rules) == (

@@ -9,6 +9,9 @@ from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.backup import CopyRule
+from wizard.model.findings import Finding
+from wizard.model.judgement import Level
+from wizard.model.names import join_with_and
 from wizard.model.text import Text
 
 
@@ -73,6 +76,34 @@ def evaluate_copy_rule(plan: BackupPlan, keeps_up: bool, context: Context, ledge
         (),
     )
     return replace(result, missing=tuple(text for _, text in copy_rule_violations(result)))
+
+
+def check_copy_rule(rule: CopyRule, central: bool, context: Context) -> Iterator[Finding]:
+    """Yield one warning for all unmet parts of the copy rule. A ``central`` server is off site for the branches."""
+    site = context.answers.headquarters.name
+    causes = tuple(
+        context.finding(
+            Level.WARNING,
+            rule_id,
+            Text("{sites}: {text}", sites=site, text=text) if central and rule_id == "backup.offsite_copies" else text,
+        )
+        for rule_id, text in copy_rule_violations(rule)
+    )
+    if len(causes) <= 1:
+        yield from causes
+        return
+    # Any of these also adds to the number of copies, so that is not listed.
+    labels = {
+        "backup.offsite_copies": Text("an off-site copy for {site}", site=site)
+        if central
+        else Text("an off-site copy"),
+        "backup.offline_copies": Text("a further offline copy") if rule.offline else Text("an offline copy"),
+        "backup.media_kinds": Text("a second media type"),
+    }
+    unmet = {cause.rule for cause in causes}
+    missing = join_with_and([label for rule_id, label in labels.items() if rule_id in unmet])
+    text = Text("The backup lacks {missing} (3-2-1 rule).", missing=missing)
+    yield replace(causes[0], text=text, combined=causes)
 
 
 def copy_rule_violations(rule: CopyRule) -> Iterator[tuple[str, Text]]:

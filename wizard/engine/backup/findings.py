@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
-from wizard.engine.backup.copy_rule import copy_rule_violations
+from wizard.engine.backup.copy_rule import check_copy_rule
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.restore import flash_restore_hours
 from wizard.engine.cluster import ResolvedCluster
@@ -52,10 +52,7 @@ def _check_server_count(plan: BackupPlan, design: BackupDesign, context: Context
 
 def _check_copy_rule(design: BackupDesign, context: Context) -> Iterator[Finding]:
     if design.copy_rule is not None:
-        for rule, text in copy_rule_violations(design.copy_rule):
-            if design.central and rule == "backup.offsite_copies":
-                text = Text("{sites}: {text}", sites=context.answers.headquarters.name, text=text)
-            yield context.finding(Level.WARNING, rule, text)
+        yield from check_copy_rule(design.copy_rule, design.central, context)
     min_days = context.rules("backup.oldest_days")
     if design.oldest_days is not None and design.oldest_days < min_days:
         text = Text(

@@ -10,7 +10,7 @@ from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps
 from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.model.assessment import Finding, Level
-from wizard.model.names import TOPOLOGY_LABELS, join_texts
+from wizard.model.names import TOPOLOGY_LABELS, join_with_and
 from wizard.model.project import Topology
 from wizard.model.text import Text
 from wizard.model.units import percent_to_share
@@ -41,9 +41,7 @@ def verdict_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
 def qualify_answer(answer: Text, plans: Iterable[ExtensionPlan]) -> Text:
     """Append the conditions of all clusters to a positive answer."""
     clauses = list(dict.fromkeys(condition.clause for plan in plans for condition in verdict_conditions(plan)))
-    if len(clauses) > 1:
-        clauses = [Text("{first} and {last}", first=join_texts(clauses[:-1]), last=clauses[-1])]
-    return Text("{yes}, if {conditions}", yes=answer, conditions=clauses[0]) if clauses else answer
+    return Text("{yes}, if {conditions}", yes=answer, conditions=join_with_and(clauses)) if clauses else answer
 
 
 def _topology_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:

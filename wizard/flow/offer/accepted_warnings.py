@@ -36,8 +36,10 @@ def original_wordings() -> dict[str, str]:
 
 
 def acceptance_reason(terms: OfferTerms, finding: Finding) -> str | None:
-    """Return the reason for accepting a warning, exactly as entered."""
-    return next((entry.reason for entry in terms.set_aside if entry.warning == warning_key(finding)), None)
+    """Return the reason for accepting a warning, as entered. A combined warning needs one for each of its causes."""
+    reasons = {entry.warning: entry.reason for entry in reversed(terms.set_aside)}
+    keys = [warning_key(cause) for cause in finding.causes]
+    return "; ".join(dict.fromkeys(reasons[key] for key in keys)) if reasons.keys() >= set(keys) else None
 
 
 def accepted_warnings(terms: OfferTerms, findings: Iterable[Finding]) -> tuple[AcceptedWarning, ...]:
@@ -57,8 +59,8 @@ def unaccepted_findings(terms: OfferTerms, findings: Iterable[Finding]) -> list[
 
 def accept_warning(project: Project, finding: Finding, reason: str) -> Project:
     """Return the project with a warning accepted; an empty reason withdraws the acceptance."""
-    key = warning_key(finding)
-    kept = [entry for entry in project.offer.set_aside if entry.warning != key]
+    keys = [warning_key(cause) for cause in finding.causes]
+    kept = [entry for entry in project.offer.set_aside if entry.warning not in keys]
     if reason.strip():
-        kept.append(WarningWaiver(warning=key, reason=reason))
+        kept += (WarningWaiver(warning=key, reason=reason) for key in keys)
     return with_answer(project, "offer.set_aside", tuple(kept) or None)

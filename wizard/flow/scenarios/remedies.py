@@ -71,8 +71,9 @@ def _try_remedy(
 ) -> Iterator[RemedyTrial]:
     findings = offer.sized.findings if remedy_option_lines(offer, remedy_rule.key) else offer.findings
     relevant = [finding for finding in findings if finding.level is Level.WARNING or remedy_rule.for_advice]
-    cause = next((finding for rule in remedy_rule.rules for finding in relevant if finding.rule == rule), None)
-    if cause is None:
+    causes = [cause for finding in relevant for cause in finding.causes]
+    target = next((cause for rule in remedy_rule.rules for cause in causes if cause.rule == rule), None)
+    if target is None:
         return
     project = without_remedy_option(offer.project, remedy_rule.key)
     runner = ScenarioRunner(project, lambda changed: size(_as_binding(changed), offer.date), offer.sized)
@@ -80,10 +81,11 @@ def _try_remedy(
         after = _binding_offer(comparison, offer.date)
         if after is None or not _is_comparable(offer, after):
             continue
-        remaining = {(finding.rule, finding.level) for finding in after.sized.findings}
-        resolved = [finding for finding in relevant if (finding.rule, finding.level) not in remaining]
-        if cause in resolved and comparison.scenario.changes.get("preferences.topology") in (None, after.topology):
-            remedy = replace(_build_remedy(remedy_rule, offer, after), mends=tuple(resolved))
+        remaining = {(cause.rule, cause.level) for finding in after.sized.findings for cause in finding.causes}
+        resolved = {cause for cause in causes if (cause.rule, cause.level) not in remaining}
+        if target in resolved and comparison.scenario.changes.get("preferences.topology") in (None, after.topology):
+            mends = tuple(finding for finding in relevant if not resolved.isdisjoint(finding.causes))
+            remedy = replace(_build_remedy(remedy_rule, offer, after), mends=mends)
             yield RemedyTrial(_at_option_price(remedy, offer), offer, after, comparison.project)
 
 
