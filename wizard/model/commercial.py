@@ -23,6 +23,8 @@ Markup = Annotated[TwoPlaceDecimal, Field(ge=0, le=10_000)]
 Margin = Annotated[TwoPlaceDecimal, Field(ge=0, lt=100)]
 Quantity = Annotated[SalesQuantity, Field(ge=0, le=1_000_000)]
 BoundedMoney = Annotated[Money, Field(ge=-(10**9), le=10**9)]
+DAY_RATE_PATTERN = r"^[0-9]{1,9}(\.[0-9]{1,2})?$"
+"""The form of the day rate in the settings."""
 
 PositionKind = Literal["normal", "optional", "alternative", "on-demand", "lump-sum", "text", "subtotal"]
 OfferMode = Literal["indication", "binding", "tender"]
@@ -155,6 +157,15 @@ class RemedyPriceBasis(_FrozenModel):
     """Whether all parts of the fix were eligible for a binding offer."""
 
 
+class ServiceProposal(_FrozenModel):
+    """The days and rate that were last proposed for a service."""
+
+    quantity: Quantity
+    """Proposed days."""
+    unit_net: Annotated[Money, Field(ge=0, le=10**9)]
+    """Proposed day rate."""
+
+
 class OwnPosition(PositionTerms):
     """A custom item that does not come from the sizing, such as a service."""
 
@@ -174,6 +185,8 @@ class OwnPosition(PositionTerms):
     """The accessory that this item supplies for the machine it follows."""
     priced_for: RemedyPriceBasis | None = None
     """Set by the program if the item is a fix for a warning, to detect an outdated price."""
+    proposed: ServiceProposal | None = None
+    """Set by the program if it proposed the item. The next proposal changes only values that still equal these."""
 
 
 class GroupTerms(Pricing):

@@ -10,6 +10,9 @@ from pydantic import Field
 from wizard.model.judgement import Level
 from wizard.model.text import Text
 
+CONVERSION_WORK_MISSING = Text("The bill has the parts for the conversion, but not the work: add it as a service item.")
+"""A warning of a design that no longer applies to an offer with services."""
+
 
 @dataclass(frozen=True, slots=True)
 class Finding:

@@ -28,7 +28,7 @@ from wizard.model.commercial import (
     VendorContact,
 )
 from wizard.model.existing import Extension
-from wizard.model.findings import Finding
+from wizard.model.findings import CONVERSION_WORK_MISSING, Finding
 from wizard.model.money import ZERO, to_cents
 from wizard.model.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.project import Project, Topology
@@ -320,9 +320,12 @@ class Offer:
 
     @property
     def findings(self) -> tuple[Finding, ...]:
-        """The findings of the offered solution, excluding accepted warnings."""
+        """The findings of the offered solution, excluding accepted warnings and those that its services resolve."""
         waived = [waiver.finding for waiver in self.accepted]
-        return tuple(finding for finding in self.sized.findings if finding not in waived)
+        resolved = (
+            CONVERSION_WORK_MISSING if any(line.counted and line.group == "services" for line in self.lines) else None
+        )
+        return tuple(finding for finding in self.sized.findings if finding not in waived and finding.text != resolved)
 
     @property
     def extension(self) -> Extension | None:

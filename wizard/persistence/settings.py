@@ -11,6 +11,7 @@ from typing import Annotated, Any, Final, Literal
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError
 
+from wizard.model.commercial import DAY_RATE_PATTERN
 from wizard.model.faults import FileFault
 from wizard.model.mappings import MachineMapping, PriceMapping, RequirementMapping
 from wizard.persistence.files import read_json, write_file
@@ -63,6 +64,8 @@ class Settings(BaseModel):
     """The design standard that new projects start with, as JSON."""
     columns: str = ""
     """The name or file of the layout for exporting offer lines to the partner's ERP."""
+    day_rate: Annotated[str, Field(pattern=DAY_RATE_PATTERN)] | None = None
+    """The partner's day rate for proposed services, in the catalogue's currency."""
 
     price_lists: tuple[PriceMapping, ...] = Field(default=(), max_length=MAX_SAVED_MAPPINGS)
     """Saved column mappings for suppliers' price lists, most recent first."""

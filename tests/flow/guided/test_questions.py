@@ -31,7 +31,7 @@ from wizard.flow.guided.questions import (
 )
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, new_project
 from wizard.flow.inventory.from_totals import WorkloadTotals, estimate_guest_count, with_totals
-from wizard.flow.offer.positions import STANDARD_SERVICES, add_service
+from wizard.flow.offer.positions import add_service
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answers import validated_copy, with_answer
 from wizard.flow.sizing import Sizer, bundled_sizer
@@ -237,8 +237,7 @@ def test_offer_suggests_training_without_linux_skills() -> None:
         "training" in note
         for note in offer_remarks(answer_question(without_skills, question, question.option_by_id("yes")), sizer)
     )
-    service_index = next(index for index, (group, _, _) in enumerate(STANDARD_SERVICES) if group == "training")
-    trained = add_service(without_skills, service_index, ENGLISH)
+    trained = add_service(without_skills, "training", ENGLISH)
     assert not any("training" in note for note in offer_remarks(trained, sizer))
 
 

@@ -112,7 +112,7 @@ def test_a_new_item_is_scrolled_into_view_and_focused(person: Person) -> None:
     person.window.resize(1366, 768)
     person.rest()
     assert current_offer_page(person).verticalScrollBar().value() == 0
-    person.found(QPushButton, "position-add").menu().actions()[1].trigger()
+    person.found(QPushButton, "position-add").menu().actions()[2].trigger()
     person.wait()
     view = bill_editor(person).view
     person.qtbot.waitUntil(lambda: not view.visibleRegion().isEmpty())
@@ -169,7 +169,7 @@ def test_a_rejected_value_stays_in_its_cell_with_the_reason(person: Person) -> N
 def test_services_are_added_and_items_removed(person: Person) -> None:
     editor = bill_editor(person)
     rows = editor.view.model().rowCount()
-    editor.add_button.menu().actions()[1].trigger()
+    editor.add_button.menu().actions()[2].trigger()
     person.wait()
     assert editor.view.model().rowCount() == rows + 1
     row = next(n for n in range(rows + 1) if "Installation" in cell_text(person, n, "text"))

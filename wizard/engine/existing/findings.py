@@ -13,6 +13,7 @@ from wizard.engine.existing.memory import DEFAULT_MEMORY_TYPE
 from wizard.engine.existing.plan import ExtensionPlan, has_additions
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
+from wizard.model.findings import CONVERSION_WORK_MISSING
 from wizard.model.project import Existing
 from wizard.model.text import Text
 
@@ -92,8 +93,7 @@ def check_omitted_items(
 ) -> Iterator[Finding]:
     """Yield findings on what the price of an extension does not include."""
     if any(plan.needs_rebuild for plan in plans):
-        text = Text("The bill has the parts for the conversion, but not the work: add it as a service item.")
-        yield context.finding(Level.WARNING, "existing.storage", text)
+        yield context.finding(Level.WARNING, "existing.storage", CONVERSION_WORK_MISSING)
     if existing.servers and not subscriptions and existing.subscription is None:
         text = Text(
             "Subscriptions for the existing servers are not included. All nodes of a cluster need the same level."

@@ -16,7 +16,13 @@ from wizard.model.offer import EXTENSION_SOLUTION, OfferLine, Remark, Solution
 from wizard.model.project import Project, Revision
 from wizard.model.text import Text
 
-_VENDOR_PRICE_FIELDS = {"purchase_net": None, "markup_percent": None, "margin_percent": None, "price_source": ""}
+_VENDOR_PRICE_FIELDS = {
+    "purchase_net": None,
+    "markup_percent": None,
+    "margin_percent": None,
+    "price_source": "",
+    "proposed": None,
+}
 _VENDOR_POLICY_FIELDS: dict[str, object] = {"margin_floor_percent": None, "margin_reason": "", "validity_reason": ""}
 VENDOR_FIELDS = frozenset((*_VENDOR_PRICE_FIELDS, *_VENDOR_POLICY_FIELDS, "show_discounts", "show_budget"))
 """Fields never shown to the customer: how a price is derived, and why."""

@@ -33,15 +33,16 @@ from wizard.model.text import Language, Text
 from wizard.model.units import floor_exact
 from wizard.persistence.faults import describe_validation_errors
 
-STANDARD_SERVICES: tuple[tuple[OfferGroup, SalesUnit, Text], ...] = (
-    ("services", "day", Text("Installation and commissioning")),
-    ("services", "day", Text("VM migration")),
-    ("services", "day", Text("Acceptance tests: failover, restore, throughput")),
-    ("training", "day", Text("Administrator training")),
-    ("training", "lump", Text("Documentation")),
-    ("support", "month", Text("Operational support")),
-)
-"""Services that most offers include; the vendor supplies days and rates."""
+STANDARD_SERVICES: Mapping[str, tuple[OfferGroup, SalesUnit, Text]] = {
+    "design": ("services", "day", Text("Design and project management")),
+    "installation": ("services", "day", Text("Installation and commissioning")),
+    "migration": ("services", "day", Text("VM migration")),
+    "acceptance": ("services", "day", Text("Acceptance tests: failover, restore, throughput")),
+    "training": ("training", "day", Text("Administrator training")),
+    "documentation": ("training", "lump", Text("Documentation")),
+    "support": ("support", "month", Text("Operational support")),
+}
+"""Services that most offers include, by key."""
 NEW_POSITION_TEXTS: Mapping[PositionKind, Text] = {
     "normal": Text("New item"),
     "optional": Text("New option"),
@@ -162,9 +163,9 @@ def add_position(project: Project, text: str, *, group: OfferGroup = "services",
     return replace_offer_lists(project, positions=(*project.offer.positions, added))
 
 
-def add_service(project: Project, index: int, language: Language, **fields: Any) -> Project:
+def add_service(project: Project, key: str, language: Language, **fields: Any) -> Project:
     """Add one of :data:`STANDARD_SERVICES` in ``language``; pass ``quantity`` (days) and ``unit_net`` (rate)."""
-    group, unit, text = STANDARD_SERVICES[index]
+    group, unit, text = STANDARD_SERVICES[key]
     return add_position(project, text.render(language), group=group, unit=unit, **fields)
 
 

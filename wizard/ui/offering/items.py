@@ -22,6 +22,7 @@ from wizard.model.text import Text
 from wizard.ui.models.offer_items import OfferItemsModel
 from wizard.ui.offering.hardware import HardwareMenu
 from wizard.ui.offering.item_details import OfferItemDetails
+from wizard.ui.offering.services import ServiceProposalPanel
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button
@@ -44,10 +45,12 @@ class OfferItemsEditor(QWidget):
         self.view = EditableRecordsView(session, tr("Bill of materials"), self.model, stretch=_DESCRIPTION_COLUMN)
         self.view.selectionModel().currentChanged.connect(self._on_current_changed)
         self.details = OfferItemDetails(session)
+        self.services = ServiceProposalPanel(session)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.addWidget(self.fixed_notice)
         column.addLayout(self._build_button_row())
+        column.addWidget(self.services)
         column.addWidget(self.details)
         column.addWidget(RejectedInputNotice(session, self.model.path))
         column.addWidget(self.view)
@@ -74,8 +77,8 @@ class OfferItemsEditor(QWidget):
     def _build_add_menu(self) -> QMenu:
         menu = QMenu(self.add_button)
         menu.addSection(tr("Services (days and rate)"))
-        for number, (_, _, text) in enumerate(STANDARD_SERVICES):
-            menu.addAction(localise(text)).setData(number)
+        for key, (_, _, text) in STANDARD_SERVICES.items():
+            menu.addAction(localise(text)).setData(key)
         menu.addSection(tr("After the selected item"))
         for kind, text in POSITION_KIND_LABELS.items():
             menu.addAction(localise(text)).setData(kind)
@@ -92,6 +95,7 @@ class OfferItemsEditor(QWidget):
         """Show an offer's items, and focus a newly added one for editing."""
         lines = offer.lines
         self.fixed_notice.refresh()
+        self.services.show_offer(offer)
         self.model.show_lines(lines, formatter)
         self.view.show_records(lines)
         added_row = self._take_added_row(lines)
@@ -123,7 +127,7 @@ class OfferItemsEditor(QWidget):
     def _on_add(self, action: QAction) -> None:
         session, choice = self._session, action.data()
         language = session.services.language(session.project.customer.language)
-        if isinstance(choice, int):
+        if choice in STANDARD_SERVICES:
             project, name = add_service(session.project, choice, language), Text("Service added")
         elif choice in ACCESSORIES and (machine := self._current_line()) is not None:
             project, name = add_accessory(session.project, machine, choice, language), Text("Item added")

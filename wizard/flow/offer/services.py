@@ -1,0 +1,157 @@
+"""Propose the days of installation, migration and training as ordinary custom positions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+from fractions import Fraction
+
+from wizard.flow.handover.running import find_running_cluster
+from wizard.flow.offer.positions import STANDARD_SERVICES, replace_offer_lists
+from wizard.model.answers import validated_copy
+from wizard.model.commercial import OwnPosition, ServiceProposal
+from wizard.model.configuration import BackupConfiguration, ClusterConfiguration, Configuration, storage_family
+from wizard.model.handover import RunningCluster
+from wizard.model.money import to_cents
+from wizard.model.project import GuestGroup, Project, Topology
+from wizard.model.rulebook import Rulebook
+from wizard.model.text import Language
+from wizard.model.units import floor_exact
+
+_NO_PROPOSAL = {"quantity": None, "unit_net": None}
+
+
+@dataclass(frozen=True, slots=True)
+class ProposedServices:
+    """A project with proposed services."""
+
+    project: Project
+    kept_edits: tuple[str, ...]
+    """Texts of the items whose days or rate the user has changed, and that therefore differ from the proposal."""
+
+
+def estimate_service_days(project: Project, hardware: Configuration, rules: Rulebook) -> dict[str, Decimal]:
+    """Return the days of work, rounded to half days, by key of ``STANDARD_SERVICES``; unneeded ones are left out.
+
+    Nodes that already run Proxmox VE need neither installation nor migration, unless their cluster is converted.
+    """
+    clusters = [(cluster, find_running_cluster(cluster, project.existing)) for cluster in hardware.clusters]
+    installation: Fraction | int = sum(
+        days for cluster, running in clusters for days in _cluster_days(cluster, running, rules)
+    )
+    installation += sum(_backup_days(hardware.backup, project, rules))
+    if not installation:
+        return {}
+    moved_sites = {cluster.site for cluster, running in clusters if running is None or running.converts}
+    main_site = next((site.name for site in project.sites if site.role == "data"), None)
+    moved = [group for group in project.workload.groups if {None, group.site or main_site} & moved_sites]
+    is_new_to_proxmox = any(running is None for _, running in clusters)
+    days = {
+        "installation": _round_to_half(installation),
+        "migration": _round_to_half(_migration_days(moved, rules)),
+        "acceptance": _round_to_half(rules("services.acceptance_days")),
+        "training": _round_to_half(rules("services.training_days") * is_new_to_proxmox),
+    }
+    design = rules("services.design_days") + rules("services.design_days_per_vm") * sum(group.count for group in moved)
+    management = (design + Fraction(sum(days.values()))) * rules("services.management_share")
+    return {key: number for key, number in {"design": _round_to_half(design + management), **days}.items() if number}
+
+
+def _round_to_half(days: Fraction | int) -> Decimal:
+    return Decimal(floor_exact(2 * days + Fraction(1, 2))) / 2
+
+
+def _cluster_days(
+    hardware: ClusterConfiguration, running: RunningCluster | None, rules: Rulebook
+) -> Iterator[Fraction]:
+    builds_cluster = running is None or running.converts
+    nodes = sum(group.count for group in hardware.groups if builds_cluster or not group.owned)
+    array = () if hardware.array is None else hardware.array.components()
+    parts = (
+        *array,
+        *(part for group in hardware.groups for part in group.components() if part is not group.subscription),
+    )
+    new_switch_sets = sum(any(not switch.owned for switch in entry.switches) for entry in hardware.switch_sets)
+    if nodes or new_switch_sets or any(not part.owned for part in parts):
+        yield rules("services.installation_days") + nodes * rules("services.node_days")
+    has_shared_storage = storage_family(hardware.topology) in ("ceph", "external")
+    if (builds_cluster and has_shared_storage) or (hardware.array is not None and not hardware.array.chassis.owned):
+        yield rules("services.storage_days")
+    yield new_switch_sets * rules("services.switch_days")
+    if builds_cluster and hardware.topology is Topology.STRETCH_CEPH:
+        yield rules("services.second_site_days")
+
+
+def _backup_days(backup: BackupConfiguration | None, project: Project, rules: Rulebook) -> Iterator[Fraction]:
+    if backup is None or (backup.servers.owned and not backup.added_servers):
+        return
+    has_object_store = project.backup is not None and project.backup.s3
+    copies = (backup.locations > 1, backup.hosted, has_object_store, backup.tape, backup.removable)
+    yield rules("services.backup_days") + sum(map(bool, copies)) * rules("services.backup_copy_days")
+
+
+def _migration_days(groups: list[GuestGroup], rules: Rulebook) -> Fraction:
+    def days_per_vm(group: GuestGroup) -> Fraction:
+        is_database = any(name.startswith("sql-server") for name in group.software)
+        return rules("services.database_hours" if is_database else "services.vm_hours") / rules("services.day_hours")
+
+    return rules("services.migration_days") * bool(groups) + sum(group.count * days_per_vm(group) for group in groups)
+
+
+def proposed_day_rate(project: Project) -> Decimal | None:
+    """Return the day rate at which the project's services were proposed, if any were."""
+    return next((position.proposed.unit_net for position in project.offer.positions if position.proposed), None)
+
+
+def default_day_rate(project: Project, partner_rate: Decimal | None, rules: Rulebook) -> Decimal:
+    """Return the partner's day rate, else the rulebook's, converted to the currency of the offer."""
+    rule, currency = rules("services.day_rate"), project.offer.currency
+    rate = Decimal(rule.numerator) / rule.denominator if partner_rate is None else partner_rate
+    return to_cents(rate if currency is None else rate * currency.rate)
+
+
+def propose_services(project: Project, days: dict[str, Decimal], rate: Decimal, language: Language) -> ProposedServices:
+    """Add, update and remove the proposed services; days and rates that the user has changed are kept.
+
+    A service that was added by hand under its standard text is updated too, so that it is not sold twice.
+    """
+    positions, kept_edits = {position.id: position for position in project.offer.positions}, []
+    for key, (group, unit, label) in STANDARD_SERVICES.items():
+        text, new_id = label.render(language), f"service.{key}"
+        same_service = (other for other in positions.values() if (other.text, other.unit) == (text, unit))
+        position = positions.get(new_id) or next(same_service, None)
+        if key in days:
+            proposal = ServiceProposal(quantity=days[key], unit_net=rate)
+            position = _with_proposal(position or OwnPosition(id=new_id, text=text, group=group, unit=unit), proposal)
+            positions[position.id] = position
+        elif position is None or position.proposed is None:
+            continue
+        elif not _is_edited(position):
+            del positions[position.id]
+            continue
+        if _is_edited(position):
+            kept_edits.append(position.text)
+    return ProposedServices(replace_offer_lists(project, positions=tuple(positions.values())), tuple(kept_edits))
+
+
+def with_day_rate(project: Project, rate: Decimal) -> Project:
+    """Return the project with its proposed services at another day rate, except those that the user has priced."""
+    positions = tuple(
+        _with_proposal(position, validated_copy(position.proposed, unit_net=rate)) if position.proposed else position
+        for position in project.offer.positions
+    )
+    return replace_offer_lists(project, positions=positions)
+
+
+def _with_proposal(position: OwnPosition, proposal: ServiceProposal) -> OwnPosition:
+    """Return a position that follows a new proposal in the fields that still have the previous one's values."""
+    previous = _NO_PROPOSAL if position.proposed is None else dict(position.proposed)
+    unedited = {name: value for name, value in proposal if getattr(position, name) == previous[name]}
+    if position.unit_net is None and (position.list_net or position.purchase_net):  # The price is derived.
+        unedited.pop("unit_net", None)
+    return validated_copy(position, proposed=proposal, **unedited)
+
+
+def _is_edited(position: OwnPosition) -> bool:
+    return any(getattr(position, name) != value for name, value in position.proposed or ())

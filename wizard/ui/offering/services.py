@@ -1,0 +1,105 @@
+"""The button that proposes services, and their day rate."""
+
+from __future__ import annotations
+
+import re
+from decimal import Decimal
+
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.offer.services import (
+    default_day_rate,
+    estimate_service_days,
+    propose_services,
+    proposed_day_rate,
+    with_day_rate,
+)
+from wizard.model.commercial import DAY_RATE_PATTERN
+from wizard.model.offer import Offer
+from wizard.model.project import Project
+from wizard.model.rulebook import Rulebook
+from wizard.model.text import Text
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import MoneyCodec
+from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.fields.form import FieldGrid, LineField, ValueAccessor
+
+_DAY_RATE_PREFERENCE = "day_rate"
+
+
+class ServiceProposalPanel(QWidget):
+    """The button, the result of the last proposal, and the day rate once services are proposed."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self._offer: Offer | None = None
+        self._message_project: Project | None = None
+        hint = tr("Days for installation, migration and training. They are our judgement: check them.")
+        self.button = create_button(tr("Propose services"), name="propose-services", hint=hint)
+        self.button.clicked.connect(self._on_propose)
+        self.rate = LineField(
+            session,
+            "offer.day_rate",
+            Text("Day rate"),
+            MoneyCodec(),
+            hint=Text("For the proposed services; saved for future offers."),
+            accessor=ValueAccessor(proposed_day_rate, self._with_rate),
+        )
+        self.rate.edit.textEdited.connect(self._remember_rate)
+        self.message = create_label("", wrap=True)
+        self._grid = FieldGrid()
+        self._grid.add(self.rate)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        row = QHBoxLayout()
+        row.addWidget(self.button)
+        row.addWidget(self.message, 1)
+        column.addLayout(row)
+        column.addWidget(self._grid)
+        self._grid.hide()
+
+    def show_offer(self, offer: Offer) -> None:
+        """Show the day rate if services were proposed, and the last result until the project changes."""
+        self._offer, project = offer, self._session.project
+        has_rate = proposed_day_rate(project) is not None or self.rate.path in self._session.drafts
+        self.rate.refresh()
+        self._grid.setVisible(has_rate)
+        if project != self._message_project:
+            self.message.clear()
+
+    def _rules(self) -> Rulebook:
+        return self._session.services.rulebook().with_changes(self._session.project.rules)
+
+    def _default_rate(self, project: Project) -> Decimal:
+        saved = self._session.services.preferences.get(_DAY_RATE_PREFERENCE) or ""
+        is_valid = re.fullmatch(DAY_RATE_PATTERN, saved)
+        return default_day_rate(project, Decimal(saved) if is_valid else None, self._rules())
+
+    def _with_rate(self, project: Project, rate: Decimal | None) -> Project:
+        return with_day_rate(project, self._default_rate(project) if rate is None else rate)
+
+    def _remember_rate(self) -> None:
+        project = self._session.project
+        # The saved rate is in the catalogue's currency.
+        if project.offer.currency is None and (rate := proposed_day_rate(project)):
+            self._session.services.preferences.set(_DAY_RATE_PREFERENCE, f"{rate:.2f}")
+
+    def _on_propose(self) -> None:
+        session, project = self._session, self._session.project
+        if self._offer is None:
+            return
+        days = estimate_service_days(project, self._offer.design.configuration, self._rules())
+        rate, language = proposed_day_rate(project), session.services.language(project.customer.language)
+        result = propose_services(project, days, self._default_rate(project) if rate is None else rate, language)
+        message = tr("There is nothing to install.")
+        if days:
+            message = tr("Days proposed, in our judgement: {n:number}.", n=sum(days.values()))
+        if result.kept_edits:
+            message += " " + tr("Your changes are kept: {items}.", items="; ".join(result.kept_edits))
+        self.message.setText(message)
+        self._message_project = result.project
+        if result.project != project:
+            session.apply_change(result.project, Text("Propose services"))
+        self.show_offer(self._offer)
