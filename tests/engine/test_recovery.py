@@ -152,6 +152,13 @@ OUTCOMES = [
         "manually on another server.",
     ),
     ("single-zfs", NO_HA, None, None, "Without a backup, nothing can be restored if the node is lost."),
+    (
+        "single-zfs",
+        {**NO_HA, "backup": {"product": "Veeam"}},
+        None,
+        None,
+        "The server is repaired, then restored with Veeam, whose schedule and speed are unknown.",
+    ),
     # Ten guests of 100 GiB, written onto one mirror of 520 MB/s: 34.4 min after the repair
     (
         "single-zfs",

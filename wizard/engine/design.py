@@ -248,6 +248,7 @@ def complete_design(
         networks=figures.networks,
         ports_per_node=figures.ports_per_node,
         backup=backup_design,
+        backup_product=answers.backup.product,
         recovery=figures.recovery,
         power=estimate_power(items, ledger),
         price=total_bill(lines, currency, answers.subscription_years, ledger),

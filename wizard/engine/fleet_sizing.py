@@ -111,6 +111,9 @@ def fleet_exclusion_reason(context: Context, has_stretch: bool) -> Reason | None
         return context.reason(
             "fleet.enterprise_share", Text("A fleet needs at least 2 sites; the project has {n}.", n=sites)
         )
+    if answers.survive_site_loss and answers.backup.product:
+        text = Text("The loss of 1 site must be tolerated; in a fleet, this would depend on {product}.")
+        return context.reason("cluster.stretch_nodes_per_site", text.filled(product=answers.backup.product))
     if answers.survive_site_loss and not answers.backup_wanted:
         return context.reason(
             "cluster.stretch_nodes_per_site",

@@ -209,6 +209,9 @@ def _single_node_recovery(shape: Shape, source: RestoreSource | None, context: C
         )
         minutes = _record_repair_time(ledger)
         return Recovery(loss, minutes, False, text, (_repair_part(minutes),))
+    if source is None and (product := context.answers.backup.product):
+        text = Text("The server is repaired, then restored with {product}, whose schedule and speed are unknown.")
+        return Recovery(None, None, False, text.filled(product=product))
     if source is None:
         return Recovery(None, None, False, Text("Without a backup, nothing can be restored if the node is lost."))
     loss = ledger.record_fraction(

@@ -184,6 +184,8 @@ class Design:
     """How long the totals of cores, memory and storage last; for a fleet, at the site that is full first."""
     assumed_cabling: tuple[CableRun, ...] = ()
     """The cables that existing servers are assumed to have. They have no part and are numbered after ``cabling``."""
+    backup_product: str = ""
+    """The customer's backup product, which takes the place of ``backup``. Its protection and speed are unknown."""
     licence_cost_net: Money = ZERO
     """Cost of the Windows Server and SQL Server licences to buy over the years of the offer, in the bill or not."""
     separate_licences: tuple[BillLine, ...] = ()
@@ -208,6 +210,11 @@ class Design:
     def keeps_servers(self) -> bool:
         """Whether VMs stay on servers that the customer already has, whether these are described or not."""
         return bool(self.retained_nodes) or not (self.has_nodes or self.has_items_only)
+
+    @property
+    def relies_on_existing_backup(self) -> bool:
+        """Whether the VMs are left to a backup that the customer has, which is not assessed."""
+        return self.backup is None and (self.keeps_servers or bool(self.backup_product))
 
     @property
     def has_items_only(self) -> bool:

@@ -199,3 +199,15 @@ def abbreviate_names(names: Sequence[str]) -> Text:
     if len(names) <= max_shown:
         return Text("{text}", text=shown)
     return Text("{text} and {n} more", text=shown, n=len(names) - max_shown)
+
+
+def customer_backup_label(product: str) -> Text:
+    """Return the statement that the customer's product makes the backups."""
+    return Text("Backup by {product}, provided by the customer", product=product)
+
+
+def unchecked_backup_notice(product: str) -> Text:
+    """Return the statement that an existing backup, with its product if known, was not assessed."""
+    if product:
+        return Text("You rely on your backup with {product}, which we have not checked.", product=product)
+    return Text("You rely on your existing backup, which we have not checked.")

@@ -293,6 +293,8 @@ class Backup(InputModel):
 
     wanted: bool | None = None
     """Whether to include a backup server. Default: true for a new design, false for an extension."""
+    product: Name = ""
+    """Name of a backup product that the customer keeps. If set, no backup server is sized, whatever ``wanted`` is."""
     keep: Keep | None = None
     """Retention. Default: rules ``default.keep_daily`` and ``default.keep_weekly``."""
     daily_change_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
@@ -491,6 +493,11 @@ class Project(InputModel):
     def can_be_sized(self) -> bool:
         """Whether the project has VMs, or pins or a configuration that describe the hardware."""
         return bool(self.workload.groups or self.configuration is not None or self.preferences.pinned())
+
+    @property
+    def backup_product(self) -> str:
+        """The name of the backup product that the customer keeps, on one line; empty if there is none."""
+        return "" if self.backup is None else " ".join(self.backup.product.split())
 
     @property
     def workload_date(self) -> date | None:

@@ -58,8 +58,45 @@ OFFSITE_PULL = ("hci-ceph", backup_project(offsite="one-way"))
 OFFSITE_PUSH = ("hci-ceph", backup_project(offsite="one-way", sync="push"))
 OBJECT_STORE = ("hci-ceph", backup_project(s3=True))
 REMOVABLE = ("hci-ceph", backup_project(removable=True))
+VEEAM, OTHER_PRODUCT = (("hci-ceph", backup_project(product=name)) for name in ("VEEAM 13", "Acme Safe"))
+CONTAINERS = {"groups": [{"count": 5, "vcpus": 1, "memory": "1 GiB", "disk": "10 GiB", "kind": "container"}]}
 
 BACKUP_PAIRS = [
+    # --- a backup product that the customer keeps
+    (
+        ADVICE,
+        "Acme Safe needs licences, a version that supports this Proxmox VE release, and a repository outside the "
+        "cluster with room for a new full backup of up to *. Backups use the VM network.",
+        OTHER_PRODUCT,
+        BASELINE,
+    ),
+    (
+        WARNING,
+        "The requested backup copies are not included: Acme Safe must make them.",
+        ("hci-ceph", backup_project(product="Acme Safe", tape=True)),
+        OTHER_PRODUCT,
+    ),
+    (
+        ADVICE,
+        "Veeam needs a worker VM, ideally on every node: 6 vCPUs, 6 GB of memory and 100 GB on file-level storage "
+        "with snapshots; Ceph RBD or LVM alone is not enough. Workers are not part of the sizing.",
+        VEEAM,
+        OTHER_PRODUCT,
+    ),
+    (
+        ADVICE,
+        "Veeam connects to each node over IPv4 without NAT, with a password and no second factor. It skips templates, "
+        "passed-through disks and directly attached iSCSI disks, and does not restore HA settings.",
+        VEEAM,
+        OTHER_PRODUCT,
+    ),
+    (
+        WARNING,
+        "Veeam does not back up containers: plan another backup for 5 containers.",
+        ("hci-ceph", {**VEEAM[1], "workload": CONTAINERS}),
+        ("hci-ceph", {**OTHER_PRODUCT[1], "workload": CONTAINERS}),
+        VEEAM,
+    ),
     # --- the 3-2-1 rule: a copy over a link that is too slow falls further behind every day and does not count
     *(
         (

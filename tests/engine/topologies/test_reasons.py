@@ -85,6 +85,12 @@ CASES = [
         {**with_availability(ha=False, rpo_minutes=1440), **BACKUP},
     ),
     (
+        "single-zfs",
+        "Data loss must not exceed 24 h; with a single copy, this would depend on Veeam.",
+        {**with_availability(ha=False, rpo_minutes=1440), "backup": {"product": "Veeam"}},
+        {**with_availability(ha=False), "backup": {"product": "Veeam"}},
+    ),
+    (
         "single-external",
         "VMs must recover within 23 h 59 min; repairing the only node takes 24 h.",
         {**with_storage("60 TiB"), **with_availability(ha=False, rto_minutes=1439)},
@@ -289,6 +295,12 @@ CASES = [
         "The loss of 1 site must be tolerated; without a backup at the other site, no VM can be restored.",
         {"sites": SITES[:2], **with_availability(**SURVIVE_SITE_LOSS)},
         {"sites": SITES[:2], **with_availability(**SURVIVE_SITE_LOSS), **BACKUP},
+    ),
+    (
+        "fleet",
+        "The loss of 1 site must be tolerated; in a fleet, this would depend on Veeam.",
+        {"sites": SITES[:2], **with_availability(**SURVIVE_SITE_LOSS), "backup": {"product": "Veeam"}},
+        {"sites": SITES[:2], "backup": {"product": "Veeam"}},
     ),
     (
         "fleet",

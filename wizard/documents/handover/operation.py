@@ -172,6 +172,13 @@ def acceptance_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
             Text("The VM starts, and the list of VMs without a backup is empty."),
             [check],
         )
+    if product := plan.offer.design.backup_product:
+        instructions = Text(
+            "With the customer, add the nodes to {product} and back up all VMs. Restore one VM to a free ID, start it "
+            "with no network connection, then delete it.",
+            product=product,
+        )
+        yield RunbookStep(Text("Test a restore"), [instructions], Text("The VM starts, and every VM has a backup."))
     if not plan.offer.design.has_nodes:
         return
     actions: list[StepAction] = [

@@ -8,7 +8,7 @@ from dataclasses import replace
 from wizard.documents.blocks import Block, Cell, Column, Fact, FactList, Heading, Paragraph, Row, Table, truncate_line
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.backup import BackupDesign, CopyRule, OffsiteCopy
-from wizard.model.names import BACKUP_MEDIA_LABELS, OFFSITE_LABELS
+from wizard.model.names import BACKUP_MEDIA_LABELS, OFFSITE_LABELS, customer_backup_label
 from wizard.model.text import Text
 from wizard.model.units import MINUTES_PER_HOUR
 
@@ -22,7 +22,10 @@ def backup_chapter(source: DocumentSource) -> Iterable[Block]:
     backup, render = source.offer.sized.backup, source.formatter.render
     yield Heading(1, render(Text("Backup")), "backup")
     if backup is None:
-        yield Paragraph(render(Text("This offer does not include backup.")))
+        product = source.offer.sized.backup_product
+        yield Paragraph(
+            render(customer_backup_label(product) if product else Text("This offer does not include backup."))
+        )
         return
     yield FactList(tuple(backup_server_facts(backup, source)))
     if backup.stored.high_bytes > backup.usable_bytes * backup.side_by_side:

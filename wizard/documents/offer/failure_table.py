@@ -12,7 +12,7 @@ from wizard.documents.offer.plain_language import approximate_duration
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import Design
 from wizard.model.failures import NO_PROMISE_NOTICE
-from wizard.model.names import abbreviate_names
+from wizard.model.names import abbreviate_names, unchecked_backup_notice
 from wizard.model.offer import Offer
 from wizard.model.remedy import RemedyKey
 from wizard.model.text import Text
@@ -69,10 +69,10 @@ def failure_scenarios(offer: Offer) -> Iterator[FailureScenario]:
         return
     if offer.design.has_nodes:
         yield from _hardware_scenarios(offer)
-    if offer.design.backup is None and offer.design.keeps_servers:
+    if offer.design.relies_on_existing_backup:
         if offer.design.recovery.site_loss_survived:
             yield _fire_scenario(offer)
-        consequence = Text("You rely on your existing backup, which we have not checked.")
+        consequence = unchecked_backup_notice(offer.design.backup_product)
         yield FailureScenario(NOT_COVERED, Text("Deletion, fire, ransomware"), (consequence,), "backup")
     else:
         yield from _data_loss_scenarios(offer)
@@ -141,7 +141,7 @@ def _describe_downtime(designs: Sequence[Design], *, reserve: bool) -> Text:
 def _describe_data_loss(offer: Offer, designs: Sequence[Design]) -> Text:
     times = [design.recovery.rpo_minutes for design in designs]
     if None in times:
-        if offer.sized.backup is None:
+        if offer.sized.backup is None and not offer.sized.backup_product:
             return Text("Its data may be lost.")
         return Text("Anything entered since the last backup is then lost.")
     if lost := max(minutes or 0 for minutes in times):

@@ -17,6 +17,7 @@ from wizard.assets import AssetKind, asset_folder
 from wizard.model.assessment import Design, Storage
 from wizard.model.backup import BackupDesign
 from wizard.model.failures import NO_PROMISE_NOTICE
+from wizard.model.names import unchecked_backup_notice
 from wizard.model.offer import blocker_notice
 from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, describe_room
 from wizard.model.project import Topology
@@ -118,8 +119,8 @@ def describe_consequences(design: Design) -> list[Text]:
     statements = _describe_server_failure(design) if design.has_nodes else []
     if design.recovery.site_loss_survived:
         statements.append(Text("Even if a whole site is lost, work is only briefly interrupted."))
-    elif design.backup is None and design.keeps_servers:
-        statements.append(Text("You rely on your existing backup, which we have not checked."))
+    elif design.relies_on_existing_backup:
+        statements.append(unchecked_backup_notice(design.backup_product))
     else:
         statements.append(_describe_fire_outcome(design.backup))
     if design.has_nodes:

@@ -292,6 +292,9 @@ def _backup_facts(source: DocumentSource) -> Iterable[Fact]:
     backup, formatter, render = source.offer.project.backup, source.formatter, source.formatter.render
     if backup is None:
         return
+    if product := source.offer.project.backup_product:
+        yield Fact(render(Text("Backup product to keep")), product)
+        return
     if backup.wanted is not None:
         yield Fact(render(Text("Backup required")), formatter.yes_no(backup.wanted))
     if backup.wanted is False:

@@ -10,7 +10,8 @@ from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.cabling import CableRun
 from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING
-from wizard.model.names import STORAGE_LABELS
+from wizard.model.judgement import Level
+from wizard.model.names import STORAGE_LABELS, customer_backup_label
 from wizard.model.offer import PACKAGE_HEADING, OfferLine
 from wizard.model.survey_answers import has_core_licences, lacks_linux_skills
 from wizard.model.text import Text
@@ -32,11 +33,21 @@ def scope_chapter(source: DocumentSource) -> Iterable[Block]:
         yield scope_lists(source)
         yield Heading(2, render(Text("Customer prerequisites")), "provided")
     yield FactList(tuple(_customer_obligations(source)))
+    yield from _backup_prerequisites(source)
     if has_core_licences(offer.project) and offer.licensable_cores:
         cores = Text("Per-core licences must cover {n:core|cores} in the nodes.", n=offer.licensable_cores)
         yield Paragraph(render(cores))
     if lacks_linux_skills(offer.project) and not any(line.counted and line.group == "training" for line in offer.lines):
         yield Paragraph(render(Text("The staff who run the servers need Linux skills or training.")))
+
+
+def _backup_prerequisites(source: DocumentSource) -> Iterator[Block]:
+    design = source.offer.design
+    if design.backup_product:
+        yield Heading(2, source.formatter.render(customer_backup_label(design.backup_product)), "customer-backup")
+        for finding in design.findings:
+            if (finding.rule, finding.level) == ("backup.product", Level.ADVICE):
+                yield Paragraph(source.format_sentence(finding.text))
 
 
 def scope_lists(source: DocumentSource) -> SideBySideLists:
@@ -165,5 +176,7 @@ def _excluded_items(source: DocumentSource) -> Iterator[Text]:
             yield Text("{what} (see options)", what=label) if group_lines and group != "other" else label
     if _has_forum_support_only(source):
         yield Text("Proxmox support, other than the forum")
-    if source.offer.design.backup is None and not source.offer.design.has_items_only:
+    if product := source.offer.design.backup_product:
+        yield customer_backup_label(product)
+    elif source.offer.design.backup is None and not source.offer.design.has_items_only:
         yield Text("Backup")

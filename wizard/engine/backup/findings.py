@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from wizard.engine.backup.copy_rule import check_copy_rule
+from wizard.engine.backup.customer_product import check_backup_product
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.restore import flash_restore_hours
 from wizard.engine.cluster import ResolvedCluster
@@ -311,6 +312,9 @@ def _check_encryption_keys(design: BackupDesign, context: Context) -> Iterator[F
 
 def check_missing_backup(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn if the design has no backup server, or omits a requested backup feature."""
+    if context.answers.backup.product:
+        yield from check_backup_product(context)
+        return
     if not context.answers.backup_wanted:
         text = Text("No backup is planned: neither replicas nor HA can replace one.")
         yield context.finding(Level.WARNING, "recovery.backup_interval_minutes", text)

@@ -213,7 +213,7 @@ def _resolve_availability(project: Project, defaults: _DefaultTracker) -> dict[s
         )
         if ha:
             rpo, text = Fraction(0), Text("Acceptable data loss not specified: with HA, none is assumed (RPO 0).")
-        elif project.backup is not None and project.backup.wanted is False:
+        elif project.backup is not None and project.backup.wanted is False and not project.backup_product:
             text = Text("Acceptable data loss not specified, and no backup requested: all data may be lost.")
         defaults.record("availability.rpo_minutes", "restore" if rpo is None else 0, text)
     return {
@@ -257,12 +257,17 @@ def _resolve_site_loss(project: Project, specified: Availability, defaults: _Def
 
 def with_backup_wanted(answers: Answers, rules: Rulebook) -> Answers:
     """Return the answers with the defaults that a backup server needs, for hardware that has one unasked."""
-    backup = _resolve_backup_details(answers.backup.model_copy(update={"wanted": True}), _DefaultTracker(rules))
+    backup = _resolve_backup_details(
+        answers.backup.model_copy(update={"wanted": True, "product": ""}), _DefaultTracker(rules)
+    )
     return replace(answers, backup_wanted=True, backup=backup, keep=backup.keep or answers.keep)
 
 
 def _resolve_backup(project: Project, defaults: _DefaultTracker) -> Backup:
     backup = project.backup or Backup()
+    if backup.product:
+        product = project.backup_product
+        backup = backup.model_copy(update={"product": product, "wanted": False if product else backup.wanted})
     is_pinned = bool(project.preferences.pinned(BACKUP_PINS))
     if is_pinned and backup.wanted is None:
         backup = backup.model_copy(update={"wanted": True})

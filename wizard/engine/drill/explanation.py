@@ -13,7 +13,7 @@ from wizard.engine.drill.guests import DownReason
 from wizard.engine.drill.outcome import FailureOutcome
 from wizard.engine.drill.pool_state import placeable_copies, pool_states
 from wizard.model.failures import Answer, Device, DeviceKind, Failure, GuestCounts
-from wizard.model.names import abbreviate_names, join_texts
+from wizard.model.names import abbreviate_names, join_texts, unchecked_backup_notice
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_MINUTE, ceil_exact, percent_to_share
 
@@ -104,6 +104,7 @@ class FailureExplainer:
     backups_survive: bool
     backups_unreachable: bool
     has_backup: bool
+    backup_product: str
 
     def service_answer(self, guests: GuestCounts, outcomes: Sequence[FailureOutcome]) -> Answer:
         """Answer “Do we still work?” for the guests of all clusters."""
@@ -199,6 +200,8 @@ class FailureExplainer:
     def _repair_duration_answer(self) -> Answer:
         model, recovery = self.model, self.model.design.recovery
         if self.data_lost:
+            if self.backup_product:
+                return Answer(Text("Until restored"), unchecked_backup_notice(self.backup_product))
             if not self.backups_survive:
                 return Answer(Text("Until everything is reinstalled"), Text("There is no backup to restore from."))
             return Answer(Text("Until restored"), Text("The hardware is replaced, then the VMs are restored."))
@@ -252,6 +255,8 @@ class FailureExplainer:
 
     def _data_loss_answer(self) -> Answer:
         evidence = Text("There is no backup to restore from.")
+        if self.backup_product:
+            evidence = unchecked_backup_notice(self.backup_product)
         if self.backups_survive:
             age = self.model.rules("recovery.backup_interval_minutes")
             evidence = Text(
@@ -261,6 +266,8 @@ class FailureExplainer:
             return Answer(Text("Only if the drives are intact"), evidence)
         if self.backups_survive:
             return Answer(Text("Only up to the last backup"), evidence)
+        if self.backup_product:
+            return Answer(Text("Only if your backup survives"), evidence)
         return Answer(Text("No, backups are lost too") if self.has_backup else Text("No"), evidence)
 
     def further_failure_answer(self, critical_kinds: Sequence[DeviceKind]) -> Answer:

@@ -211,6 +211,7 @@ class FailureDrill:
                 backups_survive,
                 backups_unreachable,
                 self._design.backup is not None,
+                self._design.backup_product,
             )
 
         if len(affected) > 1:

@@ -71,6 +71,11 @@ def check_backup_meets_rpo(context: Context) -> Reason | None:
     if answers.rpo_minutes is None:
         return None
     interval = context.rules("recovery.backup_interval_minutes")
+    if answers.backup.product:
+        text = Text("Data loss must not exceed {rpo:minutes}; with a single copy, this would depend on {product}.")
+        return context.reason(
+            "recovery.backup_interval_minutes", text.filled(rpo=answers.rpo_minutes, product=answers.backup.product)
+        )
     if not answers.backup_wanted:
         return context.reason(
             "recovery.backup_interval_minutes",

@@ -150,6 +150,8 @@ def _without_text(entry: Mapping[str, Any]) -> dict[str, Any]:
 
 def is_applicable(question: SurveyQuestion, project: Project) -> bool:
     """Return whether a question applies; some depend on the answer to another question."""
+    if question.step is StepId.BACKUP and project.backup_product:
+        return False
     if question.depends_on is None:
         return True
     if question.depends_on.startswith(_SURVEY_PREFIX):

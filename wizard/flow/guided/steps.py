@@ -142,6 +142,8 @@ def _storage_summary(project: Project, assessment: Assessment | None) -> Text | 
 
 
 def _backup_summary(project: Project, assessment: Assessment | None) -> Text | None:
+    if project.backup_product:
+        return Text("{text}", text=project.backup_product)
     if assessment is not None and assessment.extension is not None and assessment.extension.backup is None:
         return Text("remains unchanged")
     if not project.workload.groups and assessment is not None and assessment.chosen and not assessment.chosen.backup:
@@ -242,7 +244,7 @@ def _storage_problems(project: Project, assessment: Assessment | None) -> list[S
 
 def _backup_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     backup = project.backup
-    if backup is not None and backup.wanted is not False and backup.keep == Keep():
+    if backup is not None and backup.wanted is not False and not project.backup_product and backup.keep == Keep():
         return [StepProblem("backup.keep", Text("Retention: no backups would be kept"))]
     return []
 

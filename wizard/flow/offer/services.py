@@ -41,12 +41,14 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
         days for cluster, running in clusters for days in _cluster_days(cluster, running, rules)
     )
     installation += sum(_backup_days(hardware.backup, project, rules))
+    is_new_to_proxmox = any(running is None for _, running in clusters)
+    if is_new_to_proxmox and project.backup_product and hardware.backup is None:
+        installation += rules("services.backup_days")
     if not installation:
         return {}
     moved_sites = {cluster.site for cluster, running in clusters if running is None or running.converts}
     main_site = next((site.name for site in project.sites if site.role == "data"), None)
     moved = [group for group in project.workload.groups if {None, group.site or main_site} & moved_sites]
-    is_new_to_proxmox = any(running is None for _, running in clusters)
     days = {
         "installation": _round_to_half(installation),
         "migration": _round_to_half(_migration_days(moved, rules)),

@@ -50,6 +50,7 @@ ANSWER_NAMES: Mapping[str, Text] = {
     "quorum_host": Text("quorum host"),
     "switch_gbps": Text("switch speed"),
     "wanted": Text("backup"),
+    "backup.product": Text("backup product to keep"),
     "keep": Text("backup retention"),
     "daily_change_percent": Text("daily change rate"),
     "offsite": Text("off-site copy"),

@@ -12,7 +12,7 @@ from wizard.ui.pages.page import Page
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
-from wizard.ui.text.parsers import NumberCodec
+from wizard.ui.text.parsers import NumberCodec, TextCodec
 from wizard.ui.widgets.base import Card
 from wizard.ui.widgets.fields.default_field import DefaultValueField
 from wizard.ui.widgets.fields.form import CheckField, ChoiceField, FieldGrid, FieldOption, FormField, LineField
@@ -59,7 +59,13 @@ class BackupPage(Page):
             hint=Text("Percentage of the data that changes each day."),
         )
         offsite = ChoiceField(session, "backup.offsite", Text("Second copy off site"), _OFFSITE_OPTIONS)
-        self.add_field(grid, ChoiceField(session, "backup.wanted", Text("Include backups"), _WANTED_OPTIONS))
+        self._wanted_field = ChoiceField(session, "backup.wanted", Text("Include backups"), _WANTED_OPTIONS)
+        self.add_field(grid, self._wanted_field)
+        hint = Text("For example Veeam. No backup server is then included.")
+        product = LineField(
+            session, "backup.product", Text("Backup product to keep"), TextCodec(optional=True), hint=hint
+        )
+        self.add_field(grid, product)
         hint = Text("Avoids a separate machine for the third vote, where one is needed.")
         qdevice = CheckField(session, "backup.qdevice", Text("QDevice on the backup server"), hint)
         hint = Text("Fast ports in each node, and switches where needed, for faster restores.")
@@ -154,8 +160,9 @@ class BackupPage(Page):
         return card
 
     def refresh_in_steps(self) -> WorkSteps:
-        """Refresh the fields, disabling the details if no backups are wanted."""
+        """Refresh the fields, disabling the details if no backup server is wanted."""
         yield from super().refresh_in_steps()
-        backup = self.session.project.backup
+        backup, keeps_product = self.session.project.backup, bool(self.session.project.backup_product)
+        self._wanted_field.setEnabled(not keeps_product)
         for field in self._detail_fields:
-            field.setEnabled(backup is None or backup.wanted is not False)
+            field.setEnabled(not keeps_product and (backup is None or backup.wanted is not False))

@@ -67,6 +67,8 @@ class PlainPage(Page):
             servers = ExistingServersCard(self.session)
             self.register_refreshable(servers)
             yield servers
+        if self.step is StepId.BACKUP:
+            yield self._build_backup_product_card()
         for question in load_questionnaire().questions_for(self.step):
             card = QuestionCard(self.session, question)
             self.register_refreshable(card)
@@ -79,6 +81,13 @@ class PlainPage(Page):
             ("customer.contact", Text("Who should we contact?")),
         ):
             self.add_field(grid, LineField(self.session, path, name, TextCodec()))
+        card.add(grid)
+        return card
+
+    def _build_backup_product_card(self) -> Card:
+        card, grid = Card(tr("Do you want to keep your backup software?")), FieldGrid()
+        name, hint = Text("If so, what is it called?"), Text("For example Veeam. No backup server is then included.")
+        self.add_field(grid, LineField(self.session, "backup.product", name, TextCodec(optional=True), hint=hint))
         card.add(grid)
         return card
 

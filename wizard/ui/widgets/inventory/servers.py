@@ -166,7 +166,10 @@ class ExistingServersCard(Card):
         self._show_row_details()
         for field in self._fields:
             field.refresh()
-        self._backup_field.setVisible(session.project.existing.keep_nodes and bool(session.project.existing.servers))
+        existing = session.project.existing
+        self._backup_field.setVisible(
+            existing.keep_nodes and bool(existing.servers) and not session.project.backup_product
+        )
         # Invalid input stays accessible even after the last row is deleted.
         has_drafts = any(field.path in session.drafts for field in self._fields)
         self._cluster_grid.setVisible(not session.plain and (has_drafts or bool(session.project.existing.servers)))
