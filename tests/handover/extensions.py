@@ -44,7 +44,7 @@ RUNNING = {
     "to-mesh": _running("cluster-replicated", fields={"preferences": {"topology": "hci-ceph-mesh"}}),
     "to-array": _running("hci-ceph", fields={"preferences": {"topology": "cluster-shared", "array": "iscsi"}}),
 }
-WITHOUT_WORK = ("unspecified-storage", "nothing", "fixed-owned")
+WITHOUT_WORK = ("nothing", "fixed-owned")
 DELIVERED = {
     f"delivered-{name}": name
     for name in (

@@ -9,7 +9,7 @@ from pydantic.json_schema import SkipJsonSchema
 
 from wizard.model.cluster import Cluster
 from wizard.model.measured import MeasuredUse
-from wizard.model.project import ObstacleKind, Server
+from wizard.model.project import Hypervisor, ObstacleKind, Server
 from wizard.model.understood import TableInterpretation
 from wizard.model.units import TIB, Exact
 
@@ -94,6 +94,8 @@ class SourceFile(_FrozenModel):
     name: str
     format: str
     version: str | None = None
+    hypervisor: SkipJsonSchema[Hypervisor | None] = Field(default=None, exclude=True)
+    """The hypervisor that the file describes, if its format implies one."""
 
 
 class Inventory(_FrozenModel):

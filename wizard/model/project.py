@@ -236,6 +236,9 @@ ExtensionKind = Literal["parts", "nodes", "both"]
 """How servers are extended: with added parts, with more nodes, or with both."""
 
 
+Hypervisor = Literal["proxmox", "vmware", "hyper-v", "other"]
+
+
 class Existing(InputModel):
     """The customer's existing servers, storage and network."""
 
@@ -255,6 +258,11 @@ class Existing(InputModel):
     """Whether to extend with ``parts``, with more ``nodes``, or with ``both``. Default: the cheapest."""
     retire: Annotated[int, Field(ge=0, le=100_000)] = 0
     """Number of servers to retire, oldest first."""
+    hypervisor: Hypervisor | None = None
+    """What the servers run today. Unless it is ``proxmox``, they are reinstalled and get subscriptions.
+
+    Default: ``proxmox`` if ``topology``, ``version``, ``subscription`` or ``replication`` is set, else ``other``.
+    """
     topology: Topology | None = None
     """The topology that the servers run under Proxmox VE. If unset, every topology is tried."""
     version: Name | None = None
@@ -269,6 +277,18 @@ class Existing(InputModel):
     """Space currently used by VM disks, excluding Ceph's replicas."""
     storage_fill_percent: Percent | None = None
     """Fill level of the fullest storage with VM disks, in percent."""
+
+    @property
+    def runs_proxmox(self) -> bool:
+        """Whether the servers are known to run Proxmox VE."""
+        if self.hypervisor is not None:
+            return self.hypervisor == "proxmox"
+        return any((self.topology, self.version, self.subscription, self.replication))
+
+    @property
+    def needs_reinstallation(self) -> bool:
+        """Whether there are servers to be assessed on which Proxmox VE must first be installed."""
+        return bool(self.servers) and self.configuration is None and not self.runs_proxmox
 
 
 class Keep(InputModel):

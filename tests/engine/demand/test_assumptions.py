@@ -43,6 +43,12 @@ CASES = [
         {**KEPT_SERVERS, "backup": None},
         {**KEPT_SERVERS, **with_backup()},
     ),
+    (
+        "existing.hypervisor",
+        "Current hypervisor not specified: retained servers are reinstalled and get subscriptions.",
+        KEPT_SERVERS,
+        with_existing(**KEPT_SERVERS["existing"], version="9.1"),
+    ),
     # --- the workload
     (
         "workload.growth_percent_per_year",

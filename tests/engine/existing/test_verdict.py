@@ -21,11 +21,12 @@ from wizard.model.existing import Shortfall
 from wizard.model.units import GIB
 
 SAN = {"storage": [{"kind": "fc", "usable": "90 TiB", "redundant": True}]}
+PROXMOX = {"hypervisor": "proxmox"}
 BARE = {"count": 3, "cores": 32, "memory": "256 GiB"}
 
 
 def test_three_servers_suffice_if_the_load_fits_on_two():
-    result = existing_assessment([existing_server()])
+    result = existing_assessment([existing_server()], there=PROXMOX)
     assert (result.verdict, result.topology, result.failures_tolerated) == ("enough", "hci-ceph", 1)
     after_failure = {row.resource: (row.available, row.needed) for row in result.lasting if row.failures}
     assert (after_failure["cores"], after_failure["memory"]) == ((44, 40), (364 * GIB, 320 * GIB))
@@ -225,7 +226,9 @@ def test_missing_information_is_reported_only_when_missing():
     ).extension.findings
     all_texts = ["The bill has the parts for the conversion, but not the work: add it as a service item."]
     for sentence, servers, guests in FINDING_CASES:
-        texts = [str(finding.text) for finding in existing_assessment(servers, guests).extension.findings]
+        texts = [
+            str(finding.text) for finding in existing_assessment(servers, guests, there=PROXMOX).extension.findings
+        ]
         assert any(fnmatchcase(text, sentence) for text in texts), sentence
         assert not any(fnmatchcase(str(finding.text), sentence) for finding in baseline), sentence
         all_texts += texts

@@ -6,8 +6,9 @@ from pathlib import Path
 from typing import Any
 
 from tests.importers import books
-from wizard.flow.inventory.importing import draft_project
+from wizard.flow.inventory.importing import draft_project, merge_existing_servers
 from wizard.importers.inventory.read import import_files
+from wizard.model.project import Existing, Server
 from wizard.model.units import GIB
 
 
@@ -33,6 +34,17 @@ def test_identical_hosts_are_grouped(tmp_path: Path) -> None:
         ("PowerEdge R6515", 1, "EPYC 7302P", 1, 16, 16, 128 * GIB),
     ]
     assert inventory.hosts.count == 4
+
+
+def test_import_sets_the_hypervisor_only_for_its_own_hosts(tmp_path: Path) -> None:
+    hosts: Any = [["Host", "# CPU", "# Cores", "# Memory"], ["esx1", 2, 32, 262109]]
+    sheets = {"vInfo": [books.VINFO_HEADER, books.guest_row("a")], "vHost": hosts}
+    inventory = import_files([books.write_workbook(tmp_path / "export.xlsx", sheets)])
+    assert draft_project(inventory).project.existing.hypervisor == "vmware"
+    running = Existing(servers=(Server(count=3, cores=8, memory=64 * GIB),), hypervisor="proxmox")
+    guests_only = inventory.model_copy(update={"servers": ()})
+    assert merge_existing_servers(running, guests_only, append=False).hypervisor == "proxmox"
+    assert merge_existing_servers(running, inventory, append=False).hypervisor == "vmware"
 
 
 def test_host_without_core_count_is_not_imported_as_a_server(tmp_path: Path) -> None:

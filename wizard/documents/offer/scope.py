@@ -165,7 +165,7 @@ def _excluded_items(source: DocumentSource) -> Iterator[Text]:
         (
             "services",
             Text("Installation")
-            if source.offer.design.keeps_servers
+            if source.offer.design.keeps_servers and not source.offer.project.existing.needs_reinstallation
             else Text("Installation and migration of your applications"),
         ),
         ("training", Text("Training")),

@@ -346,6 +346,9 @@ def _resolve_existing(existing: Existing, backup: Backup, defaults: _DefaultTrac
     if not existing.storage and not existing.keep_nodes:
         text = Text("No existing storage specified: VM disks are planned on new drives.")
         defaults.record("existing.storage", "none", text)
+    if existing.needs_reinstallation and existing.hypervisor is None:
+        text = Text("Current hypervisor not specified: retained servers are reinstalled and get subscriptions.")
+        defaults.record("existing.hypervisor", "other", text)
     qdevice_on_backup = bool(backup.wanted) and backup.qdevice
     if existing.quorum_host is None and not qdevice_on_backup:
         defaults.record(

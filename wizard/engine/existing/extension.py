@@ -14,6 +14,7 @@ from wizard.engine.existing.compatibility import check_compatibility
 from wizard.engine.existing.findings import check_omitted_items, check_server_assumptions, check_upgrade_prerequisites
 from wizard.engine.existing.inventory import server_of_group
 from wizard.engine.existing.plan import ExtensionPlan
+from wizard.engine.existing.reinstallation import check_reinstallation
 from wizard.engine.existing.search import has_slots_for_cards
 from wizard.engine.runway import runway_end_date, runway_months
 from wizard.engine.tie_breaker import with_quorum_host
@@ -84,7 +85,11 @@ def with_inventory_findings(
         *(
             finding
             for plan in plans
-            for finding in (*check_upgrade_prerequisites(plan), *check_server_assumptions(plan))
+            for finding in (
+                *check_upgrade_prerequisites(plan),
+                *check_server_assumptions(plan),
+                *check_reinstallation(plan),
+            )
         ),
         *(check_compatibility(existing, added, inputs.hardware, context) if any(plan.kept for plan in plans) else ()),
         *check_omitted_items(existing, plans, context, subscriptions=inputs.needs_subscriptions),
@@ -130,6 +135,8 @@ def _extension_title(plans: Sequence[ExtensionPlan], configuration: Configuratio
         return Text("{rebuild} and add {parts}", rebuild=title, parts=join_texts(parts)) if parts else title
     if parts := list(_describe_additions(configuration)):
         return Text("Add {parts}", parts=join_texts(parts))
+    if inputs.existing.needs_reinstallation:
+        return Text("Reinstall the servers with Proxmox VE")
     if inputs.needs_subscriptions:
         return Text("Add subscriptions")
     return (
@@ -164,6 +171,8 @@ def _describe_additions(configuration: Configuration) -> Iterator[Text]:
 
 
 def _describe_work(plans: Sequence[ExtensionPlan], existing: Existing) -> Text:
+    if existing.needs_reinstallation:
+        return Text("Each server is reinstalled with Proxmox VE, and the VMs are migrated")
     if any(plan.needs_rebuild for plan in plans):
         return Text("Storage or network is reconfigured; VMs may have to be stopped and migrated")
     opened = [

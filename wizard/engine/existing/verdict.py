@@ -74,7 +74,8 @@ def assess_existing(
     full_context = replace(context, catalogue=parts)
     has_nodes = bool(inputs.existing.servers or (built and built.clusters))
     shared = _shared_machines(built, backup if inputs.backup or not has_nodes else None, full_context)
-    needs_subscriptions = built is None and inputs.subscription not in (None, existing.subscription)
+    changes_level = built is None and inputs.subscription not in (None, existing.subscription)
+    needs_subscriptions = changes_level or existing.needs_reinstallation
     extension_context = ExtensionContext(existing, inputs.hardware, full_context, shared, needs_subscriptions)
     if not has_nodes:
         answer = Text("Your servers are retained")

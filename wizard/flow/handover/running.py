@@ -12,8 +12,7 @@ def find_running_cluster(hardware: ClusterConfiguration, existing: Existing) -> 
     """Return the state of the owned nodes; None if there are none, or nothing says that they run Proxmox VE."""
     owned = [group for group in hardware.groups if group.owned]
     was_delivered = any(group.server is None for group in owned)
-    evidence = (existing.topology, existing.version, existing.subscription, existing.replication)
-    if not owned or not (was_delivered or any(evidence)):
+    if not owned or not (was_delivered or existing.runs_proxmox):
         return None
     delivered = existing.configuration.clusters if existing.configuration else ()
     current = next((cluster.topology for cluster in delivered if cluster.site == hardware.site), existing.topology)

@@ -14,7 +14,7 @@ from wizard.flow.inventory.migration_obstacles import find_obstacles
 from wizard.importers.inventory.os_names import is_windows_server
 from wizard.model.faults import FileFault
 from wizard.model.inventory import MAX_PLAUSIBLE_GUEST_BYTES, AuditEntry, Guest, Inventory
-from wizard.model.project import Customer, Existing, GuestGroup, Measured, Project, Workload
+from wizard.model.project import Customer, Existing, GuestGroup, Hypervisor, Measured, Project, Workload
 from wizard.model.text import ENGLISH, Language, Text
 from wizard.model.units import ceil_exact
 
@@ -198,11 +198,28 @@ def merge_existing_servers(existing: Existing, inventory: Inventory, *, append: 
     if not append and (hosts or names):
         kept = tuple(server for server in kept if names.intersection(server.name.split(NAME_SEPARATOR)))
     if existing.servers and not kept:
-        server_fields = ("topology", "version", "subscription", "replication", "storage_used", "storage_fill_percent")
+        server_fields = (
+            "hypervisor",
+            "topology",
+            "version",
+            "subscription",
+            "replication",
+            "storage_used",
+            "storage_fill_percent",
+        )
         existing = existing.model_copy(update={**dict.fromkeys(server_fields), "ceph_pools": ()})
     servers = (*kept, *(server for server in hosts if server not in kept))
     existing = existing.model_copy(update={"servers": servers})
+    # A list of VMs from elsewhere says nothing about servers that the project already has.
+    if (names or not kept) and (hypervisor := _imported_hypervisor(inventory)):
+        existing = existing.model_copy(update={"hypervisor": hypervisor})
     return merge_cluster(existing, inventory.cluster, first_disk_bytes(inventory)).existing
+
+
+def _imported_hypervisor(inventory: Inventory) -> Hypervisor | None:
+    if inventory.cluster.nodes:
+        return "proxmox"
+    return next((file.hypervisor for file in inventory.files if file.hypervisor), None)
 
 
 def _select_guests(inventory: Inventory, basis: DiskBasis, include_powered_off: bool, audit: _AuditLog) -> list[Guest]:

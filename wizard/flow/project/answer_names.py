@@ -45,6 +45,7 @@ ANSWER_NAMES: Mapping[str, Text] = {
     "ceph_pools": Text("Ceph pool settings"),
     "storage_used": Text("storage in use"),
     "storage_fill_percent": Text("storage utilisation"),
+    "existing.hypervisor": Text("current hypervisor"),
     "existing.version": Text("Proxmox VE version"),
     "existing.subscription": Text("current subscription"),
     "quorum_host": Text("quorum host"),

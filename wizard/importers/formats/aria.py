@@ -36,6 +36,7 @@ def _keep_latest_rows(machines: list[MachineRow], source: ImportSource, audit: I
 FORMAT = build_tool_format(
     ToolProfile(
         name="Aria Operations",
+        hypervisor="vmware",
         signature=("Name",),
         columns={
             "name": ("Name", "Object Name"),

@@ -30,6 +30,7 @@ def _apply_dynamic_memory(machines: list[MachineRow], source: ImportSource, audi
 FORMAT = build_tool_format(
     ToolProfile(
         name="Hyper-V",
+        hypervisor="hyper-v",
         signature=("ProcessorCount", "MemoryStartup"),
         columns={
             "name": ("VMName", "Name"),

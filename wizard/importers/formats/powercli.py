@@ -8,6 +8,7 @@ from wizard.model.text import Text
 FORMAT = build_tool_format(
     ToolProfile(
         name="PowerCLI",
+        hypervisor="vmware",
         signature=("Name", "NumCpu"),
         columns={
             "name": ("Name",),

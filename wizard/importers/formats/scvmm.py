@@ -8,6 +8,7 @@ from wizard.model.text import Text
 FORMAT = build_tool_format(
     ToolProfile(
         name="SCVMM",
+        hypervisor="hyper-v",
         signature=("CPUCount", "Memory", "Name"),
         columns={
             "name": ("Name",),

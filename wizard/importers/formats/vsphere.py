@@ -8,6 +8,7 @@ from wizard.model.text import Text
 FORMAT = build_tool_format(
     ToolProfile(
         name="vSphere Client",
+        hypervisor="vmware",
         signature=("Name", "State", "Provisioned Space"),
         # “Host CPU” and “Host Mem” are a guest's current usage, not its allocation.
         columns={

@@ -22,6 +22,7 @@ from wizard.importers.inventory.guests import (
 from wizard.importers.inventory.merging import ImportAudit, ImportedHost, InventoryPart, hashed_key
 from wizard.importers.inventory.utilisation import find_measured_days
 from wizard.model.inventory import SourceFile
+from wizard.model.project import Hypervisor
 from wizard.model.text import Text
 from wizard.model.understood import ColumnCertainty
 
@@ -53,6 +54,8 @@ class ToolProfile:
     """The separator within the tool's headings; at least two headings must contain it."""
     clean_heading: Callable[[str], str] = str
     """Strips the tool's prefixes and suffixes from a heading."""
+    hypervisor: Hypervisor | None = None
+    """The hypervisor, if the tool reads only one."""
     is_snapshot: bool = False
     """Whether the load is a point-in-time value, not a measurement over days."""
     postprocess: Callable[[list[MachineRow], ImportSource, ImportAudit], None] = _no_postprocessing
@@ -137,7 +140,7 @@ def _read_export(tool: ToolProfile, source: ImportSource) -> InventoryPart:
     tool.postprocess(machine_table.machines, source, audit)
     note_excluded_rows(((machine.row, machine.excluded) for machine in machine_table.machines), table.name, audit)
     return InventoryPart(
-        file=SourceFile(name=source.name, format=tool.name),
+        file=SourceFile(name=source.name, format=tool.name, hypervisor=tool.hypervisor),
         digest=source.digest,
         created=None,
         rows=machine_table.rows,

@@ -130,7 +130,7 @@ def read_source(source: ImportSource) -> InventoryPart:
     with progress_stage(0.7, 1):
         guests = tuple(_build_guest(record, source.digest) for record in iter_with_progress(records))
     return InventoryPart(
-        file=SourceFile(name=source.name, format=_NAME, version=version),
+        file=SourceFile(name=source.name, format=_NAME, version=version, hypervisor="vmware"),
         digest=source.digest,
         created=created,
         rows=len(vinfo),

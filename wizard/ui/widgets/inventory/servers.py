@@ -41,6 +41,13 @@ _ADVANCED_FIELDS: Final[tuple[tuple[str, Text, FieldCodec], ...]] = (
     ("free_pcie_slots", Text("Free PCIe slots"), _INTEGER_ENTRY),
     ("typical_watts", Text("Typical power, W"), NumberCodec("W", whole=True)),
 )
+_HYPERVISOR_OPTIONS: Final = (
+    (None, Text("unknown")),
+    ("proxmox", Text("Proxmox VE")),
+    ("vmware", Text("VMware")),
+    ("hyper-v", Text("Hyper-V")),
+    ("other", Text("something else")),
+)
 _TOPOLOGY_OPTIONS: Final = (
     (None, Text("try every topology")),
     *((id, name) for id, name in TOPOLOGY_LABELS.items() if id is not Topology.FLEET),
@@ -113,7 +120,7 @@ class ExistingServersCard(Card):
         )
         self._fields: list[FormField] = [keep_field, self._backup_field]
         self._cluster_grid = FieldGrid()
-        for field in () if session.plain else self._create_cluster_fields():
+        for field in self._create_cluster_fields():
             self._cluster_grid.add(field)
             self._fields.append(field)
         for widget in (self.table, *self._row_widgets, keep_field, self._backup_field, self._cluster_grid):
@@ -147,6 +154,9 @@ class ExistingServersCard(Card):
 
     def _create_cluster_fields(self) -> Iterator[FormField]:
         session = self._session
+        yield ChoiceField(session, "existing.hypervisor", Text("What the servers run today"), _HYPERVISOR_OPTIONS)
+        if session.plain:
+            return
         yield ChoiceField(session, "existing.topology", Text("Current topology"), _TOPOLOGY_OPTIONS)
         yield ChoiceField(session, "existing.replication", Text("Local disk replicas"), _REPLICATION_OPTIONS)
         yield LineField(session, "existing.retire", Text("Oldest servers to retire"), _INTEGER_ENTRY)
@@ -172,7 +182,7 @@ class ExistingServersCard(Card):
         )
         # Invalid input stays accessible even after the last row is deleted.
         has_drafts = any(field.path in session.drafts for field in self._fields)
-        self._cluster_grid.setVisible(not session.plain and (has_drafts or bool(session.project.existing.servers)))
+        self._cluster_grid.setVisible(has_drafts or bool(existing.servers))
 
     def _show_row_details(self) -> None:
         servers = self._session.project.existing.servers

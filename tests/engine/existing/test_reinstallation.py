@@ -1,0 +1,89 @@
+"""Servers with another hypervisor get subscriptions, and checks for the time of their reinstallation."""
+
+from fnmatch import fnmatchcase
+
+import pytest
+
+from tests.engine.existing.owned import existing_assessment, existing_server, vm_group
+from tests.sentences import sentence_templates, uncovered_templates
+from wizard.engine.existing import reinstallation
+
+pytestmark = pytest.mark.slow
+HOSTS = [existing_server(drives=[], ports=[{"count": 4, "gbps": 10}])]
+NO_HA = {"availability": {"ha": False}}
+
+
+def with_storage(usable="90 TiB", kind="fc", **existing):
+    return {"there": {"storage": [{"kind": kind, "usable": usable, "redundant": True}], **existing}}
+
+
+def messages(servers, guests, parts):
+    findings = existing_assessment(servers, guests, **parts).extension.findings
+    return [f"{finding.level}: {finding.text}" for finding in findings if finding.rule == "existing.reinstallation"]
+
+
+@pytest.mark.parametrize(
+    ("existing", "reinstalled"),
+    [
+        ({}, True),
+        ({"hypervisor": "vmware", "subscription": "standard"}, True),
+        ({"hypervisor": "proxmox"}, False),
+        ({"version": "9.1"}, False),
+        ({"topology": "cluster-shared"}, False),
+        ({"subscription": "standard"}, False),
+    ],
+)
+def test_only_servers_without_proxmox_are_reinstalled_and_subscribed(existing, reinstalled):
+    extension = existing_assessment(HOSTS, **with_storage(**existing)).extension
+    assert sum(line.quantity for line in extension.bill if line.group == "subscriptions") == 3 * reinstalled
+    assert ("reinstalled" in str(extension.work)) is reinstalled
+    assert any(finding.rule == "existing.reinstallation" for finding in extension.findings) is reinstalled
+
+
+# 40 VMs have 40 cores, 320 GiB of memory and 4,000 GiB of disks.
+CASES = [
+    (
+        "advice: While one server is reinstalled, the others have 62 cores and * need 40 cores and 320 GiB today.",
+        HOSTS,
+        vm_group(),
+        with_storage(),
+    ),
+    ("advice: While one * need 62 cores and 496 GiB today.", HOSTS, vm_group(62), with_storage() | NO_HA),
+    (
+        "warning: While one * They are short of 1 core: stop VMs or lend a server.",
+        HOSTS,
+        vm_group(63, memory=4),
+        with_storage() | NO_HA,
+    ),
+    ("advice: While one * need 40 cores and 320 GiB today.", HOSTS, vm_group(), with_storage() | {"growth": 10}),
+    ("warning: The only server is reinstalled*", [{**HOSTS[0], "count": 1}], vm_group(10), with_storage() | NO_HA),
+    ("warning: The existing datastores must be erased * up to 3.91 TiB*", [existing_server()], vm_group(), {}),
+    (
+        "advice: Proxmox VE cannot use * With 3.91 TiB free, * at least 1 round.*",
+        HOSTS,
+        vm_group(),
+        with_storage("8000 GiB"),
+    ),
+    ("warning: Proxmox VE cannot use * at least 2 rounds.*", HOSTS, vm_group(), with_storage("7999 GiB")),
+    (
+        "warning: The storage has 3 TiB free; copying the largest VM needs 4 TiB.*",
+        HOSTS,
+        vm_group(1, disk=4096),
+        with_storage("7 TiB", "nfs"),
+    ),
+]
+
+
+@pytest.mark.parametrize(("pattern", "servers", "guests", "parts"), CASES)
+def test_check_states_its_figures(pattern, servers, guests, parts):
+    found = messages(servers, guests, parts)
+    assert any(fnmatchcase(message, pattern) for message in found), found
+
+
+def test_share_with_room_needs_no_new_volumes():
+    assert len(messages(HOSTS, vm_group(), with_storage("7999 GiB", "nfs"))) == 1
+
+
+def test_every_message_has_a_test_case():
+    found = [message.split(": ", 1)[1] for _, *case in CASES for message in messages(*case)]
+    assert uncovered_templates(sentence_templates(reinstallation), found) == []

@@ -1,0 +1,82 @@
+"""Checks for servers that run another hypervisor today and are reinstalled one at a time."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from fractions import Fraction
+
+from wizard.engine.existing.plan import ExtensionPlan
+from wizard.engine.violations.capacity import describe_shortfall, required_capacity
+from wizard.model.assessment import Finding, Level
+from wizard.model.existing import Shortfall
+from wizard.model.names import join_with_and
+from wizard.model.text import Text
+from wizard.model.units import ceil_exact
+
+_RULE = "existing.reinstallation"
+_FILE_STORAGE = ("nfs", "cifs")
+
+
+def check_reinstallation(plan: ExtensionPlan) -> Iterator[Finding]:
+    """Yield whether today's VMs keep running while the servers are reinstalled, and have storage to move to."""
+    if plan.servers and plan.existing.needs_reinstallation and plan.context.demand.memory_bytes:
+        today = plan.today()
+        yield _check_remaining_servers(today)
+        yield from _check_free_storage(today)
+
+
+def _check_remaining_servers(plan: ExtensionPlan) -> Finding:
+    """Compare the demand with the extended cluster less its largest existing server."""
+    cluster, context = plan.cluster, plan.context
+    if cluster.shape.nodes == 1:
+        text = Text("The only server is reinstalled: its VMs are down until they are restored, unless one is lent.")
+        return context.finding(Level.WARNING, _RULE, text)
+    owned = [capacity for group, capacity in cluster.groups if group.owned]
+    cores = cluster.available("cores", 0) - max(capacity.cores for capacity in owned)
+    memory = cluster.available("memory", 0) - max(capacity.memory_bytes for capacity in owned)
+    needed = required_capacity(cluster, context)[0]
+    text = Text(
+        "While one server is reinstalled, the others have {cores:core|cores} and {memory:size} for VMs that need "
+        "{needed_cores:core|cores} and {needed_memory:size} today.",
+        cores=cores,
+        memory=memory,
+        needed_cores=needed.cores,
+        needed_memory=needed.memory_bytes,
+    )
+    shortfall = Shortfall(max(0, needed.cores - cores), max(0, needed.memory_bytes - memory))
+    if missing := [amount for _, amount in describe_shortfall(shortfall)]:
+        text = Text(
+            "{told} They are short of {what}: stop VMs or lend a server.", told=text, what=join_with_and(missing)
+        )
+    return context.finding(Level.WARNING if missing else Level.ADVICE, _RULE, text)
+
+
+def _check_free_storage(plan: ExtensionPlan) -> Iterator[Finding]:
+    """Check the storage that holds the VMs today, if the cluster uses it too. Disks count at their full size."""
+    context, system = plan.context, plan.cluster.external
+    data, largest = context.demand.disk_bytes, context.demand.largest_disk_bytes
+    if system is None:
+        reuses_drives = any(drives.owned for group in plan.kept for pool in group.pools for drives in pool.drives)
+        if not plan.existing.storage and (reuses_drives or not plan.hardware.storage_specified):
+            text = Text(
+                "The existing datastores must be erased for Proxmox VE: plan interim storage for up to {size:size}, or "
+                "a restore from backup.",
+                size=data,
+            )
+            yield context.finding(Level.WARNING, _RULE, text)
+        return
+    free = max(0, system.usable - (system.other_data or 0) - (plan.existing.storage_used or data))
+    if free < largest:
+        text = Text("The storage has {free:size} free; copying the largest VM needs {size:size}. Plan interim storage.")
+        yield context.finding(Level.WARNING, _RULE, text.filled(free=free, size=largest))
+    elif data and system.kind not in _FILE_STORAGE:
+        rounds = ceil_exact(Fraction(data, free))
+        text = Text(
+            "Proxmox VE cannot use existing volumes such as VMFS. With {free:size} free, {size:size} of VM disks move "
+            "to new volumes in at least {n:round|rounds}. Free space inside a datastore does not count: check the "
+            "storage system.",
+            free=free,
+            size=data,
+            n=rounds,
+        )
+        yield context.finding(Level.WARNING if rounds > 1 else Level.ADVICE, _RULE, text)
