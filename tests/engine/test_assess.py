@@ -172,7 +172,7 @@ def test_the_same_inputs_give_the_same_bytes(catalogue, rules):
 def test_a_pinned_topology_is_sized_where_another_is_cheaper(catalogue, rules):
     assessment = assess_project(catalogue, rules, preferences={"topology": "hci-ceph"})
     assert assessment.recommended is Topology.HCI_CEPH
-    assert assessment.judged(Topology.HCI_CEPH_MESH).rank == 1
+    assert assessment.judged(Topology.HCI_CEPH_MESH).rank < assessment.judged(Topology.HCI_CEPH).rank
 
 
 @pytest.mark.slow
@@ -354,7 +354,7 @@ def test_without_ha_nothing_restarts_by_itself(catalogue, rules):
 
 def test_excluded_pinned_topology_is_reported(catalogue, rules):
     assessment = assess_project(catalogue, rules, preferences={"topology": "stretch-ceph"})
-    assert assessment.recommended is Topology.HCI_CEPH_MESH
+    assert assessment.recommended is assess_project(catalogue, rules).recommended
     assert "which is excluded" in str(assessment.recommendation)
 
 

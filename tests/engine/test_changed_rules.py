@@ -33,8 +33,8 @@ def design_with_rules(name: str | tuple[str, dict], **rules: float) -> Design:
             ONE_NODE,
             {"power__cpu_maximum": 2},
             "power.maximum_watts",
-            1424,
-        ),  # 375 W more than 948.6, 7 % for the supplies
+            1443,
+        ),  # 375 W more than 966.6, 7 % for the supplies
         (ONE_NODE, {"backup__cores_per_stream": 2}, "backup.cores_needed", 4 + 2 * 2),
         (ONE_NODE, {"backup__used_share": 0.5}, "backup.stored.typical_bytes", 5 * TIB),
         (ONE_NODE, {"backup__used_share": 0.5}, "backup.offsite_copy.daily_bytes", 320 * GIB),

@@ -22,7 +22,7 @@ from wizard.model.assessment import ASSESSMENT_ADAPTER, Level
 from wizard.model.configuration import Configuration, map_components
 from wizard.model.faults import InputFault
 from wizard.model.project import Project
-from wizard.model.units import GIB
+from wizard.model.units import GIB, MIB
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.projects import project_text
 
@@ -150,6 +150,25 @@ BLOCKER_CASES = [
     ),
 ]
 WARNING_CASES = [
+    (
+        "ceph",
+        {NODE + "memory.0.count": 11},
+        {},
+        "Vendors do not list 11 memory modules on 12 channels as a supported population: check the server’s manual.",
+    ),
+    (
+        "ceph",
+        {},
+        workload(count=1, vcpus=33),
+        "application has 33 vCPUs, but may run on a node with 32 cores: under load, it slows down the host and the "
+        "other VMs.",
+    ),
+    (
+        "array",
+        {"clusters.0.array.chassis.part.iops": 499},
+        {},
+        "The storage is sized for 499 IOPS; with the assumed 50 per VM, 500 are needed. Measure the load.",
+    ),
     ("ceph", {"backup": None}, {}, "No backup server is included: the VMs still need a backup."),
     ("ceph", {NODE + "connections.2.gbps": 10}, {}, "Ceph runs at 10 Gbit/s; 25 Gbit/s is recommended."),
     (
@@ -189,7 +208,7 @@ def test_memory_shortfall_is_the_demand_less_what_the_surviving_nodes_provide():
     left = 2 * design.nodes[0].guest_memory_bytes
     assert design.nodes[0].memory_bytes == 256 * GIB
     assert design.compute.memory_after_failure_bytes == left
-    assert dict(dict(design.blockers[0].text.values)["what"].values)["size"] == 40 * 16 * GIB - left
+    assert dict(dict(design.blockers[0].text.values)["what"].values)["size"] == 40 * (16 * GIB + 250 * MIB) - left
 
 
 def test_part_that_the_catalogue_no_longer_lists_keeps_its_capacity_and_is_priced_on_request():

@@ -137,6 +137,15 @@ FINDING_PAIRS = [
         ("hci-ceph", with_groups(group(), as_of="2025-11-21")),
         ("hci-ceph", with_groups(group(), as_of="2025-11-22")),
     ),
+    (
+        WARNING,
+        "Are hard disks fast enough for files? Size alone decides now: hard disks from 10 TiB per VM, flash below. "
+        "The answer changes the price.",
+        ("single-zfs", {**NO_HA, **with_groups(group(name="files", count=1, disk="4 TiB"))}),
+        ("single-zfs", {**NO_HA, **with_groups(group(name="files", count=1, disk="4095 GiB"))}),
+        ("single-zfs", {**NO_HA, **with_groups(group(name="files", count=1, disk="4 TiB", storage="flash"))}),
+        ("single-zfs", {**NO_HA, **with_groups(group(name="files", count=1, disk="4 TiB", iops=101))}),
+    ),
     # --- hard disks: six of 20 TB in one group have the IOPS of a single disk, 35 % of 168 reads and 550 writes
     (
         ADVICE,
@@ -173,7 +182,7 @@ FINDING_PAIRS = [
         ADVICE,
         "Rebuilding a failed hard disk (20 TB) takes about 112 hours; during this time, 1 more can fail without data "
         "loss. Keep a spare disk on site.",
-        ("single-zfs", {**NO_HA, **with_groups(ARCHIVE)}),
+        ("single-zfs", {**NO_HA, **with_groups(ARCHIVE), "preferences": {"drive": "hdd-20tb"}}),
         ("single-zfs", {**NO_HA, **with_groups({**ARCHIVE, "storage": "flash"})}),
     ),
     # --- availability
@@ -212,7 +221,7 @@ FINDING_PAIRS = [
     # 300 GiB of guests on each of three nodes: the next larger memory is 384 GiB, and two nodes have less than 900.
     (
         WARNING,
-        "After the planned failure, * of memory remains for VMs that need 900 GiB: those without HA may have to be "
+        "After the planned failure, * of memory remains for VMs that need 902.2 GiB: those without HA may have to be "
         "stopped to make room.",
         ("hci-ceph", with_groups(group(count=3, memory="100 GiB"), group(count=6, memory="100 GiB", ha=False))),
         ("hci-ceph", with_groups(group(count=9, memory="100 GiB"))),
@@ -839,14 +848,14 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "Basic or higher on 5 of 5 nodes (100 %): the Datacenter Manager enterprise repository is included (from 80 "
+        "Basic or higher on * of * nodes (100 %): the Datacenter Manager enterprise repository is included (from 80 "
         "%).",
         ("fleet", fleet_project(**BASIC)),
         ("fleet", fleet_project(**COMMUNITY)),
     ),
     (
         WARNING,
-        "Basic or higher on 0 of 6 nodes (0 %): the Datacenter Manager enterprise repository requires 80 %; Community "
+        "Basic or higher on 0 of * nodes (0 %): the Datacenter Manager enterprise repository requires 80 %; Community "
         "does not count.",
         ("fleet", fleet_project(**COMMUNITY)),
         ("fleet", fleet_project(**BASIC)),

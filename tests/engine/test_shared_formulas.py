@@ -65,7 +65,8 @@ def find_contradictions(design: Design) -> list[str]:
     agree = {
         "compute.guest_cores_per_node": explained["compute.guest_cores_per_node"] == billed["cores"],
         "compute.reserved_threads": explained["compute.reserved_threads"] == billed["threads"],
-        "compute.reserved_memory": explained["compute.reserved_memory"] == billed["host"],
+        "compute.reserved_memory": explained["compute.kernel_memory"] + explained["compute.reserved_memory"]
+        == billed["host"],
         "compute.guest_memory_per_node": explained["compute.guest_memory_per_node"]
         == node.memory_bytes - billed["host"],
         "compute.cores_after_failure": design.compute.cores_after_failure >= design.compute.cores_needed_after_failure,
@@ -112,6 +113,8 @@ def test_changed_formula_affects_search_and_explanation(monkeypatch, formula, to
         ("host__threads", SHARED, "compute.reserved_threads"),
         ("host__monitor_threads", CEPH, "compute.reserved_threads"),
         ("host__manager_memory", CEPH, "compute.reserved_memory"),
+        ("built__memory_share", SHARED, "compute.kernel_memory"),
+        ("host__vm_memory", SHARED, "compute.memory_needed_bytes"),
         ("host__arc_maximum", ZFS, "compute.reserved_memory"),
         ("backup__cores", SHARED, "backup.cores_needed"),
         ("backup__memory_per_tib", SHARED, "backup.memory_needed_bytes"),

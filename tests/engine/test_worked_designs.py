@@ -8,10 +8,12 @@ from __future__ import annotations
 from collections import Counter
 from fractions import Fraction
 from functools import cache
+from math import ceil
 from operator import attrgetter
 
 import pytest
 
+from tests.engine.choice.by_hand import after_kernel
 from tests.engine.choice.choices import SPECS_BY_TOPOLOGY
 from tests.engine.conftest import group, make_context, make_project
 from tests.engine.designs import design_from_catalogue
@@ -25,7 +27,7 @@ from wizard.engine.tie_breaker import cheapest_tie_breaker
 from wizard.model.assessment import Design
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import Topology
-from wizard.model.units import GIB, TIB
+from wizard.model.units import GIB, MIB, TIB
 
 DAILY_BACKUP = {"keep": {"daily": 1}, "daily_change_percent": 12.5}
 SINGLE_NODE = {
@@ -56,11 +58,11 @@ BILLS = {
         "single-zfs",
         SINGLE_NODE,
         [
-            # 68 GiB of guests and at most 18 for the host: 3 × 32 GiB, the fewest of 6 channels.
+            # 72 GiB for the guests and at most 24 for the host: 4 × 32 GiB, the fewest of 6 channels.
             # 8.5 TiB are 80 % of 11.7 TB: 4 mirrors of 3.84 TB.
-            (1, {**NODE, **BONDED, "ram-rdimm-32": 3, "ssd-sata-ri-3.84tb": 8, "hba-9500-16i": 1}),
+            (1, {**NODE, **BONDED, "ram-rdimm-32": 4, "ssd-sata-ri-3.84tb": 8, "hba-9500-16i": 1}),
             # 10 TiB are 80 % of 13.7 TB: 4 drives and 2 of parity. 4 GiB and 1 for each of 14 TiB.
-            (2, {**BACKUP, **BONDED, "ram-rdimm-32": 3, "ssd-sata-ri-3.84tb": 6, "hba-9500-16i": 1}),
+            (2, {**BACKUP, **BONDED, "ram-rdimm-32": 4, "ssd-sata-ri-3.84tb": 6, "hba-9500-16i": 1}),
             # 11 TB are one cartridge, for each of five sets.
             (1, {"tape-lto9-autoloader": 1, "hba-9500-8e": 1, "tape-media-lto9": 5, "tape-cleaning": 1}),
         ],
@@ -70,19 +72,19 @@ BILLS = {
         {**SINGLE_NODE, "backup": {"wanted": False}},
         [
             # RAID 6: 4 drives of data and 2 of parity.
-            (1, {**NODE, **BONDED, "ram-rdimm-32": 3, "ssd-sata-ri-3.84tb": 6, "raid-9560-8i": 1})
+            (1, {**NODE, **BONDED, "ram-rdimm-32": 4, "ssd-sata-ri-3.84tb": 6, "raid-9560-8i": 1})
         ],
     ),
     "four nodes with Ceph": (
         "hci-ceph",
         CEPH,
         [
-            # 4 guests of 16 GiB on one of 3 nodes, and 42 GiB for the host, are more than 96 GiB.
+            # 4 guests of 16.24 GiB on one of 3 nodes, and 47.2 GiB for kernel and host, fit in 128 GiB.
             (
                 4,
                 {
                     **NODE,
-                    "ram-rdimm-32": 6,
+                    "ram-rdimm-32": 4,
                     "ssd-sata-ri-3.84tb": 4,
                     "hba-9500-16i": 1,
                     "nic-25g-4": 1,
@@ -100,7 +102,7 @@ BILLS = {
         "stretch-ceph",
         STRETCH,
         [
-            # 5 guests of 16 GiB on one of 2 nodes, and 42 GiB for the host.
+            # 5 guests of 16.24 GiB on one of 2 nodes, and 47.2 GiB for kernel and host, are more than 128 GiB.
             (
                 4,
                 {
@@ -112,7 +114,7 @@ BILLS = {
                     "nic-1g-4-ocp": 1,
                 },
             ),
-            (1, {**NODE, "ram-rdimm-32": 3, "nic-10g-2-t": 1, "nic-1g-4": 1, "cable-cat6a-10g-3m": 3}),
+            (1, {**NODE, "ram-rdimm-32": 4, "nic-10g-2-t": 1, "nic-1g-4": 1, "cable-cat6a-10g-3m": 3}),
             (2, {"sw-crs518": 2}),
             # At each site: the ports of two nodes, two between the switches, one of each to the network there and
             # one to the other site.
@@ -133,7 +135,7 @@ BILLS = {
                 {
                     "backup-2u-12lff": 1,
                     "epyc-8124p": 1,
-                    "ram-rdimm-32": 3,
+                    "ram-rdimm-32": 4,
                     "boot-m2-480gb": 2,
                     "hba-9500-16i": 1,
                     "hdd-20tb": 4,
@@ -180,18 +182,18 @@ FIGURES = {
     "one node, two backup servers, tape": {
         "compute.cores_needed": 9,  # 34 vCPUs / 4
         "compute.cores_available": 15,  # 30 of 32 threads
-        "compute.memory_needed_bytes": 68 * GIB,
+        "compute.memory_needed_bytes": 17 * (4096 + 218 + 2 * 8) * MIB,
         "storage.raw_bytes": 8 * SSD,
         "storage.nominal_bytes": 4 * SSD,
         "storage.needed_bytes": 17 * 512 * GIB,
         "recovery.rpo_minutes": 1440,
         "recovery.rto_minutes": 1440 + 142,  # 9.346 TB at 88 % of 10 Gbit/s, 1.1 GB/s: 141.6 min
-        # Processors 375 × 0.6, boards 180 × 0.85, memory 9 × 3.9, drives 20 × 2.7, controllers 3 × 10, boot 6 × 4.75,
-        # cards 3 × 9, tape 45 + 9: 606.6, plus 7 % lost in the power supplies.
-        "power.typical_watts": 653,
-        # 375 + 180 × 1.15 + 9 × 6 + 20 × 4 + 3 × 14 + 6 × 8 + 3 × 13 + 6 × 0.1 + 90 + 13 = 948.6 W
-        "power.maximum_watts": 1020,
-        "power.heat_btu_per_hour": 3481,  # 1020 × 3.412
+        # Processors 375 × 0.6, boards 180 × 0.85, memory 12 × 3.9, drives 20 × 2.7, controllers 3 × 10, boot 6 × 4.75,
+        # cards 3 × 9, tape 45 + 9: 618.3, plus 7 % lost in the power supplies.
+        "power.typical_watts": 665,
+        # 375 + 180 × 1.15 + 12 × 6 + 20 × 4 + 3 × 14 + 6 × 8 + 3 × 13 + 6 × 0.1 + 90 + 13 = 966.6 W
+        "power.maximum_watts": 1040,
+        "power.heat_btu_per_hour": 3549,  # 1040 × 3.412
         "power.rack_units": 3 + 2,
         "backup.stored.typical_bytes": 10 * TIB,
         "backup.backup_window_minutes": 18,  # 12.5 % of 9.346 TB at 1.1 GB/s: 17.7
@@ -215,7 +217,7 @@ FIGURES = {
         "storage.raw_bytes": 6 * SSD,
         "storage.nominal_bytes": 4 * SSD,
         "storage.usable_bytes": 12_262_931_352_780,  # 80 % of 4 drives less twice 16 GiB of metadata
-        "compute.memory_available_bytes": (96 - 2) * GIB,
+        "compute.memory_available_bytes": after_kernel(128 * GIB) - 2 * GIB,
         "power.rack_units": 1,
     },
     "four nodes with Ceph": {
@@ -223,17 +225,17 @@ FIGURES = {
         "compute.cores_available": 4 * 10,  # 32 threads less 2, 4 × 2 and 2 for Ceph's daemons
         "compute.cores_after_failure": 3 * 10,
         "compute.cores_needed_after_failure": 10,
-        "compute.memory_available_bytes": 4 * 150 * GIB,  # 192 less 2, 4 × 8 and twice 4
-        "compute.memory_after_failure_bytes": 3 * 150 * GIB,
+        "compute.memory_available_bytes": 4 * (after_kernel(128 * GIB) - 42 * GIB),  # 2, 4 × 8 and twice 4
+        "compute.memory_after_failure_bytes": 3 * (after_kernel(128 * GIB) - 42 * GIB),
         "storage.raw_bytes": 16 * SSD,
         # After the loss of a node 12 drives hold 3 copies, 4 drives each one: 90 % × 85 % × 99 % of them.
         "storage.usable_bytes": 11_635_186_172_888,
         "recovery.rpo_minutes": 0,
         "recovery.rto_minutes": 4,  # 120 s, 60 s for a lost master, 30 s, and one start of 20 s: 3 guests on 3 nodes
-        # 500 × 0.6 + 240 × 0.85 + 24 × 3.9 + 16 × 2.7 + 4 × 10 + 8 × 4.75 + 4 × (15 + 4) + 2 × 50 + 15 + 20 × 0.1
-        "power.typical_watts": 981,  # 911.8 / 0.93
-        "power.maximum_watts": 1542,
-        "power.heat_btu_per_hour": 5262,
+        # 500 × 0.6 + 240 × 0.85 + 16 × 3.9 + 16 × 2.7 + 4 × 10 + 8 × 4.75 + 4 × (15 + 4) + 2 × 50 + 15 + 20 × 0.1
+        "power.typical_watts": 947,  # 880.6 / 0.93
+        "power.maximum_watts": 1490,
+        "power.heat_btu_per_hour": 5084,
         "power.rack_units": 4 + 2 + 1,
         "quorum.votes": 5,
         "quorum.needed": 3,
@@ -249,17 +251,17 @@ FIGURES = {
     },
     "two sites and a tie-breaker": {
         "compute.failures_tolerated": 2,
-        "compute.memory_after_failure_bytes": 2 * 150 * GIB,
+        "compute.memory_after_failure_bytes": 2 * (after_kernel(192 * GIB) - 42 * GIB),
         # Two copies on two hosts per site: limited by a host that lost a drive, 90 % × 92 % × 99 % of 3 drives.
         "storage.usable_bytes": 9_445_033_481_521,
-        "power.typical_watts": 1245,
-        "power.maximum_watts": 1963,
+        "power.typical_watts": 1250,
+        "power.maximum_watts": 1970,
         "power.rack_units": 5 + 4,
         "quorum.votes": 5,
         "traffic.write_limit_bytes_per_second": 3_125_000_000,  # two ports of 25 Gbit/s carry each copy twice
     },
     "two nodes on existing storage": {
-        "compute.memory_after_failure_bytes": (192 - 2) * GIB,
+        "compute.memory_after_failure_bytes": after_kernel(192 * GIB) - 2 * GIB,
         "storage.usable_bytes": 48 * TIB,  # 80 % of 60
         "recovery.rto_minutes": 5,  # 5 guests in two rounds: 250 s
         "power.rack_units": 2 + 2,
@@ -348,22 +350,24 @@ def test_search_price_equals_the_cost_of_the_parts(name):
 @pytest.mark.parametrize(
     ("memory", "modules", "kept"),
     [
-        ("8.4 GiB", 3, Fraction("9.6")),  # a tenth of 96 GiB is more than 2 GiB and one for each TiB
-        ("8.5 GiB", 6, 16),  # capped at 16 of 192 GiB
+        ("10.5 GiB", 4, Fraction("12.8")),  # a tenth of 128 GiB is more than 2 GiB and one for each TiB
+        ("10.6 GiB", 6, 16),  # capped at 16 of 192 GiB
     ],
 )
 def test_zfs_cache_takes_a_tenth_of_the_memory(memory, modules, kept):
-    """Ten guests on one node: 96 GiB less 2 for the host and 9.6 for the cache leave 84.4."""
+    """Ten guests on one node: 128 GiB less 5.2 for the kernel, 2 for the host and 12.8 for the cache leave 108."""
     project = make_project(workload={"groups": [group(memory=memory, vcpus=1)], "years": 0}, availability={"ha": False})
     design = design_from_catalogue(minimal_catalogue(), Topology.SINGLE_ZFS, project)
     assert next(line.quantity for line in design.bill if line.part == "ram-rdimm-32") == modules
-    assert design.compute.memory_available_bytes == int((modules * 32 - 2 - kept) * GIB)
+    assert design.compute.memory_available_bytes == after_kernel(modules * 32 * GIB) - ceil((2 + kept) * GIB)
 
 
 def test_growth_headroom_follows_the_tightest_resource():
-    """Memory runs out first, 450 GiB after the failure for 160; 30 cores for 10 and 10.6 TiB for 1 last longer."""
-    assert growth_headroom(worked_design("four nodes with Ceph")) == Fraction(450, 160) - 1
-    assert growth_headroom(worked_design("two nodes on existing storage")) == Fraction(190, 160) - 1
+    """Memory runs out first, 242.4 GiB after the failure for 162.4; 30 cores for 10 and 10.6 TiB for 1 last longer."""
+    needed = 10 * (16 * GIB + 250 * MIB)
+    on_ceph, on_nfs = 3 * (after_kernel(128 * GIB) - 42 * GIB), after_kernel(192 * GIB) - 2 * GIB
+    assert growth_headroom(worked_design("four nodes with Ceph")) == Fraction(on_ceph, needed) - 1
+    assert growth_headroom(worked_design("two nodes on existing storage")) == Fraction(on_nfs, needed) - 1
 
 
 @pytest.mark.parametrize(

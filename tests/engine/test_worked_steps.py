@@ -9,17 +9,18 @@ from operator import attrgetter
 
 import pytest
 
+from tests.engine.choice.by_hand import after_kernel
 from tests.engine.conftest import group, make_project
 from tests.engine.designs import design_from_catalogue
 from tests.engine.handful import minimal_catalogue
 from tests.engine.test_worked_designs import BILLS, CEPH, DAILY_BACKUP, FIGURES, NFS_PROJECT, SSD, worked_design
 from wizard.engine.storage.bays import cheapest_boot_mirror
 from wizard.model.project import Topology
-from wizard.model.units import GIB, TIB
+from wizard.model.units import GIB, MIB, TIB
 
 STEPS = {
     "one node, two backup servers, tape": {
-        "power.node_watts": 287,  # 125 + 60 × 1.15 + 3 × 6 + 8 × 4 + 14 + 2 × 8 + 13
+        "power.node_watts": 293,  # 125 + 60 × 1.15 + 4 × 6 + 8 × 4 + 14 + 2 × 8 + 13
         "backup.snapshots_kept": 1,
         "backup.oldest_days": 0,
         "backup.gbps": 10,
@@ -44,8 +45,9 @@ STEPS = {
         "compute.reserved_threads": 2 + 4 * 2 + 1 + 1,  # host, OSDs, monitor, manager
         "compute.guest_cores_per_node": 10,  # 20 threads
         "compute.reserved_memory": (2 + 4 * 8 + 4 + 4) * GIB,
-        "compute.guest_memory_per_node": 150 * GIB,
-        "compute.memory_needed_after_failure_bytes": 160 * GIB,
+        "compute.kernel_memory": 5_583_457_485,  # 2.5 % of 128 GiB, and 2 GiB
+        "compute.guest_memory_per_node": after_kernel(128 * GIB) - 42 * GIB,
+        "compute.memory_needed_after_failure_bytes": 10 * (16 * GIB + 250 * MIB),
         "traffic.evacuation_gbps": 25,
         "traffic.evacuation_minutes": 1,  # 43 GB at 2.5 GB/s
         "traffic.rebuild_link_rate": 3_140_625_000,  # 67 % × 50 % of three ports of 3.125 GB/s
@@ -121,9 +123,9 @@ FLEET_TOTALS = {
     "compute.cores_available": 3 * 10 + 3 * 10 + 15,
     "compute.cores_after_failure": 2 * 10 + 2 * 10,
     "compute.cores_needed_after_failure": 10 + 3,
-    "compute.memory_needed_bytes": 15 * 16 * GIB,
-    "compute.memory_after_failure_bytes": (2 * 150 + 2 * 54) * GIB,  # 192 and 96 GiB, of which hosts reserve 42
-    "compute.memory_needed_after_failure_bytes": 13 * 16 * GIB,
+    "compute.memory_needed_bytes": 15 * (16 * GIB + 250 * MIB),
+    "compute.memory_after_failure_bytes": 2 * (after_kernel(192 * GIB) + after_kernel(128 * GIB) - 2 * 42 * GIB),
+    "compute.memory_needed_after_failure_bytes": 13 * (16 * GIB + 250 * MIB),
     "storage.kind": "mixed",
     "storage.copies": 1,
     "storage.needed_bytes": 1500 * GIB,
@@ -165,7 +167,7 @@ def test_a_fleet_is_the_sum_of_its_sites():
     bought = Counter[str]()
     for line in fleet.bill:
         bought[line.part] += line.quantity
-    assert (bought["sp6-1u-10n"], bought["ram-rdimm-32"], bought["pve-basic-1"]) == (8, 3 * 6 + 3 * 3 + 3 + 3, 7)
+    assert (bought["sp6-1u-10n"], bought["ram-rdimm-32"], bought["pve-basic-1"]) == (8, 3 * 6 + 3 * 4 + 4 + 4, 7)
 
 
 def test_a_qdevice_is_linked_once():
@@ -184,7 +186,7 @@ REASONS = {
     "one node, two backup servers, tape": {
         "1 server for the VMs",
         "15 cores per node for VMs, 2 threads for the host",
-        "96 GiB per node, including 17.81 GiB for the host",  # 2 and 2, and one for each of 13.81 TiB
+        "128 GiB per node, including 23.01 GiB for the host",  # 5.2, 2 and 2, and one for each of 13.81 TiB
         "8 per node; 10.99 TiB usable in total for VM data",
         "Connects the drives directly, without hardware RAID",
         "Mirrored boot drives, separate from VM data",
@@ -201,7 +203,7 @@ REASONS = {
     "four nodes with Ceph": {
         "4 servers for the VMs",
         "10 cores per node for VMs, 12 threads for the host",
-        "192 GiB per node, including 42 GiB for the host",
+        "128 GiB per node, including 47.2 GiB for the host",
         "4 per node; 10.58 TiB usable in total for VM data",
         "Connects the drives directly, without hardware RAID",
         "Mirrored boot drives, separate from VM data",
@@ -215,7 +217,7 @@ REASONS = {
     "two nodes on existing storage": {
         "2 servers for the VMs",
         "15 cores per node for VMs, 2 threads for the host",
-        "192 GiB per node, including 2 GiB for the host",
+        "192 GiB per node, including 8.8 GiB for the host",
         "Mirrored boot drives, separate from VM data",
         "Ports for: Production, Storage network",
         "Ports for: Corosync",

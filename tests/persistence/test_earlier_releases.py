@@ -52,9 +52,19 @@ def test_sent_files_are_restored(tmp_path):
 
 def test_accepted_warnings_stay_accepted():
     project = read_project(RELEASES / "76cffc3" / "sent.rackwright")
-    findings = bundled_sizer().size(project, date(2026, 11, 22)).best.design.findings
+    findings = bundled_sizer().size(project, date(2026, 11, 22)).chosen.findings
     causes = [cause for entry in accepted_warnings(project.offer, findings) for cause in entry.finding.causes]
     assert len(causes) == len(project.offer.set_aside) > 3
+
+
+def test_a_revision_sized_without_memory_overhead_keeps_its_figures():
+    assessment = bundled_sizer().size(read_project(RELEASES / "76cffc3" / "sent.rackwright"), date(2026, 11, 22))
+    compute = assessment.chosen.compute
+    assert compute.memory_needed_bytes == assessment.demand.memory_bytes
+    assert compute.memory_after_failure_bytes == 1578 * 2**30
+    assert not {"host.memory", "choice.parts_checked"} & {
+        finding.rule for finding in assessment.chosen.findings if finding.level != "advice"
+    }
 
 
 def test_original_wordings_refer_to_current_messages():

@@ -18,6 +18,7 @@ from wizard.engine.violations.assembly import part_text
 from wizard.model.assessment import Compute
 from wizard.model.backup import BackupDesign
 from wizard.model.cabling import CableRun
+from wizard.model.catalogue import Switch
 from wizard.model.configuration import Configuration
 from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.standard import STANDARD_RULES, SUBSCRIPTION_LEVELS, Deviation, StandardRule, SubscriptionLevel
@@ -35,7 +36,7 @@ def cluster_deviations(
     def check(limits: Limits) -> MissedLimits:
         checks: dict[StandardRule, Iterator[Text]] = {
             "drives": _check_drives(cluster, limits),
-            "switches": _check_switches(cluster, limits),
+            "switches": _check_switches(cluster, limits, context),
             "array": _check_array(cluster, limits, context),
             "headroom": _check_headroom(compute, limits),
             "cards": _check_cards(cluster, runs, limits),
@@ -107,10 +108,12 @@ def _check_drives(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
                 yield text.filled(n=count, least=limits.min_osds, most=limits.max_osds)
 
 
-def _check_switches(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
+def _check_switches(cluster: ResolvedCluster, limits: Limits, context: Context) -> Iterator[Text]:
     for stack in cluster.network.stacks if limits.data_centre_switches else ():
-        if stack.fabric is Fabric.PAIR and stack.switch.grade == "entry":
-            text = Text("{switch} is an entry-level switch; the standard asks for data-centre switches.")
+        listed = context.catalogue.parts.get(stack.switch.id)
+        grade = stack.switch.grade or (listed.grade if isinstance(listed, Switch) else None)
+        if stack.fabric is Fabric.PAIR and grade != "data-centre":
+            text = Text("{switch} is not listed as a data-centre switch, which the standard asks for.")
             yield text.filled(switch=part_text(stack.switch))
 
 

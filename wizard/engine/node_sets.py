@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Literal
 
 from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.demand.context import Context
 from wizard.engine.network.patching import cluster_site_names
 from wizard.engine.storage.figures import drive_groups, drive_sets
@@ -40,6 +41,9 @@ def cluster_node_sets(cluster: ResolvedCluster, context: Context) -> Iterator[No
             ),
             guest_cores=capacity.cores,
             guest_memory_bytes=capacity.memory_bytes,
+            reserved_memory_bytes=host_reservation(cluster.shape.storage, group, context.rules).memory.value(
+                context.rules
+            ),
             drive_groups=tuple(_NO_DRIVES if layout is None else drive_groups(layout) for layout in layouts),
         )
     if shape.tie_breaker and cluster.hardware.tie_breaker is not None:

@@ -7,14 +7,14 @@ from fractions import Fraction
 
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.chassis import NVME_LANES_RULE, chassis_limits, free_bays, group_power_draw, used_lanes
-from wizard.engine.compute.memory import larger_memory_sets
+from wizard.engine.compute.memory import is_supported_population, larger_memory_sets
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import NO_LIMITS, enforced_limits
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.catalogue import Platform
 from wizard.model.names import short_part_name
-from wizard.model.node_group import Cpus
+from wizard.model.node_group import Cpus, total_count
 from wizard.model.text import Text
 
 
@@ -41,6 +41,22 @@ def _check_catalogue_gaps(chassis: Platform, cpus: Cpus, context: Context) -> It
             platform=platform,
         )
         yield context.finding(Level.WARNING, "choice.parts_checked", text)
+
+
+def check_memory_population(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """Warn about a number of memory modules that vendors do not support."""
+    for group, _ in cluster.kinds:
+        if group.chassis is None or group.cpus is None or group.server is not None:
+            continue
+        modules, channels = total_count(group.memory), group.chassis.part.channels_per_socket
+        if not is_supported_population(Fraction(modules, group.cpus.count), channels, context.rules):
+            text = Text(
+                "Vendors do not list {n:memory module|memory modules} on {channels} channels as a supported "
+                "population: check the server’s manual.",
+                n=modules,
+                channels=channels * group.cpus.count,
+            )
+            yield context.finding(Level.WARNING, "host.module_step", text)
 
 
 def check_power_supplies(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:

@@ -16,7 +16,7 @@ from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.closest_candidate import find_closest_candidate, for_largest_share
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import NO_LIMITS, enforced_limits
+from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, enforced_limits
 from wizard.engine.design import as_blockers
 from wizard.engine.evaluate import evaluate
 from wizard.engine.fleet.sites import with_fleet_locations, workload_key
@@ -104,7 +104,8 @@ def _closest_fleet(backup: BackupPlan | None, context: Context, *, has_stretch: 
 
 def _closest_clusters(kinds: Iterable[TopologySpec], search: ClusterSearch) -> Iterator[Design]:
     """Yield a design for each topology that can be formed with the pins."""
-    cache, context = search.cache, search.cache.context
+    cache = search.cache.with_limits(LOOSEST_LIMITS)
+    context = cache.context
     for kind in kinds:
         shapes = _prefer_allowed_layouts(list(_formable_shapes(kind, context)), context)
         arrays: Sequence[PopulatedArray] = ()

@@ -26,7 +26,7 @@ from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.choice.within_standard import has_avoidable_warning, search_closest_to_standard, topology_limits
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import Limits
+from wizard.engine.demand.limits import LOOSEST_LIMITS, Limits
 from wizard.engine.evaluate import evaluate
 from wizard.engine.recovery import meets_rto
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons
@@ -74,6 +74,7 @@ def size_cluster(
 
     If nothing within the standard is found up to ``limit`` cents, the topology is excluded without a reason.
     """
+    cache = cache.with_limits(LOOSEST_LIMITS)
     context = cache.context
     allowed, reasons = possible_shapes(kind, cache)
     if reasons:

@@ -63,6 +63,8 @@ class NodeSet:
     """The node's drives in each pool of ``storage.pools``; a pool that it takes no part in has no groups."""
     owned: bool = False
     """Whether the customer already has these machines."""
+    reserved_memory_bytes: int = 0
+    """Memory of one node that is reserved for the host's services and its ZFS cache or OSDs."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -340,8 +340,8 @@ class Array(Part):
     """Number of drive bays."""
     iops: Annotated[int, Field(gt=0)]
     """Planned I/O operations per second with only one controller running."""
-    grade: Grade = "entry"
-    """``data-centre`` for a midrange or larger system; design standards limit the workload of ``entry`` systems."""
+    grade: Grade | None = None
+    """``data-centre`` for a midrange or larger system; design standards limit the workload of all others."""
 
 
 class ArrayDrive(Drive):
@@ -402,8 +402,11 @@ class Switch(Part):
     """Whether two switches can act as one partner of a bond (MLAG)."""
     role: Literal["ethernet", "fc"] = "ethernet"
     """Whether this is an Ethernet or a Fibre Channel switch."""
-    grade: Grade = "entry"
-    """``data-centre`` if it has two power supplies and a support contract; design standards can require that."""
+    grade: Grade | None = None
+    """``data-centre`` if it has two power supplies and a support contract; design standards can require that.
+
+    Default: the grade of the bundled switch with this ID, else ``entry``.
+    """
 
     @property
     def main_ports(self) -> Ports | None:

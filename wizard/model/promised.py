@@ -18,6 +18,8 @@ _PATHS = (
     "compute.cores_after_failure",
     "compute.memory_available_bytes",
     "compute.memory_after_failure_bytes",
+    "compute.memory_needed_bytes",
+    "compute.memory_needed_after_failure_bytes",
     "storage.raw_bytes",
     "storage.usable_bytes",
     "recovery.rpo_minutes",

@@ -10,7 +10,18 @@ from wizard.model.findings import Finding
 from wizard.model.text import Text
 
 RemedyKey = Literal[
-    "backup", "drives", "failover", "offsite", "offline", "history", "restore", "healing", "switches", "network"
+    "backup",
+    "drives",
+    "failover",
+    "offsite",
+    "offline",
+    "history",
+    "restore",
+    "healing",
+    "switches",
+    "flash",
+    "disk",
+    "network",
 ]
 
 

@@ -45,7 +45,17 @@ def bundled_catalogue() -> Catalogue:
 
 def catalogue_of(own: Path | None) -> Catalogue:
     """Return the user's own catalogue, or the bundled one if there is none."""
-    return bundled_catalogue() if own is None else read_catalogue(own)
+    return bundled_catalogue() if own is None else _with_switch_grades(read_catalogue(own))
+
+
+def _with_switch_grades(catalogue: Catalogue) -> Catalogue:
+    """Give bundled switches their grade in a copy of the catalogue that was made before there were grades."""
+    grades = {switch.id: switch.grade for switch in bundled_catalogue().switches}
+    switches = tuple(
+        switch.model_copy(update={"grade": grade}) if not switch.grade and (grade := grades.get(switch.id)) else switch
+        for switch in catalogue.switches
+    )
+    return catalogue if switches == catalogue.switches else catalogue.replaced({"switches": switches})
 
 
 def write_catalogue(catalogue: Catalogue, path: Path) -> None:

@@ -10,7 +10,7 @@ from math import ceil, floor
 
 from wizard.engine.capacity.crush import placement_group_count
 from wizard.engine.topologies.spec import StorageKind
-from wizard.model.units import TB, TIB
+from wizard.model.units import GIB, MIB, TB, TIB
 
 
 def card_slots(platform, sockets):
@@ -50,6 +50,11 @@ class HostReserve:
         return self.memory + max(self.cache, self.cache_of(memory))
 
 
+def after_kernel(memory):
+    """Return the memory that kernel (2.5 %) and firmware (2 GiB) leave of the installed memory."""
+    return memory - ceil(Fraction(memory, 40)) - 2 * GIB
+
+
 def expected_host_reserve(shape, drive, drive_count, pool_bytes, rules):
     """Return the host reserve for these drives; `pool_bytes` is 0 without ZFS."""
     threads, memory = rules("host.threads"), rules("host.memory")
@@ -73,10 +78,14 @@ def required_node_resources(shape, demand):
         Fraction(demand.weighted_vcpus, shape.nodes),
         demand.largest_weighted_vcpus,
     )
+    sizes = [
+        (guest, guest.memory_bytes + (0 if guest.container else (218 + 8 * guest.vcpus) * MIB))
+        for guest in demand.classes
+    ]
     memory = max(
-        Fraction(demand.surviving_memory_bytes, survivors),
-        Fraction(demand.memory_bytes, shape.nodes),
-        demand.largest_memory_bytes,
+        sum(guest.grown_count * size for guest, size in sizes if guest.ha) / Fraction(survivors),
+        sum(guest.grown_count * size for guest, size in sizes) / Fraction(shape.nodes),
+        *(size for _, size in sizes),
     )
     return ceil(vcpus / demand.vcpus_per_core), ceil(memory)
 
@@ -109,7 +118,7 @@ def expected_ceph_usable_bytes(shape, osds, size, rules):
 
 def meets_iops(shape, drive, drive_count, context):
     """Return whether this many drives per node deliver the required read and write IOPS together."""
-    iops, rules = context.demand.iops, context.rules
+    iops, rules = (context.demand.iops or 0) + context.demand.assumed_iops, context.rules
     if not iops:
         return True
     write_share, total_drives = context.demand.write_share, shape.nodes * drive_count
@@ -122,7 +131,7 @@ def meets_iops(shape, drive, drive_count, context):
         )
         copies = shape.copies
     elif drive.read_iops is None or drive.write_iops is None:
-        return False
+        return not context.demand.iops
     else:
         read, write = (rate * rules("local.iops_share") for rate in (drive.read_iops, drive.write_iops))
         copies = max(2, context.answers.disk_failures + 1)

@@ -117,6 +117,10 @@ SEARCH_CASES = {
             "preferences": {"max_nodes_per_site": 8},
         },
     ),
+    "one wide VM": (
+        Topology.HCI_CEPH_MESH,
+        {"workload": growing_workload(group(count=8, vcpus=2), group(count=1, vcpus=32))},
+    ),
     "stretched over two sites": (
         Topology.STRETCH_CEPH,
         {

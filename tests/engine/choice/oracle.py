@@ -17,6 +17,7 @@ import highspy
 import numpy as np
 
 from tests.engine.choice.by_hand import (
+    after_kernel,
     card_slots,
     cpu_fits_platform,
     expected_ceph_usable_bytes,
@@ -34,6 +35,8 @@ from wizard.engine.topologies.spec import StorageKind
 from wizard.model.units import GIB
 
 INFINITY = highspy.kHighsInf
+VENDOR_POPULATIONS = {2: (1, 2), 6: (1, 2, 4, 6), 8: (1, 4, 8), 12: (1, 2, 4, 6, 8, 10, 12)}
+"""Modules per socket by its number of channels, with at most one per channel."""
 
 
 @dataclass
@@ -226,11 +229,11 @@ def _has_expandable_alternative(platform, module, per_socket, context):
 
 
 def _fills_channels_evenly(platform, per_socket, share):
-    """Return whether the modules per socket are a divisor of the channel count, or two per channel."""
+    """Return whether the modules per socket are a population that vendors list, or two per channel."""
     channels, slots = platform.channels_per_socket, platform.dimm_slots // platform.sockets
     if per_socket > slots:
         return False
-    return per_socket == 2 * channels or (per_socket >= channels * share and channels % per_socket == 0)
+    return per_socket == 2 * channels or (per_socket >= channels * share and per_socket in VENDOR_POPULATIONS[channels])
 
 
 def _add_drives(program, shape, context):
@@ -395,6 +398,9 @@ def _constrain_node_resources(program, shape, context, cpus, memory, drives):
     cores, size = required_node_resources(shape, context.demand)
     threads = {column: cpu.threads * sockets for column, (cpu, sockets) in cpus.items()}
     program.row(context.demand.largest_vcpus, INFINITY, threads)
+    program.row(
+        context.demand.largest_vcpus, INFINITY, {column: cpu.cores * sockets for column, (cpu, sockets) in cpus.items()}
+    )
     # floor((threads - reserved) * cores / threads) >= need, multiplied out: linear in both choices.
     program.row(
         0,
@@ -408,12 +414,14 @@ def _constrain_node_resources(program, shape, context, cpus, memory, drives):
         },
     )
     min_reserves = {column: -(reserve.memory + reserve.cache) / GIB for column, (_, _, reserve) in drives.items()}
-    sizes = {column: bytes_ / GIB for column, (_, _, bytes_) in memory.items()}
+    sizes = {column: after_kernel(bytes_) / GIB for column, (_, _, bytes_) in memory.items()}
     program.row(size / GIB, INFINITY, {**sizes, **min_reserves})
     # A read cache also grows with the memory; every ZFS option has the same share.
     cached = next((reserve for _, _, reserve in drives.values() if reserve.cache), None)
     if cached is not None:
-        after_cache = {column: (bytes_ - cached.cache_of(bytes_)) / GIB for column, (_, _, bytes_) in memory.items()}
+        after_cache = {
+            column: (after_kernel(bytes_) - cached.cache_of(bytes_)) / GIB for column, (_, _, bytes_) in memory.items()
+        }
         program.row(
             size / GIB,
             INFINITY,

@@ -40,9 +40,9 @@ def three_node_project(number):
 CASES = [
     (
         "single-external",
-        "With 1 node, each would need 191 GiB of memory for VMs; the largest available node provides 190 GiB.",
-        {**NO_HA, **EXISTING_STORAGE, **workload_of(memory="191 GiB")},
-        {**NO_HA, **EXISTING_STORAGE, **workload_of(memory="190 GiB")},
+        "With 1 node, each would need 183.24 GiB of memory for VMs; the largest available node provides 183.2 GiB.",
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(memory="183 GiB")},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(memory="182.9 GiB")},
     ),
     (
         "single-external",
@@ -59,14 +59,14 @@ CASES = [
     ),
     (
         "single-external",
-        "Each node needs cores (16), memory (16 GiB) and drives (1.56 TiB) for VMs, plus network ports (4): no "
+        "Each node needs cores (16), memory (19.91 GiB) and drives (1.56 TiB) for VMs, plus network ports (4): no "
         "machine in the catalogue has enough bays, lanes and slots. Nodes tried: up to 1.",
         {**NO_HA, **EXISTING_STORAGE, **workload_of(count=16, memory="1 GiB")},
         {**NO_HA, **EXISTING_STORAGE, **workload_of(count=15, memory="1 GiB")},
     ),
     (
         "single-external",
-        "Each node needs cores (16), memory (16 GiB) and drives (1.56 TiB, 1,600 IOPS) for VMs, plus network ports "
+        "Each node needs cores (16), memory (19.91 GiB) and drives (1.56 TiB, 1,600 IOPS) for VMs, plus network ports "
         "(4): no machine in the catalogue has enough bays, lanes and slots. Nodes tried: up to 1.",
         {**NO_HA, **EXISTING_STORAGE, **workload_of(count=16, memory="1 GiB", iops=100)},
         {**NO_HA, **EXISTING_STORAGE, **workload_of(count=15, memory="1 GiB", iops=100)},
@@ -74,7 +74,7 @@ CASES = [
     # 2.5 vCPUs on a core: 15 cores give 37.5
     (
         "single-external",
-        "Each node needs cores (16), memory (38 GiB) *",
+        "Each node needs cores (16), memory (46.39 GiB) *",
         {**NO_HA, **EXISTING_STORAGE, **dense_workload(38)},
         {**NO_HA, **EXISTING_STORAGE, **dense_workload(37)},
     ),

@@ -9,7 +9,13 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from tests.engine.choice.by_hand import card_slots, cpu_fits_platform, expected_ceph_usable_bytes, expected_host_reserve
+from tests.engine.choice.by_hand import (
+    after_kernel,
+    card_slots,
+    cpu_fits_platform,
+    expected_ceph_usable_bytes,
+    expected_host_reserve,
+)
 from tests.engine.conftest import group, make_context, make_project
 from tests.examples import example_count
 from wizard.engine.capacity import zfs
@@ -133,11 +139,17 @@ def enumerate_prices(shape, context):
     """Yield the price of every compatible combination of parts on which the guests fit."""
     cache, catalogue, rules = SearchCache(context), context.catalogue, context.rules
     fixed_cents = qdevice_cents(context) if shape.qdevice else 0
-    for variant in cache.compute_variants:
-        platform = variant.platform
-        cpus = [
-            cpu for cpu in catalogue.cpus if cpu_fits_platform(cpu, platform) and variant.sockets <= cpu.maximum_sockets
-        ]
+    fitting_cpus = [
+        (variant, cpu)
+        for variant in cache.node_variants(must_fit=True)
+        for cpu in catalogue.cpus
+        if cpu_fits_platform(cpu, variant.platform) and variant.sockets <= cpu.maximum_sockets
+    ]
+    wide = [
+        (variant, cpu) for variant, cpu in fitting_cpus if cpu.cores * variant.sockets >= context.demand.largest_vcpus
+    ]
+    for variant in cache.node_variants(must_fit=True):
+        platform, cpus = variant.platform, [cpu for other, cpu in wide or fitting_cpus if other is variant]
         for drive, drives in enumerate_drive_options(shape, variant, context):
             controller = None
             if drive is not None and drive.kind != "nvme" and drives > platform.sata_ports:
@@ -162,7 +174,14 @@ def enumerate_prices(shape, context):
             for cpu, memory in product(cpus, platform_memory_sets(platform, variant.sockets, catalogue, rules)):
                 if memory.bytes > cpu.maximum_memory * variant.sockets:
                     continue
-                if guests_fit(shape, context, cpu, variant.sockets, memory.bytes - host.of(memory.bytes), host.threads):
+                if guests_fit(
+                    shape,
+                    context,
+                    cpu,
+                    variant.sockets,
+                    after_kernel(memory.bytes) - host.of(memory.bytes),
+                    host.threads,
+                ):
                     node = fixed + memory.cents + variant.sockets * cpu.cents
                     yield shape.nodes * node + network.cents + fixed_cents
 

@@ -13,7 +13,7 @@ from wizard.engine.compute.placement import GuestSet, place_on_equal_nodes
 from wizard.engine.demand.horizon import GuestClass
 from wizard.model.assessment import Verdict
 from wizard.model.project import Topology
-from wizard.model.units import GIB
+from wizard.model.units import GIB, MIB
 
 SAN = {"quorum_host": True, "storage": [{"kind": "nfs", "usable": "60 TiB", "redundant": True}]}
 
@@ -123,9 +123,9 @@ def test_growth_adds_no_member_to_a_label():
 def test_a_guest_bound_to_its_node_does_not_survive_unless_stated(catalogue, rules):
     plain, bound = group(count=4), group(name="gpu", count=2, migratable=False)
     demand = make_context(make_project(workload={"groups": [plain, bound], "years": 0})).demand
-    assert demand.surviving_memory_bytes == 4 * 16 * GIB
+    assert demand.surviving_memory_bytes == 4 * (16 * GIB + 250 * MIB)
     stated = make_context(make_project(workload={"groups": [plain, {**bound, "ha": True}], "years": 0})).demand
-    assert stated.surviving_memory_bytes == 6 * 16 * GIB
+    assert stated.surviving_memory_bytes == 6 * (16 * GIB + 250 * MIB)
     for ha, phrase in ((None, "no restart elsewhere if it fails: gpu"), (True, "same device")):
         assessment = assess_groups(catalogue, rules, [plain, {**bound, "ha": ha}])
         texts = [

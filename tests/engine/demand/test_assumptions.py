@@ -96,15 +96,15 @@ CASES = [
     ),
     (
         "workload.groups.iops",
-        "No IOPS specified: drives are selected by capacity. Measure the load.",
-        {},
-        with_groups(group(), group(iops=0)),
+        "IOPS not specified for all VMs: 50 per VM are assumed on flash. Measure the load.",
+        with_groups(group(), group(iops=10, write_percent=30)),
+        with_groups(group(iops=0), group(storage="disk")),
     ),
     (
         "workload.groups.iops",
-        "Some groups have no IOPS specified and count as zero: measure their load.",
-        with_groups(group(), group(iops=10, write_percent=30)),
-        with_groups(group(iops=0), group(iops=10, write_percent=30)),
+        "IOPS not specified for VMs on hard disks: these drives are selected by capacity. Measure the load.",
+        with_groups(group(iops=0), group(storage="disk")),
+        with_groups(group(iops=0), group(storage="disk", iops=0)),
     ),
     (
         "workload.groups.write_percent",

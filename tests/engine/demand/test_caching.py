@@ -111,4 +111,5 @@ def test_equal_guests_grow_together_across_groups(groups):
     (guest_class,) = make_context(project).demand.classes
     assert guest_class.names == tuple(f"vm{n}" for n in range(groups))
     # Four and a half guests: the fractional guest occurs once, not three times.
-    assert [(number, size) for number, size, _ in guest_class.placement_items()] == [(4, 8 * 2**30), (1, 4 * 2**30)]
+    each = (8192 + 250) * 2**20
+    assert [(number, size) for number, size, _ in guest_class.placement_items()] == [(4, each), (1, each // 2)]

@@ -6,7 +6,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.engine.conftest import group, make_context, make_project
-from wizard.model.units import GIB, ceil_exact
+from wizard.model.units import GIB, MIB, ceil_exact
 
 
 def demand_of(groups, growth=0, years=0):
@@ -45,7 +45,7 @@ def test_placement_items_add_up_to_the_demand(number, vcpus, memory, growth, yea
     # Each fractional guest is rounded up to whole bytes, so the placed sum exceeds the exact one by at most one byte
     # per class.
     placed = sum(amount * size for amount, size, _ in items)
-    assert demand.memory_bytes <= placed <= demand.memory_bytes + 2
+    assert demand.required_memory_bytes - 1 <= placed <= demand.required_memory_bytes + 2
 
 
 def test_guests_without_ha_need_not_survive():
@@ -56,7 +56,7 @@ def test_guests_without_ha_need_not_survive():
     demand = make_context(project).demand
     assert demand.guests == 10
     assert demand.surviving_guests == 4
-    assert demand.surviving_memory_bytes == 4 * 16 * GIB
+    assert demand.surviving_memory_bytes == 4 * (16 * GIB + 250 * MIB)
 
 
 def test_group_ha_overrides_project_without_ha():

@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 
 from tests.engine.conftest import group, make_project
+from tests.engine.designs import design_for
 from tests.engine.drill.test_drill import CASES, design_and_drill, with_groups
 from tests.engine.drill.test_rows import find_scenario
 from wizard.flow.results.drill import build_drill
@@ -93,7 +94,7 @@ def test_a_failure_without_room_leaves_guests_down():
 
 def test_guests_that_an_even_spread_rejects_follow_the_proven_assignment():
     groups = group(name="large", count=2, memory="30 GiB"), group(name="small", count=3, memory="20 GiB")
-    drill = drill_for("array", with_memory(sized("array"), 60, 60), *groups)
+    drill = drill_for("array", with_memory(sized("array"), 61, 61), *groups)
     assert sorted(guests_per_node(drill)) == [2, 3]
 
 
@@ -151,7 +152,10 @@ def test_assumed_cables_connect_but_never_fail(name):
 
 @pytest.mark.parametrize("name", ["iscsi", "ceph", "replicas"])
 def test_known_cables_beside_assumed_ones_are_played(name):
-    drill = drill_for(name, with_assumed_cabling(sized(name), {"node-1", "node-2"}))
+    topology, parts = CASES[name]
+    if name == "ceph":  # only switches that also carry the VM network have uplinks to the existing nodes
+        parts = parts | {"preferences": parts["preferences"] | {"vm_gbps": 25}}
+    drill = drill_for(name, with_assumed_cabling(design_for(topology, parts), {"node-1", "node-2"}))
     assert drill.simulate([]).state == "runs"
     switch = find_scenario(drill, "One existing switch")
     assert (switch.state, find_scenario(drill, "One cable").state) == ("runs", "runs")

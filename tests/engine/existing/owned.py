@@ -13,9 +13,9 @@ def flash_drives(count=8, size="3.84 TB", kind="flash"):
 
 
 def existing_server(count=3, **overrides):
-    """Return servers that each provide 22 cores and 182 GiB under Ceph.
+    """Return servers that each provide 22 cores and 173.6 GiB under Ceph.
 
-    The host reserves 2 + 8 × 2 + 2 threads and 2 + 8 × 8 + 8 GiB.
+    The host reserves 2 + 8 × 2 + 2 threads and 2 + 8 × 8 + 8 GiB; kernel and firmware keep 8.4 GiB.
     """
     defaults = {
         "cores": 32,

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.engine.choice.by_hand import expected_ceph_usable_bytes, expected_host_reserve
+from tests.engine.choice.by_hand import after_kernel, expected_ceph_usable_bytes, expected_host_reserve
 from tests.engine.choice.choices import SPECS_BY_TOPOLOGY, TWO_SITES
 from tests.engine.choice.test_search import guests_fit
 from tests.engine.conftest import DAY, group, make_context, make_project
@@ -101,13 +101,13 @@ def test_expansion_matches_exhaustive_enumeration(guests, growth):
     sold = size_topology(SPECS_BY_TOPOLOGY[Topology.HCI_CEPH], SearchCache(now), None).design
     node_cents = (old.cents - old.shape.qdevice * qdevice_cents(now)) // old.shape.nodes
     shapes = SPECS_BY_TOPOLOGY[Topology.HCI_CEPH].shapes(later)
-    for shape, drives, modules in product(shapes, range(pool.drives, 25), (6, 12)):
+    for shape, drives, modules in product(shapes, range(pool.drives, 25), (6, 8, 10, 12)):
         host, memory = expected_host_reserve(shape, pool.drive, drives, 0, RULES), modules * old.memory.module.size
         if (
             shape.nodes >= old.shape.nodes
             and modules >= old.memory.count
             and expected_ceph_usable_bytes(shape, drives, pool.drive.bytes, RULES) >= later.demand.disk_bytes
-            and guests_fit(shape, later, old.cpu, 1, memory - host.of(memory), host.threads)
+            and guests_fit(shape, later, old.cpu, 1, after_kernel(memory) - host.of(memory), host.threads)
         ):
             extra = (drives - pool.drives) * pool.drive.cents + (modules - old.memory.count) * old.memory.module.cents
             prices.append(shape.nodes * (node_cents + extra) - old.shape.nodes * node_cents)
@@ -129,7 +129,7 @@ def test_more_demand_is_never_cheaper_with_growth(guests, growth, faster, more):
 
 @pytest.mark.slow
 def test_full_slots_are_reported_and_expansion_adds_a_node():
-    offer = offer_for_project(growing_project(Topology.HCI_CEPH, [group(count=100, iops=120, write_percent=30)]))
+    offer = offer_for_project(growing_project(Topology.HCI_CEPH, [group(count=98, iops=120, write_percent=30)]))
     assert "The memory slots are full: adding memory means adding nodes." in [
         str(finding.text) for finding in offer.design.findings
     ]
@@ -144,7 +144,7 @@ def test_full_slots_are_reported_and_expansion_adds_a_node():
 def test_pair_expands_to_a_cluster_or_explains_why_not():
     unrestricted, limited = (
         offer_for_project(
-            growing_project(Topology.TWO_NODE_REPLICATED, [group(count=20)], 30, 1, {"max_nodes_per_site": max_nodes})
+            growing_project(Topology.TWO_NODE_REPLICATED, [group(count=26)], 30, 1, {"max_nodes_per_site": max_nodes})
         ).expansion
         for max_nodes in (8, 2)
     )
@@ -154,16 +154,16 @@ def test_pair_expands_to_a_cluster_or_explains_why_not():
     assert "they are short of" in text
 
 
-@pytest.mark.parametrize(("growth", "euros", "modules"), [(0, 2000, 6), (1, 2070, 3), (1, 2071, 6)])
+@pytest.mark.parametrize(("growth", "euros", "modules"), [(0, 1500, 6), (1, 1552, 4), (1, 1553, 6)])
 def test_slots_stay_free_for_growth_up_to_the_share_of_the_rule(growth, euros, modules):
-    """Six modules cost 5,400; with 15 % more that is 2,070 for each of three."""
+    """Six modules cost 5,400; with 15 % more that is 1,552.50 for each of four."""
     memory = tuple(
-        SMALL_CATALOGUE.parts[f"ram-rdimm-{size}"].at(Decimal(net)) for size, net in ((32, 900), (64, euros))
+        SMALL_CATALOGUE.parts[f"ram-rdimm-{size}"].at(Decimal(net)) for size, net in ((32, 900), (48, euros))
     )
     project = growing_project(Topology.SINGLE_ZFS, [group(count=8)], growth, pins={"platform": "sp6-1u-10n"})
     design = Sizer(SMALL_CATALOGUE.replaced({"memory": memory}), RULES).size(project, DAY).best.design
     assert design.nodes[0].memory_modules.startswith(f"{modules} ×")
-    assert any("3 more memory modules" in str(finding.text) for finding in design.findings) == (modules == 3)
+    assert any("2 more memory modules" in str(finding.text) for finding in design.findings) == (modules == 4)
 
 
 @pytest.mark.parametrize(
@@ -193,7 +193,7 @@ def test_rules_of_a_staged_expansion_are_ignored_and_reported():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("growth", [3, 7, 10, 16, 25])
+@pytest.mark.parametrize("growth", [4, 7, 10, 16, 25])
 def test_end_date_is_never_later_than_in_the_table_of_resources(growth):
     project = growing_project(Topology.HCI_CEPH, [group(count=9)], growth=growth)
     existing = assess_delivered(SMALL_SIZER.size(project, DAY).chosen, project).existing

@@ -6,6 +6,7 @@ from fnmatch import fnmatchcase
 
 import pytest
 
+from tests.engine.choice.by_hand import after_kernel
 from tests.engine.existing.owned import (
     assess_with_servers,
     existing_assessment,
@@ -18,27 +19,34 @@ from tests.engine.storage.storage_pairs import STRETCHED
 from tests.sentences import sentence_templates, uncovered_templates
 from wizard.engine.existing import findings
 from wizard.model.existing import Shortfall
-from wizard.model.units import GIB
+from wizard.model.units import GIB, MIB
 
 SAN = {"storage": [{"kind": "fc", "usable": "90 TiB", "redundant": True}]}
 PROXMOX = {"hypervisor": "proxmox"}
 BARE = {"count": 3, "cores": 32, "memory": "256 GiB"}
+CEPH_NODE = after_kernel(256 * GIB) - 74 * GIB
+OVERHEAD = 250 * MIB
+"""Of a VM with 4 vCPUs."""
 
 
 def test_three_servers_suffice_if_the_load_fits_on_two():
     result = existing_assessment([existing_server()], there=PROXMOX)
     assert (result.verdict, result.topology, result.failures_tolerated) == ("enough", "hci-ceph", 1)
     after_failure = {row.resource: (row.available, row.needed) for row in result.lasting if row.failures}
-    assert (after_failure["cores"], after_failure["memory"]) == ((44, 40), (364 * GIB, 320 * GIB))
+    assert (after_failure["cores"], after_failure["memory"]) == ((44, 40), (2 * CEPH_NODE, 40 * (8 * GIB + OVERHEAD)))
     assert (result.extension.bill, result.missing) == ((), Shortfall())
 
 
 @pytest.mark.parametrize(
     ("fits", "too_much", "missing"),
     [
-        (vm_group(44), vm_group(45), Shortfall(cores=1)),
-        (vm_group(2, memory=182), vm_group(2, memory=183), Shortfall(memory_bytes=2 * GIB)),
-        (vm_group(4, memory=91), vm_group(3, memory=92), Shortfall()),  # the sum fits, the third VM does not
+        (vm_group(44, memory=4), vm_group(45, memory=4), Shortfall(cores=1)),
+        (
+            vm_group(2, memory=173),
+            vm_group(2, memory=174),
+            Shortfall(memory_bytes=2 * (174 * GIB + OVERHEAD - CEPH_NODE)),
+        ),
+        (vm_group(4, memory=86), vm_group(3, memory=87), Shortfall()),  # the sum fits, the third VM does not
         (vm_group(1, vcpus=64), vm_group(1, vcpus=65), Shortfall()),
     ],
 )
@@ -55,8 +63,9 @@ def test_exact_fits(fits, too_much, missing):
 
 def test_largest_server_is_assumed_to_fail():
     servers = [existing_server(2, drives=[]), existing_server(1, drives=[], memory="2048 GiB")]
-    assert existing_assessment(servers, vm_group(2, memory=254), there=SAN).verdict == "enough"
-    assert existing_assessment(servers, vm_group(3, memory=254), there=SAN).missing == Shortfall(memory_bytes=254 * GIB)
+    assert existing_assessment(servers, vm_group(2, memory=245), there=SAN).verdict == "enough"
+    missing = 3 * (245 * GIB + OVERHEAD) - 2 * (after_kernel(256 * GIB) - 2 * GIB)
+    assert existing_assessment(servers, vm_group(3, memory=245), there=SAN).missing == Shortfall(memory_bytes=missing)
 
 
 @pytest.mark.slow
@@ -72,11 +81,11 @@ def test_one_large_host_does_not_help_three_copies():
 
 
 def test_growth_sets_the_runway_and_memory_fills_free_slots():
-    """320 GiB grow to 364 in ln(364 / 320) / ln(1.1) = 1.35 years.
+    """250 VMs of 1,250 MiB, 305.2 GiB, grow to 347.2 in ln(347.2 / 305.2) / ln(1.1) = 1.35 years.
 
-    After three years they are 425.92 GiB: 31 GiB more on each of two surviving servers.
+    After three years they are 406.2 GiB: 29.5 GiB more on each of two surviving servers.
     """
-    small = vm_group(320, vcpus=1, memory=1, disk=1, vcpus_per_core=20)
+    small = vm_group(250, vcpus=1, memory=1, disk=1, vcpus_per_core=20)
     result = existing_assessment([existing_server(free_memory_slots=2)], small, growth=10)
     assert (result.verdict, result.lasts_until) == ("extend", date(2028, 3, 22))
     assert str(result.answer).startswith("Yes, until March 2028, if the topology is")
@@ -86,9 +95,9 @@ def test_growth_sets_the_runway_and_memory_fills_free_slots():
 
 
 def test_memory_missing_from_the_catalogue_is_on_request():
-    line = existing_assessment([existing_server(memory_type="DDR3")], vm_group(memory=12)).extension.bill[0]
+    line = existing_assessment([existing_server(memory_type="DDR3")], vm_group(memory=11)).extension.bill[0]
     assert (line.on_request, line.net, str(line.text)) == (True, 0, "32 GB DDR3")
-    assert line.quantity == 3 * 2  # two servers must hold 480 GiB: each needs 58 GiB more
+    assert line.quantity == 3 * 2  # two servers must hold 449.8 GiB: each needs 51.3 GiB more
 
 
 def test_slow_ports_get_cards_and_slow_switches_a_pair():

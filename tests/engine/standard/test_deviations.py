@@ -6,7 +6,7 @@ from tests.engine.standard.projects import missed, plain_project, size
 from tests.sentences import sentence_templates, uncovered_templates
 from wizard.engine import deviations
 from wizard.engine.topologies import limits
-from wizard.persistence.catalogues import bundled_catalogue
+from wizard.persistence.catalogues import bundled_catalogue, catalogue_of, write_catalogue
 
 pytestmark = pytest.mark.slow
 
@@ -19,7 +19,7 @@ PINNED = [
     ),
     (200, {"drive_kind": "sata-ssd"}, "drives", "The VM drives are not NVMe, which the standard asks for"),
     (120, {"drives_per_node": 12}, "drives", "A node has 12 OSDs; the standard asks for 4 to 10."),
-    (120, {"switch": "sw-crs518"}, "switches", "is an entry-level switch"),
+    (120, {"switch": "sw-crs518"}, "switches", "is not listed as a data-centre switch"),
     (200, {"topology": "cluster-shared"}, "array", "the standard does not use an entry-level storage system."),
     (
         80,
@@ -69,11 +69,11 @@ def test_a_thin_catalogue_yields_only_the_deviations_that_it_causes():
     thin = full.model_copy(
         update={
             "drives": tuple(drive for drive in full.drives if drive.kind != "nvme"),
-            "switches": tuple(switch for switch in full.switches if switch.grade == "entry"),
-            "arrays": (),
+            "switches": tuple(switch for switch in full.switches if switch.grade != "data-centre"),
         }
     )
     design = size(plain_project(200), thin).chosen
+    assert design.topology == "hci-ceph"  # a mesh or an entry-level array would miss a more important rule
     assert missed(design) == {"drives": None, "switches": None}
 
 
@@ -93,3 +93,11 @@ def test_every_deviation_has_a_case():
     busy = plain_project(4, vm={"iops": 3000}, standard="performance", drive="ssd-nvme-ri-0.96tb")
     texts = [str(deviation.text) for design in (*designs, size(busy).chosen) for deviation in design.deviations]
     assert uncovered_templates((*sentence_templates(deviations), *sentence_templates(limits)), texts) == []
+
+
+def test_an_earlier_copy_of_the_catalogue_still_has_data_centre_switches(tmp_path):
+    full = bundled_catalogue()
+    ungraded = tuple(switch.model_copy(update={"grade": None}) for switch in full.switches)
+    write_catalogue(full.replaced({"switches": ungraded}), tmp_path / "own.json")
+    assert "grade" not in (tmp_path / "own.json").read_text(encoding="utf-8").replace("upgrade", "")
+    assert catalogue_of(tmp_path / "own.json").switches == full.switches

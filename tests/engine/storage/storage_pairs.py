@@ -46,12 +46,12 @@ def growth_case(topology, memory=8, disk=10, growth=1, **pins):
 PAIR, NVME, MAX_TWO_NODES = "two-node-replicated", {"drive": "ssd-nvme-ri-1.92tb"}, {"max_nodes_per_site": 2}
 ARRAY = {"platform": None, "array": "iscsi"}
 FULL, FULL_AT_NODE_LIMIT = growth_case(PAIR, 48, 600, **NVME), growth_case(PAIR, 48, 600, **NVME, **MAX_TWO_NODES)
-ROOMY = growth_case(PAIR, 6, **NVME)
+ROOMY = growth_case(PAIR, 10, **NVME)
 
 STORAGE_PAIRS = [
     (
         ADVICE,
-        "Each node has room for 3 more memory modules, up to 192 GiB.",
+        "Each node has room for 2 more memory modules, up to 192 GiB.",
         ROOMY,
         FULL,
         growth_case(PAIR, 6, growth=0),

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from tests.engine.choice.by_hand import HostReserve, card_slots, expected_ceph_usable_bytes
+from tests.engine.choice.by_hand import HostReserve, after_kernel, card_slots, expected_ceph_usable_bytes
 from tests.engine.choice.choices import SPECS_BY_TOPOLOGY
 from tests.engine.choice.test_search import guests_fit, with_price
 from tests.engine.conftest import group, make_context, make_project
@@ -105,7 +105,7 @@ def enumerate_prices(shape, context):
         fixed = variant.cents + boot + sum(drive.cents * number for drive, number in drives) + needs_hba * controller
         for cpu, memory in product(variant.cpus, platform_memory_sets(platform, variant.sockets, catalogue, rules)):
             if memory.bytes <= cpu.maximum_memory * variant.sockets and guests_fit(
-                shape, context, cpu, variant.sockets, memory.bytes - host.of(memory.bytes), host.threads
+                shape, context, cpu, variant.sockets, after_kernel(memory.bytes) - host.of(memory.bytes), host.threads
             ):
                 node = fixed + memory.cents + variant.sockets * cpu.cents
                 yield shape.nodes * node + network.cents + fixed_cents
@@ -132,8 +132,8 @@ def enumerate_pools(shape, context, required_bytes, *, flash):
 
 
 def zfs_pools(shape, context, drive, required_bytes, *, parity):
-    # All hard disks in the catalogue are large, so their pools must survive two failures.
-    failures = 2 if drive.kind == "hdd" else 1
+    # Pools of large hard disks must survive two failures.
+    failures = 2 if drive.kind == "hdd" and drive.bytes >= 8 * TB else 1
     layouts = [("mirror", failures + 1), *((("raidz2", width) for width in range(6, 13)) if parity else ())]
     for layout, width in layouts:
         for groups in range(1, 36 // width + 1):
@@ -146,7 +146,7 @@ def zfs_pools(shape, context, drive, required_bytes, *, parity):
             metadata = usable * context.rules("zfs.metadata.16k") / context.rules("zfs.fill_limit")
             for special in context.catalogue.drives:
                 if special.kind != "hdd" and special.bytes >= metadata:
-                    yield [(drive, width * groups), (special, 3)], width * groups, pool
+                    yield [(drive, width * groups), (special, width if layout == "mirror" else 3)], width * groups, pool
             break
 
 

@@ -118,7 +118,9 @@ def test_disks_added_for_iops_use_the_most_efficient_layout():
     # and two groups need an even number. Four of the 20 hold parity; five groups of four would waste ten.
     video = group(name="video", count=4, disk="40 TB", storage="disk", iops=150, write_percent=95)
     workload = {"groups": [video, group(name="management", count=2)], "years": 0}
-    disk = design_for("single-raid", {**NO_HA, "workload": workload}).storage.pools[1]
+    disk = design_for(
+        "single-raid", {**NO_HA, "workload": workload, "preferences": {"drive": "hdd-20tb"}}
+    ).storage.pools[1]
     assert (disk.layout, disk.nominal_bytes * 20) == ("RAID60 = 2 × RAID6 (10)", disk.raw_bytes * 16)
 
 

@@ -85,6 +85,8 @@ def test_explanation_lists_the_figure_first_and_then_its_inputs() -> None:
         "compute.memory_needed_after_failure_bytes",
         "compute.memory_after_failure_bytes",
         "demand.memory_bytes",
+        "demand.memory_overhead_bytes",
         "compute.guest_memory_per_node",
+        "compute.kernel_memory",
         "compute.reserved_memory",
     ]

@@ -45,7 +45,7 @@ def _zfs_arc_bytes(machine: Machine, plan: HandoverPlan) -> int:
     for cluster in plan.installations:
         if machine in cluster.nodes and cluster.design.storage.kind in ("zfs", "single-disk"):
             assert machine.bought is not None
-            return machine.bought.memory_bytes - machine.bought.guest_memory_bytes - plan.rules.whole("host.memory")
+            return machine.bought.reserved_memory_bytes - plan.rules.whole("host.memory")
     return plan.rules.whole("host.arc_base")
 
 

@@ -22,8 +22,9 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.network.cabling import CablingPlanner
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller, needs_controller
+from wizard.engine.storage.pools import zfs_data_drives
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, PortPin, Shape, StorageKind
-from wizard.model.catalogue import Cpu
+from wizard.model.catalogue import Cpu, Drive
 from wizard.model.node_group import BootDevices, Connection, Controllers, NodeGroup
 from wizard.model.project import Topology
 from wizard.model.text import Text
@@ -110,9 +111,10 @@ def cheapest_backup_server(
     best: BackupServer | None = None
     pool_bytes = required_pool_bytes(typical_bytes + media.cache).value(rules)
     cores = backup_server_cores(context.answers.backup.streams or 0).value(rules)
+    layouts, boot_cents = datastore_layouts(rules), cheapest_boot_mirror(context.catalogue).cents
 
     def cannot_beat_best(variant: PlatformVariant, drives_cents: int = 0) -> bool:
-        return best is not None and variant.min_cents + drives_cents >= best.cents
+        return best is not None and variant.min_cents + boot_cents + drives_cents >= best.cents
 
     for variant in search_cache.backup_variants:
         if cannot_beat_best(variant):
@@ -127,8 +129,13 @@ def cheapest_backup_server(
             min_drives = -(-pool_bytes // drive.bytes)
             if min_drives > bays or cannot_beat_best(variant, min_drives * drive.cents):
                 continue
-            for layout, width in datastore_layouts(rules):
+            for layout, width in layouts:
+                fewest = width * -(-min_drives // zfs_data_drives(layout, width))
+                if fewest > bays or cannot_beat_best(variant, fewest * drive.cents):
+                    continue
                 groups = min_drive_groups(pool_bytes, drive, layout, width, bays // width, read_rate, rules)
+                if groups == 1 and layout == "mirror" and _needs_second_pair(drive, bays // width, context):
+                    groups = 2
                 if groups is None or cannot_beat_best(variant, width * groups * drive.cents):
                     continue
                 store = build_datastore(drive, layout, width, groups, variant, context)
@@ -140,6 +147,12 @@ def cheapest_backup_server(
                         or best
                     )
     return best
+
+
+def _needs_second_pair(drive: Drive, max_groups: int, context: Context) -> bool:
+    """Return whether one pair of these drives is too slow for the guests, and another one fits."""
+    many_guests = context.demand.guests > context.rules("backup.guests_per_disk_pair")
+    return drive.kind == "hdd" and many_guests and max_groups > 1
 
 
 def closest_pinned_server(typical_bytes: int, search_cache: SearchCache) -> BackupServer | None:

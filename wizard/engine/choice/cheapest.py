@@ -19,7 +19,7 @@ from wizard.engine.choice.power_supplies import has_sufficient_power
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.cluster import ComputeCapacity
 from wizard.engine.compute.cores import NodeRequirement, node_requirement, with_headroom
-from wizard.engine.compute.memory import MemorySet
+from wizard.engine.compute.memory import MemorySet, installed_memory_for
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.demand.context import Context
 from wizard.engine.licences.calculator import Hosts
@@ -130,7 +130,8 @@ def _min_node_prices(
     shape: Shape, need: NodeRequirement, search_cache: SearchCache, licences: LicenceCost | None
 ) -> list[int]:
     """Return, per platform, the lowest price of a node with its licences, without drives and cards [cents]."""
-    memory = need.memory + min_host_memory(shape, search_cache.context)
+    context = search_cache.context
+    memory = installed_memory_for(need.memory + min_host_memory(shape, context), context.rules)
     per_node = None if licences is None else lambda sockets, cpu: licences(sockets, cpu) // shape.nodes
     return [variant.min_cents_for(need.cores, memory, per_node) for variant in search_cache.compute_variants]
 

@@ -71,13 +71,13 @@ _DOMINANCE_KEYS: Mapping[type[Part], DominanceKey] = {
     ArrayDrive: _array_drive_key,
     Array: lambda array: (
         (array.protocol, array.ports, array.family, array.form),
-        (array.bays, array.iops, array.grade != "entry"),
+        (array.bays, array.iops, array.grade == "data-centre"),
     ),
     MemoryModule: lambda module: ((module.type, module.size), (module.mts,)),
     BootDevice: lambda device: ((device.mirrored,), (device.bytes,)),
     Adapter: lambda card: ((card.ports.gbps, card.ports.connector, card.slots), (card.ports.count, -card.lanes)),
     Controller: lambda card: ((card.mode, card.interfaces, card.slots), (card.drives, -card.lanes)),
-    Switch: lambda switch: ((switch.role, switch.ports), (switch.mlag, switch.grade != "entry")),
+    Switch: lambda switch: ((switch.role, switch.ports), (switch.mlag, switch.grade == "data-centre")),
     Cable: lambda cable: ((cable.connector, cable.metres), (cable.gbps,)),
     QuorumHost: lambda host: ((), ()),
 }

@@ -8,6 +8,7 @@ from fractions import Fraction
 from wizard.engine.choice.cheapest import SearchResult
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.cores import node_requirement
+from wizard.engine.compute.memory import guest_memory
 from wizard.engine.demand.context import Context
 from wizard.engine.storage.options import find_storage_options, required_storage_bytes
 from wizard.engine.storage.pools import max_platform_bays
@@ -56,14 +57,15 @@ def no_design_reason(result: SearchResult, largest: Shape, search_cache: SearchC
         if reason is not None:
             return reason
     if result.unplaced is not None:
+        guest = result.unplaced.guest_class(context.demand.classes)
         return context.reason(
             "default.node_failures",
             Text(
                 "After the planned failure, there is no capacity for {guest} ({memory:size}, {vcpus:vCPU|vCPUs}), "
                 "even with {nodes:node|nodes}.",
                 guest=result.unplaced.name,
-                memory=result.unplaced.memory_bytes,
-                vcpus=next(guest.vcpus for guest in context.demand.classes if guest.name == result.unplaced.name),
+                memory=guest.memory_bytes,
+                vcpus=guest.vcpus,
                 nodes=result.nodes_tried,
             ),
         )
@@ -97,7 +99,7 @@ def _node_too_large_reason(shape: Shape, search_cache: SearchCache) -> Reason | 
     context = search_cache.context
     need = node_requirement(shape, context.demand)
     max_memory = max(memory.bytes for variant in search_cache.compute_variants for memory in variant.memories)
-    guest_memory = max_memory - context.rules.whole("host.memory")
+    max_guest_memory = guest_memory(max_memory, context.rules.whole("host.memory"), context.rules)
     max_threads = max(
         cpu.threads * variant.sockets for variant in search_cache.compute_variants for cpu in variant.cpus
     )
@@ -106,7 +108,7 @@ def _node_too_large_reason(shape: Shape, search_cache: SearchCache) -> Reason | 
         for variant in search_cache.compute_variants
         for cpu in variant.cpus
     )
-    if need.memory > guest_memory:
+    if need.memory > max_guest_memory:
         return context.reason(
             "host.memory",
             Text(
@@ -114,7 +116,7 @@ def _node_too_large_reason(shape: Shape, search_cache: SearchCache) -> Reason | 
                 "provides {most:size}.",
                 nodes=shape.nodes,
                 needed=need.memory,
-                most=guest_memory,
+                most=max_guest_memory,
             ),
         )
     if need.threads > max_threads:

@@ -54,7 +54,7 @@ def _within_limits(need: NetworkNeed, shape: Shape, context: Context) -> Network
 def _ceph_traffic_gbps(shape: Shape, context: Context) -> int:
     """Return the port speed for the guests' I/O on a surviving node: each read once, each write once per replica."""
     demand, rules = context.demand, context.rules
-    if not demand.iops:
+    if not demand.expected_iops:
         return 0
-    operations = demand.iops * (1 + demand.write_share * (shape.copies - 1)) / shape.survivors
+    operations = demand.expected_iops * (1 + demand.write_share * (shape.copies - 1)) / shape.survivors
     return ceil_exact(operations * rules("network.operation_bytes") * BITS_PER_BYTE / GB / rules("network.link_share"))

@@ -41,6 +41,8 @@ class PlatformFilter:
     sockets: int | None = None
     memory: int | None = None
     cpu_class: Limits = NO_LIMITS
+    min_cores: int = 0
+    """The fewest physical cores of a machine."""
     must_fit: bool = True
     """If false, pinned parts are combined even if they are incompatible, so that the evaluation can report it."""
     room: bool = False
@@ -169,9 +171,9 @@ def _capacity_limits(variant: PlatformVariant) -> tuple[int, ...]:
 def _build_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFilter) -> Iterator[PlatformVariant]:
     for platform in (platform for platform in catalogue.platforms if _is_allowed(platform, criteria)):
         for sockets in _socket_counts(platform, criteria):
-            cpus = _undominated_cpus(
-                _allowed_cpus(platform, sockets, catalogue.cpus, criteria), criteria.licensed_cores
-            )
+            allowed = _allowed_cpus(platform, sockets, catalogue.cpus, criteria)
+            wide = (cpu for cpu in allowed if cpu.cores * sockets >= criteria.min_cores)
+            cpus = _undominated_cpus(wide, criteria.licensed_cores)
             memories = _allowed_memory(platform, sockets, catalogue, rules, criteria)
             subscription = cheapest_covering_subscription(catalogue, criteria.product, criteria.subscription, sockets)
             if subscription is None and not criteria.must_fit:

@@ -55,7 +55,7 @@ def unexplained_deviations(design: Design) -> set[StandardRule]:
 def rank_designs(judged: Iterable[JudgedTopology], rules: Rulebook) -> tuple[JudgedTopology, ...]:
     """Assign ranks to the sized topologies, keeping the order of the list.
 
-    Designs that miss fewer rules of the standard come first, then cheaper ones. Among those within rule
+    Designs that miss less important rules of the standard, or none, come first, then cheaper ones. Among those within rule
     ``standard.near_tie`` of the first, the one with the fewest warnings takes its place.
     """
     judged = tuple(judged)
@@ -95,12 +95,13 @@ def _design_of(topology: JudgedTopology) -> Design:
     return topology.design
 
 
-def _missed_count(topology: JudgedTopology) -> int:
-    return len(unexplained_deviations(_design_of(topology)))
+def _missed_weight(topology: JudgedTopology) -> int:
+    """Return a weight for the missed rules; each outweighs all that a budget relaxes before it."""
+    return sum(1 << STANDARD_RULES.index(rule) for rule in unexplained_deviations(_design_of(topology)))
 
 
 def _equally_compliant(first: JudgedTopology, judged: Iterable[JudgedTopology]) -> list[JudgedTopology]:
-    return [other for other in judged if other.design is not None and _missed_count(other) == _missed_count(first)]
+    return [other for other in judged if other.design is not None and _missed_weight(other) == _missed_weight(first)]
 
 
 def _wins_near_tie(first: JudgedTopology, judged: Iterable[JudgedTopology]) -> bool:
@@ -113,7 +114,7 @@ def _total_net(topology: JudgedTopology) -> Decimal:
 
 
 def _rank_key(topology: JudgedTopology) -> tuple[int, Decimal, int]:
-    return _missed_count(topology), _total_net(topology), list(Topology).index(topology.id)
+    return _missed_weight(topology), _total_net(topology), list(Topology).index(topology.id)
 
 
 def _needs_manual_site_recovery(topology: JudgedTopology, answers: Answers) -> bool:
@@ -146,7 +147,7 @@ def _describe_first(first: JudgedTopology, judged: Sequence[JudgedTopology]) -> 
         return Text("It meets every requirement, has fewer warnings than the cheapest design and costs little more.")
     if _total_net(first) > min(map(_total_net, _equally_compliant(first, judged))):  # prices were edited manually
         return Text("It meets every requirement.")
-    if _missed_count(first):
+    if _missed_weight(first):
         return Text("The cheapest design that meets every requirement and comes closest to the design standard.")
     if _design_of(first).deviations:
         return Text("The cheapest design that meets every requirement and the remaining rules of the design standard.")

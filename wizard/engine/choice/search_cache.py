@@ -8,6 +8,7 @@ from typing import Any
 
 from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.choice.platforms import LicenceCost, PlatformFilter, PlatformVariant, cheapest_covering_subscription
+from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import NO_LIMITS, Limits
@@ -33,17 +34,29 @@ class SearchCache:
     def with_limits(self, limits: Limits) -> SearchCache:
         """Return the cache for a search within these limits; it shares the placements and cablings."""
         if limits not in self._by_limits:
-            cache = SearchCache(replace(self.context, limits=limits), self.placements)
+            context = replace(next(iter(self._by_limits.values())).context, limits=limits)
+            if not limits.assumed_iops:
+                context = replace(context, demand=replace(context.demand, assumed_iops=0))
+            cache = SearchCache(context, self.placements)
             cache._wirings, cache._by_limits = self._wirings, self._by_limits
             self._by_limits[limits] = cache
         return self._by_limits[limits]
 
     @cached_property
     def compute_variants(self) -> tuple[PlatformVariant, ...]:
-        """Platform variants for compute nodes, including backup platforms if some data suits hard disks."""
-        return self.node_variants(must_fit=True)
+        """Platform variants for compute nodes, including backup platforms if some data suits hard disks.
 
-    def node_variants(self, *, must_fit: bool) -> tuple[PlatformVariant, ...]:
+        They have enough physical cores for the widest guest, if any variant has.
+        """
+        variants = self.node_variants(must_fit=True)
+        cores = cores_for_widest_guest(self.context.demand.largest_vcpus, self.context.rules)
+        if not self.context.limits.wide_nodes or all(
+            cpu.cores * each.sockets >= cores for each in variants for cpu in each.cpus
+        ):
+            return variants
+        return self.node_variants(must_fit=True, min_cores=cores) or variants
+
+    def node_variants(self, *, must_fit: bool, min_cores: int = 0) -> tuple[PlatformVariant, ...]:
         """Return the variants with the pinned parts; see :attr:`PlatformFilter.must_fit`."""
         answers = self.context.answers
         uses_hard_disks = self.context.demand.disk is not None or pinned_drive_kind(self.context) == "hdd"
@@ -56,6 +69,7 @@ class SearchCache:
             cpu=answers.cpu,
             sockets=answers.sockets,
             memory=answers.memory_per_node,
+            min_cores=min_cores,
             must_fit=must_fit,
             licensed_cores=self.licences is not None and bool(self.licences.host_editions),
             cpu_class=NO_LIMITS.with_rule("processors", self.context.limits),

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import cache
 
 from wizard.engine.capacity.external import BLOCK_KINDS
 from wizard.engine.choice.cheapest import SearchResult
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import NO_LIMITS, Limits, enforced_limits, standard_limits
+from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enforced_limits, standard_limits
 from wizard.engine.storage.rebuild import can_self_heal
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.spec import Shape, StorageKind
@@ -25,14 +25,16 @@ def search_closest_to_standard(
 ) -> tuple[SearchResult, Limits]:
     """Return the cheapest design within the limits, or else within as many rules as can be kept, with those limits.
 
-    Rules are kept in the reverse of the order in which a budget relaxes them. A rule that cannot be kept is lowered to
-    economy, and dropped only if that is impossible too.
+    Wide nodes and the assumed IOPS are kept first, then the rules from the most important to the least. A rule that
+    cannot be kept is lowered to economy, and dropped only if that is impossible too.
     """
-    search, kept = cache(search), NO_LIMITS
+    search, kept = cache(search), LOOSEST_LIMITS
     if search(wanted).candidate is not None:
         return search(wanted), wanted
     if search(kept).candidate is None:
         return search(kept), kept
+    trials: Iterable[Limits] = (NO_LIMITS, replace(kept, wide_nodes=True), replace(kept, assumed_iops=True))
+    kept = next((trial for trial in trials if search(trial).candidate is not None), kept)
     economy = standard_limits(context.answers, context.rules, "economy")
     for rule in reversed(_SEARCH_RULES):
         trials = (kept.with_rule(rule, source) for source in (wanted, economy))
@@ -53,7 +55,7 @@ def topology_limits(shapes: Sequence[Shape], context: Context) -> Limits:
 
 
 def _has_only_entry_arrays(context: Context) -> bool:
-    return all(array.grade == "entry" for array in context.catalogue.arrays)
+    return all(array.grade != "data-centre" for array in context.catalogue.arrays)
 
 
 def has_avoidable_warning(shape: Shape, context: Context) -> bool:

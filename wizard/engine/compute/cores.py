@@ -11,6 +11,7 @@ from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.horizon import Demand
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.catalogue import Drive
+from wizard.model.rulebook import Rulebook
 from wizard.model.units import ceil_exact
 
 
@@ -61,12 +62,17 @@ def node_requirement(shape: Shape, demand: Demand) -> NodeRequirement:
     memory = NODE_MEMORY_FORMULA(
         surviving=demand.surviving_memory_bytes,
         survivors=shape.survivors,
-        all_guests=demand.memory_bytes,
+        all_guests=demand.required_memory_bytes,
         nodes=shape.nodes,
-        largest=demand.largest_memory_bytes,
+        largest=demand.largest_required_memory_bytes,
     )
     # Even in a project without guests, the host must leave something for them.
     return NodeRequirement(max(1, cores), max(1, memory), demand.largest_vcpus)
+
+
+def cores_for_widest_guest(vcpus: int, rules: Rulebook) -> int:
+    """Return the physical cores that a node should have to run a guest with this many vCPUs."""
+    return ceil_exact(vcpus * rules("host.cores_per_widest_vcpu"))
 
 
 def with_headroom(need: NodeRequirement, shape: Shape, context: Context) -> NodeRequirement:
@@ -81,7 +87,7 @@ def with_headroom(need: NodeRequirement, shape: Shape, context: Context) -> Node
         for vcpus in (demand.weighted_vcpus, demand.surviving_vcpus)
     )
     cores = per_node(all_cores, surviving_cores, limits.cpu_fill) if limits.cpu_fill < 1 else 0
-    memory = per_node(demand.memory_bytes, demand.surviving_memory_bytes, limits.memory_fill)
+    memory = per_node(demand.required_memory_bytes, demand.surviving_memory_bytes, limits.memory_fill)
     return replace(need, cores=max(need.cores, cores), memory=max(need.memory, memory))
 
 

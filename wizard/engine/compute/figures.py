@@ -10,7 +10,7 @@ from typing import NamedTuple
 from wizard.engine.cluster import ComputeCapacity, ComputeResource, ResolvedCluster
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA, GUEST_CORES_FORMULA
 from wizard.engine.compute.guest_placement import PlacementFailure
-from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA
+from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, kernel_memory
 from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.demand.context import Context
@@ -40,6 +40,9 @@ def build_compute_figures(
         return ledger.record_figure(f"compute.{key}", title, CORES_NEEDED_FORMULA, "cores", inputs)
 
     def record_memory(key: str, title: Text, amount: int) -> int:
+        if amount == demand.required_memory_bytes:
+            inputs = {"memory": (demand.memory_bytes, "bytes"), "overhead": (demand.memory_overhead_bytes, "bytes")}
+            return ledger.record_figure(f"compute.{key}", title, "memory + overhead", "bytes", inputs)
         return ledger.record_figure(f"compute.{key}", title, "memory", "bytes", {"memory": (amount, "bytes")})
 
     def record_total(key: str, title: Text, resource: ComputeResource, *, after_failure: bool) -> int:
@@ -58,7 +61,7 @@ def build_compute_figures(
         cores_available=record_total("cores_available", Text("Cores for VMs"), "cores", after_failure=False),
         cores_after_failure=record_total("cores_after_failure", titles.cores, "cores", after_failure=True),
         memory_needed_bytes=record_memory(
-            "memory_needed_bytes", Text("Memory required by all VMs"), demand.memory_bytes
+            "memory_needed_bytes", Text("Memory required by all VMs"), demand.required_memory_bytes
         ),
         memory_available_bytes=record_total(
             "memory_available_bytes", Text("Memory for VMs"), "memory", after_failure=False
@@ -150,6 +153,8 @@ def _record_node_capacity(storage: StorageKind, group: NodeGroup, ledger: Ledger
         "cores",
         {"threads": (group.threads or 1, "threads"), "cores": (full_cores, "cores"), "reserved": reserved},
     )
+    title = Text("Memory kept by kernel and firmware, per node")
+    kernel = ledger.record_amount("compute.kernel_memory", title, kernel_memory(group.memory_bytes), "bytes")
     title = Text("Memory reserved for the host, per node")
     reserved = ledger.record_amount("compute.reserved_memory", title, host.memory, "bytes")
     memory = ledger.record_figure(
@@ -157,6 +162,6 @@ def _record_node_capacity(storage: StorageKind, group: NodeGroup, ledger: Ledger
         Text("Memory for VMs per node"),
         GUEST_MEMORY_FORMULA,
         "bytes",
-        {"memory": (group.memory_bytes, "bytes"), "reserved": reserved},
+        {"memory": (group.memory_bytes, "bytes"), "kernel": kernel, "reserved": reserved},
     )
     return ComputeCapacity(cores, memory)

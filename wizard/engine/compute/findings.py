@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.anti_affinity import anti_affinity_groups
+from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Finding, Level
 from wizard.model.measured import total_measured_use
@@ -58,6 +59,30 @@ def check_guest_mobility(cluster: ResolvedCluster, context: Context) -> Iterator
     yield from _check_memory_after_failure(cluster, context)
 
 
+def check_widest_guest(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """Warn if a guest has more vCPUs than its node has physical cores. Too few threads are a violation instead."""
+    if cores_for_widest_guest(context.demand.largest_vcpus, context.rules) <= min(
+        group.cores for group, _ in cluster.kinds
+    ):
+        return
+    nodes = [group for group, _ in cluster.groups for _ in range(group.count)]
+    for failures in dict.fromkeys((0, cluster.shape.failures)):
+        guests = (guest for guest in context.demand.classes if guest.ha or not failures)
+        widest = max(guests, key=lambda guest: guest.vcpus, default=None)
+        cores = max(cluster.surviving_amounts([node.cores for node in nodes], failures), default=0)
+        threads = max(cluster.surviving_amounts([node.threads for node in nodes], failures), default=0)
+        if widest and widest.vcpus <= threads and cores_for_widest_guest(widest.vcpus, context.rules) > cores:
+            text = Text(
+                "{guest} has {n:vCPU|vCPUs}, but may run on a node with {cores:core|cores}: under load, it slows down "
+                "the host and the other VMs.",
+                guest=widest.name or "VM",
+                n=widest.vcpus,
+                cores=cores,
+            )
+            yield context.finding(Level.WARNING, "host.cores_per_widest_vcpu", text)
+            return
+
+
 def _check_usage_sizing(context: Context) -> Iterator[Finding]:
     """Warn that sizing by usage requires smaller guest memory and a long enough measurement."""
     usage = total_measured_use(context.answers.groups)
@@ -94,11 +119,14 @@ def _check_anti_affinity(cluster: ResolvedCluster, context: Context) -> Iterator
 def _check_memory_after_failure(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn if guests without HA, which keep running on surviving nodes, may have to be stopped for room."""
     remaining = cluster.available("memory", cluster.shape.failures)
-    if cluster.shape.failures and context.demand.memory_bytes > remaining >= context.demand.surviving_memory_bytes:
+    if (
+        cluster.shape.failures
+        and context.demand.required_memory_bytes > remaining >= context.demand.surviving_memory_bytes
+    ):
         text = Text(
             "After the planned failure, {left:size} of memory remains for VMs that need {all:size}: those without HA "
             "may have to be stopped to make room.",
             left=remaining,
-            all=context.demand.memory_bytes,
+            all=context.demand.required_memory_bytes,
         )
         yield context.finding(Level.WARNING, "default.node_failures", text)

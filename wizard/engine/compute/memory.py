@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache
@@ -17,7 +18,7 @@ from wizard.model.units import TB, TIB, ceil_exact
 
 @dataclass(frozen=True, slots=True)
 class MemorySet:
-    """Identical memory modules of one node, spread evenly over the channels of its sockets."""
+    """Identical memory modules of one node, spread evenly over its sockets."""
 
     module: MemoryModule
     count: int
@@ -30,7 +31,26 @@ RESERVED_ZFS_FORMULA = Formula(
     "host + max(arc_base + ceil(arc_per_tib * pool / tib), min(ceil(arc_share * memory), arc_maximum))"
 )
 RESERVED_BASE_FORMULA = Formula("host")
-GUEST_MEMORY_FORMULA = Formula("max(0, memory - reserved)")
+KERNEL_MEMORY_FORMULA = Formula("ceil(memory * share) + firmware")
+GUEST_MEMORY_FORMULA = Formula("max(0, memory - kernel - reserved)")
+
+
+def kernel_memory(memory: int) -> BoundFormula:
+    """Return the part of a node's installed memory that kernel and firmware keep [bytes]."""
+    inputs = {"memory": (memory, "bytes")}
+    return BoundFormula(KERNEL_MEMORY_FORMULA, inputs, share="built.memory_share", firmware="built.memory_fixed")
+
+
+@lru_cache(maxsize=65536)
+def guest_memory(memory: int, reserved: int, rules: Rulebook) -> int:
+    """Return what is left of a node's installed memory after kernel, firmware and the host's reserve [bytes]."""
+    return int(GUEST_MEMORY_FORMULA(memory=memory, kernel=kernel_memory(memory).value(rules), reserved=reserved))
+
+
+def installed_memory_for(available: int, rules: Rulebook) -> int:
+    """Return the least installed memory of which kernel and firmware leave ``available`` bytes."""
+    share = rules("built.memory_share")
+    return ceil_exact((available + rules("built.memory_fixed")) / (1 - share)) if share < 1 else sys.maxsize
 
 
 def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, memory: int) -> BoundFormula:
@@ -108,8 +128,8 @@ def platform_memory_sets(
 ) -> tuple[MemorySet, ...]:
     """Return a platform's evenly populated memory sets by price, keeping the cheapest of each size.
 
-    Every socket gets the same number of identical modules. With up to one per channel, that number divides the channel
-    count and is at least the rule's share of it; two per channel are used if there are enough slots. With
+    Every socket gets the same number of identical modules. With up to one per channel, that number is one that vendors
+    support and at least the rule's share of the channels; two per channel are used if there are enough slots. With
     ``leave_room``, an expandable set is preferred if it costs little more.
     """
     price_factor = 1 + rules("expansion.room_share")
@@ -148,6 +168,7 @@ def exact_memory_set(
             fitting,
             key=lambda option: (
                 option not in _sets_for_module(option.module, platform, sockets, rules),
+                not is_supported_population(Fraction(option.count, sockets), platform.channels_per_socket, rules),
                 option.count % sockets > 0,
                 option.cents,
             ),
@@ -183,5 +204,16 @@ def _sets_for_module(module: MemoryModule, platform: Platform, sockets: int, rul
 @lru_cache(maxsize=256)
 def _balanced_module_counts(channels: int, slots: int, rules: Rulebook) -> tuple[int, ...]:
     minimum = ceil_exact(channels * rules("host.channel_share"))
-    single_per_channel = tuple(number for number in range(minimum, min(channels, slots) + 1) if channels % number == 0)
+    single_per_channel = tuple(
+        number
+        for number in range(minimum, min(channels, slots) + 1)
+        if is_supported_population(number, channels, rules)
+    )
     return (*single_per_channel, 2 * channels) if slots >= 2 * channels else single_per_channel
+
+
+def is_supported_population(modules: int | Fraction, channels: int, rules: Rulebook) -> bool:
+    """Return whether vendors support this number of modules on a socket with this many memory channels."""
+    own_rule = f"host.module_step_{channels}"
+    step = max(Fraction(1), rules(own_rule if own_rule in rules else "host.module_step"))
+    return modules in (1, channels) or modules % step == 0

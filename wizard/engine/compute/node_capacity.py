@@ -8,7 +8,7 @@ from typing import NamedTuple
 from wizard.engine.capacity import lvm, zfs
 from wizard.engine.cluster import ComputeCapacity
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
-from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, reserved_memory
+from wizard.engine.compute.memory import guest_memory, reserved_memory
 from wizard.engine.demand.formula import BoundFormula
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.node_group import NodeGroup, PoolLayout
@@ -45,7 +45,7 @@ def node_capacity(storage: StorageKind, group: NodeGroup, rules: Rulebook) -> Co
     """Return the cores and memory [bytes] of one node that are available to guests."""
     threads, memory = (amount.value(rules) for amount in host_reservation(storage, group, rules))
     cores = GUEST_CORES_FORMULA(threads=group.threads or 1, cores=group.cores * group.core_share, reserved=threads)
-    return ComputeCapacity(cores, GUEST_MEMORY_FORMULA(memory=group.memory_bytes, reserved=memory))
+    return ComputeCapacity(cores, guest_memory(group.memory_bytes, memory, rules))
 
 
 class LocalPoolSize(NamedTuple):

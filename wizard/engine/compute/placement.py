@@ -35,7 +35,18 @@ class UnplacedGuest:
 
     name: str
     memory_bytes: int
+    """Includes the overhead."""
     vcpus: Fraction
+
+    def guest_class(self, classes: Iterable[GuestClass]) -> GuestClass:
+        """Return the class that the guest belongs to; names need not be unique."""
+        return min(
+            (guest for guest in classes if guest.name == self.name),
+            key=lambda guest: (
+                abs(guest.required_memory_bytes - self.memory_bytes),
+                abs(guest.weighted_vcpus - self.vcpus),
+            ),
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +83,11 @@ class GuestSet:
             names.setdefault(key, name)
         anti_affinity = tuple(
             PlacementItem(
-                guest.apart_count, guest.memory_bytes, int(guest.weighted_vcpus * scale), guest.name, guest.apart
+                guest.apart_count,
+                guest.required_memory_bytes,
+                int(guest.weighted_vcpus * scale),
+                guest.name,
+                guest.apart,
             )
             for guest in classes
             if guest.apart_count

@@ -431,11 +431,13 @@ def _resolve_preferences(project: Project, defaults: _DefaultTracker) -> dict[st
 def _resolve_write_share(groups: tuple[GuestGroup, ...], defaults: _DefaultTracker) -> Fraction:
     """Return the share of writes in all stated IOPS, recording any defaults used."""
     guests = summarise_guests(groups)
-    if guests.iops is None:
-        text = Text("No IOPS specified: drives are selected by capacity. Measure the load.")
-        defaults.record("workload.groups.iops", "unknown", text)
+    if classify_by_medium(groups, defaults.rules).flash_guests_without_iops:
+        text = Text("IOPS not specified for all VMs: {value} per VM are assumed on flash. Measure the load.")
+        defaults.value_or_rule("workload.groups.iops", None, "default.iops", text)
     elif any(group.iops is None for group in groups):
-        text = Text("Some groups have no IOPS specified and count as zero: measure their load.")
+        text = Text(
+            "IOPS not specified for VMs on hard disks: these drives are selected by capacity. Measure the load."
+        )
         defaults.record("workload.groups.iops", "unknown", text)
     if None in guests.iops_by_write_percent:
         defaults.value_or_rule(

@@ -12,11 +12,13 @@ from wizard.engine.demand.formula import Formula
 from wizard.engine.demand.guests import IdenticalGuests, LicensedGuests, summarise_guests
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.media import average_write_share, classify_by_medium
+from wizard.engine.demand.overhead import memory_overhead, record_memory_overhead
 from wizard.engine.demand.usage_sizing import VCPUS_PER_CORE_FORMULA
 from wizard.model.assessment import DemandSummary, LargestGuest
 from wizard.model.calculation import traced_input
 from wizard.model.measured import total_measured_use
 from wizard.model.project import GuestGroup
+from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 from wizard.model.units import ceil_exact, floor_exact, percent_to_share
 
@@ -51,6 +53,13 @@ class GuestClass:
     """Names of all groups that these guests come from."""
     vcpu_weight: Fraction = Fraction(1)
     """Weight of one vCPU; above one if the group has fewer vCPUs per core than the project."""
+    overhead_bytes: int = 0
+    """Memory that QEMU needs for one guest."""
+
+    @property
+    def required_memory_bytes(self) -> int:
+        """Memory that one guest occupies on its node."""
+        return self.memory_bytes + self.overhead_bytes
 
     @property
     def weighted_vcpus(self) -> Fraction:
@@ -64,9 +73,10 @@ class GuestClass:
         """
         whole_guests = floor_exact(self.grown_count - self.apart_count)
         fraction = self.grown_count - self.apart_count - whole_guests
-        items = [GuestPortion(whole_guests, self.memory_bytes, self.weighted_vcpus)] if whole_guests else []
+        memory = self.required_memory_bytes
+        items = [GuestPortion(whole_guests, memory, self.weighted_vcpus)] if whole_guests else []
         if fraction:
-            items.append(GuestPortion(1, ceil_exact(fraction * self.memory_bytes), fraction * self.weighted_vcpus))
+            items.append(GuestPortion(1, ceil_exact(fraction * memory), fraction * self.weighted_vcpus))
         return tuple(items)
 
 
@@ -90,17 +100,21 @@ class Demand:
     guests: int
     vcpus: int
     memory_bytes: int
+    """The guests' own memory; nodes must provide ``required_memory_bytes``."""
+    memory_overhead_bytes: int
     disk_bytes: int
     iops: int | None
     write_share: Fraction
     surviving_vcpus: int
     surviving_memory_bytes: int
+    """Includes the overhead."""
     surviving_guests: int
     weighted_vcpus: int
     largest_weighted_vcpus: Fraction
     """Most weighted vCPUs of one guest; ``largest_vcpus`` is the unweighted maximum."""
     largest_vcpus: int
     largest_memory_bytes: int
+    largest_required_memory_bytes: int
     largest_disk_bytes: int
     largest_guest: str
     vcpus_per_core: Fraction
@@ -117,6 +131,18 @@ class Demand:
     """Storage demand of the guests for which hard disks are fast enough."""
     licensed: tuple[LicensedGuests, ...]
     """Today's guests with software that is licensed per core."""
+    assumed_iops: int = 0
+    """IOPS assumed for the guests on flash that specify none. Unlike ``iops``, missing them is only a warning."""
+
+    @property
+    def expected_iops(self) -> int:
+        """Specified and assumed IOPS together."""
+        return (self.iops or 0) + self.assumed_iops
+
+    @property
+    def required_memory_bytes(self) -> int:
+        """Memory that all guests occupy on the nodes."""
+        return self.memory_bytes + self.memory_overhead_bytes
 
     @property
     def uses_ha(self) -> bool:
@@ -175,11 +201,12 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
     merged = _merge_by_effective_ha(guests.identical, answers)
     counts = [sum(identical.guest_count for identical in members) for _, members in merged]
     classes = tuple(
-        _build_guest_class(members, number, number * factor, vcpus_per_core, ha=ha)
+        _build_guest_class(members, number, number * factor, vcpus_per_core, ledger.rules, ha=ha)
         for (ha, members), number in zip(merged, counts, strict=True)
     )
     sums = {"vcpus": guests.vcpus, "memory_bytes": guests.memory_bytes, "disk_bytes": guests.disk_bytes}
     grown = {name: _record_grown_total(name, today, answers, ledger) for name, today in sums.items()}
+    overhead = record_memory_overhead(guests, answers, ledger)
     weighted = grown["vcpus"]
     if any(identical.first_group.vcpus_per_core for identical in guests.identical):
         weighted = _record_weighted_vcpus(classes, counts, answers, ledger)
@@ -194,6 +221,7 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
         licensed=guests.licensed,
         vcpus=grown["vcpus"],
         memory_bytes=grown["memory_bytes"],
+        memory_overhead_bytes=overhead,
         disk_bytes=grown["disk_bytes"],
         iops=iops,
         write_share=answers.write_share,
@@ -203,15 +231,16 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
             else ceil_exact(factor * sum(number * guest.weighted_vcpus for number, guest in surviving))
         ),
         surviving_memory_bytes=(
-            grown["memory_bytes"]
+            grown["memory_bytes"] + overhead
             if all_have_ha
-            else ceil_exact(factor * sum(number * guest.memory_bytes for number, guest in surviving))
+            else ceil_exact(factor * sum(number * guest.required_memory_bytes for number, guest in surviving))
         ),
         surviving_guests=ceil_exact(factor * sum(number for number, _ in surviving)),
         weighted_vcpus=weighted,
         largest_weighted_vcpus=max((guest.weighted_vcpus for guest in classes), default=Fraction(0)),
         largest_vcpus=guests.max_vcpus,
         largest_memory_bytes=guests.largest.memory if guests.largest else 0,
+        largest_required_memory_bytes=max((guest.required_memory_bytes for guest in classes), default=0),
         largest_disk_bytes=guests.max_disk_bytes,
         largest_guest=guests.largest.name if guests.largest else "",
         vcpus_per_core=vcpus_per_core,
@@ -221,6 +250,22 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
         non_ha_guests=guests.guest_count - sum(number for number, _ in surviving),
         flash=flash,
         disk=disk,
+        assumed_iops=_record_assumed_iops(answers, ledger),
+    )
+
+
+def _record_assumed_iops(answers: Answers, ledger: Ledger) -> int:
+    guests = classify_by_medium(answers.groups, ledger.rules).flash_guests_without_iops
+    if not guests:
+        return 0
+    growth, years = traced_input(answers.growth, "share", "growth"), traced_input(answers.years, "years", "years")
+    return ledger.record_figure(
+        "demand.assumed_iops",
+        Text("Assumed IOPS at the end of the planning period"),
+        f"ceil(guests * each * {_GROWTH_FORMULA.text})",
+        "iops",
+        {"guests": (guests, "guests"), "growth": growth, "years": years},
+        each="default.iops",
     )
 
 
@@ -342,7 +387,13 @@ def _merge_by_effective_ha(
 
 
 def _build_guest_class(
-    members: list[IdenticalGuests], number: int, grown_count: Fraction, vcpus_per_core: Fraction, *, ha: bool
+    members: list[IdenticalGuests],
+    number: int,
+    grown_count: Fraction,
+    vcpus_per_core: Fraction,
+    rules: Rulebook,
+    *,
+    ha: bool,
 ) -> GuestClass:
     group = members[0].first_group
     return GuestClass(
@@ -357,4 +408,5 @@ def _build_guest_class(
         migratable=group.migratable,
         names=tuple(name for identical in members for name in identical.names),
         vcpu_weight=Fraction(1) if group.vcpus_per_core is None else vcpus_per_core / group.vcpus_per_core,
+        overhead_bytes=memory_overhead(group, rules),
     )

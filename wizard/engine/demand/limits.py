@@ -19,7 +19,7 @@ from wizard.model.units import BITS_PER_BYTE, GB, SECONDS_PER_HOUR, ceil_exact, 
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """What a design must keep to. The defaults limit nothing."""
+    """What a search keeps to. The defaults are those without a standard."""
 
     subscription: SubscriptionLevel = "community"
     nvme: bool = False
@@ -48,6 +48,10 @@ class Limits:
     """Lowest speed of the Ceph ports. If set, the number of NVMe drives does not raise it; their traffic does."""
     single_switch_pair: bool = False
     """Set by no standard, but to look for a design without the warning about several pairs."""
+    wide_nodes: bool = True
+    """Whether a node has as many cores as the widest guest has vCPUs. Missing this is a warning, not a deviation."""
+    assumed_iops: bool = True
+    """Whether the storage delivers the assumed IOPS as well as the specified ones; also only a warning."""
 
     def with_rule(self, rule: StandardRule, source: Limits) -> Limits:
         """Return these limits with those of one rule taken from ``source``."""
@@ -63,6 +67,8 @@ class Limits:
 
 
 NO_LIMITS = Limits()
+LOOSEST_LIMITS = Limits(wide_nodes=False, assumed_iops=False)
+"""The requirements alone: if no design meets these limits, the topology is excluded."""
 
 _FIELDS_BY_RULE: dict[StandardRule, tuple[str, ...]] = {
     "subscription": ("subscription",),

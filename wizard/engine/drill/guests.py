@@ -18,6 +18,7 @@ from wizard.checkpoint import with_checkpoints
 from wizard.engine.compute.placement import GuestSet, NodeSize, Placement, place
 from wizard.engine.demand.horizon import GuestClass, is_restarted_by_ha
 from wizard.engine.demand.media import classify_by_medium
+from wizard.engine.demand.overhead import memory_overhead
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys
 
 DownReason = Literal["planned", "gives-way", "no-room", "no-replica", "stuck"]
@@ -147,7 +148,8 @@ def _batch_guests(model: ClusterModel) -> list[GuestBatch]:
         ha = model.has_ha and is_restarted_by_ha(group, model.answers)
         name, first = group.name or "VM", seen[group.name] + 1
         names = [name] if name_counts[group.name] == 1 else [f"{name} {n}" for n in range(first, first + group.count)]
-        names_by_kind.setdefault((group.memory, ha, group.apart, pool, group.site), []).extend(names)
+        memory = group.memory + memory_overhead(group, model.rules)
+        names_by_kind.setdefault((memory, ha, group.apart, pool, group.site), []).extend(names)
         seen[group.name] += group.count
     return _sort_for_placement(GuestBatch(*kind, tuple(names)) for kind, names in names_by_kind.items())
 

@@ -10,6 +10,7 @@ from wizard.engine.choice.platforms import INFEASIBLE_CENTS, LicenceCost, Platfo
 from wizard.engine.cluster import ComputeResource
 from wizard.engine.compute.chassis import NVME_LANES_RULE, occupied_bays, used_lanes
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA
+from wizard.engine.compute.memory import installed_memory_for
 from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
@@ -26,11 +27,11 @@ def configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant]
     """
     demand = plan.context.demand
     cores = _minimum_per_new_node(plan, "cores", range(1, required_capacity(plan.cluster, plan.context)[0].cores + 2))
-    memory = _minimum_per_new_node(plan, "memory", range(GIB, demand.memory_bytes + GIB + 1, GIB))
+    memory = _minimum_per_new_node(plan, "memory", range(GIB, demand.required_memory_bytes + GIB + 1, GIB))
     if cores is None or memory is None:
         return None
     guest_cores = ceil_exact(demand.largest_weighted_vcpus / demand.vcpus_per_core)
-    guest_memory = demand.largest_memory_bytes
+    guest_memory = demand.largest_required_memory_bytes
     smallest = _cheapest_nodes(plan, variants, cores, 0, memory)
     if smallest is None or smallest.cents >= limit:
         return None
@@ -93,7 +94,7 @@ def _cheapest_nodes(
     rules = plan.context.rules
     # The ZFS cache grows with the memory, so reserve for a node that is certainly large enough.
     host = host_reservation(plan.cluster.shape.storage, plan.new[0], rules, memory_bytes=2 * memory)
-    host_threads, size = host.threads.value(rules), memory + host.memory.value(rules)
+    host_threads, size = host.threads.value(rules), installed_memory_for(memory + host.memory.value(rules), rules)
     best, best_cents, licences = None, INFEASIBLE_CENTS, _licence_cost(plan)
     for variant in variants:
         if variant.min_cents_for(cores, size) >= best_cents:

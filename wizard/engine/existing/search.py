@@ -13,6 +13,7 @@ from wizard.engine.choice.pins import pinned_shapes
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import LOOSEST_LIMITS
 from wizard.engine.existing.drives import drive_upgrades, is_unconfigured
 from wizard.engine.existing.inventory import group_of_server, with_disk_mirrors
 from wizard.engine.existing.memory import memory_upgrades
@@ -175,7 +176,10 @@ class ExtensionSearch:
             )
             if plans := self._cheapest_by_way(sorted(starts, key=lambda plan: plan.new_node_count), limit):
                 return plans
-        return {}
+        relaxed = self.cache.with_limits(LOOSEST_LIMITS)
+        if relaxed.compute_variants is self.cache.compute_variants and relaxed.arrays == self.cache.arrays:
+            return {}
+        return replace(self, cache=relaxed).cheapest_plans(limit)
 
     def _cheapest_by_way(self, starts: Sequence[ExtensionPlan], limit: int) -> dict[ExtensionKind, ExtensionPlan]:
         best_plans: dict[ExtensionKind, ExtensionPlan] = {}

@@ -39,7 +39,7 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
     per_site = tuple(_site_designs(configuration, backup, context))
     designs = [site.design for site in per_site]
     counted = _sites_in_totals(per_site, answers)
-    gbps = min(backup_link_gbps({network.name: network.gbps for network in site.networks}, context) for site in designs)
+    gbps = _backup_link_gbps(per_site, context)
     figures = ClusterFigures(
         nodes=tuple(node for design in designs for node in design.nodes),
         compute=_sum_compute(designs, counted, ledger),
@@ -72,6 +72,19 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
         if not is_purchase_calculation(calculation)
     )
     return replace(design, calculations=(*design.calculations, *site_calculations), runway=_shortest_runway(designs))
+
+
+def _backup_link_gbps(per_site: Sequence[SiteDesign], context: Context) -> int:
+    """Return the speed between the backup servers and the nodes at headquarters, or else the slowest site's."""
+    central = [site.design for site in per_site if site.site == context.answers.headquarters.name]
+    return min(
+        backup_link_gbps(
+            {network.name: network.gbps for network in design.networks},
+            context,
+            shares_switches=any(run.network == "backup" for run in design.cabling),
+        )
+        for design in central or [site.design for site in per_site]
+    )
 
 
 def _site_designs(configuration: Configuration, backup: BackupPlan | None, context: Context) -> Iterator[SiteDesign]:

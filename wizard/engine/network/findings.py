@@ -116,9 +116,10 @@ def check_port_speeds(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
 def check_separate_networks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn of requested separate networks that the nodes have no ports for."""
     answers, backup = context.answers, cluster.backup
+    has_backup = answers.backup_wanted or bool(answers.backup.product)
     requested = {
         "management": answers.management_network,
-        "backup": answers.backup.own_network and answers.backup_wanted and not (backup and backup.remote),
+        "backup": answers.backup.own_network and has_backup and not (backup and backup.remote),
     }
     for name in (name for name, wanted in requested.items() if wanted and cluster.shape.find_network(name) is None):
         if name == "backup" and (backup is None or backup.server is None):

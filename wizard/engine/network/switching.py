@@ -255,7 +255,7 @@ class SwitchPlanner:
                 replace(stack, peer_cable_cents=cable.cents)
                 for switch in self.catalogue.switches
                 if switch.role == "ethernet" and request.switch in (None, switch.id)
-                if _count_ports(switch, request.kind) and (switch.grade != "entry" or not request.data_centre)
+                if _count_ports(switch, request.kind) and (switch.grade == "data-centre" or not request.data_centre)
                 for stack in stack_layouts(request, switch)
                 if (cable := self.cable_for_port(stack.peer_port or stack.kind)) is not None
             )

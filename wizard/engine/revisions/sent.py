@@ -12,6 +12,7 @@ from wizard.engine.edits.reductions import apply_reductions, with_sold_hardware
 from wizard.engine.evaluate import evaluate
 from wizard.engine.licences.items import is_purchase_calculation
 from wizard.engine.pricing import OfferPrices, with_bill
+from wizard.engine.revisions.earlier_rules import predates_memory_overhead, without_memory_overhead
 from wizard.engine.revisions.positions import configuration_from_positions, sized_positions, sold_parts, split_key
 from wizard.model.assessment import Assessment, BillLine, Design, Level
 from wizard.model.catalogue import Cable, Catalogue
@@ -47,6 +48,8 @@ def with_sent_hardware(
     if configuration is None:
         design = positions_only_design(revision, context) if is_unchanged else assessment.chosen
     else:
+        if is_unchanged and predates_memory_overhead(revision):
+            context, proposals = without_memory_overhead(context), []
         unedited = revision.unedited_configuration or configuration
         proposed = (design for design in proposals if design.configuration == unedited)
         design = next(proposed, None) or prices.reprice_design(evaluate(unedited, context))

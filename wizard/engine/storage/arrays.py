@@ -61,7 +61,7 @@ def cheapest_arrays(context: Context) -> tuple[PopulatedArray, ...]:
     arrays = (
         PopulatedArray(part, pools, spares)
         for part in context.catalogue.arrays
-        if context.answers.array in (None, part.protocol) and (context.demand.iops or 0) <= part.iops
+        if context.answers.array in (None, part.protocol) and context.demand.expected_iops <= part.iops
         for pools in pool_sets(
             part.family, part.form, part.bays, external.shared_usable_share(part.protocol, context.rules)
         )
@@ -76,7 +76,7 @@ def cheapest_arrays(context: Context) -> tuple[PopulatedArray, ...]:
 
 def missed_array_limits(part: Array, drives: int, limits: Limits, context: Context) -> Iterator[Text]:
     """Yield the limits of a design standard that a storage system with this many drives does not keep."""
-    if part.grade == "entry" and not limits.entry_array:
+    if part.grade != "data-centre" and not limits.entry_array:
         yield Text("For this workload, the standard does not use an entry-level storage system.")
     if part.ports.gbps < limits.min_array_gbps:
         text = Text("The storage system has {gbps} Gbit/s ports; the standard asks for {least}.")
@@ -84,7 +84,7 @@ def missed_array_limits(part: Array, drives: int, limits: Limits, context: Conte
     if limits.array_bay_fill < 1 and drives > part.bays * limits.array_bay_fill:
         text = Text("The storage system uses {n} of {bays} bays; the standard allows {most:percent}.")
         yield text.filled(n=drives, bays=part.bays, most=limits.array_bay_fill)
-    if limits.array_iops_fill < (load := Fraction(context.demand.iops or 0, part.iops)) <= 1:
+    if limits.array_iops_fill < (load := Fraction(context.demand.expected_iops, part.iops)) <= 1:
         text = Text("The storage system runs at {load:percent} of its IOPS; the standard allows {most:percent}.")
         yield text.filled(load=load, most=limits.array_iops_fill)
 

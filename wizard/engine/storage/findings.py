@@ -8,7 +8,10 @@ from wizard.engine.capacity.external import BLOCK_KINDS
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.chassis import find_bay_shortage, occupied_bays
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.media import groups_with_open_medium
 from wizard.engine.storage.bays import count_sata_drives
+from wizard.engine.storage.performance import planned_iops
+from wizard.engine.storage.pool_capacity import pool_contexts
 from wizard.engine.topologies.requirements import unused_storage_reason
 from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.model.assessment import Finding, Level
@@ -124,6 +127,40 @@ def check_drive_trays(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
             platform=Text("{name:part}", name=short_part_name(group.chassis.part)),
         )
         yield context.finding(Level.ADVICE, "choice.guest_drives", text)
+
+
+def check_open_medium(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """Ask for the medium of guests whose size alone decides it, or nearly does, where hard disks are possible."""
+    if not cluster.pools or cluster.shape.storage is StorageKind.SINGLE or cluster.shape.sites > 1:
+        return
+    if groups := groups_with_open_medium(context.answers.groups, context.rules):
+        text = Text(
+            "Are hard disks fast enough for {names}? Size alone decides now: hard disks from {size:size} per VM, flash "
+            "below. The answer changes the price.",
+            names=abbreviate_names([group.name or "–" for group in groups]),
+            size=context.rules("storage.disk_from"),
+        )
+        yield context.finding(Level.WARNING, "storage.disk_from", text)
+
+
+def check_assumed_iops(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """Warn if new storage delivers the specified IOPS, but not the assumed ones as well."""
+    if not context.demand.assumed_iops or not cluster.pools:
+        return
+    pool = cluster.pools[0]
+    if pool.medium != "flash" or any(drives.owned for member in pool.members for drives in member.drives.drives):
+        return
+    pool_context = pool_contexts(cluster, context)["flash"]
+    demand, iops = pool_context.demand, planned_iops(cluster, pool, pool_context)
+    if iops is not None and (demand.iops or 0) <= (planned := iops.value(context.rules)) < demand.expected_iops:
+        text = Text(
+            "The storage is sized for {planned} IOPS; with the assumed {each} per VM, {needed} are needed. Measure the "
+            "load.",
+            planned=planned,
+            each=context.rules("default.iops"),
+            needed=demand.expected_iops,
+        )
+        yield context.finding(Level.WARNING, "default.iops", text)
 
 
 def check_existing_storage(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:

@@ -66,11 +66,13 @@ def local_seconds_per_io(drive: Drive, readers: int, writers: Fraction | int, co
 
 
 def drive_sets_for_iops(seconds: BoundFormula | None, context: Context) -> int | None:
-    """Return how many drive sets with this time per operation deliver the required IOPS.
+    """Return how many drive sets with this time per operation deliver the expected IOPS.
 
-    Return None if the drive's IOPS are unknown.
+    Return None if the drive's IOPS are unknown and the project specifies some; an assumed load does not exclude it.
     """
-    return None if seconds is None else ceil_exact(context.demand.iops * seconds.value(context.rules))
+    if seconds is None:
+        return None if context.demand.iops else 1
+    return ceil_exact(context.demand.expected_iops * seconds.value(context.rules))
 
 
 def raid_effective_writers(level: str, drives: int, rules: Rulebook) -> Fraction:

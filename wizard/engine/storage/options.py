@@ -13,7 +13,7 @@ from wizard.checkpoint import with_checkpoints
 from wizard.engine.capacity import ceph
 from wizard.engine.compute.chassis import NVME_LANES_RULE, BayKind
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
-from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, HostMemoryReserve, host_memory_reserve
+from wizard.engine.compute.memory import HostMemoryReserve, guest_memory, host_memory_reserve
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import StorageDemand
 from wizard.engine.storage.bays import BootMirror, cheapest_controller, choose_boot_device, needs_controller
@@ -82,7 +82,7 @@ class StorageOption:
 
     def guest_memory(self, memory: int) -> int:
         """Return the memory that a node with ``memory`` bytes provides to guests [bytes]."""
-        return int(GUEST_MEMORY_FORMULA(memory=memory, reserved=self.reserve.bytes_for(memory)))
+        return guest_memory(memory, self.reserve.bytes_for(memory), self.reserve.rules)
 
 
 def sum_pool_drives(node_pools: Sequence[DrivePool]) -> DriveTotals:
@@ -128,6 +128,7 @@ def context_for_medium(medium: StorageMedium, context: Context) -> Context:
         demand,
         disk_bytes=medium_demand.disk_bytes,
         iops=medium_demand.iops,
+        assumed_iops=demand.assumed_iops if medium == "flash" else 0,
         write_share=medium_demand.write_share,
         largest_disk_bytes=medium_demand.largest_bytes,
     )

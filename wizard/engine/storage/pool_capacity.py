@@ -130,7 +130,7 @@ def pool_contexts(cluster: ResolvedCluster, context: Context) -> dict[StorageMed
     if len(cluster.pools) <= 1:
         return {pool.medium: context for pool in cluster.pools}
     demand, media = context.demand, demand_by_medium(context)
-    empty = replace(context, demand=replace(demand, disk_bytes=0, iops=None, largest_disk_bytes=0))
+    empty = replace(context, demand=replace(demand, disk_bytes=0, iops=None, assumed_iops=0, largest_disk_bytes=0))
     contexts = {
         pool.medium: context_for_medium(pool.medium, context) if pool.medium in media else empty
         for pool in cluster.pools

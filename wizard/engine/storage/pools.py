@@ -183,7 +183,7 @@ def _raid_capacity(level: str, groups: int, drive: Drive, usable_of: Callable[[i
 def _meets_iops(drive: Drive, readers: int, writers: Fraction | int, context: Context) -> bool:
     """Return whether one set of drives delivers the required IOPS."""
     return (
-        not context.demand.iops
+        not context.demand.expected_iops
         or drive_sets_for_iops(local_seconds_per_io(drive, readers, writers, context), context) == 1
     )
 
@@ -217,7 +217,7 @@ def _zfs_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
     block = rules.whole("zfs.volblocksize_kib")
     for layout, width in vdev_layouts(request, drive):
         groups_for_iops: int | None = 0
-        if context.demand.iops:
+        if context.demand.expected_iops:
             # A parity group reads and writes as fast as one of its drives, regardless of its width.
             readers = shape.nodes * (width if layout == "mirror" else 1)
             groups_for_iops = drive_sets_for_iops(local_seconds_per_io(drive, readers, shape.nodes, context), context)
@@ -306,7 +306,7 @@ def _ceph_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
     shape, context = request.shape, request.context
     osds_for_rebuild = min_osds_for_rebuild(shape, drive, context)
     osds_for_iops: int | None = 0
-    if context.demand.iops:
+    if context.demand.expected_iops:
         osds_for_iops = drive_sets_for_iops(ceph_seconds_per_io(shape, drive, 1, context), context)
     if osds_for_rebuild is None or osds_for_iops is None:
         return

@@ -70,7 +70,7 @@ def zfs_figures(
     inputs = {**inputs, "held": (replica_factor(shape, context), "copies")}
     usable = ledger.record_figure("storage.usable_bytes", Text("Usable capacity for VM data"), formula, "bytes", inputs)
     layouts = dict.fromkeys(f"{drives.groups} × {drives.layout} ({drives.width})" for _, drives in pool.members)
-    arrangement = "1 × single" if single else " / ".join(layouts)
+    arrangement = "1 × single (ZFS)" if single else " / ".join(layouts)
     limited_by = vdevs[0].limited_by if vdevs else TOO_FEW_DRIVES
     # A single disk was requested, so its lack of redundancy is a finding of the topology, not of the layout.
     findings = () if single else tuple(finding for capacity in vdevs for finding in capacity.findings)

@@ -22,7 +22,7 @@ from wizard.model.text import Text
 def required_capacity(cluster: ResolvedCluster, context: Context) -> dict[int, ComputeCapacity]:
     """Return the required cores and memory, by number of failed nodes."""
     demand = context.demand
-    required = {0: (demand.weighted_vcpus, demand.memory_bytes)}
+    required = {0: (demand.weighted_vcpus, demand.required_memory_bytes)}
     if cluster.shape.failures and demand.surviving_guests:
         required[cluster.shape.failures] = (demand.surviving_vcpus, demand.surviving_memory_bytes)
     return {
@@ -140,4 +140,5 @@ def _placement_violations(cluster: ResolvedCluster, context: Context, placements
             "Total capacity is sufficient, but a VM cannot be split: with {n:server|servers}, a "
             "{size:size} VM does not fit."
         )
-        yield context.reason("placement.steps", text.filled(n=failure.nodes, size=failure.guest.memory_bytes))
+        size = failure.guest.guest_class(context.demand.classes).memory_bytes
+        yield context.reason("placement.steps", text.filled(n=failure.nodes, size=size))

@@ -5,9 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 
 from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.demand.media import groups_with_open_medium
 from wizard.model.answers import AnswerChanges, validated_copy
+from wizard.model.node_group import StorageMedium
 from wizard.model.offer import Offer
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import RemedyKey
@@ -124,6 +127,16 @@ def _add_vm_switches(offer: Offer) -> Iterator[AnswerChanges]:
         yield {"preferences.new_switches": True, "preferences.topology": offer.topology}
 
 
+def _specify_medium(medium: StorageMedium, offer: Offer) -> Iterator[AnswerChanges]:
+    groups = offer.project.workload.groups
+    open_groups = set(groups_with_open_medium(groups, _project_rules(offer.project)))
+    yield {
+        "workload.groups": tuple(
+            validated_copy(group, storage=medium) if group in open_groups else group for group in groups
+        )
+    }
+
+
 REMEDY_RULES = (
     RemedyRule(
         "backup",
@@ -181,6 +194,20 @@ REMEDY_RULES = (
         Text("With more servers, the replicas on a failed server are rebuilt without waiting for its repair."),
         ("ceph.capacity.spare_hosts", "cluster.stretch_heal_nodes_per_site"),
         _add_spare_node,
+    ),
+    RemedyRule(
+        "flash",
+        Text("Large VMs on flash"),
+        Text("Their storage is fast enough for databases too."),
+        ("storage.disk_from",),
+        partial(_specify_medium, "flash"),
+    ),
+    RemedyRule(
+        "disk",
+        Text("Large VMs on hard disks"),
+        Text("Their storage suits files, archives and video, but not databases."),
+        ("storage.disk_from",),
+        partial(_specify_medium, "disk"),
     ),
     RemedyRule(
         "switches",

@@ -1,0 +1,32 @@
+"""The rules for revisions that were sent before the sizing counted memory overhead, so that they keep their figures."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from wizard.engine.demand.context import Context, build_context
+from wizard.engine.demand.ledger import Ledger
+from wizard.model.project import Revision
+
+_EARLIER_RULES = {
+    "built.memory_share": 0,
+    "built.memory_fixed": 0,
+    "host.vm_memory": 0,
+    "host.vcpu_memory": 0,
+    "host.cores_per_widest_vcpu": 0,
+    "host.module_step": 1,
+    "default.iops": 0,
+}
+
+
+def predates_memory_overhead(revision: Revision) -> bool:
+    """Return whether a revision was sized without overhead; later ones store the required memory."""
+    return "compute.memory_needed_bytes" not in revision.promised
+
+
+def without_memory_overhead(context: Context) -> Context:
+    """Return the context without memory overhead and the hardware checks that were introduced with it."""
+    ledger = Ledger(context.rules.with_changes(_EARLIER_RULES))
+    earlier = build_context(context.answers, context.catalogue, ledger, context.on)
+    # A plain zero, which does not refer to the assessment's calculation of the overhead.
+    return replace(earlier, demand=replace(earlier.demand, memory_overhead_bytes=0))
