@@ -6,16 +6,20 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
+from functools import partial
 
 from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.limits import enforced_limits
 from wizard.engine.pricing import OfferPrices
-from wizard.engine.sizing import size_topology
+from wizard.engine.sizing import evaluate_proposal, size_cluster
 from wizard.engine.topologies import replicated, single
+from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.assessment import Assumption, JudgedTopology
 from wizard.model.rulebook import Rulebook
@@ -67,10 +71,17 @@ def _iter_relaxed_defaults(context: Context, backup: BackupPlan | None) -> Itera
 def _first_feasible_topology(
     kinds: Iterable[TopologySpec], answers: Answers, context: Context, backup: BackupPlan | None
 ) -> JudgedTopology | None:
-    """Return the first topology that can be sized with the modified answers."""
+    """Return the first topology that can be sized within the standard with the modified answers."""
     relaxed_context = replace(context, answers=answers, demand=project_demand(answers, Ledger(context.rules)))
-    cache = SearchCache(relaxed_context)
-    sized = (size_topology(kind, cache, backup) for kind in kinds)
+    cache, limits = SearchCache(relaxed_context), enforced_limits(answers, context.rules)
+
+    def has_allowed_size(kind: TopologySpec) -> bool:
+        return any(
+            not any(missed_node_limits(shape, limits, relaxed_context)) for shape in kind.shapes(relaxed_context)
+        )
+
+    evaluate = partial(evaluate_proposal, cache, backup)
+    sized = (size_cluster(kind, cache, backup, evaluate, INFEASIBLE_CENTS) for kind in filter(has_allowed_size, kinds))
     return next((topology for topology in sized if topology.design is not None), None)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import NamedTuple
@@ -18,7 +18,12 @@ from wizard.engine.backup.plan import (
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.cheapest import SearchResult, find_cheapest_design
 from wizard.engine.choice.exclusion_reasons import no_design_reason, slow_restart_reason
-from wizard.engine.choice.pins import pin_exclusion_reasons, pinned_parts_reason, pinned_shapes
+from wizard.engine.choice.pins import (
+    SHARED_STORAGE_TOPOLOGIES,
+    pin_exclusion_reasons,
+    pinned_parts_reason,
+    pinned_shapes,
+)
 from wizard.engine.choice.planned_networks import with_planned_networks
 from wizard.engine.choice.port_pins import with_pinned_ports
 from wizard.engine.choice.ranking import judge_topology
@@ -36,6 +41,7 @@ from wizard.engine.topologies.quorum import needs_qdevice
 from wizard.engine.topologies.racks import distribute_over_racks, rack_loss_reason
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
 from wizard.model.assessment import Design, JudgedTopology, Reason, Verdict
+from wizard.model.catalogue import Array
 from wizard.model.configuration import ClusterConfiguration, Configuration
 from wizard.model.project import Topology
 from wizard.model.units import floor_exact
@@ -74,16 +80,18 @@ def size_cluster(
 
     If nothing within the standard is found up to ``limit`` cents, the topology is excluded without a reason.
     """
+    allowed, reasons = possible_shapes(kind, cache)
     cache = cache.with_limits(LOOSEST_LIMITS)
     context = cache.context
-    allowed, reasons = possible_shapes(kind, cache)
+    if reasons and kind.id in SHARED_STORAGE_TOPOLOGIES:  # the assumed IOPS may be all that is missing
+        allowed, reasons = possible_shapes(kind, cache)
     if reasons:
         return _excluded(kind.id, *reasons)
     shapes = with_separate_networks([shape for shape in allowed if meets_rto(shape, context)], backup, context)
     if not shapes:
         return _excluded(kind.id, slow_restart_reason(allowed, context))
     witness = cheapest_tie_breaker(cache) if shapes[0].tie_breaker else None
-    search = _ShapeSearch(kind, shapes, cache, backup, witness.cents if witness else 0)
+    search = _ShapeSearch(shapes, cache, backup, witness.cents if witness else 0)
     limits = topology_limits(shapes, context)
     if limit is None:
         result, limits = search_closest_to_standard(search.run, limits, context)
@@ -105,7 +113,6 @@ def size_cluster(
 class _ShapeSearch:
     """The search among the shapes that the requirements allow a topology."""
 
-    kind: TopologySpec
     shapes: Sequence[Shape]
     cache: SearchCache
     backup: BackupPlan | None
@@ -113,18 +120,18 @@ class _ShapeSearch:
 
     def run(self, limits: Limits, max_cents: int | None = None, *, avoid_warnings: bool = False) -> SearchResult:
         cache = self.cache.with_limits(limits)
-        context, shapes = cache.context, self.shapes
-        if shapes[0].array is not None:  # the limits decide which storage systems there are
-            allowed = [shape for shape in possible_shapes(self.kind, cache)[0] if meets_rto(shape, context)]
-            shapes = with_separate_networks(allowed, self.backup, context)
-        shapes = [
+        context, servers = cache.context, local_server_count(self.backup)
+        shapes = (
             shape
-            for shape in shapes
-            if not any(missed_node_limits(shape, limits, context))
-            and not (avoid_warnings and has_avoidable_warning(shape, context))
-        ]
-        planned = with_planned_networks(shapes, context, local_server_count(self.backup))
-        return find_cheapest_design(with_pinned_ports(planned, context), cache, self.fixed_cents, max_cents)
+            for shape in _with_allowed_arrays(self.shapes, cache)
+            if not (avoid_warnings and has_avoidable_warning(shape, context))
+            and not any(missed_node_limits(shape, limits, context))
+        )
+
+        def plan_networks(shape: Shape) -> Shape | None:
+            return next(with_pinned_ports(with_planned_networks([shape], context, servers), context), None)
+
+        return find_cheapest_design(shapes, cache, self.fixed_cents, max_cents, plan_networks)
 
     def without_warning(self, result: SearchResult, limits: Limits) -> SearchResult:
         """Return a result without the cheapest one's avoidable warning if it is a near tie, else the cheapest."""
@@ -136,9 +143,21 @@ class _ShapeSearch:
             return result
         total = cheapest.cents + (self.backup.cents if self.backup else 0)
         max_cents = cheapest.cents + floor_exact(total * context.rules("standard.near_tie"))
-        limits = replace(limits, single_switch_pair=True)
+        limits = replace(limits, single_switch_pair=has_several_pairs)
         better = self.run(limits, max_cents, avoid_warnings=not has_several_pairs)
         return result if better.candidate is None else replace(better, evaluated=result.evaluated + better.evaluated)
+
+
+def _with_allowed_arrays(shapes: Sequence[Shape], cache: SearchCache) -> Iterator[Shape]:
+    """Yield the shapes with the cheapest storage system of the same kind that the cache's limits allow."""
+    parts = cache.context.catalogue.parts
+    for shape in shapes:
+        if not isinstance(part := parts.get(shape.array or ""), Array):
+            yield shape
+            continue
+        same_kind = (array.part for array in cache.arrays if array.part.protocol == part.protocol)
+        for other in (other for other in same_kind if other.ports == part.ports):
+            yield shape if other is part else replace(shape, array=other.id)
 
 
 def explain_missing_backup(design: Design, backup: BackupPlan | None, context: Context) -> Design:

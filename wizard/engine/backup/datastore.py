@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import lru_cache
 
 from wizard.engine.capacity import zfs
 from wizard.engine.choice.platforms import PlatformVariant
@@ -68,10 +69,11 @@ def datastore_of(pool: PoolLayout, rules: Rulebook) -> Datastore:
     return Datastore(drive, pool.layout, pool.width, pool.groups, pool_bytes, special, total_count(pool.special))
 
 
-def datastore_layouts(rules: Rulebook) -> list[tuple[str, int]]:
+@lru_cache(maxsize=8)
+def datastore_layouts(rules: Rulebook) -> tuple[tuple[str, int], ...]:
     """Return the permitted vdev layouts, each with its width in drives."""
     widths = range(rules.whole("backup.raidz_width_minimum"), rules.whole("backup.raidz_width_maximum") + 1)
-    return [("mirror", 2), *(("raidz2", width) for width in widths)]
+    return ("mirror", 2), *(("raidz2", width) for width in widths)
 
 
 def build_datastore(

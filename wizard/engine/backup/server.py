@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import sys
 from bisect import bisect_left
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from wizard.engine.backup.datastore import (
     Datastore,
@@ -107,46 +109,54 @@ def cheapest_backup_server(
     media, context = media or BackupMedia(), search_cache.context
     rules, wiring = context.rules, search_cache.wiring_for(backup_server_shape(context))
     drives = [drive for drive in search_cache.backup_drives if rules(restore_rate_rule(drive)) >= restore_rate]
-    read_rate = max(restore_rate, media.tape_feed_rate)
-    best: BackupServer | None = None
-    pool_bytes = required_pool_bytes(typical_bytes + media.cache).value(rules)
+    need = _DatastoreNeed(
+        required_pool_bytes(typical_bytes + media.cache).value(rules), max(restore_rate, media.tape_feed_rate), media
+    )
     cores = backup_server_cores(context.answers.backup.streams or 0).value(rules)
-    layouts, boot_cents = datastore_layouts(rules), cheapest_boot_mirror(context.catalogue).cents
-
-    def cannot_beat_best(variant: PlatformVariant, drives_cents: int = 0) -> bool:
-        return best is not None and variant.min_cents + boot_cents + drives_cents >= best.cents
-
+    min_memory = backup_server_memory(need.pool_bytes).value(rules)
+    best: BackupServer | None = None
     for variant in search_cache.backup_variants:
-        if cannot_beat_best(variant):
+        if best is not None and variant.min_cents >= best.cents:
             break
         processor = next((cpu for cpu in variant.cpus if cpu.cores * variant.sockets >= cores), None)
-        if processor is None or _lacks_removable_bays(media, variant):
+        memory = next((memory_set for memory_set in variant.memories if memory_set.bytes >= min_memory), None)
+        network = wiring.cheapest_cabling(variant.pcie_slots, variant.ocp_slots)
+        if processor is None or memory is None or network is None or _lacks_removable_bays(media, variant):
             continue
+        min_cents = variant.cents + processor.cents * variant.sockets + memory.cents + network.cents
+        min_cents += cheapest_boot_mirror(context.catalogue).cents
         for drive in drives:
-            bays = variant.bays_for(drive) - media.occupied_bays(drive)
-            # A pool holds less than its raw size: skip all layouts if even that many drives do not fit or cost too
-            # much.
-            min_drives = -(-pool_bytes // drive.bytes)
-            if min_drives > bays or cannot_beat_best(variant, min_drives * drive.cents):
-                continue
-            for layout, width in layouts:
-                fewest = width * -(-min_drives // zfs_data_drives(layout, width))
-                if fewest > bays or cannot_beat_best(variant, fewest * drive.cents):
-                    continue
-                groups = min_drive_groups(pool_bytes, drive, layout, width, bays // width, read_rate, rules)
-                if groups == 1 and layout == "mirror" and _needs_second_pair(drive, bays // width, context):
-                    groups = 2
-                if groups is None or cannot_beat_best(variant, width * groups * drive.cents):
-                    continue
-                store = build_datastore(drive, layout, width, groups, variant, context)
-                if store is not None:
-                    best = (
-                        build_backup_server(
-                            store, variant, processor, media, wiring, context, best.cents if best else None
-                        )
-                        or best
-                    )
+            max_cents = sys.maxsize if best is None else best.cents - min_cents
+            for store in _datastores(drive, variant, need, max_cents, context):
+                limit = best.cents if best else None
+                best = build_backup_server(store, variant, processor, media, wiring, context, limit) or best
     return best
+
+
+class _DatastoreNeed(NamedTuple):
+    """The size [bytes] and read rate [bytes/s] of a datastore, and the media that share its bays."""
+
+    pool_bytes: int
+    read_rate: int
+    media: BackupMedia
+
+
+def _datastores(
+    drive: Drive, variant: PlatformVariant, need: _DatastoreNeed, max_cents: int, context: Context
+) -> Iterator[Datastore]:
+    """Yield the smallest sufficient datastore of each layout that costs less than ``max_cents``."""
+    rules, bays = context.rules, variant.bays_for(drive) - need.media.occupied_bays(drive)
+    # A pool holds less than its raw size, which rules out most drives and layouts at once.
+    min_drives, max_drives = -(-need.pool_bytes // drive.bytes), min(bays, (max_cents - 1) // max(1, drive.cents))
+    for layout, width in datastore_layouts(rules) if min_drives <= max_drives else ():
+        if width * -(-min_drives // zfs_data_drives(layout, width)) > max_drives:
+            continue
+        groups = min_drive_groups(need.pool_bytes, drive, layout, width, max_drives // width, need.read_rate, rules)
+        if groups == 1 and layout == "mirror" and _needs_second_pair(drive, bays // width, context):
+            groups = 2
+        store = None if groups is None else build_datastore(drive, layout, width, groups, variant, context)
+        if store is not None and store.cents < max_cents:
+            yield store
 
 
 def _needs_second_pair(drive: Drive, max_groups: int, context: Context) -> bool:

@@ -8,7 +8,7 @@ Licences depend only on the shape and the processors, so they are added to the p
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -58,7 +58,11 @@ class _SearchState:
 
 
 def find_cheapest_design(
-    shapes: Iterable[Shape], search_cache: SearchCache, fixed_cents: int = 0, limit: int | None = None
+    shapes: Iterable[Shape],
+    search_cache: SearchCache,
+    fixed_cents: int = 0,
+    limit: int | None = None,
+    plan_networks: Callable[[Shape], Shape | None] = lambda shape: shape,
 ) -> SearchResult:
     """Find the cheapest design among the shapes of a topology.
 
@@ -72,6 +76,8 @@ def find_cheapest_design(
         Price of the extras that every shape needs, such as a tie-breaker [cents]; it does not affect the choice.
     limit
         Designs that cost more are not considered [cents].
+    plan_networks
+        Returns a shape with its final networks, or None to skip it. It is called only for shapes that may win.
 
     Returns
     -------
@@ -82,28 +88,41 @@ def find_cheapest_design(
     context = search_cache.context
     qdevice_price = qdevice_cents(context)
     min_node_cents = min((variant.min_cents for variant in search_cache.compute_variants), default=0)
-    for base_shape in with_checkpoints(shapes):
-        state.nodes = base_shape.nodes
-        shape = rebuild.with_rebuild_bandwidth(base_shape, context)
-        if shape is None:
-            continue
+    bounds: dict[int, _NodeBound] = {}
+    for shape in with_checkpoints(shapes):
+        state.nodes = nodes = shape.nodes
+        if not state.would_improve(nodes * min_node_cents + fixed_cents, nodes):
+            break
         array = search_cache.array_for(shape)
         extra_cents = fixed_cents + (qdevice_price if shape.qdevice else 0) + (0 if array is None else array.cents)
-        if not state.would_improve(shape.nodes * min_node_cents + extra_cents, shape.nodes):
+        if nodes not in bounds:  # shapes with equally many nodes differ only in their storage system
+            bounds[nodes] = _bound_nodes(shape, search_cache, fixed_cents, state)
+        need, min_prices, min_cents = bounds[nodes]
+        if not min_prices or not state.would_improve(min_cents + extra_cents, nodes):
             continue
-        need = with_headroom(node_requirement(shape, context.demand), shape, context)
-        if _licences_rule_out(shape, need, search_cache, extra_cents, state):
-            continue
-        min_prices = _min_node_prices(shape, need, search_cache, search_cache.licence_cost(shape))
-        if not min_prices:
-            continue
-        lower_bound = shape.nodes * min(min_prices) + min_storage_cents(shape, context) + extra_cents
-        if not state.would_improve(lower_bound, shape.nodes):
-            continue
-        network = search_cache.best_case_cabling(shape)
-        if network is not None and state.would_improve(lower_bound + network.cents, shape.nodes):
-            _search_shape(shape, need, min_prices, search_cache, extra_cents, state)
+        planned = plan_networks(shape)
+        final = planned and rebuild.with_rebuild_bandwidth(planned, context)
+        network = final and search_cache.best_case_cabling(final)
+        if final and network and state.would_improve(min_cents + extra_cents + network.cents, nodes):
+            _search_shape(final, need, min_prices, search_cache, extra_cents, state)
     return SearchResult(state.best, state.evaluated, state.unplaced, state.nodes)
+
+
+class _NodeBound(NamedTuple):
+    """What each node needs, its lowest price on each platform, and that of all nodes with their drives [cents]."""
+
+    need: NodeRequirement
+    min_prices: list[int]
+    min_cents: int
+
+
+def _bound_nodes(shape: Shape, search_cache: SearchCache, fixed_cents: int, state: _SearchState) -> _NodeBound:
+    context = search_cache.context
+    need = with_headroom(node_requirement(shape, context.demand), shape, context)
+    if _licences_rule_out(shape, need, search_cache, fixed_cents, state):
+        return _NodeBound(need, [], 0)
+    min_prices = _min_node_prices(shape, need, search_cache, search_cache.licence_cost(shape))
+    return _NodeBound(need, min_prices, shape.nodes * min(min_prices, default=0) + min_storage_cents(shape, context))
 
 
 def qdevice_cents(context: Context) -> int:

@@ -55,8 +55,8 @@ def unexplained_deviations(design: Design) -> set[StandardRule]:
 def rank_designs(judged: Iterable[JudgedTopology], rules: Rulebook) -> tuple[JudgedTopology, ...]:
     """Assign ranks to the sized topologies, keeping the order of the list.
 
-    Designs that miss less important rules of the standard, or none, come first, then cheaper ones. Among those within rule
-    ``standard.near_tie`` of the first, the one with the fewest warnings takes its place.
+    Designs that miss no rules of the standard, or less important ones, come first, then cheaper ones. Among those
+    within rule ``standard.near_tie`` of the first, the one with the fewest warnings takes its place.
     """
     judged = tuple(judged)
     sized = sorted((topology for topology in judged if topology.design is not None), key=_rank_key)

@@ -14,7 +14,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import NO_LIMITS, Limits
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
 from wizard.engine.network.cabling import Cabling, CablingPlanner
-from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays
+from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays, sufficient_arrays
 from wizard.engine.storage.options import pinned_drive_kind
 from wizard.engine.topologies.spec import Shape
 from wizard.model.catalogue import Drive, Subscription
@@ -29,16 +29,18 @@ class SearchCache:
         self._catalogue_cache = catalogue_cache_for(context.catalogue, context.rules)
         self.placements = placements or GuestPlacements(context)
         self._by_limits: dict[Limits, SearchCache] = {context.limits: self}
+        self._arrays_by_iops: dict[int, tuple[PopulatedArray, ...]] = {}
         self._wirings: dict[tuple[object, ...], CablingPlanner] = {}
 
     def with_limits(self, limits: Limits) -> SearchCache:
-        """Return the cache for a search within these limits; it shares the placements and cablings."""
+        """Return the cache for a search within these limits; it shares the placements, cablings and storage systems."""
         if limits not in self._by_limits:
             context = replace(next(iter(self._by_limits.values())).context, limits=limits)
             if not limits.assumed_iops:
                 context = replace(context, demand=replace(context.demand, assumed_iops=0))
             cache = SearchCache(context, self.placements)
             cache._wirings, cache._by_limits = self._wirings, self._by_limits
+            cache._arrays_by_iops = self._arrays_by_iops
             self._by_limits[limits] = cache
         return self._by_limits[limits]
 
@@ -90,7 +92,10 @@ class SearchCache:
     @cached_property
     def arrays(self) -> tuple[PopulatedArray, ...]:
         """New storage systems that meet the guests' demand."""
-        return cheapest_arrays(self.context)
+        iops = self.context.demand.expected_iops
+        if iops not in self._arrays_by_iops:
+            self._arrays_by_iops[iops] = sufficient_arrays(self.context)
+        return cheapest_arrays(self.context, self._arrays_by_iops[iops])
 
     def array_for(self, shape: Shape) -> PopulatedArray | None:
         """Return the new storage system of a shape, if it has one."""

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from fractions import Fraction
+from functools import lru_cache
 
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
@@ -80,15 +81,20 @@ def with_headroom(need: NodeRequirement, shape: Shape, context: Context) -> Node
     demand, limits = context.demand, context.limits
 
     def per_node(total: int, surviving: int, fill: Fraction) -> int:
-        return max(ceil_exact(total / (shape.nodes * fill)), ceil_exact(surviving / (shape.survivors * fill)))
+        loads = ((total, shape.nodes), (surviving, shape.survivors))
+        return max(-(-amount * fill.denominator // (nodes * fill.numerator)) for amount, nodes in loads)
 
-    all_cores, surviving_cores = (
-        CORES_NEEDED_FORMULA(vcpus=vcpus, ratio=demand.vcpus_per_core)
-        for vcpus in (demand.weighted_vcpus, demand.surviving_vcpus)
+    ratio = demand.vcpus_per_core
+    cores = per_node(
+        _all_cores(demand.weighted_vcpus, ratio), _all_cores(demand.surviving_vcpus, ratio), limits.cpu_fill
     )
-    cores = per_node(all_cores, surviving_cores, limits.cpu_fill) if limits.cpu_fill < 1 else 0
     memory = per_node(demand.required_memory_bytes, demand.surviving_memory_bytes, limits.memory_fill)
-    return replace(need, cores=max(need.cores, cores), memory=max(need.memory, memory))
+    return NodeRequirement(max(need.cores, cores), max(need.memory, memory), need.threads)
+
+
+@lru_cache(maxsize=64)
+def _all_cores(vcpus: int, ratio: Fraction) -> int:
+    return int(CORES_NEEDED_FORMULA(vcpus=vcpus, ratio=ratio))
 
 
 RESERVED_CEPH_FORMULA = Formula("host + osds * osd_threads + monitor + manager")

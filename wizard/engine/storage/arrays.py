@@ -52,8 +52,8 @@ class PopulatedArray:
         return self.part.cents + sum(pool.cents + self.spares * pool.drive.cents for pool in self.pools)
 
 
-def cheapest_arrays(context: Context) -> tuple[PopulatedArray, ...]:
-    """Return the cheapest sufficient storage system for each combination of protocol and ports."""
+def sufficient_arrays(context: Context) -> tuple[PopulatedArray, ...]:
+    """Return the new storage systems that meet the demand, cheapest first."""
     if best_existing_storage(context) is not None or _new_array_objection(context) is not None:
         return ()
     spares = context.rules.whole("array.spares")
@@ -66,11 +66,17 @@ def cheapest_arrays(context: Context) -> tuple[PopulatedArray, ...]:
             part.family, part.form, part.bays, external.shared_usable_share(part.protocol, context.rules)
         )
     )
+    fitting = (array for array in arrays if array.drive_count <= array.part.bays)
+    return tuple(sorted(fitting, key=lambda array: (array.cents, array.drive_count)))
+
+
+def cheapest_arrays(context: Context, arrays: Iterable[PopulatedArray] | None = None) -> tuple[PopulatedArray, ...]:
+    """Return the cheapest of the sufficient storage systems within the limits, for each protocol and type of port."""
     best: dict[object, PopulatedArray] = {}
-    for array in sorted(arrays, key=lambda array: (array.cents, array.drive_count)):
-        missed_limits = missed_array_limits(array.part, array.drive_count, context.limits, context)
-        if array.drive_count <= array.part.bays and next(missed_limits, None) is None:
-            best.setdefault((array.part.protocol, array.part.ports), array)
+    for array in sufficient_arrays(context) if arrays is None else arrays:
+        kind = array.part.protocol, array.part.ports
+        if kind not in best and not any(missed_array_limits(array.part, array.drive_count, context.limits, context)):
+            best[kind] = array
     return tuple(best.values())
 
 
@@ -84,7 +90,10 @@ def missed_array_limits(part: Array, drives: int, limits: Limits, context: Conte
     if limits.array_bay_fill < 1 and drives > part.bays * limits.array_bay_fill:
         text = Text("The storage system uses {n} of {bays} bays; the standard allows {most:percent}.")
         yield text.filled(n=drives, bays=part.bays, most=limits.array_bay_fill)
-    if limits.array_iops_fill < (load := Fraction(context.demand.expected_iops, part.iops)) <= 1:
+    if (
+        limits.array_iops_fill < 1
+        and limits.array_iops_fill < (load := Fraction(context.demand.expected_iops, part.iops)) <= 1
+    ):
         text = Text("The storage system runs at {load:percent} of its IOPS; the standard allows {most:percent}.")
         yield text.filled(load=load, most=limits.array_iops_fill)
 

@@ -23,6 +23,7 @@ def missed_node_limits(shape: Shape, limits: Limits, context: Context) -> Iterat
         least = max(least, context.rules.whole("cluster.nodes_minimum"))
     if shape.nodes < least:
         yield Text("The cluster has {n} nodes; the standard asks for {least}.", n=shape.nodes, least=least)
-    if limits.vms_per_node and (vms := count_vms(context.answers.groups)) > limits.vms_per_node * shape.survivors:
+    most = None if limits.vms_per_node is None else limits.vms_per_node * shape.survivors
+    if most and context.demand.guests > most and (vms := count_vms(context.answers.groups)) > most:
         text = Text("A node runs up to {n} VMs; the standard allows {most}.")
         yield text.filled(n=-(-vms // shape.survivors), most=limits.vms_per_node)
