@@ -7,7 +7,7 @@ import pytest
 from tests.engine.conftest import DAY, group, make_project
 from wizard.engine.assess import assess
 
-WORKLOAD = {"groups": [group(count=20)], "years": 0}
+WORKLOAD = {"groups": [group(count=15)], "years": 0}
 
 
 def assess_project(catalogue, rules, **parts):
@@ -49,3 +49,9 @@ def test_no_saving_is_reported_for_explicit_answers(catalogue, rules, availabili
 def test_small_saving_is_not_reported(catalogue, rules):
     assessment = assess_project(catalogue, rules.with_changes({"choice.decisive_share": Fraction(9, 10)}))
     assert savings_by_key(assessment) == {}
+
+
+def test_no_saving_is_promised_from_a_design_outside_the_standard(catalogue, rules):
+    """80 VMs on one server exceed the standard's 75 per node."""
+    assessment = assess_project(catalogue, rules, workload={"groups": [group(count=80)]})
+    assert "availability.ha" not in savings_by_key(assessment)
