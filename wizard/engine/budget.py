@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from dataclasses import replace
+from fractions import Fraction
 from functools import cache
 from itertools import accumulate, pairwise
 
-from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.limits import relaxable_rules
@@ -40,7 +40,7 @@ def propose_within_budget(project: Project, proposer: Proposer) -> tuple[Proposa
         proposal = propose(relaxable[:count])
         text = Text("The design standard was relaxed to fit the budget. {why}", why=proposal.recommendation)
         return proposal._replace(recommendation=text), BudgetRelaxation(relaxable[:count], design)
-    guests = _affordable_guests(economy.answers, proposer)
+    guests = _affordable_guests(economy, proposer)
     text = _describe_affordable(guests, economy)
     return economy._replace(recommendation=text), BudgetRelaxation(relaxable, design, guests)
 
@@ -54,18 +54,31 @@ def _describe_affordable(guests: int, economy: Proposal) -> Text:
     return Text("{why} The budget covers about {n} of the {all} VMs.", **values)
 
 
-def _affordable_guests(answers: Answers, proposer: Proposer) -> int:
-    """Return how many of today's guests fit the budget with all other requirements, in ``budget.steps`` steps."""
+def _affordable_guests(economy: Proposal, proposer: Proposer) -> int:
+    """Return how many of today's guests fit the budget with all other requirements, in ``budget.steps`` steps.
+
+    The price grows about linearly with the guests, so interpolation needs fewer sizings than bisection.
+    """
+    answers = economy.answers
     total = summarise_guests(answers.groups).guest_count
-    steps = min(total, proposer.rules.whole("budget.steps"))
+    steps, budget = min(total, proposer.rules.whole("budget.steps")), Fraction(answers.budget_net or 0)
 
-    def exceeds_budget(step: int) -> bool:
-        groups = _sample_guests(answers.groups, total * step // steps, total)
-        return not proposer.propose(replace(answers, groups=groups)).fits_budget
+    def price(proposal: Proposal) -> Fraction | None:
+        design = proposal.best.design if proposal.best else None
+        return None if design is None else Fraction(proposer.total(design))
 
-    if steps <= 1 or exceeds_budget(1):
-        return 0
-    return total * (bisect_left(range(steps), True, lo=2, key=exceeds_budget) - 1) // steps
+    fitting, fitting_price, exceeding, exceeding_price = 0, Fraction(0), steps, price(economy)
+    while exceeding - fitting > 1:
+        share = Fraction(1, 2)
+        if exceeding_price is not None and exceeding_price > fitting_price:
+            share = (budget - fitting_price) / (exceeding_price - fitting_price)
+        step = min(max(fitting + round(share * (exceeding - fitting)), fitting + 1), exceeding - 1)
+        sample = proposer.propose(replace(answers, groups=_sample_guests(answers.groups, total * step // steps, total)))
+        if sample.fits_budget:
+            fitting, fitting_price = step, price(sample) or fitting_price
+        else:
+            exceeding, exceeding_price = step, price(sample)
+    return total * fitting // steps if fitting else 0
 
 
 def _sample_guests(groups: tuple[GuestGroup, ...], count: int, total: int) -> tuple[GuestGroup, ...]:
@@ -74,4 +87,9 @@ def _sample_guests(groups: tuple[GuestGroup, ...], count: int, total: int) -> tu
     # Rounding to the nearest guest favours neither the small nor the large ones.
     bounds = ((2 * seen * count + total) // (2 * total) for seen in accumulate((g.count for g in by_size), initial=0))
     taken = (end - start for start, end in pairwise(bounds))
-    return tuple(group.model_copy(update={"count": n}) for group, n in zip(by_size, taken, strict=True) if n)
+    # Unchanged groups stay the same objects, which the caches compare much faster than copies.
+    return tuple(
+        group if n == group.count else group.model_copy(update={"count": n})
+        for group, n in zip(by_size, taken, strict=True)
+        if n
+    )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import cached_property
 from typing import NamedTuple
 
 from wizard.engine.backup.plan import BackupPlan, plan_backup
@@ -35,7 +36,7 @@ from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class SizingResult:
     """Sizing results that depend neither on the budget nor on display-only input."""
 
@@ -44,11 +45,15 @@ class SizingResult:
     judged: tuple[JudgedTopology, ...]
     demand: DemandSummary
     calculations: tuple[Calculation, ...]
-    relaxed_defaults: tuple[RelaxedDefault, ...]
     with_witness: JudgedTopology | None
     """The stretch cluster that would be feasible if the two sites had a witness site."""
     pinned: Design | None
     """The pinned hardware, if no topology fits with it."""
+
+    @cached_property
+    def relaxed_defaults(self) -> tuple[RelaxedDefault, ...]:
+        """The topologies that a less strict answer would allow; only the final proposal needs them."""
+        return find_relaxed_defaults(self.context, self.backup)
 
 
 _SIZING_CACHE = EqualityCache[tuple[Answers, CatalogueCache, date], SizingResult](maxsize=32)
@@ -72,7 +77,6 @@ def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
             judged,
             context.demand.summary,
             tuple(ledger.calculations),
-            find_relaxed_defaults(context, backup),
             size_with_witness(context, backup),
             design_for_pins(judged, cache, backup),
         )

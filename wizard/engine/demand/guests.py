@@ -50,6 +50,8 @@ class GuestSummary:
     """The first group whose guests have the most memory, then the most vCPUs."""
     max_vcpus: int
     max_disk_bytes: int
+    max_iops: int
+    """Operations per second of the busiest guest; 0 where no group states them."""
     identical: tuple[IdenticalGuests, ...]
     """All guests, grouped by kind in order of first appearance."""
     licensed: tuple[LicensedGuests, ...]
@@ -90,6 +92,7 @@ def _build_summary(groups: tuple[GuestGroup, ...]) -> GuestSummary:
         ),
         max_vcpus=max((guests.first_group.vcpus for guests in identical), default=0),
         max_disk_bytes=max(map(_GET_DISK, groups), default=0),
+        max_iops=max((group.iops or 0 for group in with_iops), default=0),
         identical=identical,
         licensed=_count_licensed(groups),
     )

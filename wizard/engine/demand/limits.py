@@ -139,7 +139,7 @@ class _LimitBuilder:
 
     def build(self) -> Limits:
         premium, standard = self.exceeds("standard.premium_above"), self.exceeds("standard.support_above")
-        is_licensed = any(group.software for group in self.answers.groups)
+        is_licensed = bool(summarise_guests(self.answers.groups).licensed)
         return Limits(
             subscription="premium" if premium else "standard" if standard else "basic",
             restore_hours=self._restore_hours(),
@@ -162,11 +162,9 @@ class _LimitBuilder:
         return min(Fraction(1), fill * (1 + percent_to_share(self.answers.reserve_percent or Fraction(0))))
 
     def _drives(self) -> dict[str, Any]:
-        busy = self.rules("standard.database_iops")
-        has_databases = any(
-            (group.iops and group.iops >= busy) or any(name.startswith("sql-server") for name in group.software)
-            for group in self.by_medium.flash
-        )
+        on_flash = summarise_guests(self.by_medium.flash)
+        has_sql = any(guests.software.startswith("sql-server") for guests in on_flash.licensed)
+        has_databases = has_sql or 0 < on_flash.max_iops >= self.rules("standard.database_iops")
         has_nvme_rule = self.value("standard.nvme_above") is not None
         return {
             "nvme": self.exceeds("standard.nvme_above") or (has_databases and has_nvme_rule),
