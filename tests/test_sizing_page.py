@@ -31,7 +31,7 @@ def code_block(language):
 def format_value(value, unit="bytes"):
     if unit != "bytes":
         return f"{value:g}"
-    name, size = ("TiB", 2**40) if value >= 4 * 2**40 else ("GiB", 2**30)
+    name, size = ("TiB", 2**40) if value >= 3 * 2**40 else ("GiB", 2**30) if value >= 2**30 else ("MiB", 2**20)
     return f"{round(value / size, 2):g} {name}"
 
 
@@ -60,7 +60,7 @@ def test_steps_show_the_calculated_inputs_results_and_rules(assessment, design):
         _, numbers, result, rules = ROWS[key]
         assert result == format_value(step["result"], step["unit"]), key
         assert all(f"`{rule}`" in rules for rule in step["rules"]), key
-        shown = re.findall(r"[\d.]+(?: [GT]iB)?", numbers)
+        shown = re.findall(r"[\d.]+(?: [MGT]iB)?", numbers)
         for name, value in step["inputs"].items():
             if name not in OMITTED_INPUTS and (key, name) != ("compute.reserved_memory", "raw"):
                 for number in value if isinstance(value, list) else [value]:
@@ -75,6 +75,7 @@ def test_text_describes_the_selected_design(design):
         f"{osds['count']} SATA OSDs of {format_value(osds['bytes'])} ({osds['bytes'] / 10**12:.2f} TB)",
         f"{compute['cores_after_failure']} cores remain for the {compute['cores_needed']} needed",
         f"{format_value(compute['memory_after_failure_bytes'])} for the {format_value(compute['memory_needed_bytes'])}",
+        f"Memory is then {100 * compute['memory_needed_bytes'] / compute['memory_after_failure_bytes']:.0f} % full",
         f"usable {format_value(storage['usable_bytes'])} cover the {format_value(storage['needed_bytes'])} needed",
     ):
         assert phrase in PROSE

@@ -51,8 +51,8 @@ INVALID_SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" o
             [
                 'existing.xyz: unknown; expected one of "servers", "configuration", '
                 '"storage", "quorum_host", "switch_gbps", '
-                '"keep_nodes", "way", "retire", "topology", "version", "subscription", "replication", "ceph_pools", '
-                '"storage_used", "storage_fill_percent"; a newer version may support it'
+                '"keep_nodes", "way", "retire", "hypervisor", "topology", "version", "subscription", "replication", '
+                '"ceph_pools", "storage_used", "storage_fill_percent"; a newer version may support it'
             ],
         ),
         (project_data({"vcpus": None}), ["workload.groups.0.vcpus: null is not a whole number"]),

@@ -20,6 +20,8 @@ from wizard.model.project import Topology
 from wizard.model.units import GIB, TB, TIB
 
 TEN_TIB = {"groups": [group(count=10, disk="1 TiB")], "years": 0}
+ANY_RESTORE_TIME = {"standard.restore_hours.standard": 10_000}
+"""Rules under which capacity alone decides the backup servers."""
 SITES = [{"name": "Wien"}, {"name": "Graz", "role": "branch"}, {"name": "Linz", "role": "branch"}]
 MULTI_SITE_WORKLOAD = {
     "groups": [
@@ -182,8 +184,9 @@ def test_cores_scale_with_streams(catalogue, rules):
 
 def test_slowest_component_determines_duration(catalogue, rules):
     """A 1 Gbit/s network limits reads to 110 MB/s; a few hard disks read 80 MB/s each."""
+    existing, pins = {"quorum_host": True, "switch_gbps": 1}, {"vm_gbps": 1}
     slow = assess_project(
-        catalogue, rules, workload=TEN_TIB, existing={"quorum_host": True, "switch_gbps": 1}, backup=backup_settings()
+        catalogue, rules, workload=TEN_TIB, existing=existing, preferences=pins, backup=backup_settings()
     )
     assert slow.best.design.backup.restore_all_minutes == -(-10 * TIB // 110_000_000 // 60) + 0
     fast = design_with_backup(catalogue, rules)
@@ -229,7 +232,7 @@ def test_one_adapter_reaches_all_disks_behind_an_expander(catalogue, rules):
     # Over 300 TiB at 80 % needs at least 19 disks of 22 TB; an adapter has 16 ports, and the nodes have no adapter
     existing = {"storage": [{"kind": "fc", "usable": "2000 TiB", "redundant": True}]}
     workload = {"groups": [group(count=300, disk="1 TiB")], "years": 0}
-    candidate = assess_project(catalogue, rules, workload=workload, existing=existing, backup=backup_settings()).judged(
+    candidate = assess_project(catalogue, rules.with_changes(ANY_RESTORE_TIME), workload=workload, existing=existing, backup=backup_settings()).judged(
         Topology.CLUSTER_SHARED
     )
     quantities = bill_quantities(candidate.design)
@@ -259,7 +262,7 @@ def test_tape_is_billed_and_disks_sustain_its_write_rate(catalogue, rules):
 def test_a_tape_job_writes_with_one_drive(guests, drives, catalogue, rules):
     workload = {"groups": [group(count=guests, disk="1536 GiB")], "years": 0}
     design = (
-        assess_project(catalogue, rules, workload=workload, backup=backup_settings(tape=True))
+        assess_project(catalogue, rules.with_changes(ANY_RESTORE_TIME), workload=workload, backup=backup_settings(tape=True))
         .judged(Topology.HCI_CEPH)
         .design
     )
@@ -291,7 +294,7 @@ def test_removable_disks_rotate_in_free_bays(catalogue, rules):
 def test_removable_set_exceeding_the_bays_is_not_billed(catalogue, rules):
     workload = {"groups": [group(count=150, disk="1 TiB")], "years": 0}
     design = design_with_backup(
-        catalogue, rules, workload, removable=True, keep={"daily": 14, "weekly": 8, "monthly": 12}
+        catalogue, rules.with_changes(ANY_RESTORE_TIME), workload, removable=True, keep={"daily": 14, "weekly": 8, "monthly": 12}
     )
     assert design.backup.removable is None
     assert findings_for_rule(design, "removable.filesystems")[0][0] is Level.WARNING
@@ -478,6 +481,7 @@ def test_large_backup_is_split_across_fewest_servers(catalogue, rules):
         existing={"storage": [{"kind": "fc", "usable": "2000 TiB", "redundant": True}]},
         backup={"wanted": True, "tape": True, "offsite": "one-way"},
         sites=[{"name": "A"}],
+        rules=ANY_RESTORE_TIME,
     )
     cache = SearchCache(make_context(project, catalogue, rules))
     plan = plan_backup(cache)

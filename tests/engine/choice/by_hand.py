@@ -70,24 +70,48 @@ def expected_host_reserve(shape, drive, drive_count, pool_bytes, rules):
     return HostReserve(int(threads), int(memory), int(min_arc), int(rules("host.arc_maximum")), rules("host.arc_share"))
 
 
-def required_node_resources(shape, demand):
-    """Return the cores and memory each node must provide for all guests to fit before and after a failure."""
+def required_node_resources(shape, demand, limits):
+    """Return the cores and memory each node must provide to keep the highest fill before and after a failure."""
     survivors = shape.nodes - shape.failures
-    vcpus = max(
-        Fraction(demand.surviving_vcpus, survivors),
-        Fraction(demand.weighted_vcpus, shape.nodes),
-        demand.largest_weighted_vcpus,
+    cores = max(
+        ceil(Fraction(demand.surviving_vcpus) / demand.vcpus_per_core) / (survivors * limits.cpu_fill),
+        ceil(Fraction(demand.weighted_vcpus) / demand.vcpus_per_core) / (shape.nodes * limits.cpu_fill),
+        Fraction(demand.largest_weighted_vcpus) / demand.vcpus_per_core,
     )
     sizes = [
         (guest, guest.memory_bytes + (0 if guest.container else (218 + 8 * guest.vcpus) * MIB))
         for guest in demand.classes
     ]
     memory = max(
-        sum(guest.grown_count * size for guest, size in sizes if guest.ha) / Fraction(survivors),
-        sum(guest.grown_count * size for guest, size in sizes) / Fraction(shape.nodes),
+        sum(guest.grown_count * size for guest, size in sizes if guest.ha) / (survivors * limits.memory_fill),
+        sum(guest.grown_count * size for guest, size in sizes) / (shape.nodes * limits.memory_fill),
         *(size for _, size in sizes),
     )
-    return ceil(vcpus / demand.vcpus_per_core), ceil(memory)
+    return ceil(cores), ceil(memory)
+
+
+def keeps_node_limits(shape, context):
+    """Return whether the limits allow this number of nodes."""
+    limits = context.limits
+    vms = sum(group.count for group in context.answers.groups if group.kind == "vm")
+    return (
+        (shape.topology != "hci-ceph-mesh" or limits.max_mesh_nodes is None or shape.nodes <= limits.max_mesh_nodes)
+        and (shape.storage is not StorageKind.CEPH or shape.nodes >= limits.min_ceph_nodes)
+        and (shape.nodes != 2 or limits.two_nodes)
+        and (limits.vms_per_node is None or Fraction(vms, shape.nodes - shape.failures) <= limits.vms_per_node)
+    )
+
+
+def keeps_drive_limits(shape, drive, drive_count, limits):
+    """Return whether the limits allow a node this many flash drives of this model."""
+    if (limits.nvme and drive.kind != "nvme") or (drive.dwpd is not None and drive.dwpd < limits.min_dwpd):
+        return False
+    return shape.storage is not StorageKind.CEPH or limits.min_osds <= drive_count <= (limits.max_osds or drive_count)
+
+
+def keeps_cpu_limits(cpu, limits):
+    """Return whether the limits allow a processor's clock and kind of cores."""
+    return cpu.base_ghz >= limits.min_ghz and (limits.efficiency_cores or cpu.core_share == 1)
 
 
 def expected_ceph_usable_bytes(shape, osds, size, rules):

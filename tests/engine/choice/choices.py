@@ -133,10 +133,11 @@ SEARCH_CASES = {
 }
 
 
-def prepare_search(name):
+def prepare_search(name, standard=None):
     """Return a case's context, its shapes and the fixed cost of a tie-breaker in cents."""
     topology, parts = SEARCH_CASES[name]
-    context = make_context(make_project(**parts))
+    preferences = {**parts.get("preferences", {}), "standard": standard}
+    context = make_context(make_project(**{**parts, "preferences": preferences}))
     spec = SPECS_BY_TOPOLOGY[topology]
     assert spec.exclusion_reasons(context) == ()
     shapes = with_separate_networks(list(spec.shapes(context)), plan_backup(SearchCache(context)), context)

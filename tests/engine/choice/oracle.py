@@ -5,8 +5,9 @@ linear constraints: one platform with a number of sockets, one processor per soc
 one count of one drive model, a controller, a boot device and one set of networks; then bays, lanes, slots, memory,
 cores and threads. Every drive count is a variable, not just the smallest sufficient one, and no part is dropped as
 dominated. Host reserves, node requirements, drive capacity, IOPS and licences are calculated independently
-(``by_hand``). ZFS pool capacity and the network cost for a given number of slots come from the engine's functions,
-which have their own tests.
+(``by_hand``), as is the effect of a standard's limits on headroom, drives, processors and node counts. The values of
+the limits, ZFS pool capacity, the planned networks and their cost for a given number of slots come from the engine's
+functions, which have their own tests.
 
 Only totals are constrained here. The placement of individual guests is tested separately.
 """
@@ -23,6 +24,9 @@ from tests.engine.choice.by_hand import (
     expected_ceph_usable_bytes,
     expected_host_reserve,
     expected_licence_cents,
+    keeps_cpu_limits,
+    keeps_drive_limits,
+    keeps_node_limits,
     meets_iops,
     required_node_resources,
 )
@@ -100,10 +104,12 @@ class IntegerProgram:
 
 
 def solve_cheapest_cents(shapes, context, fixed_cents=0):
-    """Return the price of the cheapest shape in cents, or None if no shape can be built."""
+    """Return the price of the cheapest shape within `context.limits` in cents, or None if no shape can be built."""
     best = None
     cache = SearchCache(context)
     for shape in shapes:
+        if not keeps_node_limits(shape, context):
+            continue
         shape_fixed_cents = fixed_cents + (qdevice_cents(context) if shape.qdevice else 0)
         cents = _build_program(shape, context, cache, shape_fixed_cents).cheapest(best)
         best = best if cents is None else cents
@@ -169,7 +175,7 @@ def _add_cpus(program, shape, context, variants):
                 for column, (platform, filled) in variants.items()
                 if filled == sockets and cpu_fits_platform(cpu, platform)
             ]
-            if hosts and context.answers.cpu_vendor in (None, cpu.vendor):
+            if hosts and context.answers.cpu_vendor in (None, cpu.vendor) and keeps_cpu_limits(cpu, context.limits):
                 licences = expected_licence_cents(shape, sockets, cpu.cores, context)
                 column = program.column(shape.nodes * sockets * cpu.cents + licences)
                 program.only_with(column, hosts)
@@ -248,7 +254,7 @@ def _add_drives(program, shape, context):
             continue
         for number in range(1, max_bays + 1):
             pool = _sufficient_pool_bytes(shape, context, drive, number)
-            if pool is not None:
+            if pool is not None and keeps_drive_limits(shape, drive, number, context.limits):
                 column = program.column(shape.nodes * number * drive.cents)
                 columns[column] = (drive, number, expected_host_reserve(shape, drive, number, pool, context.rules))
     program.exactly_one(columns)
@@ -313,7 +319,7 @@ def _add_boot_devices(program, shape, context, variants):
 def _add_networks(program, shape, context, cache, drives):
     """Add the cabling for each platform's slots, with and without a controller; fewer slots may cost more.
 
-    Nodes with many NVMe OSDs require the faster networks.
+    Nodes with many NVMe OSDs require the faster networks, unless a standard sets the speed.
     """
     free_slots = {
         (pcie - taken, ocp)
@@ -332,6 +338,7 @@ def _add_networks(program, shape, context, cache, drives):
     for column, (drive, number, _) in drives.items():
         if (
             shape.storage is StorageKind.CEPH
+            and context.limits.ceph_gbps is None
             and drive.kind == "nvme"
             and rebuild.needs_fast_ceph_ports(number, context)
         ):
@@ -395,7 +402,7 @@ def _constrain_slots_and_lanes(program, variants, controllers, networks, drives)
 
 def _constrain_node_resources(program, shape, context, cpus, memory, drives):
     """Require enough memory, cores and threads per node after the host reserve."""
-    cores, size = required_node_resources(shape, context.demand)
+    cores, size = required_node_resources(shape, context.demand, context.limits)
     threads = {column: cpu.threads * sockets for column, (cpu, sockets) in cpus.items()}
     program.row(context.demand.largest_vcpus, INFINITY, threads)
     program.row(

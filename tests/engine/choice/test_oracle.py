@@ -4,6 +4,11 @@ import pytest
 
 from tests.engine.choice import oracle
 from tests.engine.choice.choices import SEARCH_CASES, prepare_search, search_price_cents
+from wizard.engine.choice.cheapest import find_cheapest_design
+from wizard.engine.choice.planned_networks import with_planned_networks
+from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.demand.limits import enforced_limits
+from wizard.engine.topologies.limits import missed_node_limits
 
 
 @pytest.mark.slow
@@ -12,6 +17,33 @@ def test_the_solver_finds_nothing_cheaper(name):
     """Prices agree to the cent. The solver sees totals only; guest placement is tested separately."""
     context, shapes, fixed_cents = prepare_search(name)
     assert search_price_cents(context, shapes, fixed_cents) == oracle.solve_cheapest_cents(shapes, context, fixed_cents)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "standard"),
+    [
+        *(
+            (name, standard)
+            for name in ("Ceph with switches", "replicated cluster", "Windows Datacenter")
+            for standard in ("economy", "standard", "performance")
+        ),
+        ("Ceph as full mesh", "economy"),
+        ("one wide VM", "standard"),
+        ("large Ceph", "standard"),
+        ("stretched over two sites", "standard"),
+        ("Windows Standard, partly owned", "performance"),
+    ],
+)
+def test_the_solver_finds_nothing_cheaper_within_a_standard(name, standard):
+    """The solver gets every shape and applies the limits itself."""
+    context, shapes, fixed_cents = prepare_search(name, standard)
+    cache = SearchCache(context).with_limits(enforced_limits(context.answers, context.rules))
+    context = cache.context
+    planned = list(with_planned_networks(shapes, context))
+    allowed = [shape for shape in planned if not any(missed_node_limits(shape, context.limits, context))]
+    found = find_cheapest_design(allowed, cache, fixed_cents).candidate
+    assert found.cents == oracle.solve_cheapest_cents(planned, context, fixed_cents)
 
 
 def test_solver_returns_none_when_infeasible():

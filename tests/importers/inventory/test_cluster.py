@@ -8,6 +8,7 @@ import pytest
 from wizard.flow.inventory.file_drop import preview_drop
 from wizard.flow.inventory.importing import draft_project, merge_existing_servers
 from wizard.flow.project.pseudonyms import pseudonymise_project
+from wizard.importers.inventory.equipment import installed_memory
 from wizard.importers.inventory.read import import_files
 from wizard.model.project import Existing, Project
 from wizard.model.units import GIB, TIB
@@ -185,3 +186,12 @@ def test_utf16_files_saved_by_powershell_are_imported(tmp_path):
     for path in paths:
         path.write_text(path.read_text(encoding="utf-8"), encoding="utf-16")
     assert import_existing(paths) == expected
+
+
+@pytest.mark.parametrize(
+    ("reported", "installed"),
+    [(0.5, 1), (15.5, 16), (62.6, 64), (94.1, 96), (251.5, 256), (256, 256), (377.4, 384), (1133, 1152), (1511, 1536)],
+)
+def test_reported_memory_is_rounded_up_to_the_installed_size(reported, installed):
+    """The sizing deducts the kernel's part from the installed memory, so it must not be missing already."""
+    assert installed_memory(int(reported * GIB)) == installed * GIB

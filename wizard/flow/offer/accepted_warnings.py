@@ -16,10 +16,14 @@ from wizard.model.project import Project
 from wizard.model.remedy import AcceptedWarning
 from wizard.model.text import Text
 
+_FIRST_KEYS = {"network.production_links/2939ae37": "network.guests_per_gbps/1e90eb5f"}
+"""The stored keys of warnings that have moved to another rule."""
+
 
 def warning_key(finding: Finding) -> str:
     """Return a key that identifies a warning regardless of its figures; one rule may raise several warnings."""
-    return f"{finding.rule}/{zlib.crc32(_joined_templates(finding.text).encode()):08x}"
+    key = f"{finding.rule}/{zlib.crc32(_joined_templates(finding.text).encode()):08x}"
+    return _FIRST_KEYS.get(key, key)
 
 
 def _joined_templates(text: Text) -> str:

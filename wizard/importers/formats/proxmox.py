@@ -11,7 +11,7 @@ from wizard.importers.columns.cells import Number, parse_cell_number
 from wizard.importers.files.json_text import extract_json
 from wizard.importers.files.tables import ImportSource
 from wizard.importers.formats import FormatMatch, InventoryFormat
-from wizard.importers.inventory.equipment import MAX_SOCKETS, MAX_THREADS, round_up_to_gib
+from wizard.importers.inventory.equipment import MAX_SOCKETS, MAX_THREADS, installed_memory
 from wizard.importers.inventory.guests import (
     MachineRow,
     expand_to_guests,
@@ -155,7 +155,7 @@ def _parse_status(row: dict[str, Any], file: str) -> Status | None:
         sockets=_int_field(cpu, "sockets", MAX_SOCKETS),
         cores=cores,
         threads=_int_field(cpu, "cpus", MAX_THREADS),
-        memory=round_up_to_gib(total),
+        memory=installed_memory(total),
     )
     version = re.search(r"\d+(\.\d+)*", _text_field(row, "pveversion"))
     return Status(file, server, tuple(map(int, version[0].split("."))) if version else ())

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 from typing import Any, NamedTuple
 
-from wizard.importers.inventory.equipment import group_drives, round_up_to_gib
+from wizard.importers.inventory.equipment import group_drives, installed_memory, round_up_to_gib
 from wizard.model.cluster import Cluster, Node, Status, Store
 from wizard.model.project import CephPool, Existing, ExternalStorage, Server, ServerDrives, Topology
 from wizard.model.text import Text
@@ -183,7 +183,7 @@ def _merge_nodes(servers: list[Server], nodes: Iterable[Node]) -> list[Server]:
     for node in sorted(nodes, key=lambda node: node.name):
         if not node.threads or not node.memory_bytes:
             continue
-        reported: dict[str, Any] = {"threads": node.threads, "memory": round_up_to_gib(node.memory_bytes)}
+        reported: dict[str, Any] = {"threads": node.threads, "memory": installed_memory(node.memory_bytes)}
         cores = -(-node.threads // 2)
         index = positions.setdefault(node.name, len(servers))
         if index == len(servers):

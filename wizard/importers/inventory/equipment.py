@@ -28,6 +28,8 @@ DRIVE_COLUMNS = {
 MAX_THREADS, MAX_SOCKETS = 100_000, 64
 _MAX_DEVICES = 100
 """The most ports or drives that a project accepts for a server; no real server has more."""
+_MEMORY_SIZE_BITS = 5
+"""Significant binary digits of an installed memory size. The last is worth 3 to 6 %, more than a kernel keeps."""
 _MBPS_PER_GBPS = 1000
 _LOCAL_DRIVE = re.compile(r"local |t10\.(nvme|ata)", re.IGNORECASE)
 _NOT_A_DATA_DRIVE = re.compile(r"perc|raid|logical|virtual|boss|ns204|usb|cd-rom|sd.?card|dual sd|idsdm", re.IGNORECASE)
@@ -35,8 +37,17 @@ _NOT_A_DATA_DRIVE = re.compile(r"perc|raid|logical|virtual|boss|ns204|usb|cd-rom
 
 
 def round_up_to_gib(memory_bytes: int) -> int:
-    """Round reported memory up to whole GiB, restoring the part that the system reserves."""
+    """Round a size up to whole GiB."""
     return -(-memory_bytes // GIB) * GIB
+
+
+def installed_memory(reported_bytes: int) -> int:
+    """Return the installed memory of a Linux host, which reports it less the part that kernel and firmware keep.
+
+    Installed sizes are round binary numbers, so this rounds up to the next one: 251.5 GiB become 256 GiB.
+    """
+    step = max(GIB, 1 << max(0, reported_bytes.bit_length() - _MEMORY_SIZE_BITS))
+    return -(-reported_bytes // step) * step
 
 
 def group_drives(drives: Iterable[ServerDrives]) -> tuple[ServerDrives, ...]:
