@@ -68,7 +68,9 @@ def test_field_descriptions_name_existing_rules():
 
 
 def test_every_rule_is_listed():
-    assert sorted(re.findall(r"^\| `([\w.]+)` \|", read_page("rules.md"), re.MULTILINE)) == sorted(bundled_rulebook())
+    """The values of the three design standards share a row."""
+    rules = {re.sub(r"^(standard\.\w+)\.(economy|standard|performance)$", r"\1", rule) for rule in bundled_rulebook()}
+    assert sorted(re.findall(r"^\| `([\w.]+)` \|", read_page("rules.md"), re.MULTILINE)) == sorted(rules)
 
 
 def test_every_command_has_an_example():

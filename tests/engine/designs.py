@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import cache
 from typing import Any
 
@@ -30,6 +31,13 @@ def design_for(topology: str, parts: dict[str, Any] | None = None) -> Design:
 def design_from_catalogue(catalogue: Catalogue, topology: Topology, project: Project) -> Design:
     """Return a topology's design built from the parts of `catalogue`."""
     return _require_design(judge_with_catalogue(catalogue, topology, project))
+
+
+def design_without_standard(topology: str, parts: dict[str, Any]) -> Design:
+    """Return a topology's cheapest design for the requirements alone."""
+    context = make_context(make_project(**parts))
+    cache = SearchCache(replace(context, answers=replace(context.answers, standard=None)))
+    return _require_design(size_topology(SPECS_BY_TOPOLOGY[Topology(topology)], cache, plan_backup(cache)))
 
 
 @cache

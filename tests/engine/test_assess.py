@@ -142,16 +142,20 @@ def test_the_drives_are_minimal(catalogue, rules):
     assert reduced_bytes < design.storage.needed_bytes
 
 
-def test_the_cheapest_that_fits_is_recommended(assessment):
-    fitting = [judged for judged in assessment.topologies if judged.verdict is Verdict.FITS]
-    assert fitting
-    cheapest = min(fitting, key=lambda judged: judged.design.price.total_net)
-    assert assessment.best.design.price.total_net == cheapest.design.price.total_net
+def test_the_cheapest_within_the_standard_is_recommended(assessment):
+    """Only a near tie with fewer warnings may cost more."""
+    fitting = [judged.design for judged in assessment.topologies if judged.verdict is Verdict.FITS]
+    best = assessment.best.design
+    missed = {deviation.rule for deviation in best.deviations}
+    rivals = [design for design in fitting if {deviation.rule for deviation in design.deviations} <= missed]
+    cheapest = min(rivals, key=lambda design: design.price.total_net)
+    assert best.price.total_net <= cheapest.price.total_net * Decimal("1.03")
+    assert best.price.total_net == cheapest.price.total_net or len(best.warnings) < len(cheapest.warnings)
     assert assessment.best.rank == 1
 
 
-def test_budget_one_cent_short_is_over_budget(catalogue, rules):
-    unlimited = assess_project(catalogue, rules)
+def test_budget_one_cent_short_of_economy_is_over_budget(catalogue, rules):
+    unlimited = assess_project(catalogue, rules, preferences={"standard": "economy"})
     total = unlimited.best.design.price.total_net
     exact = assess_project(catalogue, rules, budget={"net": f"{total:.2f}"})
     assert exact.best.verdict is Verdict.FITS

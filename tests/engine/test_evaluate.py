@@ -116,7 +116,7 @@ BLOCKER_CASES = [
     (
         "ceph",
         {},
-        workload(count=3, memory="200 GiB"),
+        workload(count=3, memory="250 GiB"),  # a node has 424 GiB for VMs
         "Total capacity is sufficient, but a VM cannot be split: with 2 *",
     ),
     ("ceph", {}, workload(iops=100_000), "The drives are sized for * IOPS; the VMs need 1,000,000."),

@@ -218,12 +218,16 @@ FINDING_PAIRS = [
         ("hci-ceph", {"availability": {"ha": False}}),
         ("single-zfs", {"availability": {"ha": False, "node_failures": 0}}),
     ),
-    # 300 GiB of guests on each of three nodes: the next larger memory is 384 GiB, and two nodes have less than 900.
+    # 300 GiB of guests on each of three nodes: two nodes with 384 GiB have less than 900.
     (
         WARNING,
         "After the planned failure, * of memory remains for VMs that need 902.2 GiB: those without HA may have to be "
         "stopped to make room.",
-        ("hci-ceph", with_groups(group(count=3, memory="100 GiB"), group(count=6, memory="100 GiB", ha=False))),
+        (
+            "hci-ceph",
+            with_groups(group(count=3, memory="100 GiB"), group(count=6, memory="100 GiB", ha=False))
+            | with_node_count(3, memory_per_node="384 GiB"),
+        ),
         ("hci-ceph", with_groups(group(count=9, memory="100 GiB"))),
     ),
     # --- sizing by usage
@@ -634,11 +638,16 @@ FINDING_PAIRS = [
     ),
     (
         WARNING,
-        "200 VMs reach the network over ports of only 1 Gbit/s, the assumed speed of the existing switches. This is "
-        "too slow for so many VMs. If the switches support 10 Gbit/s, specify this and the nodes will get matching "
-        "cards. If not, switches of that speed should also be purchased.",
-        ("hci-ceph-mesh", {**with_groups(group(count=200)), "existing": {"switch_gbps": None}}),
-        ("hci-ceph-mesh", {**with_groups(group(count=200)), "existing": {"switch_gbps": 10}}),
+        "The VM network runs at only 1 Gbit/s; this workload needs 10.",
+        ("hci-ceph-mesh", {**with_groups(group(count=16, memory="1 GiB")), "preferences": {"vm_gbps": 1}}),
+        ("hci-ceph-mesh", {**with_groups(group(count=15, memory="1 GiB")), "preferences": {"vm_gbps": 1}}),
+        ("hci-ceph-mesh", {**with_groups(group(count=16, memory="1 GiB")), "existing": {"switch_gbps": 1}}),
+    ),
+    (
+        ADVICE,
+        "Prerequisite: two existing switches with these free ports: *6 × 10 Gbit/s*.",
+        ("hci-ceph-mesh", {**with_groups(group(count=16, memory="1 GiB")), "existing": {}}),
+        ("hci-ceph-mesh", {**with_groups(group(count=16, memory="1 GiB")), "existing": {"switch_gbps": 10}}),
     ),
     (
         WARNING,
@@ -649,9 +658,9 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "These ports must be free in the existing network: 4 × 10 Gbit/s SFP+.",
+        "These ports must be free in the existing network: 4 × 10 Gbit/s RJ45.",
         ("two-node-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 10}}),
-        ("two-node-replicated", {**REPLICATED, "existing": {"quorum_host": True}}),
+        ("two-node-replicated", {**REPLICATED, "existing": {"quorum_host": True}, "preferences": {"vm_gbps": 10}}),
     ),
     (
         ADVICE,

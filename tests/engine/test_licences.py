@@ -172,20 +172,21 @@ def test_a_dearer_processor_with_fewer_cores_wins():
 
 @pytest.mark.slow
 def test_topologies_are_ranked_with_licences_and_only_items_count_against_the_budget():
-    result = assessed(windows_project(200))
+    economy = {"standard": "economy"}  # which a budget cannot relax
+    result = assessed(windows_project(200, preferences=economy))
     ranked = sorted((judged for judged in result.topologies if judged.design), key=lambda judged: judged.rank)
-    totals = [judged.design.comparison_net for judged in ranked]
+    totals = [judged.design.comparison_net for judged in ranked if not judged.design.deviations]
+    assert len(totals) > 1
     assert totals == sorted(totals)
-    budget = {"net": str(result.chosen.price.total_net)}
-    assert assessed(windows_project(200, budget=budget)).best.missing_net is None
-    billed = assessed(windows_project(200, budget=budget, licences={"in_offer": True}))
+    terms = {"budget": {"net": str(result.chosen.price.total_net)}, "preferences": economy}
+    assert assessed(windows_project(200, **terms)).best.missing_net is None
+    billed = assessed(windows_project(200, **terms, licences={"in_offer": True}))
     assert billed.best.missing_net == result.chosen.licence_cost_net
 
 
 @pytest.mark.slow
 def test_a_markup_on_hardware_is_weighed_against_licences():
-
-    project = windows_project(200, existing=EXISTING_STORAGE)
+    project = windows_project(200, existing=EXISTING_STORAGE, preferences={"standard": "economy"})
     marked_up = make_project(**project, offer={"markup_percent": 4900})
     design = assess(marked_up, catalogue_at_factor(1, purchase=True), bundled_rulebook(), DAY).chosen
     expected = assess(make_project(**project), catalogue_at_factor(50, purchase=False), bundled_rulebook(), DAY).chosen

@@ -10,7 +10,7 @@ import pytest
 from tests.engine.conftest import DAY, group, make_project
 from tests.engine.handful import minimal_catalogue
 from tests.purchases import with_purchase_prices
-from wizard.engine import assess as assessing
+from wizard.engine import proposal
 from wizard.engine.assess import assess
 from wizard.engine.explore.exploration import explore_alternatives
 from wizard.model.money import to_cents
@@ -78,8 +78,8 @@ def test_a_part_under_two_headings_has_the_price_of_each(catalogue, rules):
 
 def test_changing_the_margin_does_not_repeat_the_search(catalogue, rules, monkeypatch):
     searched = []
-    build = assessing.SearchCache
-    monkeypatch.setattr(assessing, "SearchCache", lambda context: searched.append(1) or build(context))
+    build = proposal.SearchCache
+    monkeypatch.setattr(proposal, "SearchCache", lambda context: searched.append(1) or build(context))
     cheap = with_purchase_prices(catalogue, 7)
     totals = {
         assess(project_with_offer(margin_percent=str(n)), cheap, rules, DAY).best.design.price.total_net

@@ -149,14 +149,18 @@ def test_guests_that_fit_exactly_buy_nothing_more(nodes, guests, vcpus, topology
     factor=st.integers(2, 8),
 )
 def test_more_is_never_cheaper(chosen, situation, which, field, factor):
-    """The recommended price does not fall when one group has more guests, or larger ones."""
+    """The recommended price does not fall when one group has more guests, or larger ones.
+
+    Two rules allow it to, and are off: a near tie may cost more, and a small workload gets no entry-level array.
+    """
+    exact = {"standard.near_tie": 0, "standard.array_from.standard": 0}
     index = which % len(chosen)
     old = chosen[index]
     amount = int(str(old[field]).removesuffix(" GiB"))
     increased = amount + max(1, amount * factor // 8)
     new = {**old, field: f"{increased} GiB" if field in ("memory", "disk") else increased}
     less_price, more_price = (
-        recommended_price(build_project(variant, situation))
+        recommended_price(build_project(variant, situation, rules=exact))
         for variant in (chosen, [*chosen[:index], new, *chosen[index + 1 :]])
     )
     assert more_price is None or (less_price is not None and less_price <= more_price)
@@ -166,16 +170,22 @@ def test_more_is_never_cheaper(chosen, situation, which, field, factor):
 @property_settings
 @given(chosen=st.lists(groups, min_size=1, max_size=3), situation=situations, euros=st.integers(1, 400_000))
 def test_a_larger_budget_never_fits_less(chosen, situation, euros):
-    """A design within a budget is within a larger one, and its price does not depend on the budget."""
+    """A larger budget relaxes no more rules, and prices depend on the budget only through the relaxed rules."""
     tight, loose = (
         assess(build_project(chosen, situation, budget={"net": f"{net}.00"}), SMALL_CATALOGUE, RULES, DAY)
         for net in (euros, euros + 10_000)
     )
+    tight_rules, loose_rules = (
+        set(each.budget_relaxation.rules if each.budget_relaxation else ()) for each in (tight, loose)
+    )
+    assert loose_rules <= tight_rules
+    assert tight.best is None or tight.best.verdict is not Verdict.FITS or loose.best.verdict is Verdict.FITS
     for in_tight, in_loose in zip(tight.topologies, loose.topologies, strict=True):
-        assert in_tight.verdict is not Verdict.FITS or in_loose.verdict is Verdict.FITS
         if in_tight.design is not None:
-            assert in_tight.design.price == in_loose.design.price
             assert (in_tight.verdict is Verdict.FITS) == (in_tight.design.price.total_net <= Decimal(euros))
+        if in_tight.design is not None and loose_rules == tight_rules:
+            assert in_tight.design.price == in_loose.design.price
+            assert in_tight.verdict is not Verdict.FITS or in_loose.verdict is Verdict.FITS
 
 
 @pytest.mark.slow

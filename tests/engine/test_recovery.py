@@ -71,7 +71,9 @@ def test_surviving_site_loss_requires_guests_that_restart(catalogue, rules):
 @pytest.mark.parametrize("sites", [[], [{"name": "Wien"}, {"name": "Graz", "role": "branch"}]])
 def test_restore_is_limited_by_network_speed(sites, catalogue, rules):
     def restore_minutes(gbps):
-        project = make_project(**LARGE, sites=sites, existing={"quorum_host": True, "switch_gbps": gbps})
+        project = make_project(
+            **LARGE, sites=sites, existing={"quorum_host": True, "switch_gbps": gbps}, preferences={"vm_gbps": gbps}
+        )
         return assess(project, catalogue, rules, DAY).best.design.backup.restore_all_minutes
 
     assert restore_minutes(1) > 2 * restore_minutes(10)
@@ -101,8 +103,12 @@ def test_small_budget_does_not_hide_an_unmet_requirement(catalogue, rules):
         assert ("over budget" in str(assessment.recommendation)) == ("budget" in overrides)
 
 
-def test_a_budget_is_named_only_where_one_was_stated(catalogue, rules):
-    for overrides, named in (({}, False), ({"budget": {"net": "900000.00"}}, True)):
+def test_a_budget_is_named_only_where_it_is_exceeded(catalogue, rules):
+    for overrides, named in (
+        ({}, False),
+        ({"budget": {"net": "900000.00"}}, False),
+        ({"budget": {"net": "9.00"}}, True),
+    ):
         assessment = assess(make_project(**overrides), catalogue, rules, DAY)
         assert ("budget" in str(assessment.recommendation)) is named
 

@@ -61,8 +61,13 @@ def test_formulas_have_no_magic_numbers(path):
 @pytest.mark.slow
 def test_every_rule_is_used():
     code = "\n".join(path.read_text() for path in Path("wizard").rglob("*.py"))
-    unused = [id for id in bundled_rulebook() if not _is_referenced(id, code)]
+    unused = [id for id in bundled_rulebook() if not _is_referenced(_without_standard(id), code)]
     assert not unused
+
+
+def _without_standard(id: str) -> str:
+    """Return the name by which the code refers to a rule that has one value per design standard."""
+    return re.sub(r"^(standard\.\w+)\.(economy|standard|performance)$", r"\1", id)
 
 
 def _is_referenced(id: str, code: str) -> bool:
@@ -87,14 +92,23 @@ def test_every_rule_has_a_source_and_a_sentence():
 @pytest.mark.slow
 def test_every_rule_that_the_engine_names_exists():
     """A rule is named in a call: rules("…"), reason("…"), finding(level, "…"), record_figure(…, name="…")."""
-    rules = bundled_rulebook()
+    rules = set(bundled_rulebook())
+    by_standard = {_without_standard(id) for id in rules} - rules
     for path in FILES:
         for node in ast.walk(ast.parse(path.read_text())):
             if not isinstance(node, ast.Call):
                 continue
             name = ast.unparse(node.func).split(".")[-1]
             named = []
-            if name in ("rules", "whole", "reason"):
+            is_per_standard = path.name == "limits.py" and ast.unparse(node.func) in (
+                "self.value",
+                "self.whole",
+                "self.exceeds",
+                "self._fill",
+            )
+            if is_per_standard:
+                named = node.args
+            elif name in ("rules", "whole", "reason"):
                 named = node.args[:1]
             elif name == "finding":
                 named = node.args[1:2]
@@ -102,7 +116,9 @@ def test_every_rule_that_the_engine_names_exists():
                 named = [keyword.value for keyword in node.keywords]
             for argument in named:
                 if isinstance(argument, ast.Constant) and isinstance(argument.value, str):
-                    assert argument.value in rules, f"{path}:{node.lineno} names {argument.value}"
+                    assert argument.value in (by_standard if is_per_standard else rules), (
+                        f"{path}:{node.lineno} names {argument.value}"
+                    )
 
 
 def test_only_practice_rules_can_be_changed():

@@ -32,6 +32,7 @@ PROJECT = make_project(
     availability={"rpo_minutes": 60},
     existing={"quorum_host": True, "storage": [{"kind": "nfs", "usable": "200 TiB", "redundant": True}]},
     backup={"wanted": True, "streams": 8, "tape": True},
+    preferences={"standard": "economy"},  # whose restore time allows hard disks with a special device
 )
 
 

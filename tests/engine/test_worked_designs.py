@@ -356,7 +356,11 @@ def test_search_price_equals_the_cost_of_the_parts(name):
 )
 def test_zfs_cache_takes_a_tenth_of_the_memory(memory, modules, kept):
     """Ten guests on one node: 128 GiB less 5.2 for the kernel, 2 for the host and 12.8 for the cache leave 108."""
-    project = make_project(workload={"groups": [group(memory=memory, vcpus=1)], "years": 0}, availability={"ha": False})
+    project = make_project(
+        workload={"groups": [group(memory=memory, vcpus=1)], "years": 0},
+        availability={"ha": False},
+        rules={"standard.memory_fill.standard": 1, "standard.memory_fill_today.standard": 1},
+    )
     design = design_from_catalogue(minimal_catalogue(), Topology.SINGLE_ZFS, project)
     assert next(line.quantity for line in design.bill if line.part == "ram-rdimm-32") == modules
     assert design.compute.memory_available_bytes == after_kernel(modules * 32 * GIB) - ceil((2 + kept) * GIB)

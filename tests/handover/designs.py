@@ -66,6 +66,7 @@ PROJECT_DATA = {
         availability={"rpo_minutes": 10},
         backup={"offsite": "one-way", "sync": "push", "domains": 2, "encrypted": True},
     ),
+    "mesh": _project_data("hci-ceph-mesh", prefer={"nodes_per_site": 4}),
     "racks": _project_data(
         "hci-ceph",
         _VMS,

@@ -32,6 +32,7 @@ def _running(topology, guests=(), server=(), more=(), fields=(), **existing):
 RUNNING = {
     "ceph-drives": _running("hci-ceph", {"disk": "400 GiB"}, way="parts"),
     "ceph-nodes": _running("hci-ceph", {"count": 80}, way="nodes", fields={"backup": {"wanted": True}}),
+    "ceph-even-nodes": _running("hci-ceph", {"count": 105}, {"count": 4}, way="nodes"),
     "ceph-hard-disks": _running("hci-ceph", more=[_FILES], way="parts"),
     "ceph-unlisted-drives": _running("hci-ceph", server={"drives": []}),
     "ceph-retire": _running("hci-ceph", retire=1),
@@ -68,6 +69,8 @@ def _grown(name):
     data = cached_plan(name).offer.project.model_dump(mode="json")
     data["existing"] |= {"servers": [], "keep_nodes": True}
     data["existing"]["configuration"] = cached_plan(name).offer.design.configuration.model_dump(mode="json")
+    if name == "zfs":  # more than its memory slots hold, so that the single server becomes a cluster
+        data["workload"]["groups"][0]["count"] *= 4
     for group in data["workload"]["groups"]:
         group["count"] += group["count"] // 2 * (group["apart"] is None)
     return Project.model_validate(data)

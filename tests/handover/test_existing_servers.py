@@ -88,7 +88,7 @@ def test_only_the_bought_drives_are_selected(case):
 def test_qdevice_is_removed_before_a_node_joins_and_returns_if_needed():
     assert is_in_order(commands("zfs-third-node"), "qdevice remove", "pvecm add", "zpool create", '"$POOL" mirror')
     assert "qdevice setup" not in commands("zfs-third-node")
-    assert is_in_order(commands("delivered-vmware-replacement"), "qdevice remove", "pvecm add", "qdevice setup")
+    assert is_in_order(commands("ceph-even-nodes"), "qdevice remove", "pvecm add", "qdevice setup")
 
 
 def test_added_backup_servers_stand_next_to_the_owned_ones():

@@ -228,7 +228,7 @@ def test_iso_needs_placeholders_filled_and_alone_holds_the_hash(tmp_path):
         ("straight", "pve-pbs1", "apt install corosync-qnetd"),
         ("straight", "pve-02", "for p in 10.10.2.243 10.10.3.243;"),
         ("iscsi", "pve-05", "for p in 10.10.2.244 10.10.2.243 10.10.3.244 10.10.3.243;"),
-        ("vmware-replacement", "pve-01", "--node_id pve-04 --protocol openfabric --ip 10.10.2.14"),
+        ("mesh", "pve-01", "--node_id pve-04 --protocol openfabric --ip 10.10.2.14"),
         ("fleet", "pve-s3-01", "--namespace pve-s3 --username 'pve-s3-store1@pbs!api'"),
     ],
 )

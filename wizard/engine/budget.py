@@ -50,8 +50,8 @@ def _describe_affordable(guests: int, economy: Proposal) -> Text:
     if not guests:
         return Text("{why} The budget does not cover even the smallest design.", **values)
     if economy.answers.ha:
-        return Text("{why} With HA, the budget covers about {n} of the {all} VMs.", **values)
-    return Text("{why} The budget covers about {n} of the {all} VMs.", **values)
+        return Text("{why} With HA, the budget covers about {n} of {all:VM|VMs}.", **values)
+    return Text("{why} The budget covers about {n} of {all:VM|VMs}.", **values)
 
 
 def _affordable_guests(economy: Proposal, proposer: Proposer) -> int:

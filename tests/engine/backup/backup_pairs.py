@@ -12,6 +12,8 @@ from wizard.model.assessment import Level
 
 ADVICE, WARNING = Level.ADVICE, Level.WARNING
 WIEN, GRAZ, LINZ = {"name": "Wien"}, {"name": "Graz"}, {"name": "Linz"}
+ANY_RESTORE_TIME = {"standard.restore_hours.standard": 10_000}
+"""Rules under which capacity alone decides the backup servers."""
 
 
 def backup_project(*sites, **backup):
@@ -28,6 +30,7 @@ def static_data_project(tebibytes, **backup):
         "workload": {"groups": [group(count=17, disk=f"{tebibytes} TiB")], "years": 0},
         "backup": settings,
         "existing": {"quorum_host": True, "storage": storage},
+        "rules": ANY_RESTORE_TIME,
     }
 
 
@@ -38,6 +41,7 @@ def slow_network_project(change_percent):
         "workload": {"groups": [group(disk="1 TiB")], "years": 0},
         "backup": settings,
         "existing": {"quorum_host": True, "switch_gbps": 1},
+        "preferences": {"vm_gbps": 1},
     }
 
 
@@ -51,7 +55,7 @@ def multi_site_project(*sites, **backup):
     return {**backup_project(*sites, **backup), "workload": {"groups": groups, "years": 0}}
 
 
-SLOW_NETWORK = {"backup": {}, "existing": {"quorum_host": True, "switch_gbps": 1}}
+SLOW_NETWORK = {"backup": {}, "existing": {"quorum_host": True, "switch_gbps": 1}, "preferences": {"vm_gbps": 1}}
 BASELINE = ("hci-ceph", backup_project())
 TAPE = ("hci-ceph", backup_project(tape=True))
 OFFSITE_PULL = ("hci-ceph", backup_project(offsite="one-way"))

@@ -5,6 +5,7 @@ from fractions import Fraction
 
 import pytest
 
+from tests.engine.backup.backup_pairs import ANY_RESTORE_TIME
 from tests.engine.conftest import DAY, group, make_context, make_project
 from wizard.engine.assess import assess
 from wizard.engine.backup.datastore import required_special_bytes
@@ -20,8 +21,6 @@ from wizard.model.project import Topology
 from wizard.model.units import GIB, TB, TIB
 
 TEN_TIB = {"groups": [group(count=10, disk="1 TiB")], "years": 0}
-ANY_RESTORE_TIME = {"standard.restore_hours.standard": 10_000}
-"""Rules under which capacity alone decides the backup servers."""
 SITES = [{"name": "Wien"}, {"name": "Graz", "role": "branch"}, {"name": "Linz", "role": "branch"}]
 MULTI_SITE_WORKLOAD = {
     "groups": [
@@ -232,9 +231,9 @@ def test_one_adapter_reaches_all_disks_behind_an_expander(catalogue, rules):
     # Over 300 TiB at 80 % needs at least 19 disks of 22 TB; an adapter has 16 ports, and the nodes have no adapter
     existing = {"storage": [{"kind": "fc", "usable": "2000 TiB", "redundant": True}]}
     workload = {"groups": [group(count=300, disk="1 TiB")], "years": 0}
-    candidate = assess_project(catalogue, rules.with_changes(ANY_RESTORE_TIME), workload=workload, existing=existing, backup=backup_settings()).judged(
-        Topology.CLUSTER_SHARED
-    )
+    candidate = assess_project(
+        catalogue, rules.with_changes(ANY_RESTORE_TIME), workload=workload, existing=existing, backup=backup_settings()
+    ).judged(Topology.CLUSTER_SHARED)
     quantities = bill_quantities(candidate.design)
     assert sum(number for part, number in quantities.items() if part.startswith("hdd")) >= 19
     assert quantities["hba-9500-16i"] == 1
@@ -262,7 +261,9 @@ def test_tape_is_billed_and_disks_sustain_its_write_rate(catalogue, rules):
 def test_a_tape_job_writes_with_one_drive(guests, drives, catalogue, rules):
     workload = {"groups": [group(count=guests, disk="1536 GiB")], "years": 0}
     design = (
-        assess_project(catalogue, rules.with_changes(ANY_RESTORE_TIME), workload=workload, backup=backup_settings(tape=True))
+        assess_project(
+            catalogue, rules.with_changes(ANY_RESTORE_TIME), workload=workload, backup=backup_settings(tape=True)
+        )
         .judged(Topology.HCI_CEPH)
         .design
     )
@@ -294,7 +295,11 @@ def test_removable_disks_rotate_in_free_bays(catalogue, rules):
 def test_removable_set_exceeding_the_bays_is_not_billed(catalogue, rules):
     workload = {"groups": [group(count=150, disk="1 TiB")], "years": 0}
     design = design_with_backup(
-        catalogue, rules.with_changes(ANY_RESTORE_TIME), workload, removable=True, keep={"daily": 14, "weekly": 8, "monthly": 12}
+        catalogue,
+        rules.with_changes(ANY_RESTORE_TIME),
+        workload,
+        removable=True,
+        keep={"daily": 14, "weekly": 8, "monthly": 12},
     )
     assert design.backup.removable is None
     assert findings_for_rule(design, "removable.filesystems")[0][0] is Level.WARNING

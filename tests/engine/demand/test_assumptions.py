@@ -303,8 +303,7 @@ CASES = [
     ),
     (
         "existing.switch_gbps",
-        "The speed of the existing switches is unknown: 1 Gbit/s is assumed. Faster switches shorten backups, "
-        "restores and migrations.",
+        "The existing switches are unknown: the ports that the design needs there are a prerequisite.",
         with_existing(),
         with_existing(switch_gbps=10),
     ),
@@ -327,7 +326,12 @@ CASES = [
         {},
     ),
     # --- budget and subscriptions
-    ("budget.net", "No budget specified: the cheapest design is recommended.", {}, {"budget": {"net": "0.00"}}),
+    (
+        "budget.net",
+        "No budget specified: the cheapest design within the standard is recommended.",
+        {},
+        {"budget": {"net": "0.00"}},
+    ),
     (
         "budget.subscription_years",
         "No subscription term specified: 3 years are assumed.",
@@ -336,9 +340,15 @@ CASES = [
     ),
     (
         "preferences.subscription",
-        "No subscription level specified: Basic is assumed, the lowest level with support tickets.",
+        "No subscription level specified: Basic is assumed.",
         {},
         {"preferences": {"subscription": "basic"}},
+    ),
+    (
+        "preferences.subscription",
+        "No subscription level specified: Standard is assumed.",
+        with_groups(group(count=51, memory="12 GiB")),
+        with_groups(group(count=50, memory="12 GiB")),
     ),
     (
         "preferences.subscription",

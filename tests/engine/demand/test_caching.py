@@ -55,7 +55,7 @@ def test_cached_results_equal_uncached_results(catalogue, rules, monkeypatch):
 
 
 def test_budget_is_reevaluated_on_each_assessment(catalogue, rules):
-    project = make_project(budget={"net": "1000"})
+    project = make_project(budget={"net": "1000"}, preferences={"standard": "economy"})  # nothing to relax
     low_budget = assess(project, catalogue, rules, DAY)
     high_budget = assess(with_answer(project, "budget.net", Decimal(10**9)), catalogue, rules, DAY)
     assert low_budget.best.verdict is Verdict.OVER_BUDGET

@@ -24,6 +24,8 @@ GROWING = {
     },
     "backup": {"wanted": True, "keep": {"daily": 14, "monthly": 6}},
 }
+ECONOMY = {"standard": "economy"}
+"""A budget lowers the standard before any requirement; at economy, only requirements are left."""
 
 
 @pytest.fixture(scope="module")
@@ -51,6 +53,11 @@ def best_price(project, catalogue, rules):
 @pytest.fixture(scope="module")
 def growing(catalogue, rules):
     return assess_and_explore(catalogue, rules, **GROWING)
+
+
+@pytest.fixture(scope="module")
+def at_economy(catalogue, rules):
+    return assess_and_explore(catalogue, rules, **GROWING, preferences=ECONOMY)
 
 
 def variant_of_kind(exploration: Exploration, kind):
@@ -191,11 +198,13 @@ def test_node_failures_are_given_up_one_at_a_time(catalogue, rules):
 
 
 @pytest.mark.slow
-def test_small_budget_selects_the_mildest_relaxation_that_fits(growing, catalogue, rules):
-    _, _, unlimited = growing
+def test_small_budget_selects_the_mildest_relaxation_that_fits(at_economy, catalogue, rules):
+    _, _, unlimited = at_economy
     by_name = {relaxation.requirement: relaxation.figures.total_net for relaxation in unlimited.relaxations}
     for budget in (min(by_name.values()), by_name["backup.keep"], unlimited.recommended.total_net - 1):
-        _, _, exploration = assess_and_explore(catalogue, rules, **GROWING, budget={"net": f"{budget:.2f}"})
+        _, _, exploration = assess_and_explore(
+            catalogue, rules, **GROWING, preferences=ECONOMY, budget={"net": f"{budget:.2f}"}
+        )
         if budget >= unlimited.recommended.total_net:
             assert exploration.relaxation is None
             continue
@@ -208,13 +217,13 @@ def test_small_budget_selects_the_mildest_relaxation_that_fits(growing, catalogu
 
 
 @pytest.mark.slow
-def test_pins_are_released_first(growing, catalogue, rules):
+def test_pins_are_released_first(at_economy, catalogue, rules):
     """An overpriced pinned processor breaks the budget; unpinning it fits without relaxing a requirement."""
     costliest = max(catalogue.cpus, key=lambda cpu: cpu.cents)
-    _, _, unpinned = growing
+    _, _, unpinned = at_economy
     budget = {"net": f"{unpinned.recommended.total_net:.2f}"}
     _, _, exploration = assess_and_explore(
-        catalogue, rules, **GROWING, budget=budget, preferences={"cpu": costliest.id}
+        catalogue, rules, **GROWING, budget=budget, preferences={**ECONOMY, "cpu": costliest.id}
     )
     assert exploration.relaxation.requirement == "preferences"
     assert "processor" in str(exploration.relaxation.text)
@@ -222,8 +231,8 @@ def test_pins_are_released_first(growing, catalogue, rules):
 
 
 @pytest.mark.slow
-def test_smallest_step_within_budget_is_chosen(growing, catalogue, rules):
-    project, _, _ = growing
+def test_smallest_step_within_budget_is_chosen(at_economy, catalogue, rules):
+    project, _, _ = at_economy
     workload = project.workload
     prices = [
         best_price(
@@ -232,7 +241,9 @@ def test_smallest_step_within_budget_is_chosen(growing, catalogue, rules):
         for years in (0, 1, 2)
     ]
     assert prices == sorted(set(prices))
-    _, _, exploration = assess_and_explore(catalogue, rules, **GROWING, budget={"net": f"{prices[1]:.2f}"})
+    _, _, exploration = assess_and_explore(
+        catalogue, rules, **GROWING, preferences=ECONOMY, budget={"net": f"{prices[1]:.2f}"}
+    )
     relaxation = next(
         relaxation for relaxation in exploration.relaxations if relaxation.requirement == "workload.years"
     )

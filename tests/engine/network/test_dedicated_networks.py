@@ -9,6 +9,8 @@ from tests.flow.scenarios.test_remedies import example_with_answers, remedies_by
 from wizard.flow.project.answers import validated_copy
 
 SLOW_SWITCHES = {"existing.switch_gbps": 1, "backup.wanted": True}
+SLOW_VM_PORTS = {"preferences.vm_gbps": 1}
+"""Keeps the VMs on slow existing switches, which a design standard would replace."""
 DEDICATED_NETWORKS = {**SLOW_SWITCHES, "backup.own_network": True, "preferences.management_network": True}
 
 
@@ -22,7 +24,7 @@ def backup_cable_targets(design, device):
 
 def test_nodes_and_backup_server_share_the_new_switches():
     before, after = (
-        size_example("vmware-replacement", {**answers, "backup.offsite": "one-way"})
+        size_example("vmware-replacement", {**answers, **SLOW_VM_PORTS, "backup.offsite": "one-way"})
         for answers in (SLOW_SWITCHES, DEDICATED_NETWORKS)
     )
     assert backup_cable_targets(before, "backup") == backup_cable_targets(after, "backup-2") == {"lan"}
@@ -70,9 +72,7 @@ def test_kept_servers_get_cards_or_a_warning():
             validated_copy(server, free_pcie_slots=free)
             for server in example_with_answers("server-check").existing.servers
         )
-        return size_example(
-            "server-check", {**DEDICATED_NETWORKS, "existing.switch_gbps": None, "existing.servers": servers}
-        )
+        return size_example("server-check", {**DEDICATED_NETWORKS, "existing.servers": servers})
 
     roomy, full = with_slots(2), with_slots(0)
     parts = Counter(line.part for line in roomy.bill if "Backup" in str(line.because) for _ in range(line.quantity))
@@ -84,5 +84,5 @@ def test_kept_servers_get_cards_or_a_warning():
 
 @pytest.mark.slow
 def test_the_remedy_for_a_slow_restore_keeps_the_nodes():
-    trial = remedies_by_key(example_with_answers("vmware-replacement"))["restore"]
+    trial = remedies_by_key(example_with_answers("vmware-replacement", SLOW_SWITCHES | SLOW_VM_PORTS))["restore"]
     assert trial.after.design.nodes[0].count == trial.before.design.nodes[0].count

@@ -6,7 +6,7 @@ from fractions import Fraction
 import pytest
 
 from tests.engine.conftest import DAY, group, make_context, make_project
-from tests.engine.designs import design_from_catalogue
+from tests.engine.designs import design_for, design_from_catalogue, design_without_standard
 from tests.engine.handful import minimal_catalogue
 from wizard.engine.assess import assess
 from wizard.engine.choice.search_cache import SearchCache
@@ -318,19 +318,18 @@ def test_inter_site_link_limits_the_write_rate(catalogue, rules):
     assert write_limit(1000) == 2 * 25 * write_limit(1)
 
 
-def test_many_nvme_osds_per_node_need_faster_ports(catalogue, rules):
+def test_many_nvme_osds_per_node_need_faster_ports_unless_a_standard_sets_the_speed():
     """Up to four NVMe OSDs are served by 25 Gbit/s; a fifth takes 100, and the rule can be changed for a project."""
     pins = {"max_nodes_per_site": 4, "nodes_per_site": 4, "drive": "ssd-nvme-ri-3.84tb"}
     speeds = {}
     for tebibytes in (4, 40):
         parts = {"workload": {"groups": [group(count=tebibytes, disk="1 TiB")], "years": 0}, "preferences": pins}
         for changed in ({}, {"network.ceph_nvme_per_25g": 24}):
-            design = (
-                assess(make_project(**parts, rules=changed), catalogue, rules, DAY).judged(Topology.HCI_CEPH).design
-            )
+            design = design_without_standard("hci-ceph", {**parts, "rules": changed})
             drives = next(entry.count for entry in design.nodes[0].drives if entry.use == "osd")
             speeds[drives > 4, bool(changed)] = ceph_speed(design)
     assert speeds == {(False, False): 25, (False, True): 25, (True, False): 100, (True, True): 25}
+    assert ceph_speed(design_for("hci-ceph", parts)) == 25
 
 
 def test_link_below_ceph_minimum_excludes_a_stretch_cluster(catalogue, rules):

@@ -46,7 +46,7 @@ def growth_case(topology, memory=8, disk=10, growth=1, **pins):
 PAIR, NVME, MAX_TWO_NODES = "two-node-replicated", {"drive": "ssd-nvme-ri-1.92tb"}, {"max_nodes_per_site": 2}
 ARRAY = {"platform": None, "array": "iscsi"}
 FULL, FULL_AT_NODE_LIMIT = growth_case(PAIR, 48, 600, **NVME), growth_case(PAIR, 48, 600, **NVME, **MAX_TWO_NODES)
-ROOMY = growth_case(PAIR, 10, **NVME)
+ROOMY = growth_case(PAIR, 8, **NVME)
 
 STORAGE_PAIRS = [
     (
@@ -75,7 +75,7 @@ STORAGE_PAIRS = [
     (
         ADVICE,
         "The storage system’s bays are full: adding capacity means a second system.",
-        growth_case("cluster-shared", disk=5750, **ARRAY),
+        growth_case("cluster-shared", disk=5750, standard="economy", **ARRAY),
         growth_case("cluster-shared", **ARRAY),
     ),
     (

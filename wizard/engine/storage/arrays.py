@@ -88,7 +88,7 @@ def missed_array_limits(part: Array, drives: int, limits: Limits, context: Conte
         text = Text("The storage system has {gbps} Gbit/s ports; the standard asks for {least}.")
         yield text.filled(gbps=part.ports.gbps, least=limits.min_array_gbps)
     if limits.array_bay_fill < 1 and drives > part.bays * limits.array_bay_fill:
-        text = Text("The storage system uses {n} of {bays} bays; the standard allows {most:percent}.")
+        text = Text("The storage system uses {n} of {bays:bay|bays}; the standard allows {most:percent}.")
         yield text.filled(n=drives, bays=part.bays, most=limits.array_bay_fill)
     if (
         limits.array_iops_fill < 1

@@ -17,13 +17,15 @@ def missed_node_limits(shape: Shape, limits: Limits, context: Context) -> Iterat
         if not limits.max_mesh_nodes:
             yield Text("Ceph runs on a mesh; for this workload, the standard asks for switches.")
         elif shape.nodes > limits.max_mesh_nodes:
-            yield Text("The mesh has {n} nodes; the standard allows {most}.", n=shape.nodes, most=limits.max_mesh_nodes)
+            yield Text(
+                "The mesh has {n:node|nodes}; the standard allows {most}.", n=shape.nodes, most=limits.max_mesh_nodes
+            )
     least = limits.min_ceph_nodes if shape.storage is StorageKind.CEPH else 0
     if shape.nodes == 2 and not limits.two_nodes:
         least = max(least, context.rules.whole("cluster.nodes_minimum"))
     if shape.nodes < least:
-        yield Text("The cluster has {n} nodes; the standard asks for {least}.", n=shape.nodes, least=least)
+        yield Text("The cluster has {n:node|nodes}; the standard asks for {least}.", n=shape.nodes, least=least)
     most = None if limits.vms_per_node is None else limits.vms_per_node * shape.survivors
     if most and context.demand.guests > most and (vms := count_vms(context.answers.groups)) > most:
-        text = Text("A node runs up to {n} VMs; the standard allows {most}.")
+        text = Text("A node runs up to {n:VM|VMs}; the standard allows {most}.")
         yield text.filled(n=-(-vms // shape.survivors), most=limits.vms_per_node)
