@@ -32,7 +32,7 @@ def _running(topology, guests=(), server=(), more=(), fields=(), **existing):
 RUNNING = {
     "ceph-drives": _running("hci-ceph", {"disk": "400 GiB"}, way="parts"),
     "ceph-nodes": _running("hci-ceph", {"count": 80}, way="nodes", fields={"backup": {"wanted": True}}),
-    "ceph-even-nodes": _running("hci-ceph", {"count": 105}, {"count": 4}, way="nodes"),
+    "ceph-even-nodes": _running("hci-ceph", {"count": 105}, {"count": 4}, way="nodes", quorum_host=True),
     "ceph-hard-disks": _running("hci-ceph", more=[_FILES], way="parts"),
     "ceph-unlisted-drives": _running("hci-ceph", server={"drives": []}),
     "ceph-retire": _running("hci-ceph", retire=1),

@@ -148,10 +148,11 @@ def test_relaxation_steps_at_their_boundaries(requirement, asked, step):
     ],
 )
 def test_economy_title_reflects_the_budget(budget, title):
-    price = make_baseline(make_project()).summary.total_net
+    economy = {"standard": "economy"}  # a budget lowers a higher standard before any requirement
+    price = make_baseline(make_project(preferences=economy)).summary.total_net
     cent = Decimal("0.01")
     money = {None: None, "all of it": price, "a cent less": price - cent, "a cent": cent}[budget]
-    baseline = make_baseline(make_project(budget={"net": None if money is None else str(money)}))
+    baseline = make_baseline(make_project(budget={"net": None if money is None else str(money)}, preferences=economy))
     assert str(economy_variant(find_relaxations(baseline), baseline).title) == title
 
 
@@ -188,11 +189,11 @@ def test_difference_from_the_recommended_design():
 
 @pytest.mark.slow
 def test_every_price_difference_has_a_calculation():
-    """Each variant and feasible relaxation records its price less the recommended design's."""
+    """Each variant, standard and feasible relaxation records its price less the recommended design's."""
     project = make_project(**with_availability(ha=False))
     exploration = explore_alternatives(project, RULES, size(project), size)
     prices = [relaxation.difference_net for relaxation in exploration.relaxations if relaxation.figures is not None]
-    prices += [variant.difference.total_net for variant in exploration.variants]
+    prices += [variant.difference.total_net for variant in (*exploration.variants, *exploration.standards)]
     expected = {price.key: price for price in prices}
     assert {"exploration.relaxation.preferences.subscription", "exploration.variant.economy"} <= set(expected)
     assert {calculation.key: calculation.result for calculation in exploration.calculations} == expected
