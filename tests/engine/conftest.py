@@ -1,5 +1,6 @@
 """Small projects and catalogues for the engine tests."""
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -43,6 +44,11 @@ def make_context(project: Project, catalogue=None, rules=None) -> Context:
     rules = (rules or bundled_rulebook()).with_changes(project.rules)
     answers = resolve_answers(project, rules)
     return Context(answers, project_demand(answers, Ledger(rules)), catalogue or bundled_catalogue(), rules, DAY)
+
+
+def without_standard(context: Context) -> Context:
+    """Return a context that sizes for the requirements alone."""
+    return replace(context, answers=replace(context.answers, standard=None))
 
 
 def small_catalogue():

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import cache
 from typing import Any
 
 from tests.engine.choice.choices import SPECS_BY_TOPOLOGY
-from tests.engine.conftest import make_context, make_project
+from tests.engine.conftest import make_context, make_project, without_standard
 from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.fleet_sizing import size_fleet
@@ -35,8 +34,7 @@ def design_from_catalogue(catalogue: Catalogue, topology: Topology, project: Pro
 
 def design_without_standard(topology: str, parts: dict[str, Any]) -> Design:
     """Return a topology's cheapest design for the requirements alone."""
-    context = make_context(make_project(**parts))
-    cache = SearchCache(replace(context, answers=replace(context.answers, standard=None)))
+    cache = SearchCache(without_standard(make_context(make_project(**parts))))
     return _require_design(size_topology(SPECS_BY_TOPOLOGY[Topology(topology)], cache, plan_backup(cache)))
 
 

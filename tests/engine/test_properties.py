@@ -29,6 +29,8 @@ property_settings = settings(
 
 SPECS_BY_TOPOLOGY = {spec.id: spec for spec in TOPOLOGY_SPECS}
 RULES = bundled_rulebook()
+MONOTONIC_RULES = {"standard.near_tie": 0, "standard.array_from.standard": 0}
+"""Turns off what lets less demand cost more: near ties, and that a small workload gets no entry-level array."""
 
 
 SMALL_CATALOGUE = small_catalogue()
@@ -149,18 +151,14 @@ def test_guests_that_fit_exactly_buy_nothing_more(nodes, guests, vcpus, topology
     factor=st.integers(2, 8),
 )
 def test_more_is_never_cheaper(chosen, situation, which, field, factor):
-    """The recommended price does not fall when one group has more guests, or larger ones.
-
-    Two rules allow it to, and are off: a near tie may cost more, and a small workload gets no entry-level array.
-    """
-    exact = {"standard.near_tie": 0, "standard.array_from.standard": 0}
+    """The recommended price does not fall when one group has more guests, or larger ones."""
     index = which % len(chosen)
     old = chosen[index]
     amount = int(str(old[field]).removesuffix(" GiB"))
     increased = amount + max(1, amount * factor // 8)
     new = {**old, field: f"{increased} GiB" if field in ("memory", "disk") else increased}
     less_price, more_price = (
-        recommended_price(build_project(variant, situation, rules=exact))
+        recommended_price(build_project(variant, situation, rules=MONOTONIC_RULES))
         for variant in (chosen, [*chosen[:index], new, *chosen[index + 1 :]])
     )
     assert more_price is None or (less_price is not None and less_price <= more_price)

@@ -11,8 +11,15 @@ from hypothesis import strategies as st
 from tests.engine.choice.by_hand import after_kernel, expected_ceph_usable_bytes, expected_host_reserve
 from tests.engine.choice.choices import SPECS_BY_TOPOLOGY, TWO_SITES
 from tests.engine.choice.test_search import guests_fit
-from tests.engine.conftest import DAY, group, make_context, make_project
-from tests.engine.test_properties import RULES, SMALL_CATALOGUE, groups, property_settings, recommended_price
+from tests.engine.conftest import DAY, group, make_context, make_project, without_standard
+from tests.engine.test_properties import (
+    MONOTONIC_RULES,
+    RULES,
+    SMALL_CATALOGUE,
+    groups,
+    property_settings,
+    recommended_price,
+)
 from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.cheapest import find_cheapest_design, qdevice_cents
 from wizard.engine.choice.search_cache import SearchCache
@@ -92,7 +99,8 @@ def test_expansion_matches_exhaustive_enumeration(guests, growth):
     pins = {"platform": "sp5-2u-24n", "drive": "ssd-sata-ri-3.84tb"}
     existing = {"quorum_host": False, "switch_gbps": 25}
     now, later = (
-        make_context(growing_project(Topology.HCI_CEPH, guests, growth, n, pins, existing=existing)) for n in (1, 3)
+        without_standard(make_context(growing_project(Topology.HCI_CEPH, guests, growth, n, pins, existing=existing)))
+        for n in (1, 3)
     )
     old = find_cheapest_design(SPECS_BY_TOPOLOGY[Topology.HCI_CEPH].shapes(now), SearchCache(now)).candidate
     if old is None:
@@ -121,7 +129,11 @@ def test_expansion_matches_exhaustive_enumeration(guests, growth):
 @given(guests=groups, growth=st.integers(0, 30), faster=st.integers(0, 9), more=st.integers(0, 9))
 def test_more_demand_is_never_cheaper_with_growth(guests, growth, faster, more):
     smaller, larger = (
-        recommended_price(make_project(workload={"groups": [guest_group], "growth_percent_per_year": rate, "years": 3}))
+        recommended_price(
+            make_project(
+                workload={"groups": [guest_group], "growth_percent_per_year": rate, "years": 3}, rules=MONOTONIC_RULES
+            )
+        )
         for guest_group, rate in ((guests, growth), (guests | {"count": guests["count"] + more}, growth + faster))
     )
     assert larger is None or smaller <= larger
@@ -129,7 +141,10 @@ def test_more_demand_is_never_cheaper_with_growth(guests, growth, faster, more):
 
 @pytest.mark.slow
 def test_full_slots_are_reported_and_expansion_adds_a_node():
-    offer = offer_for_project(growing_project(Topology.HCI_CEPH, [group(count=98, iops=120, write_percent=30)]))
+    pins = {"standard": "economy", "memory_per_node": "1152 GiB"}  # twelve modules of 96 GiB
+    offer = offer_for_project(
+        growing_project(Topology.HCI_CEPH, [group(count=92, iops=120, write_percent=30)], pins=pins)
+    )
     assert "The memory slots are full: adding memory means adding nodes." in [
         str(finding.text) for finding in offer.design.findings
     ]
@@ -142,9 +157,12 @@ def test_full_slots_are_reported_and_expansion_adds_a_node():
 
 @pytest.mark.slow
 def test_pair_expands_to_a_cluster_or_explains_why_not():
+    pins = {"standard": "economy", "platform": "sp6-1u-10n", "memory_per_node": "576 GiB"}  # all six slots are full
     unrestricted, limited = (
         offer_for_project(
-            growing_project(Topology.TWO_NODE_REPLICATED, [group(count=26)], 30, 1, {"max_nodes_per_site": max_nodes})
+            growing_project(
+                Topology.TWO_NODE_REPLICATED, [group(count=24)], 30, 1, {**pins, "max_nodes_per_site": max_nodes}
+            )
         ).expansion
         for max_nodes in (8, 2)
     )
