@@ -157,11 +157,11 @@ def test_full_slots_are_reported_and_expansion_adds_a_node():
 
 @pytest.mark.slow
 def test_pair_expands_to_a_cluster_or_explains_why_not():
-    pins = {"standard": "economy", "platform": "sp6-1u-10n", "memory_per_node": "576 GiB"}  # all six slots are full
+    pins = {"standard": "economy", "platform": "sr635-v3"}
     unrestricted, limited = (
         offer_for_project(
             growing_project(
-                Topology.TWO_NODE_REPLICATED, [group(count=24)], 30, 1, {**pins, "max_nodes_per_site": max_nodes}
+                Topology.TWO_NODE_REPLICATED, [group(count=26)], 30, 1, {**pins, "max_nodes_per_site": max_nodes}
             )
         ).expansion
         for max_nodes in (8, 2)
