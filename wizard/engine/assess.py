@@ -30,8 +30,8 @@ from wizard.engine.evaluate import evaluate
 from wizard.engine.fingerprint import fingerprint
 from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
 from wizard.engine.proposal import Proposer, SizingResult
+from wizard.engine.revisions.earlier_rules import inputs_of_last_revision
 from wizard.engine.revisions.sent import with_sent_hardware
-from wizard.model.answers import with_answer
 from wizard.model.assessment import Assessment, Assumption, Design
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import Catalogue
@@ -40,7 +40,7 @@ from wizard.model.existing import ExistingAssessment
 from wizard.model.faults import InputFault
 from wizard.model.money import integer_cents
 from wizard.model.project import HARDWARE_PINS, Project
-from wizard.model.revisions import revision_with_kept_hardware
+from wizard.model.revisions import existing_as_sized, revision_with_kept_hardware
 from wizard.model.rulebook import RETIRED_RULES, Rulebook
 from wizard.model.text import Text
 
@@ -128,8 +128,8 @@ def assess(
     )
 
     def resize(sold_parts: Catalogue) -> Assessment:
-        asked = with_answer(project.revisions[-1].asked, "offer.edits", None)
-        return assess(asked, sold_parts, rulebook, on, total, hardware)
+        asked, earlier_rules = inputs_of_last_revision(project, rulebook)
+        return assess(asked, sold_parts, earlier_rules, on, total, hardware)
 
     if revision_with_kept_hardware(project) is None:
         assessment = with_sold_hardware(assessment, context, prices)
@@ -177,7 +177,7 @@ def _with_retained_servers_checked(
     from wizard.engine.existing.verdict import ExistingInputs, check_retained_servers
     from wizard.model.hardware import Hardware
 
-    inputs = ExistingInputs(project.existing, hardware or Hardware(), False, None)
+    inputs = ExistingInputs(existing_as_sized(project), hardware or Hardware(), False, None)
     return replace(assessment, configured=check_retained_servers(assessment.configured, inputs, context))
 
 
@@ -235,7 +235,7 @@ def _assess_existing_servers(
     from wizard.model.hardware import Hardware
 
     context, unedited_prices = sized.context, replace(prices, apply_edits=False)
-    existing = project.existing.model_copy(update={"keep_nodes": False, "way": None})
+    existing = existing_as_sized(project).model_copy(update={"keep_nodes": False, "way": None})
     backup = project.backup is not None and bool(project.backup.wanted)
     owned = ExistingInputs(existing, hardware or Hardware(), backup, project.preferences.subscription)
     feasible = (topology for topology in sized.judged if not topology.reasons)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.model.project import Project, Revision
+from wizard.model.project import Existing, Project, Revision
 
 _NO_EFFECT_ON_HARDWARE = frozenset(
     ("title", "customer", "offer", "tender", "survey", "unknown", "handover", "revisions", "next_revision", "budget")
@@ -28,6 +28,19 @@ def revision_with_kept_hardware(project: Project) -> Revision | None:
     sent = project.revisions[-1]
     is_same = all(value == getattr(sent.asked, name) for name, value in project if name not in _NO_EFFECT_ON_HARDWARE)
     return sent if is_same else None
+
+
+def keeps_hardware_without_standard(project: Project) -> bool:
+    """Return whether the project keeps the hardware of a revision that was sent before there were design standards."""
+    sent = revision_with_kept_hardware(project)
+    return sent is not None and sent.standard is None
+
+
+def existing_as_sized(project: Project) -> Existing:
+    """Return the existing hardware for sizing. Releases without design standards never planned a reinstallation."""
+    if project.existing.needs_reinstallation and keeps_hardware_without_standard(project):
+        return project.existing.model_copy(update={"hypervisor": "proxmox"})
+    return project.existing
 
 
 def project_as_sent(project: Project, revision: Revision) -> Project:

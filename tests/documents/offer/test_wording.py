@@ -33,6 +33,8 @@ from wizard.documents.offer.document import offer_document, offer_source
 from wizard.documents.pdf.rows import LayoutRow, RowsFlowable
 from wizard.documents.workbook.document import workbook
 from wizard.flow.offers import make_offer
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.answers import with_answer
 from wizard.model.commercial import OwnPosition
 from wizard.model.loads import resource_loads
 from wizard.model.offer import OfferChange
@@ -267,8 +269,9 @@ def test_requested_topology_is_not_called_the_cheapest() -> None:
     )
     texts = document_texts(offer_document(make_offer(project, assessment, topology=other, on=DAY), ENGLISH))
     first = next(text for text in texts if text.startswith("Chosen on request; our recommendation is: "))
-    assert "more than the cheapest design" in first
-    assert texts.count("The cheapest of 2 topologies that meet every requirement within budget.") == 0
+    assert "more than the first choice" in first
+    assert not [text for text in texts if text.startswith("The cheapest") and text != str(assessment.choice)]
+    assert "cheapest" not in first
 
 
 def test_assumption_values_are_translated() -> None:
@@ -283,8 +286,9 @@ def test_names_of_adjacent_machines_are_not_truncated() -> None:
     scene = topology_scene(design, Formatter(ENGLISH, "EUR"), fonts.measure_label)
     texts = {shape.text for shape in scene.shapes if isinstance(shape, Label)}
     assert {"Node 1", "Node 2", "Backup server"} <= texts
-    project, assessment = assess_example(PATHS["san-reuse"])
-    source = offer_source(make_offer(project, assessment, on=DAY), ENGLISH)
+    project, _ = assess_example(PATHS["san-reuse"])
+    project = with_answer(project, "preferences.nodes_per_site", 5)
+    source = offer_source(make_offer(project, bundled_sizer().size(project, DAY), on=DAY), ENGLISH)
     figure = next(block for block in cabling_chapter(source) if isinstance(block, Figure))
     names = {shape.text for shape in figure.scene.shapes if isinstance(shape, Label)}
     assert {"Node 1", "Node 5", "Backup server", "Storage system"} <= names
@@ -297,7 +301,7 @@ def test_identical_fleet_racks_are_drawn_once() -> None:
         block.alternative for block in document.blocks if isinstance(block, Figure) and "rack" in block.caption
     )
     assert "Branch 1 and 5 more, from the bottom up: 1 × Node" in alt_text
-    assert alt_text.count("from the bottom up") == 2  # headquarters, and the branches
+    assert alt_text.count("from the bottom up") == 3  # headquarters, the branches and the shared QDevice
 
 
 @pytest.mark.parametrize("chapter", ["network", "recovery"])

@@ -121,6 +121,34 @@ def test_revision_sent_by_an_earlier_release_stays_as_it_was(release):
     assert offer.design.topology == sent.topology
 
 
+@pytest.mark.slow
+def test_fleet_sent_by_an_earlier_release_is_rebuilt_with_its_hardware():
+    project = read_project(RELEASES / "76cffc3" / "sent-fleet.rackwright")
+    offer = find_sold_offer(project, SIZER, LATER).offer
+    assert (offer.total_net, positions_of(offer)) == (project.revisions[0].total_net, sent_positions_of(project))
+    assert [cluster.groups[0].count for cluster in offer.design.configuration.clusters] == [3, 1, 1, 1, 1, 1, 1]
+    assert not offer.design.deviations
+    assert "choice.parts_checked" not in {finding.rule for finding in offer.design.warnings}
+
+
+@pytest.mark.slow
+def test_extension_sent_by_an_earlier_release_gets_no_reinstallation_until_it_is_sized_again():
+    def reinstallation_signs(offer):
+        return [
+            "existing.reinstallation" in {finding.rule for finding in offer.design.findings},
+            "existing.hypervisor" in {assumption.key for assumption in offer.assessment.assumptions},
+            any(line.group == "subscriptions" for line in offer.lines),
+            "reinstalled" in str(offer_document(offer, ENGLISH, edition="offer").blocks),
+        ]
+
+    project = read_project(RELEASES / "76cffc3" / "sent-extension.rackwright")
+    offer = offer_of(project)
+    assert (offer.revision, str(offer.title)) == ("A", "Add 12 memory modules")
+    assert (offer.total_net, positions_of(offer)) == (project.revisions[0].total_net, sent_positions_of(project))
+    assert not any(reinstallation_signs(offer))
+    assert all(reinstallation_signs(offer_of(with_next_revision(project, "size-again"))))
+
+
 def test_part_that_left_the_catalogue_stays_in_the_sent_offer_and_is_on_request_in_the_next():
     project = sent_project("small-company-ha")
     cpu = project.revisions[0].configuration.clusters[0].groups[0].cpus.part.id

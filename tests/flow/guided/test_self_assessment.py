@@ -97,9 +97,11 @@ def fake_size(project: Project) -> Assessment:
     if selected_option(question_by_id("years"), project) == question_by_id("years").option_by_id("3"):
         price -= 10_000
     assessment = assessment_with_total(str(price))
-    return replace(
-        assessment, topologies=tuple(apply_budget(judged, project.budget.net) for judged in assessment.topologies)
-    )
+    design = assessment.chosen
+    line = replace(design.bill[0], quantity=1, unit_net=price, net=price, per="once")
+    topologies = sample.assessment(replace(design, bill=(line,))).topologies
+    budget = project.budget.net
+    return replace(assessment, budget_net=budget, topologies=tuple(apply_budget(one, budget) for one in topologies))
 
 
 def question_by_id(question_id: str) -> SurveyQuestion:

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QWidget
 from tests.engine.conftest import DAY, group, make_project
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
+from wizard.ui.pages.plain_result import PlainResultPage
 from wizard.ui.widgets.base import ComboBox
 from wizard.ui.widgets.licences import LicencesCard
 
@@ -41,3 +42,20 @@ def test_the_card_appears_with_licensed_software_and_the_cost_beside_the_price(o
     choose_software("Windows Server", "–")
     assert not card.isVisible()
     assert "licence desk" not in person.words(person.window)
+
+
+def test_the_guided_result_states_the_licence_cost_beside_the_price(open_window):
+    person = open_window(replace(build_services(), today=lambda: DAY))
+    workload = {"groups": [group(software=["windows-server"])]}
+    person.session.open(make_project(workload=workload, licences={"windows": "per-vm"}), None)
+    person.session.set_plain(plain=True)
+    person.go(StepId.RECOMMENDATION)
+    person.wait()
+    card = person.window.findChild(PlainResultPage).price_card
+    assert "Plus an estimated 9,832.80\u00a0EUR for Microsoft licences. The licence desk confirms" in person.words(card)
+    person.session.open(make_project(workload={"groups": [group()]}), None)
+    person.session.set_plain(plain=True)
+    person.go(StepId.RECOMMENDATION)
+    person.wait()
+    assert "Estimated price" in person.words(card)
+    assert "licence" not in person.words(card)

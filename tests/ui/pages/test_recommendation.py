@@ -20,6 +20,7 @@ from wizard.checkpoint import checkpoint
 from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
 from wizard.model.project import Project, Workload
+from wizard.model.standard import STANDARD_SUMMARIES
 from wizard.model.text import Text
 from wizard.persistence.projects import read_project
 from wizard.ui.pages.recommendation import RecommendationPage
@@ -63,7 +64,7 @@ def grab_image(person: Person, view: QWidget) -> QImage:
     return view.grab().toImage()
 
 
-def test_variants_are_found_in_the_background_and_shown_side_by_side(open_window: OpenWindow) -> None:
+def test_the_standards_are_sized_in_the_background_and_shown_side_by_side(open_window: OpenWindow) -> None:
     person = open_recommendation(open_window)
     wait_for_exploration(person)
     assessment = person.session.assessment
@@ -71,28 +72,30 @@ def test_variants_are_found_in_the_background_and_shown_side_by_side(open_window
     assert assessment.exploration is not None
     recommended = person.found(VariantCard, "variant-recommended")
     assert recommended.price.text() == person.window.view.panel.price.text()
-    for variant in assessment.exploration.variants:
-        card = person.found(VariantCard, f"variant-{variant.kind}")
-        assert variant.difference is not None
-        difference = variant.difference.total_net
-        assert card.price.text() == f"{variant.figures.total_net:,.2f}\xa0EUR"
+    assert recommended.heading.text() == "Standard"
+    others = [option for option in assessment.exploration.standards if option.standard != "standard"]
+    assert [option.standard for option in others] == ["economy", "performance"]
+    for option in others:
+        card = person.found(VariantCard, f"variant-{option.standard}")
+        difference = option.figures.total_net - assessment.chosen.price.total_net
+        assert card.price.text() == f"{option.figures.total_net:,.2f}\xa0EUR"
         assert card.change.text() == (
             "unchanged" if not difference else f"{'+' if difference > 0 else '−'}{abs(difference):,.2f}\xa0EUR"
         )
-        assert all(str(text) in card.notes_label.text() for text in (*variant.given_up, *variant.gained))
+        assert str(STANDARD_SUMMARIES[option.standard]) in card.notes_label.text()
     page_text = person.words()
     for relaxation in assessment.exploration.relaxations:
         assert str(relaxation.text) in page_text
     assert recommendation_page(person).sensitivity_card.chart.isVisible()
     # Titles share one line and one inset: the thicker frame of one card does not shift its content.
     cards = [card for card in recommendation_page(person).findChildren(VariantCard) if card.isVisible()]
-    assert len(cards) > 1
+    assert len(cards) == 3
     positions = [(card.title.x(), card.mapTo(person.window, card.title.pos()).y()) for card in cards]
     assert len(set(positions)) == 1
 
 
-@pytest.mark.parametrize("kind", ["economy", "growth"])
-def test_a_variant_is_applied_at_its_stated_price_and_undone(open_window: OpenWindow, kind: str) -> None:
+@pytest.mark.parametrize("kind", ["economy", "performance"])
+def test_a_standard_is_applied_at_its_stated_price_and_undone(open_window: OpenWindow, kind: str) -> None:
     person = open_recommendation(open_window, "small-company-ha")
     wait_for_exploration(person)
     before, card = person.window.view.panel.price.text(), person.found(VariantCard, f"variant-{kind}")
@@ -101,6 +104,7 @@ def test_a_variant_is_applied_at_its_stated_price_and_undone(open_window: OpenWi
     person.click(card.select_button)
     person.wait()
     assert person.window.view.panel.price.text() == variant_price
+    assert person.session.project.preferences.standard == kind
     person.press("Ctrl+Z")
     person.wait()
     assert person.window.view.panel.price.text() == before

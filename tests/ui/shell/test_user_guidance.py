@@ -20,8 +20,9 @@ from wizard.documents.formatting import Formatter
 from wizard.engine.explore.baseline import summarise_design
 from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
-from wizard.model.exploration import Exploration, Relaxation, Sensitivity, Variant
+from wizard.model.exploration import Exploration, Relaxation, Sensitivity, StandardOption
 from wizard.model.project import Budget, Project
+from wizard.model.standard import DESIGN_STANDARDS
 from wizard.model.text import ENGLISH, Text
 from wizard.ui.pages.offer import OfferPage
 from wizard.ui.pages.recommendation import RecommendationPage
@@ -138,7 +139,7 @@ def test_an_import_from_the_start_page_switches_to_expert_mode(open_window: Open
     assert not person.session.plain
 
 
-def test_arriving_variants_do_not_shift_the_layout(open_window: OpenWindow) -> None:
+def test_arriving_standards_do_not_shift_the_layout(open_window: OpenWindow) -> None:
     release = threading.Event()
 
     def explore(project: Project, assessment: Assessment, on_progress: Callable[[], None] = lambda: None) -> Assessment:
@@ -146,13 +147,9 @@ def test_arriving_variants_do_not_shift_the_layout(open_window: OpenWindow) -> N
         release.wait(20)
         summary = summarise_design(assessment.chosen)
         assert summary is not None
-        variants = tuple(
-            Variant(kind, Text("other"), (Text("a little"),), (), summary, None, None, None, None)
-            for kind in ("economy", "growth")
-        )
-        return replace(
-            assessment, exploration=Exploration(summary, None, None, variants, None, (), Fraction(1, 10), ())
-        )
+        standards = tuple(StandardOption(standard, summary, None, None) for standard in DESIGN_STANDARDS)
+        exploration = Exploration(summary, None, None, (), None, (), Fraction(1, 10), (), standards=standards)
+        return replace(assessment, exploration=exploration)
 
     person = open_window(replace(fakes.services(), explore=explore))
     person.window.resize(1400, 800)
@@ -167,7 +164,7 @@ def test_arriving_variants_do_not_shift_the_layout(open_window: OpenWindow) -> N
     release.set()
     assert wait_while(lambda: page.session.explorer.running)
     person.rest()
-    assert page.variants.growth.title.text() == page.variants.recommended.title.text()
+    assert all(card.isVisible() and card.price.text() for card in page.variants.cards)
     assert page.diagrams.mapTo(page.widget(), page.diagrams.rect().topLeft()).y() == before
 
 

@@ -13,6 +13,7 @@ from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING
 from wizard.model.judgement import Level
 from wizard.model.names import STORAGE_LABELS, customer_backup_label
 from wizard.model.offer import PACKAGE_HEADING, OfferLine
+from wizard.model.revisions import existing_as_sized
 from wizard.model.survey_answers import has_core_licences, lacks_linux_skills
 from wizard.model.text import Text
 
@@ -165,7 +166,7 @@ def _excluded_items(source: DocumentSource) -> Iterator[Text]:
         (
             "services",
             Text("Installation")
-            if source.offer.design.keeps_servers and not source.offer.project.existing.needs_reinstallation
+            if source.offer.design.keeps_servers and not existing_as_sized(source.offer.project).needs_reinstallation
             else Text("Installation and migration of your applications"),
         ),
         ("training", Text("Training")),

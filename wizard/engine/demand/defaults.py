@@ -27,7 +27,7 @@ from wizard.model.project import (
     Site,
     Workload,
 )
-from wizard.model.revisions import revision_with_kept_hardware
+from wizard.model.revisions import existing_as_sized, keeps_hardware_without_standard
 from wizard.model.rulebook import Rulebook
 from wizard.model.standard import DEFAULT_STANDARD, SUBSCRIPTION_LEVELS, DesignStandard, StandardRule
 from wizard.model.text import Text
@@ -119,7 +119,7 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: tuple[StandardRu
         management_network=project.preferences.management_network,
         mail_gateways=project.mail_gateways,
         write_share=_resolve_write_share(workload.groups, defaults),
-        **_resolve_existing(project.existing, backup, defaults),
+        **_resolve_existing(existing_as_sized(project), backup, defaults),
         **_resolve_preferences(project, defaults),
         **availability,
         relaxed=relaxed,
@@ -383,8 +383,7 @@ def _with_default_subscription(answers: Answers, rules: Rulebook) -> Answers:
 
 def _resolve_standard(project: Project) -> DesignStandard | None:
     """Return the design standard. Hardware that was sent before there were standards is not judged by one."""
-    sent = revision_with_kept_hardware(project)
-    return None if sent is not None and sent.standard is None else project.preferences.standard or DEFAULT_STANDARD
+    return None if keeps_hardware_without_standard(project) else project.preferences.standard or DEFAULT_STANDARD
 
 
 def _resolve_budget(project: Project) -> dict[str, Any]:

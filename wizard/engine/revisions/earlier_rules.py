@@ -6,7 +6,10 @@ from dataclasses import replace
 
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.ledger import Ledger
-from wizard.model.project import Revision
+from wizard.model.answers import with_answers
+from wizard.model.project import Project, Revision
+from wizard.model.revisions import existing_as_sized
+from wizard.model.rulebook import Rulebook
 
 _EARLIER_RULES = {
     "built.memory_share": 0,
@@ -30,3 +33,17 @@ def without_memory_overhead(context: Context) -> Context:
     earlier = build_context(context.answers, context.catalogue, ledger, context.on)
     # A plain zero, which does not refer to the assessment's calculation of the overhead.
     return replace(earlier, demand=replace(earlier.demand, memory_overhead_bytes=0))
+
+
+def inputs_of_last_revision(project: Project, rulebook: Rulebook) -> tuple[Project, Rulebook]:
+    """Return the project and the rules whose search comes closest to the one that sized the last revision."""
+    revision = project.revisions[-1]
+    asked = with_answers(revision.asked, {"offer.edits": None})
+    if revision.standard is not None:
+        return asked, rulebook
+    earlier = {
+        "preferences.standard": "economy",
+        "existing.hypervisor": existing_as_sized(project).hypervisor,
+        "existing.switch_gbps": asked.existing.switch_gbps or rulebook.whole("default.switch_gbps"),
+    }
+    return with_answers(asked, earlier), rulebook.with_changes(_EARLIER_RULES)

@@ -132,6 +132,15 @@ def configuration_from_positions(revision: Revision, context: Context) -> Config
         return None
 
 
+def with_backup_from_positions(configuration: Configuration, revision: Revision, context: Context) -> Configuration:
+    """Return a configuration with the backup hardware of a revision; unchanged if the positions do not describe it."""
+    try:
+        backup, keys = (_Heading(name, revision, context.catalogue) for name in ("backup", "subscriptions"))
+        return configuration.changed(backup=_backup(backup, keys, context))
+    except (_UnknownHardwareError, ValidationError):
+        return configuration
+
+
 def _machines(heading: _Heading, keys: _Heading, product: str, *, with_cables: bool = True) -> NodeGroup:
     """Return the machines of a heading without their data drives and connections."""
     if (chassis := heading.one(Platform)) is None:
@@ -277,7 +286,7 @@ def _backup(heading: _Heading, keys: _Heading, context: Context) -> BackupConfig
         return None
     servers, answers = _machines(heading, keys, "pbs"), context.answers
     hosted = [units | {"count": units["count"] // MONTHS_PER_YEAR} for units in heading.all(HostedBackup)]
-    locations = 1 if answers.offsite == "none" or hosted else 2
+    locations = 1 if answers.offsite == "none" or hosted or servers.count == 1 else 2
     per_location = max(1, servers.count // locations)
     drives = heading.all(Drive, servers.count)
     removable = (

@@ -13,7 +13,13 @@ from wizard.engine.evaluate import evaluate
 from wizard.engine.licences.items import is_purchase_calculation
 from wizard.engine.pricing import OfferPrices, with_bill
 from wizard.engine.revisions.earlier_rules import predates_memory_overhead, without_memory_overhead
-from wizard.engine.revisions.positions import configuration_from_positions, sized_positions, sold_parts, split_key
+from wizard.engine.revisions.positions import (
+    configuration_from_positions,
+    sized_positions,
+    sold_parts,
+    split_key,
+    with_backup_from_positions,
+)
 from wizard.model.assessment import Assessment, BillLine, Design, Level
 from wizard.model.catalogue import Cable, Catalogue
 from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING, SentPosition
@@ -91,7 +97,12 @@ def sent_configuration(
         for name, parts in context.catalogue.groups.items()
     }
     with suppress(InputFault):
-        design = next(filter(has_sold_parts, all_designs(resize(context.catalogue.model_copy(update=lists)))), None)
+        resized = resize(context.catalogue.model_copy(update=lists))
+        design = next(filter(has_sold_parts, all_designs(resized)), None)
+        if design is None and resized.chosen is not None:
+            # Earlier releases never connected the backup server to the switches that were sold.
+            candidate = evaluate(with_backup_from_positions(resized.chosen.configuration, revision, context), context)
+            design = candidate if has_sold_parts(candidate) else None
     return None if design is None else design.configuration
 
 

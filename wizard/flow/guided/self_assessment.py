@@ -19,9 +19,10 @@ from wizard.flow.guided.questions import (
 from wizard.flow.offers import offered_total
 from wizard.flow.results.changes import count_compute_nodes
 from wizard.flow.results.outcome import budget_shortfall, offered_solution, offered_solution_name
+from wizard.model.answers import with_answer
 from wizard.model.assessment import Assessment
 from wizard.model.project import Project
-from wizard.model.scenario import Scenario, ScenarioRunner, feasible_design
+from wizard.model.scenario import Scenario, ScenarioRunner, apply_scenario, feasible_design
 from wizard.model.text import Text
 
 
@@ -89,7 +90,10 @@ def find_concessions(project: Project, size: Callable[[Project], Assessment]) ->
     """
     assessment = size(project)
     current, budget = feasible_design(assessment), assessment.budget_net
-    runner = ScenarioRunner(project, size, current, partial(offered_total, project, assessment.priced_on))
+    # An answer is affordable if it fits with every rule relaxed that the budget may relax.
+    relaxed = assessment.budget_relaxation.rules if assessment.budget_relaxation else ()
+    lowest = with_answer(project, "preferences.waived", (*project.preferences.waived, *relaxed)) if relaxed else project
+    runner = ScenarioRunner(lowest, size, current, partial(offered_total, project, assessment.priced_on))
     per_question = [
         _try_options(question, runner, budget)
         for question in load_questionnaire().questions
@@ -97,7 +101,8 @@ def find_concessions(project: Project, size: Callable[[Project], Assessment]) ->
     ]
     affordable = ([trial for trial in trials if trial.within_budget] for trials in per_question)
     # The most expensive affordable answer is closest to the original requirement.
-    single = tuple(max(trials, key=_trial_total).concession for trials in affordable if trials)
+    closest = (max(trials, key=_trial_total) for trials in affordable if trials)
+    single = tuple(_priced_within_budget(trial, project, size) for trial in closest)
     if single:
         return ConcessionProposal(single)
     cheapest = sorted((min(trials, key=_trial_total) for trials in per_question if trials), key=_trial_total)
@@ -115,6 +120,14 @@ class _ConcessionTrial:
 
 def _trial_total(trial: _ConcessionTrial) -> Decimal:
     return trial.total_net
+
+
+def _priced_within_budget(
+    trial: _ConcessionTrial, project: Project, size: Callable[[Project], Assessment]
+) -> Concession:
+    """Return a concession at the price that follows it, for which the budget relaxes only the rules that it must."""
+    design = feasible_design(size(apply_scenario(project, trial.scenario)))
+    return trial.concession if design is None else replace(trial.concession, band=price_range(design.price.total_net))
 
 
 def _try_options(question: SurveyQuestion, runner: ScenarioRunner, budget: Decimal | None) -> list[_ConcessionTrial]:

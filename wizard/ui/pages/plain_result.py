@@ -12,6 +12,7 @@ from wizard.documents.formatting import Formatter
 from wizard.documents.offer.plain_language import describe_consequences, describe_design_plainly
 from wizard.flow.results.outcome import offered_solution
 from wizard.model.assessment import Design
+from wizard.model.licence_notes import licence_note
 from wizard.model.text import Text
 from wizard.ui.pages.verdict import ResultPage
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -116,4 +117,5 @@ class PlainResultPage(ResultPage):
         note = Text("Servers, network, backup and annual software fees over {years}, excluding VAT and installation.")
         if design.keeps_servers:
             note = Text("Additional hardware and annual software fees over {years}, excluding VAT and installation.")
-        self.price_note.setText(localise(note.filled(years=years)))
+        licences = licence_note(design, Formatter(i18n.current_language(), price.currency).money)
+        self.price_note.setText("\n".join(map(localise, filter(None, (note.filled(years=years), licences)))))
