@@ -57,8 +57,8 @@ def test_failure_matrix_fits_on_one_page(name: str) -> None:
 def test_table_lists_required_administrator_actions() -> None:
     offer = drilled_offer("two-sites")
     text = " ".join(pdf_text(pdf(offer, ENGLISH, None, "short", LETTERHEAD, None, frozenset(["drill"]))).split())
-    assert "Needs an administrator" in text
-    assert "Corosync" in text[text.index("Needs an administrator") : text.index("Down until repaired")]
+    assert offer.design.failures[-1].state == "manual", "its group ends the table"
+    assert "Corosync" in text[text.index("Needs an administrator") : text.index("Each row shows the worst case")]
     sheet = workbook_cells(workbook(offer, ENGLISH))["Failures"]
     assert any(str(value).startswith("If Corosync and Ceph choose different sites") for value in sheet.values())
 

@@ -27,6 +27,7 @@ from wizard.flow.offers import make_offer
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import Sizer
 from wizard.flow.tender.bundle import build_bid_bundle
+from wizard.model.selling import line_keys
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text
@@ -137,10 +138,13 @@ def test_customer_view_omits_designs_without_selling_prices():
     assert internal_offer.assessment.exploration is not None
     assert customer_offer.assessment.exploration is None
     assert [str(remark.text) for remark in internal_offer.remarks if "omit comparisons" in str(remark.text)]
-    assert sum(topology.design is not None for topology in internal_offer.assessment.topologies) > 1
-    assert [topology.id for topology in customer_offer.assessment.topologies if topology.design is not None] == [
-        customer_offer.topology
-    ]
+    sized = [topology for topology in internal_offer.assessment.topologies if topology.design is not None]
+    # Only the offered positions have a markup, so another design has a price only if it needs no other part.
+    priced_keys = {line.key for line in internal_offer.lines}
+    priced = [topology.id for topology in sized if set(line_keys(topology.design.bill)) <= priced_keys]
+    assert customer_offer.topology in priced
+    assert len(priced) < len(sized)
+    assert [topology.id for topology in customer_offer.assessment.topologies if topology.design is not None] == priced
 
 
 @pytest.mark.slow

@@ -22,6 +22,7 @@ from wizard.persistence.projects import project_text, read_project
 DAY = date(2026, 11, 22)
 SIZER = bundled_sizer()
 MESH = {"preferences.topology": "hci-ceph-mesh", "preferences.max_nodes_per_site": None}
+NO_BUDGET = {"budget.net": None}
 
 
 def example_with_answers(name: str = "branch-shop", answers: dict[str, object] | None = None) -> Project:
@@ -55,7 +56,8 @@ def remedies_by_key(project: Project, sizer: Sizer = SIZER) -> dict[str, RemedyT
         ("offline", "branch-shop", {}),
         ("history", "branch-shop", {"backup.keep": {"daily": 3}}),
         ("healing", "small-company-ha", MESH),
-        ("restore", "vmware-replacement", {"existing.switch_gbps": 1}),
+        ("restore", "vmware-replacement", {"existing.switch_gbps": 1, "preferences.vm_gbps": 1, **MESH, **NO_BUDGET}),
+        ("network", "vmware-replacement", {"existing.switch_gbps": None, **MESH, **NO_BUDGET}),
         ("healing", "two-sites", {}),
         ("switches", "small-company-ha", MESH),
     ],

@@ -24,7 +24,8 @@ def test_a_price_on_request_and_retained_support_costs_are_entered(person: Perso
     show_offer_page(person, extension_project(servers=[SERVER | {"memory_type": "DDR2"}], way="parts"))
     assert "1 item priced on request" in person.words()
     edit_cell(person, current_offer_page(person).tabs["bill"].findChildren(QTableView)[0], 0, 3, "100")
-    assert assert_totals_match_json(person)["total_net"] == "600.00"
+    # 494 GiB on two surviving servers take four more modules in each of the three.
+    assert assert_totals_match_json(person)["total_net"] == "1200.00"
     assert "on request" not in person.words(current_offer_page(person))
     click_tab(person, "running")
     person.fill("offer.costs.kept_support_net", "900")

@@ -61,6 +61,7 @@ def test_new_projects_copy_the_house_standard(person, open_window):
     person.go(StepId.BUDGET)
     person.click(person.found(QPushButton, "save-house-standard"))
     person = open_window()
+    person.window.show_start()
     person.click(person.window.findChild(StartPage).empty_tile)
     project = person.session.project
     assert not project.workload.groups
