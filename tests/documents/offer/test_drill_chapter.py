@@ -18,6 +18,7 @@ from wizard.flow.offers import make_offer
 from wizard.flow.results.drill import offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer
 from wizard.flow.tender.bundle import build_bid_bundle
+from wizard.model.answers import with_answer
 from wizard.model.offer import Offer
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
@@ -26,8 +27,8 @@ from wizard.persistence.projects import read_project
 NEW_CLUSTER_EXAMPLES = {path.stem: path for path in EXAMPLES if path.stem != "server-check"}
 
 
-def drilled_offer(name: str) -> Offer:
-    project = read_project(NEW_CLUSTER_EXAMPLES[name])
+def drilled_offer(name: str, standard: str | None = None) -> Offer:
+    project = with_answer(read_project(NEW_CLUSTER_EXAMPLES[name]), "preferences.standard", standard)
     return offer_with_drill_results(make_offer(project, bundled_sizer().size(project, DAY), on=DAY))
 
 
@@ -46,9 +47,10 @@ def test_first_page_agrees_with_the_failure_matrix(name: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["two-sites", "fleet"])
-def test_failure_matrix_fits_on_one_page(name: str) -> None:
-    content = pdf(drilled_offer(name), language("de"), None, "short", LETTERHEAD, None, frozenset(["drill"]))
+@pytest.mark.parametrize(("name", "standard"), [("two-sites", "standard"), ("fleet", "economy")])
+def test_failure_matrix_fits_on_one_page(name: str, standard: str) -> None:
+    """Economy gives the headquarters three nodes; a fourth needs a QDevice, whose rows continue on a second page."""
+    content = pdf(drilled_offer(name, standard), language("de"), None, "short", LETTERHEAD, None, frozenset(["drill"]))
     pages = [page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(content)]
     assert ["wenn etwas ausfällt?" in page for page in pages if "Was zu tun ist" in page] == [True]
 

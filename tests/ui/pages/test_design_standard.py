@@ -60,7 +60,7 @@ def test_new_projects_copy_the_house_standard(person, open_window):
     person.session.open(plain_project(5, standard="performance", waived=["ports"], parts=parts), None)
     person.go(StepId.BUDGET)
     person.click(person.found(QPushButton, "save-house-standard"))
-    person = open_window()
+    person = open_window(replace(build_services(), today=lambda: DAY))
     person.window.show_start()
     person.click(person.window.findChild(StartPage).empty_tile)
     project = person.session.project

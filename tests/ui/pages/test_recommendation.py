@@ -18,6 +18,7 @@ from wizard.app import build_services
 from wizard.assets import AssetKind, asset_folder
 from wizard.checkpoint import checkpoint
 from wizard.flow.guided.steps import StepId
+from wizard.flow.results.pins import with_standard
 from wizard.model.assessment import Assessment
 from wizard.model.project import Project, Workload
 from wizard.model.standard import STANDARD_SUMMARIES
@@ -94,9 +95,11 @@ def test_the_standards_are_sized_in_the_background_and_shown_side_by_side(open_w
     assert len(set(positions)) == 1
 
 
-@pytest.mark.parametrize("kind", ["economy", "performance"])
-def test_a_standard_is_applied_at_its_stated_price_and_undone(open_window: OpenWindow, kind: str) -> None:
+@pytest.mark.parametrize(("own", "kind"), [("performance", "economy"), ("standard", "performance")])
+def test_a_standard_is_applied_at_its_stated_price_and_undone(open_window: OpenWindow, own: str, kind: str) -> None:
     person = open_recommendation(open_window, "small-company-ha")
+    person.session.apply_change(with_standard(person.session.project, own), Text("Standard"))
+    person.wait()
     wait_for_exploration(person)
     before, card = person.window.view.panel.price.text(), person.found(VariantCard, f"variant-{kind}")
     variant_price = card.price.text()
@@ -245,16 +248,16 @@ def test_the_rack_diagram_states_its_rack_units(open_window: OpenWindow) -> None
 def test_a_pin_changes_the_design_and_undo_reverts_it(open_window: OpenWindow) -> None:
     person = open_recommendation(open_window, "vmware-replacement")
     before = person.window.view.panel.price.text()
-    person.fill("preferences.nodes_per_site", "5")
+    person.fill("preferences.nodes_per_site", "6")
     person.wait()
-    assert person.figure("nodes") == "5"
+    assert person.figure("nodes") == "6"
     assert person.window.view.panel.price.text() != before
     person.click(person.found(QPushButton, "whatif-undo"))
     person.wait()
     assert person.window.view.panel.price.text() == before
-    person.choose("preferences.topology", "Hyper-converged Ceph")
+    person.choose("preferences.topology", "Hyper-converged Ceph, full mesh")
     person.wait()
-    assert person.window.view.panel.topology.text() == "Hyper-converged Ceph"
+    assert person.window.view.panel.topology.text() == "Hyper-converged Ceph, full mesh"
     person.click(person.found(QPushButton, "whatif-release"))
     person.wait()
     assert person.session.project.preferences.topology is None
@@ -264,6 +267,7 @@ def test_a_pin_changes_the_design_and_undo_reverts_it(open_window: OpenWindow) -
 @pytest.mark.slow
 def test_pinned_hardware_without_vms_has_a_result(open_window: OpenWindow) -> None:
     person = open_recommendation(open_window, "vmware-replacement")
+    person.choose("preferences.topology", "Hyper-converged Ceph")
     person.fill("preferences.memory_per_node", "256")
     person.choose("preferences.vendor", "Lenovo")
     person.session.apply_change(person.session.project.model_copy(update={"workload": Workload()}), Text("VMs"))

@@ -73,6 +73,7 @@ class VariantCard(Card):
         self.setObjectName(f"variant-{kind}")
         self.heading.setText(heading)
         set_style_property(self, "chosen", chosen)
+        self.setFrameStyle(self.frameStyle())  # A frame does not measure its border again when it is restyled.
         # Its frame is one pixel thicker; compensate so that the text lines up with the adjacent cards.
         self.body.setContentsMargins(self._margins - QMargins(1, 1, 1, 1) if chosen else self._margins)
         self.select_button.setObjectName(f"take-{kind}")
