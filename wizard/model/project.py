@@ -447,6 +447,20 @@ class Preferences(InputModel):
         return tuple(name for name in names if getattr(self, name) is not None)
 
 
+MAX_OPTIONS = 8
+
+
+class DesignOption(InputModel):
+    """Named hardware that the user keeps, to compare it or to offer it later."""
+
+    name: Annotated[Name, Field(min_length=1)]
+    """Unique name, as printed in the offer."""
+    configuration: Configuration
+    """The hardware, which is evaluated against today's requirements and prices."""
+    preferences: Preferences = Preferences()
+    """The standard and pins that produced it; selecting the option restores them."""
+
+
 class Project(InputModel):
     """All input of a project. It needs ``format``, and VMs or a description of the hardware."""
 
@@ -479,6 +493,8 @@ class Project(InputModel):
 
     Only its subscriptions follow ``preferences.subscription``, if that is set.
     """
+    options: Annotated[tuple[DesignOption, ...], Field(max_length=MAX_OPTIONS)] = ()
+    """Alternative hardware. An option is offered by copying its ``configuration`` to the project."""
     air_gapped: bool = False
     """Whether the machines have no Internet access."""
     mail_gateways: Annotated[int, Field(ge=0, le=100)] = 0

@@ -5,7 +5,19 @@ from __future__ import annotations
 from wizard.model.project import Existing, Project, Revision
 
 _NO_EFFECT_ON_HARDWARE = frozenset(
-    ("title", "customer", "offer", "tender", "survey", "unknown", "handover", "revisions", "next_revision", "budget")
+    (
+        "title",
+        "customer",
+        "offer",
+        "tender",
+        "survey",
+        "unknown",
+        "handover",
+        "revisions",
+        "next_revision",
+        "budget",
+        "options",
+    )
 )
 
 
