@@ -137,6 +137,7 @@ def _open_window(argv: list[str]) -> int:
 
 
 def _run_size(options: argparse.Namespace) -> int:
+    from wizard.cli.option_comparison import comparison_lines
     from wizard.cli.report import assessment_lines
     from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
@@ -158,6 +159,7 @@ def _run_size(options: argparse.Namespace) -> int:
         )
     else:
         print_lines(assessment_lines(project, assessment, locale))
+        print_lines(comparison_lines(project, sizer, options.on, locale))
         if options.explore:
             from wizard.flow.results.exploring import exploration_lines
 

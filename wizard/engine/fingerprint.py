@@ -32,6 +32,8 @@ def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
             "revisions": True,
             "tender": True,
             "handover": True,
+            "options": True,
+            "comparison": True,
             "next_revision": True,
             "workload": {"as_of"},
         }

@@ -31,6 +31,7 @@ from wizard.model.existing import Extension
 from wizard.model.findings import CONVERSION_WORK_MISSING, Finding
 from wizard.model.money import ZERO, to_cents
 from wizard.model.names import TOPOLOGY_LABELS, join_texts
+from wizard.model.option_comparison import OptionComparison
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import AcceptedWarning, Remedy
 from wizard.model.running import Expansion, YearlyCosts
@@ -317,6 +318,8 @@ class Offer:
     remedies: tuple[Remedy, ...] = ()
     """Priced remedies for warnings, if calculated."""
     accepted: tuple[AcceptedWarning, ...] = ()
+    comparison: OptionComparison | None = None
+    """The offered design beside the project's options, if calculated."""
 
     @property
     def findings(self) -> tuple[Finding, ...]:

@@ -448,6 +448,8 @@ class Preferences(InputModel):
 
 
 MAX_OPTIONS = 8
+MAX_COMPARED = 4
+"""Columns of the comparison, including the offered design."""
 
 
 class DesignOption(InputModel):
@@ -459,6 +461,21 @@ class DesignOption(InputModel):
     """The hardware, which is evaluated against today's requirements and prices."""
     preferences: Preferences = Preferences()
     """The standard and pins that produced it; selecting the option restores them."""
+
+
+class ComparedDesign(InputModel):
+    """A column of the comparison: either an option or the automatic design of a standard."""
+
+    option: Annotated[Name, Field(min_length=1)] | None = None
+    """Name of an entry in ``options``. A name that is not there is ignored."""
+    standard: DesignStandard | None = None
+    """The design standard."""
+
+    @model_validator(mode="after")
+    def _require_one_field(self) -> ComparedDesign:
+        if (self.option is None) == (self.standard is None):
+            raise ValueError("specify either option or standard")
+        return self
 
 
 class Project(InputModel):
@@ -495,6 +512,11 @@ class Project(InputModel):
     """
     options: Annotated[tuple[DesignOption, ...], Field(max_length=MAX_OPTIONS)] = ()
     """Alternative hardware. An option is offered by copying its ``configuration`` to the project."""
+    comparison: Annotated[tuple[ComparedDesign, ...], Field(max_length=MAX_COMPARED)] | None = None
+    """The designs that the offer compares with the offered one. If empty, the documents have no comparison.
+
+    Default: the first three other options; if the only option is offered, the automatic design of a standard.
+    """
     air_gapped: bool = False
     """Whether the machines have no Internet access."""
     mail_gateways: Annotated[int, Field(ge=0, le=100)] = 0
@@ -543,6 +565,13 @@ class Project(InputModel):
     def with_workload_date(self, day: date | None) -> Project:
         """Return the project with this date for its workload figures."""
         return self.model_copy(update={"workload": self.workload.model_copy(update={"as_of": day})})
+
+    @field_validator("options")
+    @classmethod
+    def _validate_option_names(cls, options: tuple[DesignOption, ...]) -> tuple[DesignOption, ...]:
+        if len({option.name for option in options}) < len(options):
+            raise ValueError("two options have the same name")
+        return options
 
     @model_validator(mode="after")
     def _validate_site_names(self) -> Project:

@@ -17,6 +17,7 @@ _NO_EFFECT_ON_HARDWARE = frozenset(
         "next_revision",
         "budget",
         "options",
+        "comparison",
     )
 )
 

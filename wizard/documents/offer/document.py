@@ -36,6 +36,7 @@ from wizard.documents.offer.editions import OFFER_EDITIONS, Edition
 from wizard.documents.offer.existing_servers import existing_servers_chapter, extension_options_chapter
 from wizard.documents.offer.exploration import exploration_chapter
 from wizard.documents.offer.growth import growth_chapter
+from wizard.documents.offer.option_comparison import option_comparison_chapter
 from wizard.documents.offer.parties import build_opening
 from wizard.documents.offer.plain_summary import plain_summary_chapter
 from wizard.documents.offer.price import changes_chapter, price_chapters
@@ -63,6 +64,7 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
         (glance_chapter, has("glance") or (offer.check_only and not is_annex)),
         (scope_chapter, is_sale),
         (price_chapters, is_sale),
+        (option_comparison_chapter, is_offer),
         (cost_chapter, is_offer and has("running")),
         (changes_chapter, is_offer),
         (running_cost_chapters, is_offer and has("running")),

@@ -25,6 +25,7 @@ from wizard.documents.workbook.costing import write_costing_sheet
 from wizard.documents.workbook.drill import write_drill_sheets
 from wizard.documents.workbook.existing_servers import write_existing_server_sheets
 from wizard.documents.workbook.network import write_network_sheets
+from wizard.documents.workbook.option_comparison import write_option_comparison_sheet
 from wizard.documents.workbook.options import OPTION_WIDTHS, write_options_sheet
 from wizard.documents.workbook.running_costs import write_running_costs_sheet
 from wizard.documents.workbook.sheets import (
@@ -72,6 +73,7 @@ def workbook(offer: Offer, language: Language, tell: ProgressCallback | None = N
     bill_refs = write_bill_sheet(book.add_sheet(Text("Bill"), tuple(column.width for column in BillColumn)), book)
     write_options_sheet(book.add_sheet(Text("Options"), OPTION_WIDTHS), book, bill_refs)
     write_summary_sheet(summary, book, bill_refs)
+    write_option_comparison_sheet(book)
     write_capacity_sheet(book)
     write_network_sheets(book)
     write_drill_sheets(book)

@@ -1,4 +1,4 @@
-"""Complete an offer with the parts that need further assessments: revision changes and the next expansion."""
+"""Complete an offer with the parts that need further assessments: revision changes, next expansion and options."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from datetime import date
 from wizard.flow.export.revisions import changes_since_last_revision
 from wizard.flow.offer.yearly_costs import with_expansion_costs
 from wizard.flow.offers import make_offer
+from wizard.flow.results.comparison import compare_options, has_comparison
 from wizard.flow.scenarios.expansion import plan_expansion
 from wizard.flow.scenarios.remedies import with_remedies
 from wizard.model.assessment import Assessment
@@ -56,7 +57,7 @@ def build_full_offer(
 
 
 def complete_offer(offer: Offer, full_project: Project, size: Callable[[Project, date], Assessment]) -> Offer:
-    """Add the changes and the next expansion to an existing offer before it is exported.
+    """Add the changes, the next expansion and the options to an existing offer before it is exported.
 
     Parameters
     ----------
@@ -91,6 +92,9 @@ def _add_changes_and_expansion(
         if costs is not None:
             costs = with_expansion_costs(costs, next_step, offer.currency, elapsed_months=elapsed)
         offer = replace(offer, expansion=next_step, costs=costs)
+    if has_comparison(project) and offer.mode != "tender" and not offer.self_assessment:
+        comparison = compare_options(project, size, offer.date, offer)
+        offer = replace(offer, comparison=comparison if len(comparison.columns) > 1 else None)
     if not project.revisions or offer.revision == project.revisions[-1].label:
         return offer
     changes = changes_since_last_revision(project, size, offer.date, topology, offer.view)

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
+from itertools import count
 from typing import Final, Literal
 
 from wizard.flow.offer.revision_labels import is_last_sent_offer
 from wizard.flow.project.answers import validated_copy, with_answer
+from wizard.flow.results.options import rename_options
 from wizard.model.commercial import OfferOutcome
 from wizard.model.offer import Offer
 from wizard.model.project import Customer, Project, Revision
@@ -71,6 +73,8 @@ def copy_for_new_customer(project: Project, language: Language) -> Project:
     """Return a draft with the same requirements and prices, without customer-specific data and terms."""
     for path in _CUSTOMER_SPECIFIC_PATHS:
         project = with_answer(project, path, None)
+    numbers = count(1)  # An option's name may refer to the previous customer.
+    project = rename_options(project, lambda _: Text("Option {n}", n=next(numbers)).render(language))
     blank_customer = Customer(language=project.customer.language, country=project.customer.country)
     return _reset_to_draft(validated_copy(project, customer=blank_customer), Text("copy").render(language))
 

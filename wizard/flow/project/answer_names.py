@@ -37,6 +37,8 @@ ANSWER_NAMES: Mapping[str, Text] = {
     "servers": Text("existing servers"),
     "existing.configuration": Text("existing servers"),
     "configuration": Text("hardware"),
+    "options": Text("design options"),
+    "comparison": Text("compared designs"),
     "keep_nodes": Text("existing servers kept"),
     "way": Text("type of extension"),
     "retire": Text("servers to retire"),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from wizard.flow.project.stored_names import rename_stored_hardware
 from wizard.model.answers import get_answer as get_answer
 from wizard.model.answers import is_answered as is_answered
 from wizard.model.answers import validated_copy as validated_copy
@@ -17,6 +18,7 @@ def rename_site(project: Project, row: int, name: str) -> Project:
     def renamed(end: str) -> str:
         return name if end == old else end
 
+    project = rename_stored_hardware(project, lambda kind, stored: renamed(stored) if kind == "site" else stored)
     return validated_copy(
         _reassign_servers(project, {old}, name),
         sites=(*project.sites[:row], site, *project.sites[row + 1 :]),

@@ -7,17 +7,16 @@ the fields listed here are copied, so a field added later cannot leak by default
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable
 from typing import Final
 
+from wizard.flow.project.stored_names import Renamer, rename_server, rename_stored_hardware
+from wizard.flow.results.options import rename_options
 from wizard.importers.inventory.os_names import guess_role
 from wizard.model.commercial import OfferTerms
 from wizard.model.project import Customer, Project
 from wizard.model.pseudonyms import NameKey
 from wizard.persistence.hardware import bundled_hardware
 
-_Renamer = Callable[[str, str], str]
-"""Returns the replacement for a name; the first argument is the kind of object named."""
 _COPIED_FIELDS: Final = frozenset(
     {
         "format",
@@ -26,6 +25,9 @@ _COPIED_FIELDS: Final = frozenset(
         "backup",
         "budget",
         "preferences",
+        "configuration",
+        "options",
+        "comparison",
         "air_gapped",
         "mail_gateways",
         "rules",
@@ -67,7 +69,7 @@ def restore_names(project: Project, key: NameKey) -> Project:
     return _rename_all(project, lambda _, name: key.names.get(name, name))
 
 
-def _rename_all(project: Project, rename: _Renamer) -> Project:
+def _rename_all(project: Project, rename: Renamer) -> Project:
     workload = project.workload
     groups = tuple(
         group.model_copy(
@@ -87,13 +89,8 @@ def _rename_all(project: Project, rename: _Renamer) -> Project:
         link.model_copy(update={"between": tuple(rename("site", name) for name in link.between)})
         for link in project.site_links
     )
-    servers = tuple(
-        server.model_copy(
-            update={"name": rename("server", server.name), "site": server.site and rename("site", server.site)}
-        )
-        for server in project.existing.servers
-    )
-    return project.model_copy(
+    servers = tuple(rename_server(server, rename) for server in project.existing.servers)
+    renamed = project.model_copy(
         update={
             "existing": project.existing.model_copy(update={"servers": servers}),
             "workload": workload.model_copy(update={"groups": groups, "obstacles": obstacles}),
@@ -101,3 +98,4 @@ def _rename_all(project: Project, rename: _Renamer) -> Project:
             "site_links": links,
         }
     )
+    return rename_options(rename_stored_hardware(renamed, rename), lambda name: rename("option", name))

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from itertools import count
 
 from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.results.pins import clear_pins
 from wizard.model.answers import with_answer, with_answers
 from wizard.model.design import Design
-from wizard.model.project import DesignOption, Project
+from wizard.model.faults import InputFault
+from wizard.model.project import MAX_COMPARED, ComparedDesign, DesignOption, Project
 from wizard.model.standard import DesignStandard
 from wizard.model.text import Language, Text
 
@@ -22,7 +24,47 @@ def select_standard(project: Project, standard: DesignStandard) -> Project:
 def keep_option(project: Project, design: Design, name: str) -> Project:
     """Return the project with a design's hardware stored under a name, in place of an option of that name."""
     option = DesignOption(name=name, configuration=design.configuration, preferences=project.preferences)
-    return with_answer(project, "options", (*(other for other in project.options if other.name != name), option))
+    project = with_answer(project, "options", (*(other for other in project.options if other.name != name), option))
+    if not project.comparison or (column := ComparedDesign(option=name)) in project.comparison:
+        return project
+    return with_answer(project, "comparison", (*project.comparison, column)[-MAX_COMPARED:])
+
+
+def rename_option(project: Project, name: str, new_name: str) -> Project:
+    """Return the project with another name for an option.
+
+    Raises
+    ------
+    InputFault
+        If the new name is empty or belongs to another option.
+    """
+    new_name = " ".join(new_name.split())
+    if not new_name:
+        raise InputFault(Text("An option needs a name."))
+    if new_name != name and any(option.name == new_name for option in project.options):
+        raise InputFault(Text("There is already an option named “{name}”.", name=new_name))
+    return rename_options(project, lambda old: new_name if old == name else old)
+
+
+def rename_options(project: Project, rename: Callable[[str], str]) -> Project:
+    """Return the project with every option renamed, also in the choice of compared designs."""
+    if not project.options and project.comparison is None:
+        return project
+    names = {option.name: rename(option.name) for option in project.options}
+    options = tuple(option.model_copy(update={"name": names[option.name]}) for option in project.options)
+    comparison = project.comparison and tuple(
+        design if design.option is None else ComparedDesign(option=names[design.option])
+        for design in project.comparison
+        if design.option is None or design.option in names
+    )
+    return with_answers(project, {"options": options or None, "comparison": comparison})
+
+
+def remove_option(project: Project, name: str) -> Project:
+    """Return the project without an option. If it is offered, its hardware stays in the offer."""
+    options = tuple(option for option in project.options if option.name != name)
+    comparison = project.comparison and (tuple(item for item in project.comparison if item.option != name) or None)
+    return with_answers(project, {"options": options or None, "comparison": comparison})
 
 
 def select_option(project: Project, option: DesignOption) -> Project:
@@ -30,10 +72,18 @@ def select_option(project: Project, option: DesignOption) -> Project:
     return with_answers(project, {"configuration": option.configuration, "preferences": option.preferences})
 
 
+def select_design(project: Project, design: ComparedDesign) -> Project:
+    """Return the project that offers one of its options, or the automatic design of a standard."""
+    if design.standard is not None:
+        return select_standard(project, design.standard)
+    return select_option(project, next(option for option in project.options if option.name == design.option))
+
+
 def selected_option(project: Project, design: Design | None) -> DesignOption | None:
     """Return the option that has the hardware of the offered design, if any."""
     hardware = project.configuration or (design and design.configuration)
-    return next((option for option in project.options if option.configuration == hardware), None)
+    matches = (option for option in project.options if option.configuration == hardware)
+    return min(matches, key=lambda option: option.preferences != project.preferences, default=None)
 
 
 def unused_option_name(project: Project, language: Language) -> str:

@@ -41,7 +41,7 @@ class ToolLauncher(QObject):
 
     def __init__(self, session: Session, dialogs: Dialogs, actions: WindowActions, window: QWidget) -> None:
         super().__init__(window)
-        self._session, self._dialogs, self._actions, self._window = session, dialogs, actions, window
+        self._session, self.dialogs, self._actions, self._window = session, dialogs, actions, window
         self.current: ToolDialog | None = None
         self._import_worker = Worker((), session)
         session.drill_requested.connect(self.open_drill)
@@ -65,9 +65,9 @@ class ToolLauncher(QObject):
         """Open the prices tool; ``offer_only`` shows the ordering data of the offer's parts."""
         from wizard.ui.tools.prices import PricesTool
 
-        tool = PricesTool(self._session, self._dialogs, self._window, offer_only=offer_only)
+        tool = PricesTool(self._session, self.dialogs, self._window, offer_only=offer_only)
         tool.saved.connect(self.catalogue_changed)
-        self._open_tool(tool)
+        self.open_tool(tool)
 
     def open_price_list(self, path: Path) -> None:
         """Open the prices tool and load a supplier's list."""
@@ -79,23 +79,23 @@ class ToolLauncher(QObject):
         """Open the failure drill, over the whole window."""
         from wizard.ui.tools.drill import DrillTool
 
-        tool = DrillTool(self._session, self._dialogs, self._window, topology)
-        self._open_tool(tool)
+        tool = DrillTool(self._session, self.dialogs, self._window, topology)
+        self.open_tool(tool)
         tool.setGeometry(self._window.geometry())
 
     def open_branding(self) -> None:
         """Open the branding tool."""
         from wizard.ui.tools.branding import BrandingTool
 
-        tool = BrandingTool(self._session, self._dialogs, self._window)
+        tool = BrandingTool(self._session, self.dialogs, self._window)
         tool.saved.connect(self.brand_changed)
-        self._open_tool(tool)
+        self.open_tool(tool)
 
     def open_tender(self) -> None:
         """Open the tender tool."""
         from wizard.ui.tools.tender import TenderTool
 
-        self._open_tool(TenderTool(self._session, self._dialogs, self._window))
+        self.open_tool(TenderTool(self._session, self.dialogs, self._window))
 
     def open_requirement_list(self, path: Path) -> None:
         """Open the tender tool and load a buyer's list."""
@@ -107,7 +107,7 @@ class ToolLauncher(QObject):
         """Open the handover tool."""
         from wizard.ui.tools.handover import HandoverTool
 
-        self._open_tool(HandoverTool(self._session, self._dialogs, self._window))
+        self.open_tool(HandoverTool(self._session, self.dialogs, self._window))
 
     def shut_down(self) -> None:
         """Stop the open tool and wait for all tool jobs, before the window closes."""
@@ -116,7 +116,8 @@ class ToolLauncher(QObject):
         for worker in cast("list[Worker]", self._session.findChildren(Worker)):
             worker.shut_down()
 
-    def _open_tool(self, tool: ToolDialog) -> None:
+    def open_tool(self, tool: ToolDialog) -> None:
+        """Show a tool, sized to the window."""
         self.current = tool
         tool.finished.connect(self._on_finished)
         tool.guide_requested.connect(self._on_guide)

@@ -1,0 +1,58 @@
+"""The chapter that compares the offered design with other designs, and the cell texts that every view shares."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from wizard.documents.blocks import UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table
+from wizard.documents.formatting import Formatter
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.option_comparison import ComparisonCell, ComparisonRow, OptionComparison
+from wizard.model.text import Text
+
+COMPARISON_TITLE: Final = Text("Designs compared")
+DIFFERENCE_MARK: Final = "●"
+COMPARISON_LEGEND: Final = Text(
+    "{mark} differs from the offered design. Each total includes this offer’s discounts and other items.",
+    mark=DIFFERENCE_MARK,
+)
+
+
+def column_titles(comparison: OptionComparison, formatter: Formatter) -> list[str]:
+    """Return the names of the designs; the first is labelled as the offered one."""
+    offered, *others = (column.title for column in comparison.columns)
+    return [formatter.render(title) for title in (Text("{name} (offered)", name=offered), *others)]
+
+
+def format_value(row: ComparisonRow, cell: ComparisonCell, formatter: Formatter) -> str:
+    """Return the value of a cell as text."""
+    if cell.value is None:
+        return UNKNOWN_MARK
+    if isinstance(cell.value, Text):
+        return formatter.render(cell.value)
+    return formatter.money(cell.value, signed=row.key == "difference" and bool(cell.value))
+
+
+def format_marked(row: ComparisonRow, cell: ComparisonCell, formatter: Formatter) -> str:
+    """Return the text of a cell, marked if it differs. Prices have a row for their difference instead."""
+    text = format_value(row, cell, formatter)
+    return f"{DIFFERENCE_MARK} {text}" if cell.differs and not row.is_price else text
+
+
+def option_comparison_chapter(source: DocumentSource) -> Iterator[Block]:
+    """Yield the comparison, if the offer has one."""
+    comparison, formatter = source.offer.comparison, source.formatter
+    if comparison is None:
+        return
+    columns = (Column("", weight=0.8, muted=True), *map(Column, column_titles(comparison, formatter)))
+    rows = (
+        Row(
+            (formatter.render(row.label), *(format_marked(row, cell, formatter) for cell in row.cells)),
+            "total" if row.key == "price" else "body",
+        )
+        for row in comparison.rows
+    )
+    yield Heading(1, formatter.render(COMPARISON_TITLE), "designs-compared")
+    yield Table(columns, tuple(rows), keep_together=True, heading_column=0)
+    yield from (Paragraph(source.format_sentence(text), "small") for text in (COMPARISON_LEGEND, *comparison.problems))

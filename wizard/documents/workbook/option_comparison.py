@@ -1,0 +1,47 @@
+"""The sheet that compares the offered design with other designs."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from typing import Any
+
+from wizard.documents.drawings.scene import PALETTE
+from wizard.documents.offer.option_comparison import COMPARISON_LEGEND, COMPARISON_TITLE, column_titles, format_marked
+from wizard.documents.workbook.writer import MONEY_FORMAT, WorkbookWriter, Worksheet
+from wizard.model.option_comparison import ComparisonRow
+from wizard.model.text import Text
+
+_HEADER_ROW = 2
+_LABEL_WIDTH, _DESIGN_WIDTH = 30, 38
+_SIGNED_MONEY_FORMAT = f"+{MONEY_FORMAT};-{MONEY_FORMAT};0.00"
+
+
+def write_option_comparison_sheet(book: WorkbookWriter) -> None:
+    """Write the comparison, if the offer has one."""
+    comparison = book.source.offer.comparison
+    if comparison is None:
+        return
+    sheet = book.add_sheet(COMPARISON_TITLE, (_LABEL_WIDTH, *(_DESIGN_WIDTH for _ in comparison.columns)))
+    book.write_header_row(sheet, _HEADER_ROW, [comparison.currency, *column_titles(comparison, book.source.formatter)])
+    for number, row in enumerate(comparison.rows, start=_HEADER_ROW + 1):
+        _write_row(sheet, book, number, row)
+    last = _HEADER_ROW + len(comparison.rows) + 1
+    for note in (COMPARISON_LEGEND, Text("Changes on other sheets do not affect these totals."), *comparison.problems):
+        last += 1
+        book.write_text(sheet, last, 0, book.render(note), book.cell_format(indent=1))
+    sheet.print_area(0, 0, last, len(comparison.columns))
+    book.protect_sheet(sheet)
+
+
+def _write_row(sheet: Worksheet, book: WorkbookWriter, number: int, row: ComparisonRow) -> None:
+    book.write_text(sheet, number, 0, book.render(row.label))
+    for column, cell in enumerate(row.cells, start=1):
+        style: dict[str, Any] = {"align": "left", "indent": 1, "bold": row.key == "price"}
+        if cell.differs and not row.is_price:
+            style["bg_color"] = PALETTE["accent-soft"]
+        if isinstance(cell.value, Decimal):
+            number_format = _SIGNED_MONEY_FORMAT if row.key == "difference" else MONEY_FORMAT
+            book.write_number(sheet, number, column, cell.value, number_format, **style)
+        else:
+            text = format_marked(row, cell, book.source.formatter)
+            book.write_text(sheet, number, column, text, book.cell_format(text_wrap=True, **style))

@@ -1,0 +1,54 @@
+"""Rename the sites and servers that a project's stored configurations refer to."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TypeVar
+
+from wizard.model.configuration import Configuration
+from wizard.model.node_group import NodeGroup
+from wizard.model.project import DesignOption, Existing, Project, Server
+
+Renamer = Callable[[str, str], str]
+"""Returns the replacement for a name; the first argument is the kind of object named."""
+_Owner = TypeVar("_Owner", Project, Existing, DesignOption)
+
+
+def rename_server(server: Server, rename: Renamer) -> Server:
+    """Return a server with its name and its site renamed."""
+    return server.model_copy(
+        update={"name": rename("server", server.name), "site": server.site and rename("site", server.site)}
+    )
+
+
+def rename_stored_hardware(project: Project, rename: Renamer) -> Project:
+    """Rename the sites and servers in the delivered hardware, the fixed hardware and the options."""
+
+    def renamed(owner: _Owner) -> _Owner:
+        if owner.configuration is None:
+            return owner
+        return owner.model_copy(update={"configuration": _rename_configuration(owner.configuration, rename)})
+
+    changes: dict[str, object] = {}
+    if project.existing.configuration is not None:
+        changes["existing"] = renamed(project.existing)
+    if project.options:
+        changes["options"] = tuple(map(renamed, project.options))
+    return renamed(project).model_copy(update=changes)
+
+
+def _rename_configuration(configuration: Configuration, rename: Renamer) -> Configuration:
+    def renamed(group: NodeGroup) -> NodeGroup:
+        server = group.server and rename_server(group.server, rename)
+        return group.changed(site=group.site and rename("site", group.site), server=server)
+
+    clusters = tuple(
+        cluster.changed(
+            site=cluster.site and rename("site", cluster.site),
+            groups=tuple(map(renamed, cluster.groups)),
+            tie_breaker=cluster.tie_breaker and renamed(cluster.tie_breaker),
+        )
+        for cluster in configuration.clusters
+    )
+    backup = configuration.backup
+    return configuration.changed(clusters=clusters, backup=backup and backup.changed(servers=renamed(backup.servers)))

@@ -1,0 +1,128 @@
+"""Compare the offered design with options and design standards, each priced as if it were offered."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from datetime import date
+from typing import Final, NamedTuple
+
+from wizard.flow.offers import make_offer
+from wizard.flow.results.comparison_rows import comparison_rows
+from wizard.flow.results.options import keep_option, select_design, selected_option, unused_option_name
+from wizard.model.answers import with_answer
+from wizard.model.assessment import Assessment
+from wizard.model.faults import InputFault
+from wizard.model.offer import Offer, default_solution
+from wizard.model.option_comparison import ComparisonColumn, OptionComparison
+from wizard.model.project import MAX_COMPARED, MAX_OPTIONS, ComparedDesign, Project, Topology
+from wizard.model.standard import DEFAULT_STANDARD, DESIGN_STANDARDS, STANDARD_LABELS
+from wizard.model.text import Language, Text
+
+_AssessFunction = Callable[[Project, date], Assessment]
+MAX_TITLE_LENGTH: Final = 40
+"""Characters of an option's name that the table shows."""
+
+
+class _Candidate(NamedTuple):
+    design: ComparedDesign | None
+    offer: Offer | None
+
+
+def has_comparison(project: Project) -> bool:
+    """Return whether the project's documents compare designs: it has options, or the user chose what to compare."""
+    return bool(project.options if project.comparison is None else project.comparison)
+
+
+def compare_options(
+    project: Project, size: _AssessFunction, on: date, offered: Offer | None = None
+) -> OptionComparison:
+    """Return the comparison of a project's designs; this runs one assessment for each.
+
+    ``project`` must include the vendor's pricing terms. ``offered`` is its offer, if that is already built.
+    """
+    offered = offered or _try_offer(project, size, on)
+    first = _Candidate(_identify_offered(project, offered), offered)
+    candidates = [first, *_other_candidates(project, first, size, on if offered is None else offered.date)]
+    offers = [candidate.offer for candidate in candidates]
+    return OptionComparison(
+        tuple(_build_column(project, candidate) for candidate in candidates),
+        comparison_rows(offers),
+        next((offer.currency for offer in offers if offer is not None), ""),
+    )
+
+
+def design_title(design: ComparedDesign | None) -> Text:
+    """Return the name of an option or standard; None is hardware that the user has changed and not named."""
+    if design is None:
+        return Text("Current design")
+    if design.standard is not None:
+        return STANDARD_LABELS[design.standard]
+    name = " ".join(str(design.option).split())
+    return Text("{name}", name=name if len(name) <= MAX_TITLE_LENGTH else name[: MAX_TITLE_LENGTH - 1] + "…")
+
+
+def with_compared(project: Project, comparison: OptionComparison) -> Project:
+    """Return the project with the columns of a comparison stored as the user's choice."""
+    return with_answer(project, "comparison", tuple(filter(None, (column.design for column in comparison.columns))))
+
+
+def offer_column(project: Project, comparison: OptionComparison, design: ComparedDesign, language: Language) -> Project:
+    """Return the project that offers another column, with the same designs in its comparison.
+
+    If the design offered so far has no name, it is kept as an option.
+    """
+    project, offered = with_compared(project, comparison), comparison.columns[0]
+    if offered.design is None and offered.evaluation is not None and len(project.options) < MAX_OPTIONS:
+        project = keep_option(project, offered.evaluation, unused_option_name(project, language))
+    return select_design(project, design)
+
+
+def _try_offer(project: Project, size: _AssessFunction, on: date) -> Offer | None:
+    with suppress(InputFault):
+        return make_offer(project, size(project, on), on=on, size=size)
+    return None
+
+
+def _identify_offered(project: Project, offer: Offer | None) -> ComparedDesign | None:
+    if offer is not None and offer.topology != default_solution(offer.assessment):
+        return None
+    if (option := selected_option(project, offer and offer.sized)) is not None:
+        return ComparedDesign(option=option.name)
+    if project.configuration is not None or set(project.preferences.pinned()) - {"vendor"}:
+        return None
+    return ComparedDesign(standard=project.preferences.standard or DEFAULT_STANDARD)
+
+
+def _other_candidates(project: Project, first: _Candidate, size: _AssessFunction, on: date) -> Iterator[_Candidate]:
+    """Yield the stored choice, else the other options, else the first standard that has other hardware."""
+
+    def build(design: ComparedDesign) -> _Candidate:
+        return _Candidate(design, _try_offer(select_design(project, design), size, on))
+
+    options = [ComparedDesign(option=option.name) for option in project.options]
+    chosen = options if project.comparison is None else project.comparison
+    others = [design for design in chosen if design != first.design and (design.standard or design in options)]
+    if others or project.comparison is not None:
+        yield from map(build, list(dict.fromkeys(others))[: MAX_COMPARED - 1])
+        return
+    hardware = first.offer and first.offer.sized.configuration
+    for standard in dict.fromkeys((project.preferences.standard or DEFAULT_STANDARD, *DESIGN_STANDARDS)):
+        if (design := ComparedDesign(standard=standard)) != first.design:
+            candidate = build(design)
+            if candidate.offer is not None and candidate.offer.sized.configuration != hardware:
+                yield candidate
+                return
+
+
+def _build_column(project: Project, candidate: _Candidate) -> ComparisonColumn:
+    design, offer = candidate
+    if offer is not None:
+        problem = next((blocker.text for blocker in offer.sized.blockers), None)
+        return ComparisonColumn(design_title(design), design, offer.sized, problem)
+    # The fault itself is not quoted, because it may mention the budget.
+    hardware = (project if design is None else select_design(project, design)).configuration
+    problem = Text("No design can be offered for the current answers.")
+    if hardware is not None and hardware.topology is Topology.FLEET:
+        problem = Text("It was planned for other sites.")
+    return ComparisonColumn(design_title(design), design, None, problem)

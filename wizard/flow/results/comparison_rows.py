@@ -1,0 +1,235 @@
+"""The rows of the option comparison: the same properties of several offers, each in a few words."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from decimal import Decimal
+from fractions import Fraction
+from functools import partial
+from typing import Final
+
+from wizard.model.assessment import Design, DriveSet, Level, NodeSet, Storage
+from wizard.model.commercial import LICENCE_HEADING
+from wizard.model.loads import resource_loads, used_share
+from wizard.model.money import ZERO
+from wizard.model.names import POOL_LABELS, join_texts, short_part_name
+from wizard.model.offer import Offer
+from wizard.model.option_comparison import ComparisonCell, ComparisonRow
+from wizard.model.pools import pool_sizes, stated_pools
+from wizard.model.text import Text
+
+_Value = Text | Decimal | None
+_RowSpec = tuple[str, Text, Callable[[Offer], _Value]]
+"""A row's key, its label, and the function that reads its value from an offer."""
+
+_MAX_LISTED: Final = 2
+"""Kinds of nodes or switches that a cell names, so that the table fits one page."""
+_ON_REQUEST: Final = Text("on request")
+_LOAD_TEXTS: Final = {
+    "cores": Text("CPU {share:percent}"),
+    "memory": Text("RAM {share:percent}"),
+    "storage": Text("storage {share:percent}"),
+}
+
+
+def comparison_rows(offers: Sequence[Offer | None]) -> tuple[ComparisonRow, ...]:
+    """Return the rows that apply to any of the offers. The first is the offered design; None has no figures."""
+    available = [offer for offer in offers if offer is not None]
+    if not available:
+        return ()
+    rows = []
+    for key, label, read in _row_specs(available, offers[0]):
+        values = [None if offer is None else read(offer) for offer in offers]
+        if any(value is not None for value in values):
+            cells = (
+                ComparisonCell(value, offer is not None and offers[0] is not None and str(value) != str(values[0]))
+                for offer, value in zip(offers, values, strict=True)
+            )
+            rows.append(ComparisonRow(key, label, tuple(cells)))
+    return tuple(rows)
+
+
+def _row_specs(offers: Sequence[Offer], offered: Offer | None) -> Iterator[_RowSpec]:
+    yield "topology", Text("Topology"), lambda offer: offer.title
+    yield "nodes", Text("Nodes"), _describe_node_count
+    yield "server", Text("Server"), partial(_describe_nodes, _describe_platform)
+    yield "processors", Text("Processors per node"), partial(_describe_nodes, _describe_processors)
+    yield "memory", Text("Memory per node"), partial(_describe_nodes, _describe_memory)
+    yield "drives", Text("Drives per node"), partial(_describe_nodes, lambda nodes: _describe_drives(nodes.drives))
+    yield "array", Text("Storage system"), _describe_array
+    yield from _capacity_specs(offers)
+    yield "load", Text("Load after a failure"), _describe_load
+    yield "ports", Text("Ports per node"), partial(_describe_nodes, _describe_ports)
+    yield "switches", Text("Switches"), _describe_switches
+    yield "backup", Text("Backup / full restore"), _describe_backup_times
+    yield "power", Text("Typical power"), _describe_power
+    yield "checks", Text("Checks"), _describe_checks
+    is_separate = any(offer.sized.separate_licences for offer in offers)
+    yield "licences", Text("Licences, not included") if is_separate else Text("Licences, included"), _licence_cost
+    yield "price", Text("Net total, {n:year|years}", n=offers[0].years), _total
+    yield "difference", Text("Price difference"), partial(_price_difference, offered)
+
+
+def _list_distinct(texts: Iterable[Text | None]) -> Text | None:
+    distinct = list({str(text): text for text in texts if text is not None}.values())
+    if len(distinct) > _MAX_LISTED:
+        distinct[_MAX_LISTED:] = [Text("{n} more", n=len(distinct) - _MAX_LISTED)]
+    return join_texts(distinct, "; ") if distinct else None
+
+
+def _compute_nodes(design: Design) -> list[NodeSet]:
+    return [nodes for nodes in design.nodes if nodes.role == "compute"]
+
+
+def _describe_nodes(describe: Callable[[NodeSet], Text | None], offer: Offer) -> Text | None:
+    return _list_distinct(map(describe, _compute_nodes(offer.sized)))
+
+
+def _describe_node_count(offer: Offer) -> Text | None:
+    design = offer.sized
+    count = sum(nodes.count for nodes in _compute_nodes(design))
+    if design.retained_nodes:
+        return Text("{n} ({kept} existing)", n=count, kept=design.retained_nodes)
+    return Text("{n:number}", n=count) if count else None
+
+
+def _describe_platform(nodes: NodeSet) -> Text:
+    return Text("{name:part}", name=nodes.platform_text) if nodes.platform else Text("existing server")
+
+
+def _describe_processors(nodes: NodeSet) -> Text:
+    cores = Text("{n:core|cores}", n=nodes.cores)
+    if not (nodes.cpu_text and nodes.sockets):
+        return cores
+    return join_texts((Text("{n} × {name:part}", n=nodes.sockets, name=nodes.cpu_text), cores))
+
+
+def _describe_memory(nodes: NodeSet) -> Text:
+    return Text("{size:size}", size=nodes.memory_bytes)
+
+
+def _describe_drives(drive_sets: Iterable[DriveSet]) -> Text | None:
+    counts: Counter[str] = Counter()
+    for drives in drive_sets:
+        if drives.use != "boot":
+            counts[drives.text] += drives.count
+    texts = [Text("{n} × {name:part}", n=count, name=name) for name, count in counts.items()]
+    return join_texts(texts, " + ") if texts else None
+
+
+def _describe_array(offer: Offer) -> Text | None:
+    if (system := offer.sized.storage_system) is None:
+        return None
+    return join_texts(filter(None, (Text("{name:part}", name=system.text), _describe_drives(system.drives))))
+
+
+def _pools_by_medium(design: Design) -> dict[str, Storage]:
+    if not design.has_nodes or not design.storage.specified:
+        return {}
+    return {
+        size.medium: pool for size, pool in zip(pool_sizes(design.storage), stated_pools(design.storage), strict=True)
+    }
+
+
+def _capacity_specs(offers: Sequence[Offer]) -> Iterator[_RowSpec]:
+    """Yield a row for each pool, or a single row if no design has several pools."""
+    pools = [_pools_by_medium(offer.sized) for offer in offers]
+    if all(len(of_design) <= 1 for of_design in pools):
+        yield "capacity", Text("Storage capacity"), partial(_describe_capacity, None)
+        return
+    for medium, label in POOL_LABELS.items():
+        yield f"capacity-{medium}", label, partial(_describe_capacity, medium)
+
+
+def _describe_capacity(medium: str | None, offer: Offer) -> Text | None:
+    pools = _pools_by_medium(offer.sized)
+    pool = next(iter(pools.values()), None) if medium is None else pools.get(medium)
+    if pool is None:
+        return None
+    text = Text("{usable:size} usable of {raw:size} raw", usable=pool.usable_bytes, raw=pool.raw_bytes)
+    if pool.existing or pool.medium == "existing":
+        text = Text("{size:size} usable", size=pool.usable_bytes)
+    return Text("All sites together: {text}", text=text) if offer.sized.per_site else text
+
+
+def _describe_load(offer: Offer) -> Text | None:
+    design = offer.sized
+    if not design.has_nodes:
+        return None
+    shares = [
+        _LOAD_TEXTS[resource].filled(share=Fraction(round(share * 100), 100))
+        for resource, load in resource_loads(design).items()
+        if (share := used_share(load.needed, load.there))
+    ]
+    if not shares:
+        return None
+    if design.per_site:
+        return Text("Busiest site: {load}", load=join_texts(shares))
+    if not design.compute.plans_failure:
+        return Text("No failover; in normal operation: {load}", load=join_texts(shares))
+    return join_texts(shares)
+
+
+def _describe_ports(nodes: NodeSet) -> Text | None:
+    counts: Counter[int] = Counter()
+    for ports in nodes.ports:
+        counts[ports.gbps] += ports.count
+    speeds = [Text("{n} × {part}", n=count, part=gbps) for gbps, count in sorted(counts.items(), reverse=True)]
+    return Text("{gbps} Gbit/s", gbps=join_texts(speeds, " + ")) if speeds else None
+
+
+def _describe_switches(offer: Offer) -> Text | None:
+    counts: Counter[str] = Counter()
+    for cluster in offer.sized.configuration.clusters:
+        for switch_set in cluster.switch_sets:
+            counts[short_part_name(switch_set.model)] += sum(switches.count for switches in switch_set.switches)
+    texts = (Text("{n} × {name:part}", n=count, name=name) for name, count in counts.items())
+    return _list_distinct(texts) or Text("existing switches")
+
+
+def _describe_backup_times(offer: Offer) -> Text | None:
+    if (backup := offer.sized.backup) is None or not offer.assessment.demand.guests:
+        return None
+    return Text(
+        "{backup:minutes} / {restore:minutes}", backup=backup.backup_window_minutes, restore=backup.restore_all_minutes
+    )
+
+
+def _describe_power(offer: Offer) -> Text | None:
+    if not (watts := offer.sized.power.typical_watts):
+        return None
+    text = Text("{watts:number} W for the new parts") if offer.sized.keeps_servers else Text("{watts:number} W")
+    return text.filled(watts=watts)
+
+
+def _describe_checks(offer: Offer) -> Text:
+    counts = (
+        (Text("does not fit: {n:blocker|blockers}"), len(offer.sized.blockers)),
+        (Text("{n:warning|warnings}"), sum(finding.level is Level.WARNING for finding in offer.findings)),
+        (Text("{n:deviation|deviations} from the standard"), len(offer.sized.deviations)),
+        (Text("{n:item|items} without a price"), sum(line.on_request and line.counted for line in offer.lines)),
+    )
+    texts = [template.filled(n=count) for template, count in counts if count]
+    return join_texts(texts) if texts else Text("no warnings")
+
+
+def _licence_cost(offer: Offer) -> _Value:
+    """Return the cost of Windows Server and SQL Server licences, unless a package price hides it."""
+    if separate := offer.sized.separate_licences:
+        return _ON_REQUEST if any(line.at_cost for line in separate) else offer.sized.licence_cost_net or None
+    if offer.project.offer.package_price or offer.at_cost:
+        return None
+    once, yearly = offer.shared("once"), offer.shared("year")
+    return once.get(LICENCE_HEADING, ZERO) + offer.years * yearly.get(LICENCE_HEADING, ZERO) or None
+
+
+def _total(offer: Offer) -> _Value:
+    """Return the offer's total, unless it would reveal a purchase price."""
+    return _ON_REQUEST if offer.at_cost else offer.total_net
+
+
+def _price_difference(offered: Offer | None, offer: Offer) -> Decimal | None:
+    if offered is None or offer is offered or offer.at_cost or offered.at_cost:
+        return None
+    return offer.total_net - offered.total_net

@@ -1,0 +1,146 @@
+"""The table of the option comparison, and the buttons below each of its columns."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QFont, QKeyEvent, QResizeEvent, QStandardItem, QStandardItemModel
+from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QHeaderView, QLineEdit, QWidget
+
+from wizard.documents.formatting import Formatter
+from wizard.documents.offer.option_comparison import column_titles, format_marked, format_value
+from wizard.flow.results.comparison import MAX_TITLE_LENGTH
+from wizard.model.option_comparison import ComparisonCell, ComparisonColumn, ComparisonRow, OptionComparison
+from wizard.model.project import ComparedDesign
+from wizard.ui import theme
+from wizard.ui.runtime.exception_guard import guard_exceptions
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import create_button
+from wizard.ui.widgets.tables.table_view import TableView
+
+LABEL_WIDTH: Final = 190
+_MIN_ROW_HEIGHT: Final = 24
+
+
+class ComparisonTable(TableView):
+    """Shows a comparison. A cell that differs from the offered design has a mark and a background."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setObjectName("comparison-table")
+        self.setAccessibleName(tr("Designs compared"))
+        self.setEditTriggers(QAbstractItemView.EditTrigger.NoEditTriggers)
+        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.verticalHeader().setMinimumSectionSize(_MIN_ROW_HEIGHT)
+        self.horizontalHeader().setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
+        self.horizontalHeader().setTextElideMode(Qt.TextElideMode.ElideMiddle)
+        self._model = QStandardItemModel(self)
+        self.setModel(self._model)
+
+    def show_comparison(self, comparison: OptionComparison) -> None:
+        """Replace the content."""
+        formatter = Formatter(i18n.current_language(), comparison.currency)
+        self._model.clear()
+        self._model.setHorizontalHeaderLabels(["", *column_titles(comparison, formatter)])
+        for row in comparison.rows:
+            label = QStandardItem(localise(row.label))
+            label.setForeground(theme.colour("quiet"))
+            self._model.appendRow([label, *(_create_item(row, cell, formatter) for cell in row.cells)])
+        header = self.horizontalHeader()
+        header.setSectionResizeMode(QHeaderView.ResizeMode.Stretch)
+        header.setSectionResizeMode(0, QHeaderView.ResizeMode.Fixed)
+        header.resizeSection(0, LABEL_WIDTH)
+        self.setCurrentIndex(self._model.index(0, 0))
+        self.clearSelection()
+        self.resizeRowsToContents()
+
+    @guard_exceptions
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Fit the rows to the new column widths."""
+        super().resizeEvent(event)
+        self.resizeRowsToContents()
+
+
+def _create_item(row: ComparisonRow, cell: ComparisonCell, formatter: Formatter) -> QStandardItem:
+    item = QStandardItem(format_marked(row, cell, formatter))
+    spoken = f"{localise(row.label)}: {format_value(row, cell, formatter)}"
+    if cell.differs and not row.is_price:
+        item.setBackground(theme.colour("accent-soft"))
+        spoken = tr("{cell}, differs from the offered design", cell=spoken)
+    if row.key == "price":
+        item.setFont(theme.font(theme.BASE_PIXELS + 2, QFont.Weight.DemiBold, tabular=True))
+    item.setData(spoken, Qt.ItemDataRole.AccessibleTextRole)
+    return item
+
+
+class ColumnActions(QWidget):
+    """The buttons of one column. While an option is renamed, a text field takes their place."""
+
+    offer_requested = Signal(object)
+    rename_requested = Signal(str, str)
+    """Carries the old and the new name."""
+    remove_requested = Signal(str)
+
+    def __init__(self, number: int) -> None:
+        super().__init__()
+        self._design: ComparedDesign | None = None
+        self._offer = create_button(tr("Offer this"), name=f"offer-column-{number}")
+        self._rename = create_button(tr("Rename"), "link", name=f"rename-column-{number}")
+        self._remove = create_button(tr("Remove"), "link", name=f"remove-column-{number}")
+        self._editor = QLineEdit(maxLength=MAX_TITLE_LENGTH)
+        self._editor.setAccessibleName(tr("Name of the option"))
+        self._buttons = QWidget()
+        buttons, row = QHBoxLayout(self._buttons), QHBoxLayout(self)
+        for layout, widgets in (
+            (buttons, (self._offer, self._rename, self._remove)),
+            (row, (self._buttons, self._editor)),
+        ):
+            layout.setContentsMargins(0, 0, 2, 0)
+            layout.setSpacing(2)
+            for widget in widgets:
+                layout.addWidget(widget)
+        buttons.addStretch(1)
+        self._editor.hide()
+        self._offer.clicked.connect(lambda: self.offer_requested.emit(self._design))
+        self._rename.clicked.connect(self._start_renaming)
+        self._remove.clicked.connect(lambda: self.remove_requested.emit(self._option_name))
+        self._editor.editingFinished.connect(lambda: self._finish_renaming(self._editor.text()))
+
+    @property
+    def _option_name(self) -> str:
+        return (self._design.option or "") if self._design else ""
+
+    def show_column(self, column: ComparisonColumn, *, is_offered: bool) -> None:
+        """Show the buttons that apply to a column."""
+        self._design, name = column.design, localise(column.title)
+        self._offer.setVisible(not is_offered and column.is_available)
+        self._offer.setAccessibleName(f"{self._offer.text()}: {name}")
+        for button in (self._rename, self._remove):
+            button.setVisible(bool(self._option_name))
+            button.setAccessibleName(f"{button.text()}: {name}")
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Let Escape cancel the renaming instead of closing the dialog."""
+        if event.key() == Qt.Key.Key_Escape and self._editor.isVisible():
+            self._finish_renaming(self._option_name)
+        else:
+            super().keyPressEvent(event)
+
+    def _start_renaming(self) -> None:
+        self._editor.setText(self._option_name)
+        self._editor.selectAll()
+        self._editor.show()
+        self._editor.setFocus()
+        self._buttons.hide()
+
+    def _finish_renaming(self, name: str) -> None:
+        if not self._buttons.isHidden():  # The field also reports the loss of focus that follows.
+            return
+        self._buttons.show()
+        if self._editor.hasFocus():
+            self._rename.setFocus()
+        self._editor.hide()
+        if name != self._option_name:
+            self.rename_requested.emit(self._option_name, name)
