@@ -23,6 +23,7 @@ from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.limits import standard_limits
 from wizard.engine.deviations import subscription_level
 from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.edits.reductions import with_sold_hardware
@@ -121,6 +122,8 @@ def assess(
         rule_sources={},
         existing=existing,
         standard=answers.standard,
+        max_core_fill=standard_limits(answers, rules).cpu_fill,
+        max_memory_fill=standard_limits(answers, rules).memory_fill,
         budget_relaxation=relaxation,
         configured=_fixed_design(project, sized, existing, context, prices),
         rules_changed=(*_describe_rule_overrides(rules), *_describe_retired_rules(project)),

@@ -14,7 +14,7 @@ from wizard.engine.choice.pin_validation import PART_PINS, pinnable_parts, serve
 from wizard.engine.pricing import OfferPrices
 from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
-from wizard.model.catalogue import Catalogue, Part
+from wizard.model.catalogue import Catalogue, Cpu, Drive, Part
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
@@ -25,6 +25,8 @@ from wizard.persistence.settings import read_settings
 
 if TYPE_CHECKING:
     from wizard.engine.explore.part_feasibility import PartKind
+
+_DRIVE_INTERFACES = {"nvme": "NVMe", "sata-ssd": "SATA SSD", "hdd": "HDD"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +54,7 @@ class Sizer:
     def parts(self) -> dict[str, dict[str, str]]:
         """Return the display name of each part and manufacturer that a project can pin, by field and value."""
         names = {
-            field: {part.id: f"{part.vendor} {part.name}" for part in pinnable_parts(self.catalogue, field)}
+            field: {part.id: _display_name(part) for part in pinnable_parts(self.catalogue, field)}
             for field in PART_PINS
         }
         return {**names, "vendor": {maker: maker for maker in server_makers(self.catalogue)}}
@@ -102,3 +104,10 @@ def own_sizer() -> Sizer:
     """
     configured = read_settings().catalogue
     return bundled_sizer(None if configured is None or missing_catalogue_path() else Path(configured))
+
+
+def _display_name(part: Part) -> str:
+    """Return a part's name with what tells it from the others first, because a narrow field cuts off the end."""
+    if isinstance(part, Drive):
+        return f"{part.label} {_DRIVE_INTERFACES[part.kind]}, {part.vendor} {part.name}"
+    return part.name if isinstance(part, Cpu) or part.vendor == "generic" else f"{part.vendor} {part.name}"

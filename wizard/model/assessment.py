@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from datetime import date
+from fractions import Fraction
 from typing import Annotated, ClassVar, Literal
 
 from pydantic import ConfigDict, Field, TypeAdapter, computed_field
@@ -136,6 +137,9 @@ class Assessment:
     """Date of the workload figures; null means ``priced_on``."""
     standard: DesignStandard | None = None
     """The project's design standard; null while it keeps the hardware of a revision that was sent without one."""
+    max_core_fill: Exact = Fraction(1)
+    """The standard's highest share of the cores in use at the end of the planning period, after the planned failure."""
+    max_memory_fill: Exact = Fraction(1)
     budget_relaxation: BudgetRelaxation | None = None
     """How the budget changed the recommendation; null if the design within the standard fits it."""
     configured: Annotated[Design | None, Field(exclude=True)] = None

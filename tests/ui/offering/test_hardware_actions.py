@@ -6,11 +6,11 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMessageBox, QPushButton
+from wizard.ui.pages.whatif import WhatIfCard
 
 from tests.ui.offering.test_offer_page import bill_editor, cell_text, edit_cell, total_text
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
-from wizard.ui.pages.whatif import WhatIfCard
 
 pytestmark = pytest.mark.slow
 SERVERS, PROCESSORS, MEMORY = range(3)

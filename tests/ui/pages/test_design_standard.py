@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 from PySide6.QtWidgets import QCheckBox, QPushButton
+from wizard.ui.pages.variants import VariantCard
 
 from tests.engine.conftest import DAY
 from tests.engine.standard.projects import plain_project, size
@@ -11,7 +12,6 @@ from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.house_standard import read_house_standard
 from wizard.ui.pages.start import StartPage
-from wizard.ui.pages.variants import VariantCard
 
 pytestmark = pytest.mark.slow
 

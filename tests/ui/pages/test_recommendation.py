@@ -12,6 +12,7 @@ from PySide6.QtCore import QPoint, QPointF, Qt
 from PySide6.QtGui import QHelpEvent, QImage, QWheelEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QToolTip, QWidget
+from wizard.ui.pages.variants import VariantCard
 
 from tests.ui.person import Person
 from wizard.app import build_services
@@ -25,7 +26,6 @@ from wizard.model.standard import STANDARD_SUMMARIES
 from wizard.model.text import Text
 from wizard.persistence.projects import read_project
 from wizard.ui.pages.recommendation import RecommendationPage
-from wizard.ui.pages.variants import VariantCard
 from wizard.ui.state import step_status
 
 pytestmark = pytest.mark.slow

@@ -4,15 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from decimal import Decimal
-from functools import partial
 
-from wizard.engine.explore.baseline import summarise_design
-from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
 from wizard.model.exploration import DesignSummary, Exploration, Relaxation, Sensitivity, Variant
 from wizard.model.pools import describe_pools
-from wizard.model.project import Project
-from wizard.model.scenario import with_recommendation_chosen
 from wizard.model.standard import STANDARD_LABELS, STANDARD_RULE_LABELS
 from wizard.model.text import Language, Text
 
@@ -43,13 +38,6 @@ def exploration_lines(assessment: Assessment, language: Language) -> Iterator[st
         language
     )
     yield from (f"  {_sensitivity_line(sensitivity, currency, language)}" for sensitivity in exploration.moving)
-
-
-def recommended_key_figures(project: Project, assessment: Assessment) -> DesignSummary | None:
-    """Return the key figures of the recommended design, priced at the offer's total."""
-    return summarise_design(
-        with_recommendation_chosen(assessment).chosen, partial(offered_total, project, assessment.priced_on)
-    )
 
 
 def _standard_lines(exploration: Exploration, currency: str, language: Language) -> Iterator[str]:

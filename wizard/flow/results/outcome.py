@@ -41,15 +41,22 @@ def describe_standard(assessment: Assessment) -> Iterator[Text]:
     """Yield the design standard and, if the budget relaxed it, the design that meets it."""
     if assessment.standard is not None and assessment.demand.guests:
         yield Text("Design standard: {name}", name=STANDARD_LABELS[assessment.standard])
+    if (text := describe_standard_design(assessment)) is not None:
+        yield text
+
+
+def describe_standard_design(assessment: Assessment) -> Text | None:
+    """Describe the design within the standard, if the budget relaxed the recommendation."""
     relaxation = assessment.budget_relaxation
-    if relaxation is not None and relaxation.rules and (design := relaxation.standard_design).topology is not None:
-        yield Text(
-            "Within the standard: {topology}, {n:node|nodes}, {total:money} {currency}",
-            topology=TOPOLOGY_LABELS[design.topology],
-            n=sum(nodes.count for nodes in design.nodes if nodes.role == "compute"),
-            total=design.price.total_net,
-            currency=design.price.currency,
-        )
+    if relaxation is None or not relaxation.rules or (design := relaxation.standard_design).topology is None:
+        return None
+    return Text(
+        "Within the standard: {topology}, {n:node|nodes}, {total:number} {currency}",
+        topology=TOPOLOGY_LABELS[design.topology],
+        n=sum(nodes.count for nodes in design.nodes if nodes.role == "compute"),
+        total=round(design.price.total_net),
+        currency=design.price.currency,
+    )
 
 
 def budget_shortfall(assessment: Assessment) -> Decimal | None:

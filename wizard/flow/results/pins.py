@@ -2,21 +2,14 @@
 
 from __future__ import annotations
 
-from wizard.flow.offer.revision_labels import release_hardware
-from wizard.flow.project.answers import validated_copy, with_answer
+from wizard.flow.project.answers import validated_copy
 from wizard.model.assessment import Assessment, Reason
 from wizard.model.project import HARDWARE_PINS, Preferences, Project
-from wizard.model.standard import DesignStandard
 
 
 def pinned_fields(project: Project) -> tuple[str, ...]:
     """Return the names of the project's pinned preferences."""
     return project.preferences.pinned()
-
-
-def with_standard(project: Project, standard: DesignStandard) -> Project:
-    """Return the project with another design standard and fixed hardware released; other answers are kept."""
-    return with_answer(release_hardware(project), "preferences.standard", standard)
 
 
 def clear_pins(project: Project) -> Project:

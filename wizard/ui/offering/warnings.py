@@ -122,11 +122,16 @@ class WarningRow(Notice):
                 lambda project, reason: accept_warning(project, finding, reason or ""),
             ),
         )
-        section = CollapsibleSection(tr("Accept with a reason"), name=f"aside-{finding.rule}")
+        section = self._section = CollapsibleSection(tr("Accept with a reason"), name=f"aside-{finding.rule}")
         section.button.setAccessibleDescription(localise(finding.text))
         section.body.addWidget(self._reason)
         self.body.addWidget(section)
         section.button.setChecked(self._reason.value() is not None)
+
+    def ask_for_reason(self) -> None:
+        """Open the field for the reason and give it the focus."""
+        self._section.button.setChecked(True)
+        self._reason.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def refresh(self, trials: tuple[RemedyTrial, ...]) -> None:
         """Show whether the warning is accepted, or else its remedies."""

@@ -15,7 +15,6 @@ from wizard.ui.text.parsers import MoneyCodec, NumberCodec
 from wizard.ui.widgets.base import Card
 from wizard.ui.widgets.fields.default_field import DefaultValueField
 from wizard.ui.widgets.fields.form import ChoiceField, FieldGrid, FieldOption, LineField
-from wizard.ui.widgets.fields.pins import TOPOLOGY_OPTIONS, create_pin_fields
 from wizard.ui.widgets.fields.rules import RulesCard
 from wizard.ui.widgets.fields.search import SearchField
 from wizard.ui.widgets.fields.standard import HouseStandardButtons
@@ -47,14 +46,13 @@ class BudgetPage(Page):
         )
 
     def create_cards(self) -> Iterator[QWidget]:
-        """Yield the cards for budget, preferences, pinned parts and rule overrides."""
+        """Yield the cards for budget, standard, preferences and rule overrides."""
         yield self._build_budget_card()
         fixed_notice = FixedHardwareNotice(self.session)
         self.register_refreshable(fixed_notice)
         yield fixed_notice
         yield self._build_standard_card()
         yield self._build_preferences_card()
-        yield self._build_pins_card()
         rules = RulesCard(self.session, self.session.services.rulebook())
         self.register_refreshable(rules)
         yield rules
@@ -98,28 +96,11 @@ class BudgetPage(Page):
         groups = ({currency: currency},)
         return SearchField(self.session, "budget.currency", Text("Currency"), groups, letters=3, hint=hint)
 
-    def _build_pins_card(self) -> Card:
-        card = Card(
-            tr("Fixed parts"), tr("Parts selected here are fixed. If no design fits them, the reason is shown.")
-        )
-        grid = FieldGrid()
-        for field in create_pin_fields(self.session):
-            self.add_field(grid, field)
-        card.add(grid)
-        return card
-
     def _build_preferences_card(self) -> Card:
         card = Card(
             tr("Preferences"), tr("Each of these narrows the search. Leave them unset for the lowest-cost design.")
         )
         grid, session = FieldGrid(), self.session
-        topology = ChoiceField(
-            session,
-            "preferences.topology",
-            Text("Topology"),
-            TOPOLOGY_OPTIONS,
-            Text("The selected topology is offered even if another would be cheaper."),
-        )
         max_nodes = LineField(
             session,
             "preferences.max_nodes_per_site",
@@ -128,7 +109,6 @@ class BudgetPage(Page):
             placeholder=tr("no limit"),
             hint=Text("For example, if rack space is limited."),
         )
-        self.add_field(grid, topology)
         self.add_field(
             grid, ChoiceField(session, "preferences.cpu_vendor", Text("Processor manufacturer"), _CPU_VENDOR_OPTIONS)
         )

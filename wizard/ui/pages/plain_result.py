@@ -42,7 +42,7 @@ class PlainResultPage(ResultPage):
         """Yield the placeholder, the summary card and the price card."""
         self.summary_card = Card(tr("In brief"))
         drill_button = create_button(tr("What happens when something fails?"), name="drill")
-        drill_button.clicked.connect(lambda: self.session.drill_requested.emit(None))
+        drill_button.clicked.connect(self.session.drill_requested)
         self.summary_card.header.addWidget(drill_button)
         self._text_column = QVBoxLayout()
         self._text_column.setSpacing(6)

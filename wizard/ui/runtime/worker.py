@@ -6,7 +6,6 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from threading import Event
-from time import perf_counter
 from typing import Any, Final
 
 from PySide6.QtCore import QEventLoop, QObject, QThreadPool, Signal
@@ -33,7 +32,6 @@ class WorkResult:
     fault: Fault | OSError | None = None
     bug_trace: str | None = None
     stopped: bool = False
-    milliseconds: int = 0
 
 
 class Worker(QObject):
@@ -137,7 +135,6 @@ def _run_task(
             raise Cancelled
         wait_for_gui()
 
-    started = perf_counter()
     try:
         with checkpoint_callback(on_checkpoint):
             value = function()
@@ -147,4 +144,4 @@ def _run_task(
         return WorkResult(request_id, fault=fault)
     except Exception as bug:  # noqa: BLE001 - any unexpected error becomes a bug report in the GUI thread
         return WorkResult(request_id, bug_trace=format_trace(bug))
-    return WorkResult(request_id, value=value, milliseconds=round((perf_counter() - started) * 1000))
+    return WorkResult(request_id, value=value)

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Container, Iterable
-from dataclasses import replace
-from decimal import Decimal
 from fractions import Fraction
+from functools import partial
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal
@@ -17,7 +16,6 @@ from wizard.documents.drawings.sketch import sketch_scene
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.changes import count_compute_nodes, figure_changes, storage_figure_key
-from wizard.flow.results.explaining import explain_figure
 from wizard.flow.results.outcome import describe_choice, offered_solution, offered_solution_name
 from wizard.flow.results.verdict import (
     unpriced_items_note,
@@ -46,9 +44,10 @@ from wizard.ui.widgets.base import (
 from wizard.ui.widgets.glossary import GlossaryButton
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.results.explanation import ExplanationPopup
+from wizard.ui.widgets.results.explainer import FigureExplainer
 from wizard.ui.widgets.results.figure_button import FIGURE_PADDING, BudgetBar, FigureButton
 from wizard.ui.widgets.results.placeholder import explain_missing_result, is_first_result_pending
+from wizard.ui.widgets.results.price import describe_budget_gap, format_amount, price_caption
 from wizard.ui.widgets.scroll import ScrollArea
 from wizard.ui.widgets.source_label import format_source_name
 
@@ -78,8 +77,7 @@ class SizingPanel(ScrollArea):
     def __init__(self, session: Session, change_monitor: ChangeMonitor) -> None:
         super().__init__()
         self._session, self._change_monitor = session, change_monitor
-        self._explained_figure: FigureButton | None = None
-        self._why_card: ExplanationPopup | None = None
+        self.explainer = FigureExplainer(session, self)
         self.setObjectName("panel")
         self.setFixedWidth(_WIDTH)
         self.setWidgetResizable(True)
@@ -99,9 +97,7 @@ class SizingPanel(ScrollArea):
         self._build_card()
         change_monitor.change_expired.connect(self._show_changes)
         session.assessed.connect(self.refresh)
-        session.busy_changed.connect(self._on_busy)
         session.project_changed.connect(self._on_project_changed)
-        session.replaced.connect(self._on_replaced)
         self.refresh()
 
     # --- building ---------------------------------------------------------------------------------------------------
@@ -113,8 +109,6 @@ class SizingPanel(ScrollArea):
             margins.left() - FIGURE_PADDING, margins.top(), margins.right() - FIGURE_PADDING, margins.bottom()
         )
         self.card.header.setContentsMargins(FIGURE_PADDING, 0, FIGURE_PADDING, 0)
-        self.time_label = create_label("", "caption")
-        self.card.header.addWidget(self.time_label)
         self.terms_button = GlossaryButton()
         self.card.header.addWidget(self.terms_button)
         self.topology = create_label("", "name", wrap=True)
@@ -128,8 +122,9 @@ class SizingPanel(ScrollArea):
         frame.setContentsMargins(FIGURE_PADDING, 0, FIGURE_PADDING, 0)
         frame.addWidget(self.picture)
         self.picture_box = framed
-        self.figures_box = QWidget()
+        self.figures_box, self.price_box = QWidget(), QWidget()
         self._build_figures(QVBoxLayout(self.figures_box))
+        self._build_price(QVBoxLayout(self.price_box))
         self.findings_box = QWidget()
         self._build_findings(QVBoxLayout(self.findings_box))
         for text_label in (self.topology, self.previous_topology, self.message):
@@ -137,7 +132,7 @@ class SizingPanel(ScrollArea):
             line.setContentsMargins(FIGURE_PADDING, 0, FIGURE_PADDING, 0)
             line.addWidget(text_label)
             self.card.body.addLayout(line)
-        for widget in (framed, self.figures_box, self.findings_box):
+        for widget in (self.price_box, framed, self.figures_box, self.findings_box):
             self.card.add(widget)
 
     def _build_figures(self, rows: QVBoxLayout) -> None:
@@ -148,15 +143,20 @@ class SizingPanel(ScrollArea):
             labels |= {key: name, **(_POOL_FIGURE_LABELS if key == "storage" else {})}
         self.figures = {key: FigureButton(key, localise(name)) for key, name in labels.items()}
         self._separators = {key: create_separator() for key in labels}
-        self.figures["price"] = self.price_figure = FigureButton("price", "", "price")
-        for figure in self.figures.values():
-            figure.clicked.connect(self._on_figure_clicked)
+        for key, figure in self.figures.items():
+            self.explainer.attach(figure)
+            line = QHBoxLayout()
+            line.setContentsMargins(FIGURE_PADDING, 0, FIGURE_PADDING, 0)
+            line.addWidget(self._separators[key])
+            rows.addLayout(line)
             rows.addWidget(figure)
-            if figure is not self.price_figure:
-                line = QHBoxLayout()
-                line.setContentsMargins(FIGURE_PADDING, 0, FIGURE_PADDING, 0)
-                line.addWidget(self._separators[figure.key])
-                rows.addLayout(line)
+
+    def _build_price(self, rows: QVBoxLayout) -> None:
+        rows.setContentsMargins(0, 0, 0, 0)
+        rows.setSpacing(0)
+        self.figures["price"] = self.price_figure = FigureButton("price", "", "price")
+        self.explainer.attach(self.price_figure)
+        rows.addWidget(self.price_figure)
         self.price_name, self.price = self.price_figure.name, self.price_figure.value
         self.price.setObjectName("panel-price")
         self.price_remark = create_label("", "caption", wrap=True)
@@ -196,8 +196,7 @@ class SizingPanel(ScrollArea):
     def _show_assessment(self) -> None:
         assessment = self._session.assessment
         solution = offered_solution(assessment)
-        self._show_time()
-        for box in (self.figures_box, self.findings_box):
+        for box in (self.price_box, self.figures_box, self.findings_box):
             box.setVisible(solution is not None)
         self.picture_box.setVisible(solution is not None and bool(solution.nodes))
         self._show_headline(assessment)
@@ -205,17 +204,12 @@ class SizingPanel(ScrollArea):
         if assessment is not None and solution is not None:
             self._show_design(assessment, solution)
             self._show_price(assessment, solution)
-        self._refresh_explanation()
+        self.explainer.refresh()
 
     def _show_only_figures(self, keys: Container[str]) -> None:
         for key, separator in self._separators.items():
             self.figures[key].setVisible(key in keys)
             separator.setVisible(key in keys)
-
-    def _show_time(self) -> None:
-        milliseconds = self._session.sizing_ms
-        busy = self._session.busy
-        self.time_label.setText("…" if busy else "" if milliseconds is None else tr("{n} ms", n=milliseconds))
 
     def _show_headline(self, assessment: Assessment | None) -> None:
         name = offered_solution_name(assessment) if assessment else None
@@ -299,17 +293,16 @@ class SizingPanel(ScrollArea):
         )
 
     def _show_price(self, assessment: Assessment, solution: Design) -> None:
-        formatter = Formatter(i18n.current_language(), assessment.currency)
         years, budget = solution.price.years, assessment.budget_net
         total = self._session.offer_total() or solution.price.total_net
         self.price_name.setText(price_caption(years))
-        self.price_figure.show_figure(formatter.money(total))
-        self.price_remark.setText(describe_budget_gap(total, budget, formatter))
+        self.price_figure.show_figure(format_amount(total, assessment))
+        self.price_remark.setText(describe_budget_gap(total, assessment))
         savings = [assumption.saves for assumption in assessment.assumptions if assessment.offers_recommendation]
         notes = [
             blocker_notice(solution),
             unpriced_items_note(solution.bill),
-            licence_note(solution, formatter.money),
+            licence_note(solution, partial(format_amount, assessment=assessment)),
             *savings,
         ]
         self.price_notes.setText("\n".join(localise(note) for note in notes if note is not None))
@@ -359,60 +352,9 @@ class SizingPanel(ScrollArea):
         self.previous_topology.setText(localise(differences.get("topology")))
         self.previous_topology.setVisible("topology" in differences)
 
-    # --- explanations -----------------------------------------------------------------------------------------------
-
-    def _on_figure_clicked(self) -> None:
-        figure = self.sender()
-        if not isinstance(figure, FigureButton):
-            return
-        card = self._why_card = self._why_card or ExplanationPopup(self.parentWidget() or self)
-        if self._explained_figure is figure and card.isVisible():
-            card.dismiss()
-            return
-        self._explained_figure = figure
-        self._show_explanation(card, figure)
-        card.open_beside(figure)
-
-    def _show_explanation(self, card: ExplanationPopup, figure: FigureButton) -> None:
-        assessment = self._session.assessment
-        if assessment is None or assessment.chosen is None:
-            return
-        explanation = explain_figure(assessment, figure.key)
-        if figure is self.price_figure:
-            explanation = replace(explanation, sentence=self._session.explain_total_difference())
-        title = f"{figure.name.text()}: {figure.value.text()}"
-        card.show_explanation(title, explanation, Formatter(i18n.current_language(), assessment.currency))
-
-    def _refresh_explanation(self) -> None:
-        """Keep an open explanation up to date as the figures change."""
-        if self._why_card is not None and self._explained_figure is not None and self._why_card.isVisible():
-            self._show_explanation(self._why_card, self._explained_figure)
-
-    def _on_replaced(self) -> None:
-        if self._why_card is not None:
-            self._why_card.dismiss()
-
-    def _on_busy(self, busy: bool) -> None:
-        self._show_time()
-
     def _on_project_changed(self) -> None:
         if self._session.assessment is None:
             self.refresh()
-
-
-def price_caption(years: int) -> str:
-    """Return the caption for an offer's net price over ``years``."""
-    return tr("Price over {n:year|years}, net", n=years) if years != 1 else tr("Price over 1 year, net")
-
-
-def describe_budget_gap(total: Decimal, budget: Decimal | None, formatter: Formatter) -> str:
-    """Describe how a total compares with the budget."""
-    if budget is None:
-        return tr("no budget set")
-    if total > budget:
-        excess = formatter.money(total - budget)
-        return tr("{missing} over the budget of {budget}", missing=excess, budget=formatter.money(budget))
-    return tr("within the budget of {budget}", budget=formatter.money(budget))
 
 
 def _figure_keys(design: Design) -> set[str]:

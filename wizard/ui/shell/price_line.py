@@ -5,19 +5,17 @@ from __future__ import annotations
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QResizeEvent
 
-from wizard.documents.formatting import Formatter
 from wizard.flow.guided.self_assessment import running_estimate
 from wizard.flow.results.outcome import offered_solution
 from wizard.model.assessment import Assessment
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.shell.change_summary import CHANGE_DISPLAY_MS
-from wizard.ui.shell.panel import describe_budget_gap, price_caption
 from wizard.ui.state.session import Session
-from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, localise
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.widgets.base import create_label, set_style_property
 from wizard.ui.widgets.results.figure_button import ElidedLabel
+from wizard.ui.widgets.results.price import describe_budget_gap, format_amount, price_caption
 
 
 class EstimateLabel(ElidedLabel):
@@ -81,10 +79,9 @@ class OfferTotalLabel(ElidedLabel):
             self._price = self._remark = ""
             self._fit_text()
             return
-        formatter = Formatter(i18n.current_language(), assessment.currency)
         budget = assessment.budget_net
-        self._price = f"{price_caption(solution.price.years)}: {formatter.money(total)}"
-        self._remark = "" if budget is None else f", {describe_budget_gap(total, budget, formatter)}"
+        self._price = f"{price_caption(solution.price.years)}: {format_amount(total, assessment)}"
+        self._remark = "" if budget is None else f", {describe_budget_gap(total, assessment)}"
         self._fit_text()
         set_style_property(self, "level", "blocker" if budget is not None and total > budget else "")
 

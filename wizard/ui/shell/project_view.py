@@ -315,6 +315,9 @@ class ProjectView(QWidget):
 
     def _on_findings(self) -> None:
         self.go_to_step(StepId.RECOMMENDATION)
+        self.scheduler.run_remaining()
+        if isinstance(page := self.pages[StepId.RECOMMENDATION], RecommendationPage):
+            page.links.open_view("findings")
 
     # --- layout -----------------------------------------------------------------------------------------------------
 
@@ -335,10 +338,11 @@ class ProjectView(QWidget):
         if isinstance(offer, OfferPage):
             offer.preview.fit_to_window(self._window_width)
             offer.preview.setVisible(preview)
-        show_panel = self._shows_panel(self._window_width) and not preview
+        is_configurator = self.step is StepId.RECOMMENDATION
+        show_panel = self._shows_panel(self._window_width) and not preview and not is_configurator
         if self.total_label is not None:
-            # One price is always visible: in the panel, or in this label.
-            self.total_label.setVisible(not show_panel)
+            # One price is always visible: in the panel, on the configurator, or in this label.
+            self.total_label.setVisible(not show_panel and not is_configurator)
         if show_panel or self._panel is not None:
             self.panel.setVisible(show_panel)
 

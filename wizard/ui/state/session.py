@@ -65,7 +65,7 @@ class Session(Undoable[Project, str], QObject):
     language_changed = Signal()
     mode_changed = Signal()
     offer_parts_requested = Signal()
-    drill_requested = Signal(object)
+    drill_requested = Signal()
     bug_found = Signal(str)
 
     def __init__(self, services: Services, parent: QObject | None = None) -> None:
@@ -76,7 +76,6 @@ class Session(Undoable[Project, str], QObject):
         """The known version of the file: empty if there is no file, None if any version may be overwritten."""
         self.assessment: Assessment | None = None
         self.assessed_project: Project | None = None
-        self.sizing_ms: int | None = None
         self.faults: tuple[str, ...] = ()
         self.drafts = {}
         self._undone_drafts: dict[str, InputDraft] = {}
@@ -105,6 +104,7 @@ class Session(Undoable[Project, str], QObject):
         self.costs_worker = Worker(services.faults, self)
         self.remedies_worker = Worker(services.faults, self)
         self.parts_worker = Worker(services.faults, self)
+        self.configurator_worker = Worker(services.faults, self)
 
     # --- the project ------------------------------------------------------------------------------------------------
 
@@ -186,7 +186,7 @@ class Session(Undoable[Project, str], QObject):
         self.drafts.clear()
         self.visited.clear()
         self.imports.clear()
-        self.assessment, self.sizing_ms, self.faults = None, None, ()
+        self.assessment, self.faults = None, ()
         self.requirements_path = None
         self.replaced.emit()
         self._after_change()
@@ -281,6 +281,7 @@ class Session(Undoable[Project, str], QObject):
         self.costs_worker.shut_down()
         self.remedies_worker.shut_down()
         self.parts_worker.shut_down()
+        self.configurator_worker.shut_down()
         self._worker.shut_down()
 
     def sizing_error_text(self) -> str:
@@ -368,7 +369,6 @@ class Session(Undoable[Project, str], QObject):
         if self._timer.isActive():
             return
         self.assessed_project, self.assessment = result.value or (None, None)
-        self.sizing_ms = result.milliseconds if result.value is not None else None
         self.faults = () if result.fault is None else error_lines(result.fault, i18n.current_language(), exact=True)
         if result.value is not None:
             self.explorer.set_assessment(*result.value)

@@ -22,7 +22,7 @@ from wizard.model.failures import Failure
 from wizard.model.faults import InputFault
 from wizard.model.names import SOLUTION_LABELS, join_texts
 from wizard.model.offer import Solution, default_solution, sizing_result_for
-from wizard.model.project import Project, Topology
+from wizard.model.project import Project
 from wizard.model.remedy import Remedy
 from wizard.model.text import Text
 from wizard.ui.drill.downtime_page import DowntimePage
@@ -41,14 +41,13 @@ _MAX_NAME_LIST_LENGTH = 3_000
 
 
 class DrillTool(ToolDialog):
-    """Simulates failures of one topology, by default the offered one."""
+    """Simulates failures of the offered design."""
 
     guide_page = "drill"
 
-    def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget, topology: Topology | None = None) -> None:
+    def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget) -> None:
         super().__init__(session, dialogs, parent, tr("Failure drill"))
         self.setAcceptDrops(False)
-        self._topology = topology
         self._formatter = Formatter(i18n.current_language(), session.services.currency())
         self._drill_job, self._failure_job, self._pricing_job = self.create_job(), self.create_job(), self.create_job()
         self._drill: FailureDrill | None = None
@@ -134,7 +133,7 @@ class DrillTool(ToolDialog):
                 self.session.sizing_error_text() or tr("No recommendation yet: enter VMs or import an inventory.")
             )
             return
-        topology = self._topology or default_solution(assessment)
+        topology = default_solution(assessment)
         design = None if topology is None else sizing_result_for(assessment, topology)
         if topology is None or design is None:
             self._show_unavailable(tr("There is no design to simulate failures on."))

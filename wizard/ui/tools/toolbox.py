@@ -13,7 +13,6 @@ from wizard.ui.help.guide import GuideDialog
 from wizard.ui.runtime.worker import Worker
 
 if TYPE_CHECKING:
-    from wizard.model.project import Topology
     from wizard.ui.files.dialogs import Dialogs
     from wizard.ui.shell.actions import WindowActions
     from wizard.ui.state.session import Session
@@ -75,11 +74,11 @@ class ToolLauncher(QObject):
         if self.current is not None:
             self.current.handle_files([path])
 
-    def open_drill(self, topology: Topology | None = None) -> None:
+    def open_drill(self) -> None:
         """Open the failure drill, over the whole window."""
         from wizard.ui.tools.drill import DrillTool
 
-        tool = DrillTool(self._session, self.dialogs, self._window, topology)
+        tool = DrillTool(self._session, self.dialogs, self._window)
         self.open_tool(tool)
         tool.setGeometry(self._window.geometry())
 

@@ -18,6 +18,8 @@ from PySide6.QtWidgets import (
     QLayout,
     QLayoutItem,
     QPushButton,
+    QStyle,
+    QStyleOptionComboBox,
     QVBoxLayout,
     QWidget,
 )
@@ -261,6 +263,13 @@ class ComboBox(QComboBox):
         view = self.view()
         view.setMinimumWidth(max(self.width(), min(view.sizeHintForColumn(0) + 32, _MAX_POPUP_WIDTH)))
         super().showPopup()
+
+    def initStyleOption(self, option: QStyleOptionComboBox) -> None:
+        """End a text that is too long for the field with an ellipsis."""
+        super().initStyleOption(option)
+        control, field = QStyle.ComplexControl.CC_ComboBox, QStyle.SubControl.SC_ComboBoxEditField
+        width = self.style().subControlRect(control, option, field, self).width()
+        option.currentText = self.fontMetrics().elidedText(option.currentText, Qt.TextElideMode.ElideRight, width)
 
     def wheelEvent(self, event: QWheelEvent) -> None:
         """Ignore the event so that the page scrolls and the selection does not change."""

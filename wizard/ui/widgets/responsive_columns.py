@@ -1,4 +1,4 @@
-"""Equal-width columns whose number decreases when their content would be clipped."""
+"""Columns whose number decreases when their content would be clipped."""
 
 from __future__ import annotations
 
@@ -24,13 +24,16 @@ class ResponsiveColumns(QWidget):
         gaps: tuple[int, int] = (20, 14),
         fill: bool = False,
         align: Qt.AlignmentFlag = _NO_ALIGNMENT,
+        weights: tuple[int, ...] = (),
     ) -> None:
         """Use up to ``max_columns`` columns, each at least ``min_width`` wide and wide enough for its content.
 
         With ``fill``, fewer widgets stretch across the full width and hidden widgets take no space.
+        ``weights`` gives the columns unequal shares of the width.
         """
         super().__init__()
         self._max_columns, self._min_width, self._align, self._fill = max_columns, min_width, align, fill
+        self._weights = weights or (1,) * max_columns
         self._items: list[tuple[QWidget, int]] = []
         self._arrangement: tuple[object, ...] = ()
         self._filler: QWidget | None = None
@@ -62,7 +65,7 @@ class ResponsiveColumns(QWidget):
             self._grid.addWidget(widget, row, column, 1, span, self._align)
         self._reserve_empty_columns(max((column + span for _, _, column, span in cells), default=columns), columns)
         for column in range(self._max_columns):
-            self._grid.setColumnStretch(column, 1 if column < columns else 0)
+            self._grid.setColumnStretch(column, self._weights[column] if column < columns else 0)
         self.updateGeometry()
 
     def _reserve_empty_columns(self, used: int, columns: int) -> None:

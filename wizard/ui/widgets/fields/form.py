@@ -15,6 +15,7 @@ from PySide6.QtWidgets import (
     QHBoxLayout,
     QLineEdit,
     QPlainTextEdit,
+    QToolTip,
     QVBoxLayout,
     QWidget,
 )
@@ -26,7 +27,7 @@ from wizard.model.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec, describe_input_error
 from wizard.ui.text.screen_reader import set_accessible_description
 from wizard.ui.widgets.base import ComboBox, create_label, set_checked_silently, set_style_property
@@ -122,6 +123,9 @@ class ValueAccessor:
 class FormField(QWidget):
     """Base class of form fields: a label above a control, with a hint or error message below."""
 
+    is_compact = False
+    """Whether the control stands alone, in a row that has its own label."""
+
     def __init__(
         self,
         session: Session,
@@ -144,10 +148,15 @@ class FormField(QWidget):
 
     def build_layout(self, control: QWidget, unit: str = "") -> None:
         """Lay out the label, the control with its unit, and the message."""
-        name_label = create_label(localise(self.name), "label")
-        name_label.setBuddy(control)
         control.setAccessibleName(localise(self.name))
         self.setFocusProxy(control)
+        if self.is_compact:
+            self._column.addWidget(control)
+            self._message.hide()
+            self._update_accessible_description()
+            return
+        name_label = create_label(localise(self.name), "label")
+        name_label.setBuddy(control)
         heading = QHBoxLayout()
         heading.setSpacing(4)
         # Same height with or without a glossary button, so that adjacent fields line up.
@@ -194,8 +203,18 @@ class FormField(QWidget):
         if self.path in self.session.project.unknown:
             hint = " ".join(part for part in (tr("Assumed: the customer does not know."), hint) if part)
         self._message.setText(message or hint)
+        if self.is_compact:
+            self._show_compact_error(message)
+            return
         self._message.setVisible(bool(message or hint))
         set_style_property(self._message, "role", "error" if message else "caption")
+        self._update_accessible_description(message)
+
+    def _show_compact_error(self, message: str) -> None:
+        """Show a new error as a tooltip, since a row has no room for it."""
+        if message and message != self.toolTip():
+            QToolTip.showText(self.mapToGlobal(self.rect().bottomLeft()), escape_tooltip(message), self)
+        self.setToolTip(escape_tooltip(message) if message else "")
         self._update_accessible_description(message)
 
     def value(self) -> Any:
@@ -315,12 +334,16 @@ class ChoiceField(FormField):
         accessor: ValueAccessor | None = None,
     ) -> None:
         super().__init__(session, path, name, hint, accessor=accessor)
-        self.combo = ComboBox()
+        self.combo = self.create_combo()
         self._values = [value for value, _ in options]
         for _, text in options:
             self.combo.addItem(localise(text))
         self.combo.activated.connect(self._on_activated)
         self.build_layout(self.combo)
+
+    def create_combo(self) -> ComboBox:
+        """Return the empty list."""
+        return ComboBox()
 
     def refresh(self) -> None:
         """Select the project's current value."""

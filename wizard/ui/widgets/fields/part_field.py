@@ -1,4 +1,4 @@
-"""A form field that pins a catalogue part or leaves the choice to the sizing, which takes the cheapest."""
+"""A form field that pins a catalogue part or leaves the choice to the sizing."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from wizard.model.text import Text
 from wizard.ui.runtime.worker import WorkResult
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import ComboBox, create_button
-from wizard.ui.widgets.fields.form import FormField
+from wizard.ui.text.i18n import escape_tooltip, localise
+from wizard.ui.widgets.base import ComboBox
+from wizard.ui.widgets.fields.form import FormField, ValueAccessor
 from wizard.ui.widgets.fields.part_picker import PartPicker
 
 if TYPE_CHECKING:
@@ -47,10 +47,13 @@ class PartComboBox(ComboBox):
 
 
 class PartField(FormField):
-    """Shows the pinned part, with a button that returns to automatic selection."""
+    """Shows the pinned part, or else the one that the sizing chose."""
 
-    def __init__(self, session: Session, kind: PartKind, name: Text) -> None:
-        super().__init__(session, f"preferences.{kind}", name)
+    is_compact = True
+
+    def __init__(self, session: Session, kind: PartKind, name: Text, accessor: ValueAccessor) -> None:
+        super().__init__(session, f"preferences.{kind}", name, accessor=accessor)
+        self._automatic_text = ""
         self._kind = kind
         self._names = session.services.part_names()[kind]
         self._picker: PartPicker | None = None
@@ -61,10 +64,6 @@ class PartField(FormField):
         self.combo.addItem("")
         self.combo.picker_requested.connect(self.open_picker)
         self.build_layout(self.combo)
-        self.automatic_button = create_button(tr("Automatic"), "link", name=f"automatic-{kind}")
-        self.automatic_button.setAccessibleName(tr("Automatic: {name}", name=localise(name)))
-        self.automatic_button.clicked.connect(self._on_automatic)
-        self._control_row.addWidget(self.automatic_button)
         self._poll_timer = QTimer(self, interval=_POLL_INTERVAL_MS)
         self._poll_timer.timeout.connect(self._update_picker)
         session.parts_worker.result_ready.connect(self._on_worker_result)
@@ -73,8 +72,13 @@ class PartField(FormField):
         """Show the pinned part."""
         self.show_error("")
         pinned = self.value()
-        self.combo.setItemText(0, tr("cheapest option") if pinned is None else self._names.get(pinned, pinned))
-        self.automatic_button.setVisible(pinned is not None)
+        self.combo.setItemText(0, self._automatic_text if pinned is None else self._names.get(pinned, pinned))
+        self.combo.setToolTip(escape_tooltip(self.combo.currentText()))
+
+    def show_automatic(self, part: str | None, text: str = "") -> None:
+        """Show the design's part, or the text for one that is in no catalogue, in place of an empty pin."""
+        self._automatic_text = self._names.get(part or "", text or part or "–")
+        self.refresh()
 
     def open_picker(self, search_text: str = "") -> None:
         """Open the part picker and start checking which parts fit the project."""
@@ -120,7 +124,3 @@ class PartField(FormField):
             self._poll_timer.stop()
             self._checked_project = None
             self.session.parts_worker.cancel()
-
-    def _on_automatic(self) -> None:
-        self.combo.setFocus(Qt.FocusReason.OtherFocusReason)
-        self.apply_value(None)

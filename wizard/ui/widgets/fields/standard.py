@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.project.answers import with_answer
 from wizard.flow.project.house_standard import (
@@ -19,17 +19,19 @@ from wizard.model.standard import STANDARD_RULE_LABELS, STANDARD_RULES, Standard
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import create_button, create_label
-from wizard.ui.widgets.collapsible import CollapsibleSection
+from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
 
 
-class RuleWaivers(CollapsibleSection):
+class RuleWaivers(QWidget):
     """The rules of the standard, each with its cost and a check box that waives it when cleared."""
 
     path = "preferences.waived"
 
     def __init__(self, session: Session) -> None:
-        super().__init__(tr("What each rule costs"), name="rule-costs")
+        super().__init__()
+        self.body = QVBoxLayout(self)
+        self.body.setContentsMargins(0, 0, 0, 0)
+        self.body.addWidget(create_label(tr("What each rule costs"), "heading"))
         self._session = session
         self.boxes = {rule: QCheckBox(localise(STANDARD_RULE_LABELS[rule])) for rule in STANDARD_RULES}
         self.costs = {rule: create_label("", "small") for rule in STANDARD_RULES}
@@ -38,23 +40,25 @@ class RuleWaivers(CollapsibleSection):
         grid.setColumnStretch(2, 1)
         for row, rule in enumerate(STANDARD_RULES):
             self.boxes[rule].setObjectName(f"keep-{rule}")
-            self.boxes[rule].clicked.connect(self._on_clicked)
+            self.boxes[rule].toggled.connect(self._on_toggled)
             grid.addWidget(self.boxes[rule], row, 0)
             grid.addWidget(self.costs[rule], row, 1, Qt.AlignmentFlag.AlignRight)
-        self.body.addWidget(create_label(tr("Clear a rule to waive it; Economy’s limit then applies."), "caption"))
+        self.body.addWidget(
+            create_label(tr("Clear a rule to waive it; Economy’s limit then applies."), "caption", wrap=True)
+        )
         self.body.addLayout(grid)
 
     def show_costs(self, costs: Mapping[StandardRule, str] | None) -> None:
         """Show the rules that have these formatted costs; None keeps the rows while the costs are calculated."""
         waived = self._session.project.preferences.waived
         for rule, box in self.boxes.items():
-            box.setChecked(rule not in waived)
+            set_checked_silently(box, rule not in waived)
             self.costs[rule].setText("…" if costs is None else costs.get(rule, ""))
             box.setAccessibleDescription(self.costs[rule].text())
             for widget in (box, self.costs[rule]) if costs is not None else ():
                 widget.setVisible(rule in (costs or ()) or rule in waived)
 
-    def _on_clicked(self) -> None:
+    def _on_toggled(self) -> None:
         waived = tuple(rule for rule, box in self.boxes.items() if not box.isChecked())
         self._session.apply_change(with_answer(self._session.project, self.path, waived or None), Text("Rule changed"))
 

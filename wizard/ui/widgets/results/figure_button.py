@@ -84,6 +84,15 @@ class FigureButton(QAbstractButton):
         self.value = create_label("–", role)
         self.remark = create_label("", "caption", widget=ElidedLabel())
         self.change = create_label("", "change")
+        self.arrange_labels()
+        for widget in (self.name, self.value, self.remark, self.change):
+            widget.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+            # The button's accessible name includes all labels, and screen readers skip labels that have a buddy. With
+            # the button as buddy, a label would be read out before that name.
+            widget.setBuddy(self.value)
+
+    def arrange_labels(self) -> None:
+        """Put the name and its change above the value and its remark."""
         right = Qt.AlignmentFlag.AlignRight
         self.remark.setAlignment(right | Qt.AlignmentFlag.AlignBottom)
         self.change.setAlignment(right)
@@ -97,11 +106,6 @@ class FigureButton(QAbstractButton):
             row.addWidget(left)
             row.addWidget(trailing, 1)
             rows.addLayout(row)
-        for widget in (self.name, self.value, self.remark, self.change):
-            widget.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-            # The button's accessible name includes all labels, and screen readers skip labels that have a buddy. With
-            # the button as buddy, a label would be read out before that name.
-            widget.setBuddy(self.value)
 
     def show_figure(self, value: str, remark: str = "") -> None:
         """Set the value and the remark."""

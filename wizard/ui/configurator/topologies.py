@@ -20,6 +20,7 @@ from wizard.ui.widgets.base import (
     suspend_layout_and_painting,
 )
 from wizard.ui.widgets.glossary import GlossaryButton
+from wizard.ui.widgets.results.price import format_amount
 
 _ROWS_PER_STEP = 4
 _VERDICT_LEVELS = {Verdict.FITS: "good", Verdict.OVER_BUDGET: "warning", Verdict.EXCLUDED: "advice"}
@@ -40,9 +41,9 @@ class TopologyComparison(QWidget):
         self._grid.setColumnMinimumWidth(0, 224)
         self._cache_key: tuple[object, ...] = ()
 
-    def refresh_in_steps(self, assessment: Assessment, displayed: Topology | None, formatter: Formatter) -> WorkSteps:
-        """Rebuild the rows in event-loop steps; ``displayed`` is the topology that the page currently shows."""
-        key = (assessment, displayed, formatter.language.code)
+    def refresh_in_steps(self, assessment: Assessment, offered: Topology | None, formatter: Formatter) -> WorkSteps:
+        """Rebuild the rows in event-loop steps; ``offered`` is the topology of the offered design."""
+        key = (assessment, offered, formatter.language.code)
         if key == self._cache_key:
             return
         self._cache_key = ()
@@ -52,7 +53,7 @@ class TopologyComparison(QWidget):
             for number, judged in enumerate(ranked):
                 if number:
                     self._grid.addWidget(create_separator(), 2 * number - 1, 0, 1, 3)
-                self._add_topology_row(2 * number, judged, assessment, formatter, is_displayed=judged.id is displayed)
+                self._add_topology_row(2 * number, judged, assessment, formatter, is_offered=judged.id is offered)
                 if number % _ROWS_PER_STEP == 0:
                     yield
             # The last rows added become visible in the next step.
@@ -60,7 +61,7 @@ class TopologyComparison(QWidget):
         self._cache_key = key
 
     def _add_topology_row(
-        self, row: int, judged: JudgedTopology, assessment: Assessment, formatter: Formatter, *, is_displayed: bool
+        self, row: int, judged: JudgedTopology, assessment: Assessment, formatter: Formatter, *, is_offered: bool
     ) -> None:
         top = Qt.AlignmentFlag.AlignTop
         name_column = QVBoxLayout()
@@ -85,7 +86,7 @@ class TopologyComparison(QWidget):
         reasons_label = create_label(_format_reasons(judged, formatter), "quiet", wrap=True)
         self._grid.addWidget(reasons_label, row, 1, top)
         # Give screen readers the row as one sentence; they would skip a reason already read for another topology.
-        price = "" if judged.design is None else formatter.money(judged.design.price.total_net)
+        price = "" if judged.design is None else format_amount(judged.design.price.total_net, assessment)
         summary = ", ".join(part for part in (heading.text(), verdict, price) if part)
         reasons_label.setAccessibleName(f"{summary}: {reasons_label.text()}")
         for widget in (heading, verdict_label):
@@ -95,25 +96,27 @@ class TopologyComparison(QWidget):
         price_column = QVBoxLayout()
         price_column.setSpacing(0)
         price_column.addWidget(
-            create_label(formatter.money(judged.design.price.total_net), "amount"), 0, Qt.AlignmentFlag.AlignRight
+            create_label(format_amount(judged.design.price.total_net, assessment), "amount"),
+            0,
+            Qt.AlignmentFlag.AlignRight,
         )
-        price_column.addLayout(self._build_show_link(judged, is_displayed=is_displayed))
+        price_column.addLayout(self._build_select_link(judged, is_offered=is_offered))
         self._grid.addLayout(price_column, row, 2, top)
 
-    def _build_show_link(self, judged: JudgedTopology, *, is_displayed: bool) -> QHBoxLayout:
+    def _build_select_link(self, judged: JudgedTopology, *, is_offered: bool) -> QHBoxLayout:
         row = QHBoxLayout()
         row.addStretch(1)
-        if is_displayed:
-            row.addWidget(create_label(tr("shown above"), "caption"))
+        if is_offered:
+            row.addWidget(create_label(tr("offered"), "caption"))
             return row
-        show_button = create_button(tr("Show"), "link", name=f"show-{judged.id}")
-        show_button.setAccessibleName(tr("Show {topology}", topology=localise(TOPOLOGY_LABELS[judged.id])))
-        show_button.setProperty("topology", str(judged.id))
-        show_button.clicked.connect(self._on_show)
-        row.addWidget(show_button)
+        select_button = create_button(tr("Select"), "link", name=f"take-{judged.id}")
+        select_button.setAccessibleName(tr("Select: {name}", name=localise(TOPOLOGY_LABELS[judged.id])))
+        select_button.setProperty("topology", str(judged.id))
+        select_button.clicked.connect(self._on_select)
+        row.addWidget(select_button)
         return row
 
-    def _on_show(self) -> None:
+    def _on_select(self) -> None:
         sender = self.sender()
         if sender is not None:
             self.topology_chosen.emit(Topology(sender.property("topology")))

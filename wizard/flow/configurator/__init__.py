@@ -1,0 +1,1 @@
+"""The configurator without its window: hardware rows, tabs and main findings."""

@@ -1,0 +1,61 @@
+"""The findings that the configurator shows: every blocker and the main warnings."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final
+
+from wizard.flow.offer.accepted_warnings import unaccepted_findings
+from wizard.flow.results.pins import pin_conflicts
+from wizard.flow.scenarios.remedy_table import REMEDY_RULES
+from wizard.model.assessment import Assessment, Finding, Level
+from wizard.model.names import join_labels, join_texts
+from wizard.model.project import Project
+from wizard.model.standard import STANDARD_RULE_LABELS
+from wizard.model.text import Text
+
+MAIN_WARNINGS: Final = 3
+_SEVERITY: Final = {rule: rank for rank, remedy in reversed(list(enumerate(REMEDY_RULES))) for rule in remedy.rules}
+
+
+@dataclass(frozen=True, slots=True)
+class MainFindings:
+    """The findings on the first screen, and the number of further warnings and of advice."""
+
+    shown: tuple[Finding, ...]
+    more_warnings: int
+    advice: int
+
+
+def open_findings(project: Project, assessment: Assessment) -> list[Finding]:
+    """Return the unaccepted findings of the offered design and of the servers that it keeps, most severe first."""
+    design, existing = assessment.chosen, assessment.existing
+    kept = existing.findings if existing is not None and design is not None and design.keeps_servers else ()
+    findings = dict.fromkeys((*(design.findings if design else ()), *kept))
+    return sorted(unaccepted_findings(project.offer, findings), key=_severity)
+
+
+def _severity(finding: Finding) -> tuple[int, int]:
+    rank = min(_SEVERITY.get(cause.rule, len(REMEDY_RULES)) for cause in finding.causes)
+    return list(Level).index(finding.level), rank
+
+
+def main_findings(project: Project, assessment: Assessment) -> MainFindings:
+    """Return every blocker, also of pins that nothing fits, and the most severe warnings."""
+    findings = open_findings(project, assessment)
+    blockers = [finding for finding in findings if finding.level is Level.BLOCKER]
+    conflicts = () if blockers else pin_conflicts(project, assessment)
+    blockers += (Finding(Level.BLOCKER, reason.rule, reason.text, reason.source) for reason in conflicts)
+    warnings = [finding for finding in findings if finding.level is Level.WARNING]
+    shown = warnings[: max(0, MAIN_WARNINGS - len(blockers))]
+    advice = sum(finding.level is Level.ADVICE for finding in findings)
+    return MainFindings((*blockers, *shown), len(warnings) - len(shown), advice)
+
+
+def summarise_deviations(assessment: Assessment) -> Text | None:
+    """Return the offered design's only deviation from the standard, or the names of several rules."""
+    deviations = assessment.chosen.deviations if assessment.chosen else ()
+    if len(deviations) <= 1:
+        return join_texts(deviation.text for deviation in deviations) if deviations else None
+    rules = join_labels(STANDARD_RULE_LABELS, *dict.fromkeys(deviation.rule for deviation in deviations))
+    return Text("Outside the design standard: {rules}.", rules=rules)

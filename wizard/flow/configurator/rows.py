@@ -1,0 +1,145 @@
+"""The hardware rows of the configurator: what the offered design has in each, and which pins change it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+from wizard.engine.compute.chassis import free_bays
+from wizard.engine.network.layout import NODE_STORAGE_NETWORKS
+from wizard.flow.offer.revision_labels import release_hardware
+from wizard.flow.results.options import selected_option
+from wizard.model.answers import with_answers
+from wizard.model.configuration import ClusterConfiguration
+from wizard.model.design import Design
+from wizard.model.node_group import NodeGroup, total_count
+from wizard.model.project import BACKUP_PINS, HARDWARE_PINS, Project
+from wizard.model.text import Text
+
+
+@dataclass(frozen=True, slots=True)
+class HardwareRow:
+    """One row, with the fields of the preferences that it pins."""
+
+    key: str
+    label: Text
+    pins: tuple[str, ...]
+
+
+HARDWARE_ROWS: Final = (
+    HardwareRow("topology", Text("Topology"), ("topology",)),
+    HardwareRow("nodes", Text("Nodes"), ("nodes_per_site",)),
+    HardwareRow("server", Text("Server"), ("platform", "vendor")),
+    HardwareRow("cpu", Text("Processors"), ("sockets", "cpu")),
+    HardwareRow("memory", Text("Memory"), ("memory_per_node",)),
+    HardwareRow("drives", Text("Drives"), ("drives_per_node", "drive")),
+    HardwareRow("storage", Text("Replicas"), ("copies", "drive_kind")),
+    HardwareRow("network", Text("Network"), ("vm_gbps", "storage_gbps")),
+    HardwareRow("switches", Text("Switches"), ("switch",)),
+    HardwareRow("backup", Text("Backup server"), BACKUP_PINS),
+)
+
+_NEW_NODE_PINS: Final = ("platform", "vendor", "cpu", "sockets", "memory_per_node", "drive", "drive_kind")
+"""The pins that the new nodes of an extension keep."""
+_REPLACED_PINS: Final = {"platform": "vendor", "vendor": "platform", "drive": "drive_kind", "drive_kind": "drive"}
+"""Pins that can contradict each other, so that setting one releases the other."""
+
+
+def shown_cluster(design: Design) -> ClusterConfiguration | None:
+    """Return the cluster that the rows describe; in a fleet, the largest."""
+    return max(design.configuration.clusters, key=lambda cluster: cluster.nodes, default=None)
+
+
+def shown_site(design: Design) -> tuple[str | None, Design]:
+    """Return the name and the design of the fleet's site that the rows describe; otherwise the design itself."""
+    cluster = shown_cluster(design)
+    return next(((s.site, s.design) for s in design.per_site if cluster and s.site == cluster.site), (None, design))
+
+
+def shown_nodes(cluster: ClusterConfiguration) -> NodeGroup:
+    """Return the nodes that the rows describe: the new ones, if there are any."""
+    return next((group for group in cluster.groups if not group.owned), cluster.groups[0])
+
+
+def design_values(design: Design | None) -> dict[str, Any]:
+    """Return the value that a design has for each pin; a pin that does not apply to it is missing."""
+    values: dict[str, Any] = {}
+    if design is not None and (backup := design.configuration.backup) is not None and backup.servers.chassis:
+        values["backup_platform"] = backup.servers.chassis.part.id
+        values["backup_drive"] = backup.servers.pools[0].drives[0].part.id
+    if design is None or (cluster := shown_cluster(design)) is None:
+        return values
+    sites = len({group.site for group in cluster.groups}) if cluster.topology == "stretch-ceph" else 1
+    values |= {"topology": design.topology, "nodes_per_site": cluster.nodes // sites}
+    if cluster.copies > 1:
+        values["copies"] = cluster.copies
+    return values | _node_values(shown_nodes(cluster)) | _network_values(cluster, design)
+
+
+def _node_values(nodes: NodeGroup) -> dict[str, Any]:
+    values: dict[str, Any] = {"sockets": nodes.sockets, "memory_per_node": nodes.memory_bytes}
+    if nodes.chassis is not None and nodes.cpus is not None:
+        values |= {"platform": nodes.chassis.part.id, "vendor": nodes.chassis.part.vendor, "cpu": nodes.cpus.part.id}
+    if nodes.pools:
+        pool, drive = nodes.pools[0], nodes.pools[0].drives[-1].part
+        values |= {"drives_per_node": pool.drive_count, "drive": drive.id, "drive_kind": drive.kind}
+    return {pin: value for pin, value in values.items() if value}
+
+
+def _network_values(cluster: ClusterConfiguration, design: Design) -> dict[str, Any]:
+    speeds = {network.name: network.gbps for network in shown_site(design)[1].networks}
+    storage = next((speeds[name] for name in (*NODE_STORAGE_NETWORKS, "storage") if name in speeds), None)
+    pairs = (switches.model.id for switches in cluster.switch_sets if switches.networks != ("corosync",))
+    values = {"vm_gbps": speeds.get("production"), "storage_gbps": storage, "switch": next(pairs, None)}
+    return {pin: value for pin, value in values.items() if value}
+
+
+def existing_part_names(design: Design | None) -> dict[str, str]:
+    """Return the names of an existing server's parts, which are in no catalogue, by pin."""
+    cluster = design and shown_cluster(design)
+    nodes = shown_nodes(cluster) if cluster else None
+    if design is None or nodes is None or nodes.server is None:
+        return {}
+    model = next((machines.platform_text for machines in design.nodes if machines.owned), "")
+    drives = (drive.text for machines in design.nodes for drive in machines.drives if drive.use != "boot")
+    return {"platform": model, "cpu": nodes.cpu_name, "drive": next(drives, "")}
+
+
+def editable_pins(project: Project, design: Design | None) -> frozenset[str]:
+    """Return the pins that can change the offered design."""
+    if project.configuration is not None and selected_option(project, design) is None:
+        return frozenset()
+    if design is None or not design.keeps_servers or not project.existing.keep_nodes:
+        return frozenset(HARDWARE_PINS)
+    adds_nodes = any(nodes.role == "compute" and not nodes.owned for nodes in design.nodes)
+    return frozenset((*BACKUP_PINS, *(_NEW_NODE_PINS if adds_nodes and not project.existing.configuration else ())))
+
+
+def with_pins(project: Project, pins: Mapping[str, object]) -> Project:
+    """Return the project with pins set, or released by None. A selected option is then sized again from its pins."""
+    replaced = {_REPLACED_PINS[pin]: None for pin, value in pins.items() if value and pin in _REPLACED_PINS}
+    changes = {f"preferences.{pin}": value for pin, value in (replaced | dict(pins)).items()}
+    return with_answers(release_hardware(project), changes)
+
+
+def row_details(design: Design | None) -> dict[str, Text]:
+    """Return a short remark for some rows, by their key."""
+    cluster = design and shown_cluster(design)
+    if design is None or not cluster:
+        return {}
+    nodes, details = shown_nodes(cluster), {}
+    if design.retained_nodes:
+        details["nodes"] = Text("{n:retained|retained}", n=design.retained_nodes)
+    elif cluster.site is not None:
+        details["nodes"] = Text("at {site}; pins apply to all sites", site=cluster.site)
+    elif cluster.topology == "stretch-ceph":
+        details["nodes"] = Text("per site")
+    if nodes.server is None and len(nodes.memory) == 1:
+        details["memory"] = Text("{n} × {size:size}", n=total_count(nodes.memory), size=nodes.memory[0].part.size)
+    if cluster.array is not None:
+        details["drives"] = Text("in the array")
+    elif nodes.chassis is not None and nodes.pools:
+        bays = free_bays(nodes.chassis.part, nodes, nodes.pools[0].drives[-1].part)
+        details["drives"] = Text("{n:bay|bays} free", n=max(0, bays))
+    return details

@@ -1,0 +1,96 @@
+"""The values that plus and minus step through. They can be built, but may be too small for the workload."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import date
+
+from wizard.engine.assess import evaluation_context
+from wizard.engine.compute.chassis import free_bays
+from wizard.engine.compute.memory import platform_memory_sets
+from wizard.engine.demand.context import Context
+from wizard.engine.topologies import TOPOLOGY_SPECS
+from wizard.engine.topologies.spec import Shape, StorageKind
+from wizard.flow.configurator.rows import design_values, shown_cluster, shown_nodes
+from wizard.flow.sizing import Sizer
+from wizard.model.catalogue import Platform
+from wizard.model.design import Design
+from wizard.model.node_group import NodeGroup
+from wizard.model.project import Project
+
+
+def step_pin(project: Project, design: Design | None, pin: str, direction: int, sizer: Sizer, on: date) -> int | None:
+    """Return the next larger (+1) or smaller (-1) value of a pin, or None if there is none.
+
+    Values that the design's own server takes come first, so that a step changes as little else as possible.
+    """
+    current = getattr(project.preferences, pin) or design_values(design).get(pin, 0)
+    context = evaluation_context(project, sizer.catalogue, sizer.rulebook, on)
+    cluster = design and shown_cluster(design)
+    nodes = shown_nodes(cluster) if cluster else None
+    own = [nodes.chassis.part] if nodes is not None and nodes.chassis is not None else []
+    for platforms in (own, _allowed_platforms(context)):
+        values = _buildable_values(pin, platforms, nodes if platforms is own else None, design, context)
+        if further := [value for value in values if (value - current) * direction > 0]:
+            return min(further) if direction > 0 else max(further)
+    return None
+
+
+def _allowed_platforms(context: Context) -> list[Platform]:
+    answers = context.answers
+    if answers.platform is not None:
+        return [platform for platform in context.catalogue.platforms if platform.id == answers.platform]
+    nodes = (platform for platform in context.catalogue.platforms if "compute" in platform.roles)
+    return [platform for platform in nodes if answers.vendor is None or platform.is_made_by(answers.vendor)]
+
+
+def _buildable_values(
+    pin: str, platforms: list[Platform], nodes: NodeGroup | None, design: Design | None, context: Context
+) -> Iterable[int]:
+    match pin:
+        case "nodes_per_site":
+            return (shape.nodes // shape.sites for shape in _allowed_shapes(context))
+        case "copies":
+            return (copies for shape in _allowed_shapes(context) for copies in _copy_counts(shape, context))
+        case "sockets":
+            return range(1, max((platform.sockets for platform in platforms), default=0) + 1)
+        case "memory_per_node":
+            return (size for platform in platforms for size in _memory_sizes(platform, nodes, context))
+    return _drive_counts(platforms, nodes, design)
+
+
+def _allowed_shapes(context: Context) -> Iterable[Shape]:
+    """Yield the shapes of the pinned topology, or else of all that the requirements allow at one site."""
+    pinned = [kind for kind in TOPOLOGY_SPECS if kind.id is context.answers.pinned]
+    allowed = pinned or [kind for kind in TOPOLOGY_SPECS if not kind.exclusion_reasons(context)] or TOPOLOGY_SPECS
+    return (shape for kind in allowed for shape in kind.shapes(context))
+
+
+def _copy_counts(shape: Shape, context: Context) -> range:
+    if context.answers.nodes_per_site not in (None, shape.nodes // shape.sites) or not shape.has_adjustable_copies:
+        return range(0)
+    most = context.rules.whole("ceph.copies_maximum") if shape.storage is StorageKind.CEPH else shape.nodes
+    return range(shape.copies, min(most, shape.nodes) + 1)
+
+
+def _memory_sizes(platform: Platform, nodes: NodeGroup | None, context: Context) -> Iterable[int]:
+    pinned = context.answers.sockets or (nodes and nodes.sockets)
+    limit = nodes.cpus.part.maximum_memory * nodes.cpus.count if nodes and nodes.cpus else platform.maximum_memory
+    return (
+        memory.bytes
+        for sockets in range(1, platform.sockets + 1)
+        if pinned in (None, sockets)
+        for memory in platform_memory_sets(platform, sockets, context.catalogue, context.rules)
+        if memory.bytes <= limit
+    )
+
+
+def _drive_counts(platforms: list[Platform], nodes: NodeGroup | None, design: Design | None) -> range:
+    """Return the counts that fill whole mirrors or single OSDs, up to the bays."""
+    cluster = design and shown_cluster(design)
+    pool = next(iter(shown_nodes(cluster).pools), None) if cluster else None
+    step = 1 if pool is None else {"mirror": pool.width, "raid1": 2, "raid10": 2}.get(pool.layout, 1)
+    most = max((sum(bay.count for bay in platform.bays) for platform in platforms), default=0)
+    if nodes is not None and nodes.chassis is not None and pool is not None:
+        most = pool.drive_count + free_bays(nodes.chassis.part, nodes, pool.drives[-1].part)
+    return range(step, most + 1, step)

@@ -1,0 +1,1 @@
+"""The widgets of the configurator, which shows and changes the offered design on one screen."""

@@ -1,0 +1,204 @@
+"""The views that are one click away from the configurator. Each is built when it is first opened."""
+
+from __future__ import annotations
+
+from typing import Final, cast
+
+from PySide6.QtCore import QModelIndex
+from PySide6.QtWidgets import QVBoxLayout
+
+from wizard.documents.drawings.descriptions import topology_alt_text
+from wizard.documents.drawings.rack import build_rack_elevations, rack_alt_text, rack_scene
+from wizard.documents.drawings.scene import Scene, TextMeasurer
+from wizard.documents.drawings.topology import SCENE_WIDTH, topology_scene
+from wizard.documents.drawings.topology_graph import build_topology_graph
+from wizard.documents.formatting import Formatter
+from wizard.flow.configurator.notices import open_findings
+from wizard.flow.configurator.rows import with_pins
+from wizard.flow.results.explaining import explanation_step
+from wizard.model.answers import with_answer
+from wizard.model.assessment import Assessment, Design, Finding, Level
+from wizard.model.calculation import Calculation
+from wizard.model.failures import ASSUMED_CABLING_NOTICE
+from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.project import Topology
+from wizard.model.text import Text
+from wizard.ui.configurator.topologies import TopologyComparison
+from wizard.ui.models.grid import RECORD_ROLE
+from wizard.ui.models.records import RecordColumn
+from wizard.ui.offering.warnings import WarningRow
+from wizard.ui.pages.verdict import VerdictView
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import Card, clear_layout, create_label
+from wizard.ui.widgets.graphics.diagram_tabs import DiagramTabs
+from wizard.ui.widgets.graphics.zoom import SceneBuilder
+from wizard.ui.widgets.notice import Notice
+from wizard.ui.widgets.results.explanation import CalculationView
+from wizard.ui.widgets.results.findings import FindingList
+from wizard.ui.widgets.tables.records import RecordsTable
+
+_MIN_RACK_WIDTH: Final = 110.0
+"""Width of a rack in points at which its machine names are legible."""
+_MAX_DIAGRAM_HEIGHT: Final = 2400.0
+"""Height in points up to which every machine is drawn individually; the user zooms in to read it."""
+
+
+class DetailView(Card):
+    """A view of the latest assessment that takes the configurator's place."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self.session = session
+
+    def refresh_in_steps(self, assessment: Assessment, formatter: Formatter) -> WorkSteps:
+        """Show an assessment."""
+        raise NotImplementedError
+
+
+class DiagramView(DetailView):
+    """The networks and racks of the offered design."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(session)
+        self.diagrams = DiagramTabs({"topology": tr("Networks"), "rack": tr("Racks")})
+        self._cabling_note = create_label(localise(ASSUMED_CABLING_NOTICE), "caption", wrap=True)
+        self.add(self.diagrams)
+        self.add(self._cabling_note)
+
+    def refresh_in_steps(self, assessment: Assessment, formatter: Formatter) -> WorkSteps:
+        """Draw the design."""
+        if (design := assessment.chosen) is not None and design.nodes:
+            self.diagrams.show_diagrams(_design_diagrams(design, formatter))
+            self._cabling_note.setVisible(design.has_assumed_cabling)
+        yield
+
+
+def _design_diagrams(design: Design, formatter: Formatter) -> dict[str, tuple[str, SceneBuilder, float]]:
+    """Return the diagrams of a design: its cabling and, if it has racks, the rack layout."""
+    racks = build_rack_elevations(design, formatter)
+
+    def build_topology_scene(measure: TextMeasurer, width: float) -> Scene:
+        return topology_scene(design, formatter, measure, width, _MAX_DIAGRAM_HEIGHT)
+
+    def build_rack_scene(measure: TextMeasurer, width: float) -> Scene:
+        return rack_scene(racks, formatter, measure, width, len(racks))
+
+    description = topology_alt_text(build_topology_graph(design, formatter), formatter)
+    diagrams: dict[str, tuple[str, SceneBuilder, float]] = {
+        "topology": (description, build_topology_scene, SCENE_WIDTH)
+    }
+    if racks:
+        diagrams["rack"] = rack_alt_text(racks, formatter), build_rack_scene, _MIN_RACK_WIDTH * len(racks)
+    return diagrams
+
+
+class TopologiesView(DetailView):
+    """Every topology with its price or its reasons; one click pins it."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(session)
+        self.comparison = TopologyComparison()
+        self.comparison.topology_chosen.connect(self._on_chosen)
+        self.add(self.comparison)
+
+    def refresh_in_steps(self, assessment: Assessment, formatter: Formatter) -> WorkSteps:
+        """List the topologies."""
+        offered = assessment.recommended if assessment.offers_recommendation else None
+        yield from self.comparison.refresh_in_steps(assessment, offered, formatter)
+
+    def _on_chosen(self, topology: Topology) -> None:
+        project = with_answer(with_pins(self.session.project, {"topology": topology}), "existing.keep_nodes", None)
+        self.session.apply_change(project, TOPOLOGY_LABELS[topology])
+
+
+class FindingsView(DetailView):
+    """All warnings, each of which can be accepted with a reason; the deviations; and the advice."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(session)
+        self.warnings: list[WarningRow] = []
+        self._warning_rows, self._deviations, self._others = QVBoxLayout(), Notice(), FindingList()
+        self._none = create_label(tr("No findings."), "quiet")
+        self.body.addLayout(self._warning_rows)
+        for widget in (self._deviations, self._others, self._none):
+            self.add(widget)
+        self.finding_to_accept: Finding | None = None
+
+    def refresh_in_steps(self, assessment: Assessment, formatter: Formatter) -> WorkSteps:
+        """List the findings, and open the reason of the one that the user wants to accept."""
+        design = assessment.chosen
+        warnings = list(design.warnings) if design else []
+        if warnings != [row.finding for row in self.warnings]:
+            clear_layout(self._warning_rows)
+            self.warnings = [WarningRow(self.session, finding) for finding in warnings]
+            for row in self.warnings:
+                self._warning_rows.addWidget(row)
+        for row in self.warnings:
+            row.refresh(())
+        deviations = "\n".join(localise(deviation.text) for deviation in (design.deviations if design else ()))
+        self._deviations.set_message("advice", tr("Deviations from the design standard"), deviations)
+        self._deviations.setVisible(bool(deviations))
+        others = [
+            finding
+            for finding in open_findings(self.session.project, assessment)
+            if finding.level is not Level.BLOCKER and finding not in warnings
+        ]
+        self._none.setVisible(not (warnings or deviations or others))
+        yield
+        wanted, self.finding_to_accept = self.finding_to_accept, None
+        for row in (row for row in self.warnings if row.finding == wanted):
+            row.ask_for_reason()
+        yield from self._others.refresh_in_steps(others)
+
+
+class CalculationsView(DetailView):
+    """Every calculated figure; the selected one is explained."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(session)
+        self._shown: tuple[Assessment, Formatter] | None = None
+        columns = (
+            RecordColumn[Calculation](Text("Figure"), lambda calculation: localise(calculation.title)),
+            RecordColumn[Calculation](Text("Result"), self._format_result, 190, numeric=True),
+        )
+        self.table: RecordsTable[Calculation] = RecordsTable(tr("Calculations"), columns, max_rows=10)
+        self.table.selectionModel().currentRowChanged.connect(self._on_selected)
+        self._explanation = QVBoxLayout()
+        self.add(create_label(tr("Select a figure to see its formula, inputs and source."), "caption", wrap=True))
+        self.add(self.table)
+        self.body.addLayout(self._explanation)
+
+    def refresh_in_steps(self, assessment: Assessment, formatter: Formatter) -> WorkSteps:
+        """List the calculations of the offered design and of the demand."""
+        self._shown = assessment, formatter
+        clear_layout(self._explanation)
+        self.table.show_records(
+            (*(assessment.chosen.calculations if assessment.chosen else ()), *assessment.calculations)
+        )
+        yield
+
+    def _format_result(self, calculation: Calculation) -> str:
+        return self._shown[1].value_with_unit(calculation.result, calculation.unit) if self._shown else ""
+
+    def _on_selected(self, current: QModelIndex) -> None:
+        clear_layout(self._explanation)
+        calculation = cast("Calculation | None", current.data(RECORD_ROLE))
+        if calculation is not None and self._shown is not None:
+            assessment, formatter = self._shown
+            self._explanation.addWidget(CalculationView(explanation_step(calculation, assessment), formatter))
+
+
+class ServersView(DetailView):
+    """The verdict on the existing servers, with their runway and the extensions in full."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(session)
+        self.verdict = VerdictView(session)
+        self.add(self.verdict)
+
+    def refresh_in_steps(self, assessment: Assessment, formatter: Formatter) -> WorkSteps:
+        """Show the verdict."""
+        if assessment.existing is not None:
+            yield from self.verdict.refresh_in_steps(assessment, assessment.existing)

@@ -1,0 +1,215 @@
+"""The consequences of the hardware: load after a failure, raw to usable capacity, and ports per node."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from fractions import Fraction
+from typing import Final
+
+from PySide6.QtCore import QRectF, Qt
+from PySide6.QtGui import QPainter, QPaintEvent
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
+
+from wizard.documents.drawings.capacity import capacity_alt_text, capacity_scene
+from wizard.documents.formatting import Formatter
+from wizard.flow.configurator.rows import shown_site
+from wizard.flow.results.changes import storage_figure_key
+from wizard.flow.results.verdict import RESOURCE_LABELS, runway_label, shortest_runway
+from wizard.model.assessment import Assessment, Design
+from wizard.model.loads import Load, growth_parameters, pool_loads, resource_loads, used_share
+from wizard.model.names import NETWORK_LABELS, POOL_LABELS, join_texts
+from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, Storage, stated_pools, with_pool_name
+from wizard.model.text import Text
+from wizard.ui import theme
+from wizard.ui.runtime.exception_guard import guard_exceptions
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
+from wizard.ui.widgets.base import Card, create_button, create_label, set_style_property
+from wizard.ui.widgets.graphics.drawing import SceneWidget
+from wizard.ui.widgets.results.figure_button import ElidedLabel, FigureButton
+
+_BAR_HEIGHT, _MARK_HEIGHT = 9, 15
+_MAX_NETWORKS: Final = 7
+_FALLBACK_LABELS: Final = {
+    "bond": Text("bond"),
+    "multipath": Text("multipath"),
+    "routed": Text("routed mesh"),
+    "second-link": Text("second link on the VM network"),
+    "by-hand": Text("direct cable"),
+}
+
+
+class LoadBar(QWidget):
+    """The share of a resource in use today and at the end of the planning period, with a mark at its limit."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setFixedHeight(_MARK_HEIGHT)
+        self.shares = (Fraction(0), Fraction(0), Fraction(1))
+        """Today's share, the planned one and the limit."""
+
+    @guard_exceptions
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Draw the bar: amber above the limit, red above the capacity."""
+        today, planned, limit = self.shares
+        painter, width, top = QPainter(self), self.width() - 2, (_MARK_HEIGHT - _BAR_HEIGHT) / 2
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        painter.setPen(Qt.PenStyle.NoPen)
+        colour = theme.colour("red" if planned > 1 else "amber" if planned > limit else "accent")
+        for share, brush, opacity in ((1, theme.colour("copies"), 1.0), (planned, colour, 0.4), (today, colour, 1.0)):
+            painter.setOpacity(opacity)
+            painter.setBrush(brush)
+            painter.drawRoundedRect(QRectF(0, top, width * float(min(share, 1)), _BAR_HEIGHT), 4, 4)
+        painter.setBrush(theme.colour("ink"))
+        painter.drawRect(QRectF(width * float(limit), 0, 2, _MARK_HEIGHT))
+        painter.end()
+
+
+class LoadButton(FigureButton):
+    """A resource's name, bar and figures on one line. It opens the calculation."""
+
+    def arrange_labels(self) -> None:
+        """Put the bar between the name and the figures."""
+        self.bar = LoadBar()
+        self.name.setProperty("role", "")
+        self.name.setFixedWidth(104)
+        self.value.setProperty("role", "small")
+        self.value.setFixedWidth(140)
+        self.remark.setProperty("role", "amount")
+        self.remark.setFixedWidth(52)
+        for label in (self.value, self.remark):
+            label.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        row = QHBoxLayout(self)
+        row.setContentsMargins(3, 3, 3, 3)
+        for widget, stretch in ((self.name, 0), (self.bar, 1), (self.value, 0), (self.remark, 0)):
+            row.addWidget(widget, stretch)
+
+    def show_load(self, load: Load, growth: Fraction, limit: Fraction, format_value: Callable[[int], str]) -> None:
+        """Show a load at the horizon, which is ``growth`` times today's."""
+        share = used_share(load.needed, load.there) or Fraction(2 * bool(load.needed))
+        self.bar.shares = (share / growth, share, limit)
+        self.bar.update()
+        amounts = tr("{needed} of {available}", needed=format_value(load.needed), available=format_value(load.there))
+        self.show_figure(amounts, tr("{share:percent}", share=Fraction(round(100 * share), 100)) if load.there else "")
+        set_style_property(self.remark, "level", "blocker" if share > 1 else "warning" if share > limit else "")
+
+
+class LoadCard(Card):
+    """The load on cores, memory and each pool, and what runs out first."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.heading, self._legend = create_label("", "heading"), create_label("", "caption", widget=ElidedLabel())
+        self._legend.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self.header.addWidget(self.heading)
+        self.header.addWidget(self._legend, 1)
+        self.body.setSpacing(2)
+        self.body.addLayout(self.header)
+        self.body.addSpacing(4)
+        labels = {str(key): label for key, label in RESOURCE_LABELS.items()}
+        labels |= {storage_figure_key(medium): label for medium, label in POOL_LABELS.items()}
+        self.buttons = {key: LoadButton(key, localise(label)) for key, label in labels.items()}
+        self.runway = create_label("", "caption", wrap=True)
+        for widget in (*self.buttons.values(), self.runway):
+            self.add(widget)
+
+    def show_design(self, assessment: Assessment, design: Design, formatter: Formatter) -> None:
+        """Show the loads; for a fleet, those of the fullest site."""
+        rate, years = growth_parameters(assessment)
+        loads, failures = resource_loads(design), design.compute.failures_tolerated
+        title = tr("Load with {n:node|nodes} down", n=failures) if design.compute.plans_failure else tr("Load")
+        self.heading.setText(tr("Load at the fullest site") if design.per_site else title)
+        self._legend.setText(tr("today · in {n:year|years} · limit", n=years) if rate and years else "")
+        pools = {storage_figure_key(load.medium): load for load in pool_loads(design) if design.storage.specified}
+        shown = {"cores": loads["cores"], "memory": loads["memory"], **pools}
+        limits = {"cores": assessment.max_core_fill, "memory": assessment.max_memory_fill}
+        for key, button in self.buttons.items():
+            button.setVisible(key in shown)
+            if key in shown:
+                format_value = formatter.number if key == "cores" else formatter.size
+                button.show_load(shown[key], (1 + rate) ** years, limits.get(key, Fraction(1)), format_value)
+        first = shortest_runway(pool for runway in design.runway for pool in runway.stated_pools)
+        text = ""
+        if first is not None and first.until is not None and not design.blockers:
+            text = tr("Enough until {day:month}. First to run out: {what}.", day=first.until, what=runway_label(first))
+        self.runway.setText(text)
+        self.runway.setVisible(bool(text))
+
+
+class CapacityCard(Card):
+    """Raw and usable capacity of each pool, with the bar from one to the other."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.heading, self.chart = create_label("", "heading", wrap=True), SceneWidget(tr("Capacity diagram"))
+        self.why_button = create_button(tr("Why?"), "link", name="why-storage")
+        self.why_button.setAccessibleName(tr("Why? {figure}", figure=tr("Usable storage")))
+        self.header.addWidget(self.heading, 1)
+        self.header.addWidget(self.why_button, 0, Qt.AlignmentFlag.AlignTop)
+        self.body.setSpacing(0)
+        self.body.addLayout(self.header)
+        self.add(self.chart)
+
+    def show_design(self, design: Design, formatter: Formatter) -> None:
+        """Show the pools, or say that the storage is unknown. Sites share no storage, so a fleet shows one site."""
+        name, site = shown_site(design)
+        storage = site.storage
+        for widget in (self.chart, self.why_button):
+            widget.setVisible(storage.specified)
+        if not storage.specified:
+            self.heading.setText(localise(UNSPECIFIED_STORAGE_NOTICE))
+            return
+        self.heading.setText(localise(join_texts((_describe_pool(pool, name) for pool in stated_pools(storage)), "\n")))
+        self.chart.show_scene(lambda measure, width: capacity_scene(storage, formatter, measure, width), storage)
+        self.chart.setAccessibleDescription(capacity_alt_text(storage, formatter))
+
+
+def _describe_pool(pool: Storage, site: str | None) -> Text:
+    sizes = Text("{raw:size} raw, {usable:size} usable", raw=pool.raw_bytes, usable=pool.usable_bytes)
+    if not pool.raw_bytes:
+        sizes = Text("{size:size} usable", size=pool.usable_bytes)
+    if pool.medium:
+        return with_pool_name(pool.medium, sizes)
+    name = site or {"ceph-replicated": Text("Ceph"), "zfs": Text("ZFS")}.get(pool.kind, Text("Storage"))
+    return Text("{pool}: {text}", pool=name, text=sizes)
+
+
+class PortsCard(Card):
+    """The ports of one node in each network."""
+
+    def __init__(self) -> None:
+        super().__init__(tr("Ports per node"))
+        self.rows = [
+            (create_label(), create_label("", "amount"), create_label("", "quiet", widget=ElidedLabel()))
+            for _ in range(_MAX_NETWORKS)
+        ]
+        grid = QGridLayout()
+        grid.setVerticalSpacing(3)
+        grid.setHorizontalSpacing(20)
+        grid.setColumnStretch(2, 1)
+        for number, labels in enumerate(self.rows):
+            for column, label in enumerate(labels):
+                grid.addWidget(label, number, column)
+            # Screen readers read the row as the first label's name.
+            for label in labels[1:]:
+                label.setBuddy(self)
+        self.body.setSpacing(6)
+        self.body.addLayout(grid)
+        self.body.addStretch(1)
+
+    def show_design(self, design: Design) -> None:
+        """Show the networks of the cluster that the hardware rows describe."""
+        _, site = shown_site(design)
+        lines = [
+            (NETWORK_LABELS[net.name], net.links, net.gbps, _FALLBACK_LABELS.get(net.fallback or ""), net.redundancy)
+            for net in site.networks
+        ]
+        lines.append((Text("BMC"), 1, 1, Text("remote management"), Text("remote management")))
+        for number, labels in enumerate(self.rows):
+            for label in labels:
+                label.setVisible(number < len(lines))
+        for (name, ports, fallback), (title, links, gbps, short, long) in zip(self.rows, lines, strict=False):
+            name.setText(localise(title))
+            ports.setText(tr("{n} × {gbps} Gbit/s", n=links, gbps=gbps))
+            fallback.setText(localise(short))
+            fallback.setToolTip(escape_tooltip(localise(long)))
+            name.setAccessibleName(f"{name.text()}: {ports.text()}, {localise(long)}")

@@ -1,0 +1,111 @@
+"""One-line notices below the configurator: blockers, the main warnings with their fixes, and deviations."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.offer.remedy_options import RemedyTrial
+from wizard.model.assessment import Finding, Level
+from wizard.model.names import LEVEL_LABELS
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
+from wizard.ui.widgets.base import create_button, create_label, set_style_property
+from wizard.ui.widgets.source_label import format_source_name
+
+_MAX_REMEDIES: Final = 2
+_MIN_HEIGHT: Final = 38
+"""Height with a button, so that a row does not grow when its fix is priced."""
+
+
+class NoticeRow(QFrame):
+    """A finding or remark, with buttons that include a priced fix or accept the risk."""
+
+    accept_requested = Signal(object)
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self.finding: Finding | None = None
+        self._trials: list[RemedyTrial] = []
+        self.setProperty("role", "notice")
+        self.setMinimumHeight(_MIN_HEIGHT)
+        self.text = create_label("", wrap=True)
+        self.fix_buttons = [create_button("") for _ in range(_MAX_REMEDIES)]
+        self.accept_button = create_button(tr("Accept risk …"), "link")
+        self.accept_button.clicked.connect(self._on_accept)
+        row = QHBoxLayout(self)
+        row.setContentsMargins(14, 3, 8, 3)
+        row.addWidget(self.text, 1)
+        for button in self.fix_buttons:
+            button.clicked.connect(self._on_fix)
+            row.addWidget(button)
+        row.addWidget(self.accept_button)
+
+    def show_text(self, level: Level, text: str, finding: Finding | None = None) -> None:
+        """Show a text; a warning that is a finding can be accepted."""
+        self.finding = finding
+        set_style_property(self, "level", str(level))
+        self.text.setText(f"✕ {text}" if level is Level.BLOCKER else text)
+        self.text.setAccessibleName(f"{localise(LEVEL_LABELS[level])}: {text}")
+        self.setToolTip(escape_tooltip(format_source_name(finding.source)) if finding else "")
+        self.accept_button.setVisible(finding is not None and level is Level.WARNING)
+        self.accept_button.setObjectName(f"accept-{finding.rule}" if finding else "")
+        self.accept_button.setAccessibleDescription(text)
+
+    def show_remedies(self, trials: Sequence[RemedyTrial]) -> None:
+        """Show the fixes for this row's finding, each with what it adds to the total."""
+        self._trials = [trial for trial in trials if self.finding in trial.remedy.mends][:_MAX_REMEDIES]
+        for number, button in enumerate(self.fix_buttons):
+            button.setVisible(number < len(self._trials))
+        for button, trial in zip(self.fix_buttons, self._trials, strict=False):
+            more = round(trial.after.total_net - trial.before.total_net)
+            button.setText(tr("{fix} · {amount:+number}", fix=trial.remedy.title, amount=more))
+            button.setObjectName(f"fix-{trial.remedy.key}")
+            button.setAccessibleName(button.text())
+            button.setToolTip(escape_tooltip(localise(trial.remedy.effect)))
+
+    def _on_fix(self) -> None:
+        trial = next(
+            trial for button, trial in zip(self.fix_buttons, self._trials, strict=False) if button is self.sender()
+        )
+        # Edits made since the fix was priced would be lost.
+        if trial.before.project == self._session.project:
+            self._session.apply_change(trial.applied_project, trial.remedy.title)
+
+    def _on_accept(self) -> None:
+        self.accept_requested.emit(self.finding)
+
+
+class NoticeRows(QWidget):
+    """A list of notices that reuses its rows."""
+
+    accept_requested = Signal(object)
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self.rows: list[NoticeRow] = []
+        self._column = QVBoxLayout(self)
+        self._column.setContentsMargins(0, 0, 0, 0)
+        self._column.setSpacing(5)
+
+    def show_notices(self, notices: Sequence[tuple[Level, str, Finding | None]]) -> None:
+        """Show these levels and texts, each with its finding if it has one."""
+        while len(self.rows) < len(notices):
+            self.rows.append(NoticeRow(self._session))
+            self.rows[-1].accept_requested.connect(self.accept_requested)
+            self._column.addWidget(self.rows[-1])
+        for row, notice in zip(self.rows, notices, strict=False):
+            row.show_text(*notice)
+        for number, row in enumerate(self.rows):
+            row.setVisible(number < len(notices))
+        self.setVisible(bool(notices))
+
+    def show_remedies(self, trials: Sequence[RemedyTrial]) -> None:
+        """Show the fixes that have been priced."""
+        for row in self.rows:
+            row.show_remedies(trials)

@@ -1,0 +1,73 @@
+"""Prices the other tabs, the pins and the fixes in the background, once the design itself is on screen."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import QObject, QTimer, Signal
+
+from wizard.flow.configurator.prices import FurtherPrices, further_prices
+from wizard.model.project import Project
+from wizard.ui.runtime.worker import WorkResult
+from wizard.ui.state.session import Session
+
+_DELAY_MS: Final = 150
+"""Pause after a result, in which a further click needs no work to be cancelled."""
+
+
+class BackgroundPricer(QObject):
+    """Runs while its prices are wanted; any edit cancels it and discards them."""
+
+    priced = Signal(object)
+    _progressed = Signal(object, object)
+
+    def __init__(self, session: Session, parent: QObject) -> None:
+        super().__init__(parent)
+        self._session, self._worker = session, session.configurator_worker
+        self.prices = FurtherPrices()
+        self._project: Project | None = None
+        """The project that is being priced, or has been."""
+        self._timer = QTimer(self, singleShot=True, interval=_DELAY_MS)
+        self._timer.timeout.connect(self._start)
+        self._progressed.connect(self._on_progress)
+        self._worker.result_ready.connect(self._on_result)
+        session.project_changed.connect(self._discard)
+
+    @property
+    def busy(self) -> bool:
+        """Whether more prices are to come."""
+        return self._timer.isActive() or self._worker.busy
+
+    def set_wanted(self, wanted: bool) -> None:
+        """Start if the prices are wanted and the assessment is current; stop if they are not wanted."""
+        if not wanted and self.busy:
+            self._discard()
+        elif wanted and self._project is None and not self._session.busy and self._session.assessment is not None:
+            self._timer.start()
+
+    def _discard(self) -> None:
+        self._timer.stop()
+        self._worker.cancel()
+        self._project, self.prices = None, FurtherPrices()
+
+    def _start(self) -> None:
+        session, progressed = self._session, self._progressed
+        project, assessment, size = session.project, session.assessment, session.services.size
+        if assessment is None or session.busy:
+            return
+        self._project = project
+
+        def calculate() -> None:
+            for prices in further_prices(project, assessment, size):
+                progressed.emit(project, prices)
+
+        self._worker.submit(calculate)
+
+    def _on_progress(self, project: Project, prices: FurtherPrices) -> None:
+        if project is self._project:
+            self.prices = prices
+            self.priced.emit(prices)
+
+    def _on_result(self, result: WorkResult) -> None:
+        if result.bug_trace is not None:
+            self._session.bug_found.emit(result.bug_trace)

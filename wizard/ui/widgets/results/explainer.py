@@ -1,0 +1,64 @@
+"""Connects clickable figures to the popup that explains them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from PySide6.QtCore import QObject
+from PySide6.QtWidgets import QWidget
+
+from wizard.documents.formatting import Formatter
+from wizard.flow.results.explaining import explain_figure
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.widgets.results.explanation import ExplanationPopup
+from wizard.ui.widgets.results.figure_button import FigureButton
+
+
+class FigureExplainer(QObject):
+    """Opens the explanation of a clicked figure, and keeps it up to date as the figures change."""
+
+    def __init__(self, session: Session, owner: QWidget) -> None:
+        super().__init__(owner)
+        self._session, self._owner = session, owner
+        self.popup: ExplanationPopup | None = None
+        self._explained: tuple[QWidget, str, Callable[[], str]] | None = None
+        session.replaced.connect(self._on_replaced)
+
+    def attach(self, figure: FigureButton) -> None:
+        """Explain a figure whenever it is clicked."""
+        figure.clicked.connect(self._on_figure_clicked)
+
+    def toggle(self, anchor: QWidget, key: str, title: Callable[[], str]) -> None:
+        """Open the explanation of the figure with this key beside a widget, or close it if it is open there."""
+        self.popup = self.popup or ExplanationPopup(self._owner.parentWidget() or self._owner)
+        if self._explained is not None and self._explained[0] is anchor and self.popup.isVisible():
+            self.popup.dismiss()
+            return
+        self._explained = anchor, key, title
+        self._show(self.popup, key, title())
+        self.popup.open_beside(anchor)
+
+    def refresh(self) -> None:
+        """Show the latest figures in an open explanation."""
+        if self.popup is not None and self._explained is not None and self.popup.isVisible():
+            _, key, title = self._explained
+            self._show(self.popup, key, title())
+
+    def _show(self, popup: ExplanationPopup, key: str, title: str) -> None:
+        assessment = self._session.assessment
+        if assessment is None or assessment.chosen is None:
+            return
+        explanation = explain_figure(assessment, key)
+        if key == "price":
+            explanation = replace(explanation, sentence=self._session.explain_total_difference())
+        popup.show_explanation(title, explanation, Formatter(i18n.current_language(), assessment.currency))
+
+    def _on_figure_clicked(self) -> None:
+        if isinstance(figure := self.sender(), FigureButton):
+            self.toggle(figure, figure.key, lambda: f"{figure.name.text()}: {figure.value.text()}")
+
+    def _on_replaced(self) -> None:
+        if self.popup is not None:
+            self.popup.dismiss()

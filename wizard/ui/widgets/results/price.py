@@ -1,0 +1,69 @@
+"""The offer's total as the window shows it: without cents while it rests on estimates."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QVBoxLayout
+
+from wizard.documents.formatting import Formatter
+from wizard.model.assessment import Assessment, Design
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import set_style_property
+from wizard.ui.widgets.results.figure_button import FigureButton
+
+
+def format_amount(amount: Decimal, assessment: Assessment) -> str:
+    """Format an amount of the offered design, to the cent only if all its prices are firm."""
+    formatter, bill = (
+        Formatter(i18n.current_language(), assessment.currency),
+        assessment.chosen.bill if assessment.chosen else (),
+    )
+    is_estimate = assessment.catalogue_indicative or any(line.price_estimated or line.price_indicative for line in bill)
+    return formatter.with_currency(formatter.number(round(amount))) if is_estimate else formatter.money(amount)
+
+
+def price_caption(years: int) -> str:
+    """Return the caption of the total."""
+    return tr("Price over {n:year|years}, net", n=years) if years != 1 else tr("Price over 1 year, net")
+
+
+def describe_budget_gap(total: Decimal, assessment: Assessment) -> str:
+    """Describe how a total compares with the budget."""
+    if assessment.budget_net is None:
+        return tr("no budget set")
+    budget = format_amount(assessment.budget_net, assessment)
+    if total > assessment.budget_net:
+        excess = format_amount(max(total - assessment.budget_net, Decimal(1)), assessment)
+        return tr("{missing} over the budget of {budget}", missing=excess, budget=budget)
+    return tr("within the budget of {budget}", budget=budget)
+
+
+class PriceButton(FigureButton):
+    """The total at the head of the configurator, with its term and the budget. It opens the calculation."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__("price", tr("Price"), "title")
+        self._session = session
+
+    def arrange_labels(self) -> None:
+        """Put the remark below the total, both flush right."""
+        column = QVBoxLayout(self)
+        column.setContentsMargins(4, 0, 4, 2)
+        column.setSpacing(2)
+        for label in (self.value, self.remark):
+            label.setAlignment(Qt.AlignmentFlag.AlignRight)
+            column.addWidget(label)
+
+    def show_price(self, assessment: Assessment, design: Design) -> None:
+        """Show the offer's total."""
+        total, budget = self._session.offer_total() or design.price.total_net, assessment.budget_net
+        remark = tr("net, {n:year|years}", n=design.price.years)
+        if budget is not None:
+            remark = f"{remark} · {describe_budget_gap(total, assessment)}"
+        self.show_figure(format_amount(total, assessment), remark)
+        self.remark.setMinimumWidth(self.remark.sizeHint().width())
+        set_style_property(self.value, "level", "blocker" if budget is not None and total > budget else "")
