@@ -81,7 +81,7 @@ class Typist(QObject):
         self._guard = QTimer(self, singleShot=True, interval=10_000)
         self._guard.timeout.connect(self._loop.quit)
         window.session.assessed.connect(self._on_assessed)
-        window.view.panel.time_label.installEventFilter(self)
+        window.view.panel.price.installEventFilter(self)
 
     def press(self) -> None:
         """Type all but the last key, then press it and run the event loop until the result is displayed."""
@@ -112,11 +112,12 @@ class Typist(QObject):
 
     def _on_assessed(self) -> None:
         self._assessed = self._armed and self.window.session.assessed_project is self.window.session.project
+        self.window.view.panel.price.update()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if event.type() == QEvent.Type.Paint and self._assessed:
             self._assessed = self._armed = False
-            # The time label always changes, and the rest of the panel is painted in the same pass.
+            # The rest of the panel is painted in the same pass as the price.
             QTimer.singleShot(0, self._on_drawn)
         return False
 
