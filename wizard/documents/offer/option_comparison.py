@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from typing import Final
 
 from wizard.documents.blocks import UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table
-from wizard.documents.formatting import Formatter
+from wizard.documents.formatting import NBSP, Formatter
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.option_comparison import ComparisonCell, ComparisonRow, OptionComparison
 from wizard.model.text import Text
@@ -17,6 +18,7 @@ COMPARISON_LEGEND: Final = Text(
     "{mark} differs from the offered design. Each total includes this offer’s discounts and other items.",
     mark=DIFFERENCE_MARK,
 )
+_SPACE_BEFORE_UNIT: Final = re.compile(r"(?<=\d) (?=[%×]|(?:[GT]i?B|Gbit|W|h|min)\b)")
 
 
 def column_titles(comparison: OptionComparison, formatter: Formatter) -> list[str]:
@@ -30,7 +32,7 @@ def format_value(row: ComparisonRow, cell: ComparisonCell, formatter: Formatter)
     if cell.value is None:
         return UNKNOWN_MARK
     if isinstance(cell.value, Text):
-        return formatter.render(cell.value)
+        return _SPACE_BEFORE_UNIT.sub(NBSP, formatter.render(cell.value))
     return formatter.money(cell.value, signed=row.key == "difference" and bool(cell.value))
 
 

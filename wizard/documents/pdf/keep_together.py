@@ -88,7 +88,7 @@ def _first_block_height(block: Block, flowables: Sequence[Any], height: float) -
     if isinstance(block, Figure):
         return height
     rows = _first_row_heights(flowables) if isinstance(block, Table) else ()
-    return min(sum(rows), _MAX_KEPT_ROWS_HEIGHT) if rows else min(height, TEXT_HEIGHT / 2)
+    return min(sum(rows), _MAX_KEPT_ROWS_HEIGHT) if rows else height
 
 
 def _first_row_heights(flowables: Sequence[Any]) -> Sequence[float]:

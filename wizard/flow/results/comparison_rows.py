@@ -147,7 +147,7 @@ def _describe_capacity(medium: str | None, offer: Offer) -> Text | None:
     pool = next(iter(pools.values()), None) if medium is None else pools.get(medium)
     if pool is None:
         return None
-    text = Text("{usable:size} usable of {raw:size} raw", usable=pool.usable_bytes, raw=pool.raw_bytes)
+    text = Text("{usable:size} usable, {raw:size} raw", usable=pool.usable_bytes, raw=pool.raw_bytes)
     if pool.existing or pool.medium == "existing":
         text = Text("{size:size} usable", size=pool.usable_bytes)
     return Text("All sites together: {text}", text=text) if offer.sized.per_site else text
@@ -207,7 +207,7 @@ def _describe_checks(offer: Offer) -> Text:
     counts = (
         (Text("does not fit: {n:blocker|blockers}"), len(offer.sized.blockers)),
         (Text("{n:warning|warnings}"), sum(finding.level is Level.WARNING for finding in offer.findings)),
-        (Text("{n:deviation|deviations} from the standard"), len(offer.sized.deviations)),
+        (Text("{n:deviation|deviations}"), len(offer.sized.deviations)),
         (Text("{n:item|items} without a price"), sum(line.on_request and line.counted for line in offer.lines)),
     )
     texts = [template.filled(n=count) for template, count in counts if count]

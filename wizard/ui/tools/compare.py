@@ -26,14 +26,16 @@ from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.screen_reader import announce
-from wizard.ui.tools.compare_table import LABEL_WIDTH, ColumnActions, ComparisonTable
+from wizard.ui.tools.compare_table import LABEL_WIDTH, ColumnActions, ComparisonTable, PriceTable
 from wizard.ui.tools.tool import ToolDialog
 from wizard.ui.tools.toolbox import ToolLauncher
 from wizard.ui.widgets.base import clear_layout, create_button, create_label, not_none
 
-_CHOICES_PER_LINE: Final = 6
-_MAX_CHOICE_WIDTH: Final = 150
-"""Width of a name beside its check box [px]."""
+_WINDOW_MARGIN: Final = 24
+_MAX_WIDTH: Final = 1480
+_CHOICES_PER_LINE: Final = 8
+_CHECK_BOX_WIDTH: Final = 50
+"""Width of a check box with its spacing, without the name [px]."""
 
 
 def open_comparison(session: Session, parent: QWidget) -> ComparisonTool:
@@ -43,6 +45,7 @@ def open_comparison(session: Session, parent: QWidget) -> ComparisonTool:
     tool = ComparisonTool(session, launcher.dialogs, window)
     tool.export_requested.connect(exports.export)
     launcher.open_tool(tool)
+    tool.resize(min(window.width() - _WINDOW_MARGIN, _MAX_WIDTH), tool.height())
     return tool
 
 
@@ -63,11 +66,14 @@ class ComparisonTool(ToolDialog):
 
     def build(self) -> WorkSteps:
         """Build the choice of columns, the table and the buttons."""
-        self._choice_grid, self.table = QGridLayout(), ComparisonTable()
+        self._choice_grid, self.table = QGridLayout(), ComparisonTable(tr("Designs compared"))
+        self.prices = PriceTable()
+        self._column.setSpacing(8)
         self._choice_grid.setHorizontalSpacing(16)
         self._choice_grid.setColumnStretch(_CHOICES_PER_LINE + 1, 1)
         self.add_section(self._choice_grid)
         self.add_section(self.table, 1)
+        self.add_section(self.prices)
         yield
         self.add_section(self._build_column_actions())
         self._problems = create_label(role="error", wrap=True)
@@ -131,6 +137,7 @@ class ComparisonTool(ToolDialog):
         self.comparison, focused = comparison, self.focusWidget()
         self._show_choices(comparison)
         self.table.show_comparison(comparison)
+        self.prices.show_prices(comparison)
         for number, actions in enumerate(self._column_actions):
             actions.setVisible(number < len(comparison.columns))
             if number < len(comparison.columns):
@@ -166,9 +173,10 @@ class ComparisonTool(ToolDialog):
         clear_layout(self._choice_grid)
         self._choice_grid.addWidget(create_label(tr("Columns (up to {n}):", n=MAX_COMPARED), "label"), 0, 0)
         self._choices = {}
+        width = (self.width() - LABEL_WIDTH) // min(len(designs), _CHOICES_PER_LINE) - _CHECK_BOX_WIDTH
         for index, design in enumerate(designs):
             name = localise(design_title(design))
-            label = self.fontMetrics().elidedText(name, Qt.TextElideMode.ElideRight, _MAX_CHOICE_WIDTH)
+            label = self.fontMetrics().elidedText(name, Qt.TextElideMode.ElideRight, width)
             box = self._choices[design] = QCheckBox(label.replace("&", "&&"))
             box.setObjectName(f"compare-{design.standard or index}")
             box.setAccessibleName(tr("Compare {name}", name=name))

@@ -20,17 +20,19 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.tables.table_view import TableView
 
-LABEL_WIDTH: Final = 190
+LABEL_WIDTH: Final = 196
 _MIN_ROW_HEIGHT: Final = 24
+_PADDING_WIDTH, _PADDING_HEIGHT = 18, 3
+"""Space around the text of a cell, for both sides together [px]."""
 
 
 class ComparisonTable(TableView):
-    """Shows a comparison. A cell that differs from the offered design has a mark and a background."""
+    """Shows rows of a comparison. A cell that differs from the offered design has a mark and a background."""
 
-    def __init__(self) -> None:
+    def __init__(self, name: str) -> None:
         super().__init__()
-        self.setObjectName("comparison-table")
-        self.setAccessibleName(tr("Designs compared"))
+        self.setProperty("role", "comparison")
+        self.setAccessibleName(name)
         self.setEditTriggers(QAbstractItemView.EditTrigger.NoEditTriggers)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.verticalHeader().setMinimumSectionSize(_MIN_ROW_HEIGHT)
@@ -39,12 +41,12 @@ class ComparisonTable(TableView):
         self._model = QStandardItemModel(self)
         self.setModel(self._model)
 
-    def show_comparison(self, comparison: OptionComparison) -> None:
-        """Replace the content."""
+    def show_comparison(self, comparison: OptionComparison, *, prices: bool = False) -> None:
+        """Show either the price rows or all the others."""
         formatter = Formatter(i18n.current_language(), comparison.currency)
         self._model.clear()
         self._model.setHorizontalHeaderLabels(["", *column_titles(comparison, formatter)])
-        for row in comparison.rows:
+        for row in (row for row in comparison.rows if row.is_price == prices):
             label = QStandardItem(localise(row.label))
             label.setForeground(theme.colour("quiet"))
             self._model.appendRow([label, *(_create_item(row, cell, formatter) for cell in row.cells)])
@@ -56,11 +58,35 @@ class ComparisonTable(TableView):
         self.clearSelection()
         self.resizeRowsToContents()
 
+    def sizeHintForRow(self, row: int) -> int:
+        """Return the height of a row's wrapped text. Qt ignores the cell padding, and would elide the last word."""
+        metrics, wrap = self.fontMetrics(), Qt.TextFlag.TextWordWrap
+        items = (self._model.item(row, column) for column in range(self._model.columnCount()))
+        rects = (
+            metrics.boundingRect(0, 0, self.columnWidth(item.column()) - _PADDING_WIDTH, 0, wrap, item.text())
+            for item in items
+        )
+        return max((rect.height() + _PADDING_HEIGHT for rect in rects), default=0)
+
     @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Fit the rows to the new column widths."""
         super().resizeEvent(event)
         self.resizeRowsToContents()
+
+
+class PriceTable(ComparisonTable):
+    """The price rows, which stay in view while the table above them scrolls."""
+
+    def __init__(self) -> None:
+        super().__init__(tr("Price"))
+        self.horizontalHeader().hide()
+        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+
+    def show_prices(self, comparison: OptionComparison) -> None:
+        """Show the price rows at their full height."""
+        self.show_comparison(comparison, prices=True)
+        self.setFixedHeight(self.verticalHeader().length() + 2 * self.frameWidth())
 
 
 def _create_item(row: ComparisonRow, cell: ComparisonCell, formatter: Formatter) -> QStandardItem:
