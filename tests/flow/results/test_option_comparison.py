@@ -228,3 +228,14 @@ def test_the_terminal_lists_what_differs():
     lines = list(comparison_lines(with_three_options(), SIZER, DAY, ENGLISH))
     assert {"  Standard (offered)", "  More RAM", "    Memory per node: 768\u00a0GiB"} <= set(lines)
     assert list(comparison_lines(example(), SIZER, DAY, ENGLISH)) == []
+
+
+def test_licences_are_stated_unless_a_package_price_covers_them():
+    project = with_answer(with_three_options(), "workload.groups.0.software", ("windows-server",))
+
+    def licence_labels(changes):
+        return [str(row.label) for row in compare(with_answers(project, changes)).rows if row.key == "licences"]
+
+    assert licence_labels({"licences.in_offer": False}) == ["Licences, not included"]
+    assert licence_labels({"licences.in_offer": True}) == ["Licences, included"]
+    assert licence_labels({"licences.in_offer": True, "offer.package_price": True}) == []

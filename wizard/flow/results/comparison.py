@@ -87,7 +87,7 @@ def _try_offer(project: Project, size: _AssessFunction, on: date) -> Offer | Non
 def _identify_offered(project: Project, offer: Offer | None) -> ComparedDesign | None:
     if offer is not None and offer.topology != default_solution(offer.assessment):
         return None
-    if (option := selected_option(project, offer and offer.sized)) is not None:
+    if (option := selected_option(project, None if offer is None else offer.sized)) is not None:
         return ComparedDesign(option=option.name)
     if project.configuration is not None or set(project.preferences.pinned()) - {"vendor"}:
         return None

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from itertools import pairwise
-from typing import Final
+from typing import Final, cast
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeySequence
@@ -134,7 +134,7 @@ class ComparisonTool(ToolDialog):
         self.reject()
 
     def _show_comparison(self, comparison: OptionComparison) -> None:
-        self.comparison, focused = comparison, self.focusWidget()
+        self.comparison, focused = comparison, cast("QWidget | None", self.focusWidget())
         self._show_choices(comparison)
         self.table.show_comparison(comparison)
         self.prices.show_prices(comparison)
