@@ -332,7 +332,7 @@ WIZARD_STEPS: tuple[WizardStep, ...] = (
         StepId.OFFER,
         Text("Offer"),
         Text("Getting an offer"),
-        ("offer", "configuration", "next_revision", "revisions", "tender", "handover"),
+        ("offer", "configuration", "options", "comparison", "next_revision", "revisions", "tender", "handover"),
         _offer_summary,
         _offer_problems,
     ),
