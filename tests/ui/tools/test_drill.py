@@ -18,6 +18,7 @@ from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.flow.results.drill import build_drill
+from wizard.model.answers import with_answers
 from wizard.model.failures import ASSUMED_CABLING_NOTICE
 from wizard.persistence.projects import read_project
 from wizard.ui.drill.board import DeviceButton
@@ -29,11 +30,11 @@ pytestmark = pytest.mark.slow
 
 
 class DrillDriver:
-    def __init__(self, person: Person, example: str) -> None:
+    def __init__(self, person: Person, example: str, **preferences: object) -> None:
         self.person = person
-        person.session.open(
-            read_project(next(template.path for template in PROJECT_TEMPLATES if template.path.stem == example)), None
-        )
+        path = next(template.path for template in PROJECT_TEMPLATES if template.path.stem == example)
+        answers = {f"preferences.{name}": value for name, value in preferences.items()}
+        person.session.open(with_answers(read_project(path), answers), None)
         person.go(StepId.CUSTOMER)
         person.wait()
         person.press("Ctrl+Shift+D")
@@ -80,16 +81,18 @@ def click_point(device: DeviceButton) -> QPoint:
     return route[0] + QPoint(0, 4 if route[1].y() > route[0].y() else -4) if route else QPoint(8, 12)
 
 
-OpenDrill = Callable[[str], DrillDriver]
+OpenDrill = Callable[..., DrillDriver]
 
 
 @pytest.fixture
 def play(open_window: Callable[..., Person]) -> OpenDrill:
-    return lambda example: DrillDriver(open_window(replace(build_services(), today=lambda: DAY)), example)
+    return lambda example, **preferences: DrillDriver(
+        open_window(replace(build_services(), today=lambda: DAY)), example, **preferences
+    )
 
 
 def test_failures_are_toggled_with_the_mouse(play: OpenDrill) -> None:
-    drill = play("vmware-replacement")
+    drill = play("vmware-replacement", standard="economy", topology="hci-ceph-mesh", nodes_per_site=4, vm_gbps=1)
     table = drill.tool.failure_view.failure_table
     assert "100 VMs keep running." in drill.words()
     drill.switch("node-2")
