@@ -81,7 +81,9 @@ class Typist(QObject):
         self._guard = QTimer(self, singleShot=True, interval=10_000)
         self._guard.timeout.connect(self._loop.quit)
         window.session.assessed.connect(self._on_assessed)
-        window.view.panel.price.installEventFilter(self)
+        window.session.previewed.connect(self._on_previewed)
+        self.price = window.view.panel.price
+        self.price.installEventFilter(self)
 
     def press(self) -> None:
         """Type all but the last key, then press it and run the event loop until the result is displayed."""
@@ -112,7 +114,11 @@ class Typist(QObject):
 
     def _on_assessed(self) -> None:
         self._assessed = self._armed and self.window.session.assessed_project is self.window.session.project
-        self.window.view.panel.price.update()
+        self.price.update()
+
+    def _on_previewed(self) -> None:
+        self._assessed = self._armed
+        self.price.update()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if event.type() == QEvent.Type.Paint and self._assessed:

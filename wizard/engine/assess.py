@@ -13,6 +13,7 @@ from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.choice.pin_validation import parts_required_by_pins, validate_pins
 from wizard.engine.choice.ranking import (
     TotalPriceFunction,
+    apply_budget,
     design_net_total,
     rank_designs,
 )
@@ -30,7 +31,7 @@ from wizard.engine.edits.reductions import with_sold_hardware
 from wizard.engine.evaluate import evaluate
 from wizard.engine.fingerprint import fingerprint
 from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
-from wizard.engine.proposal import Proposer, SizingResult
+from wizard.engine.proposal import Proposer, SizingResult, size_one_topology
 from wizard.engine.revisions.earlier_rules import inputs_of_last_revision
 from wizard.engine.revisions.sent import with_sent_hardware
 from wizard.model.assessment import Assessment, Assumption, Design
@@ -90,8 +91,7 @@ def assess(
     _validate_project(project, (catalogue.currency, prices.offer_currency))
     searched = _with_possible_pins(project, catalogue)
     priced = _at_selling_prices(project, catalogue, rules)
-    pinned_parts = parts_required_by_pins(searched.preferences, catalogue)
-    parts = catalogue_cache_for(priced, rules).without_dominated(pinned_parts, _has_licences(project))
+    parts = _searched_parts(searched, catalogue, rules)
     proposal, relaxation = propose_within_budget(searched, Proposer(parts, rules, on, prices, total))
     answers, sized, judged, recommended, recommendation, choice = proposal
     existing = None
@@ -141,6 +141,48 @@ def assess(
     assessment = _with_retained_servers_checked(assessment, project, hardware, context)
     assessment = _without_unused_subscription_level(assessment)
     return replace(assessment, rule_sources=_collect_rule_sources(assessment, rules))
+
+
+def preview(
+    project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date, total: TotalPriceFunction, last: Assessment
+) -> Assessment | None:
+    """Return the last assessment with only its recommended topology sized again, for display while the rest follows.
+
+    None if that design is unlikely to be the one that :func:`assess` offers.
+
+    Raises
+    ------
+    InputFault
+        As :func:`assess` does.
+    """
+    has_hardware = project.configuration or project.existing.servers or project.existing.configuration
+    if has_hardware or project.revisions or project.offer.edits or not last.offers_recommendation or not last.best:
+        return None
+    rules, relaxation = rulebook.with_changes(project.rules), last.budget_relaxation
+    prices = OfferPrices(project.offer, catalogue.currency, catalogue)
+    _validate_project(project, (catalogue.currency, prices.offer_currency))
+    validate_pins(project.preferences, catalogue)
+    answers = resolve_answers(project, rules, relaxation.rules if relaxation else ())
+    if answers.pinned not in (None, last.best.id) or answers.standard != last.standard:
+        return None
+    sized = size_one_topology(last.best.id, answers, _searched_parts(project, catalogue, rules), rules, on)
+    judged = tuple(apply_budget(prices.reprice_topology(one), answers.budget_net, total) for one in sized.judged)
+    if not judged or judged[0].design is None or judged[0].verdict is not last.best.verdict:
+        return None
+    return replace(
+        last,
+        topologies=judged,
+        demand=sized.demand,
+        calculations=sized.calculations,
+        currency=prices.offer_currency,
+        budget_net=answers.budget_net,
+    )
+
+
+def _searched_parts(project: Project, catalogue: Catalogue, rules: Rulebook) -> Catalogue:
+    pinned = parts_required_by_pins(project.preferences, catalogue)
+    priced = _at_selling_prices(project, catalogue, rules)
+    return catalogue_cache_for(priced, rules).without_dominated(pinned, _has_licences(project))
 
 
 def _has_licences(project: Project) -> bool:

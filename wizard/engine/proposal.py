@@ -61,7 +61,7 @@ _SIZING_CACHE = EqualityCache[tuple[Answers, CatalogueCache, date], SizingResult
 
 def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on: date) -> SizingResult:
     """Size every topology. Cached, so that editing a name or an amount, or undoing, responds at once."""
-    sizing_answers = replace(answers, budget_net=None, currency="", assumptions=())
+    sizing_answers = _without_budget(answers)
 
     def compute() -> SizingResult:
         ledger = Ledger(rules)
@@ -82,6 +82,29 @@ def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
         )
 
     return _SIZING_CACHE.get_or_compute((sizing_answers, catalogue_cache_for(catalogue, rules), on), compute)
+
+
+_SINGLE_CACHE = EqualityCache[tuple[Answers, CatalogueCache, date, Topology], SizingResult](maxsize=8)
+
+
+def size_one_topology(
+    topology: Topology, answers: Answers, catalogue: Catalogue, rules: Rulebook, on: date
+) -> SizingResult:
+    """Size one topology of a single cluster, exactly as it is sized among all."""
+    sizing_answers = _without_budget(answers)
+
+    def compute() -> SizingResult:
+        ledger = Ledger(rules)
+        cache = SearchCache(context := build_context(sizing_answers, catalogue, ledger, on))
+        backup = plan_backup(cache)
+        judged = tuple(size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS if kind.id is topology)
+        return SizingResult(context, backup, judged, context.demand.summary, tuple(ledger.calculations), None, None)
+
+    return _SINGLE_CACHE.get_or_compute((sizing_answers, catalogue_cache_for(catalogue, rules), on, topology), compute)
+
+
+def _without_budget(answers: Answers) -> Answers:
+    return replace(answers, budget_net=None, currency="", assumptions=())
 
 
 class Proposal(NamedTuple):

@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
+from decimal import Decimal
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from wizard.engine.assess import assess
+from wizard.engine.assess import assess, preview
 from wizard.engine.choice.pin_validation import PART_PINS, pinnable_parts, server_makers
 from wizard.engine.pricing import OfferPrices
 from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
 from wizard.model.catalogue import Catalogue, Cpu, Drive, Part
+from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
@@ -50,6 +53,15 @@ class Sizer:
 
             hardware = bundled_hardware()
         return assess(project, self.catalogue, self.rulebook, on, partial(offered_total, project, on), hardware)
+
+    def preview(self, project: Project, on: date, last: Assessment) -> tuple[Assessment, Decimal] | None:
+        """Size only the last recommended topology, with the offer's total; None if it may not be offered."""
+        total = partial(offered_total, project, on)
+        with suppress(InputFault):
+            assessment = preview(project, self.catalogue, self.rulebook, on, total, last)
+            if assessment is not None and assessment.chosen is not None:
+                return assessment, total(assessment.chosen)
+        return None
 
     def parts(self) -> dict[str, dict[str, str]]:
         """Return the display name of each part and manufacturer that a project can pin, by field and value."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from decimal import Decimal
 from functools import partial
 from typing import Final
 
@@ -58,10 +59,12 @@ class RecommendationPage(Page):
         self._explainer = FigureExplainer(session, self)
         self.pricer = BackgroundPricer(session, self)
         self.pricer.priced.connect(self._show_prices)
-        self.price = PriceButton(session)
+        self.price = PriceButton()
         self._explainer.attach(self.price)
         self.head_row.addWidget(self.price, 0, Qt.AlignmentFlag.AlignTop)
         self._shown: Assessment | None = None
+        self._previewed: Design | None = None
+        session.previewed.connect(self._show_preview)
 
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the tabs, the configurator, its notices and the links to the details."""
@@ -104,9 +107,12 @@ class RecommendationPage(Page):
         session, assessment = self.session, self.session.assessment
         design = assessment.chosen if assessment else None
         with suspend_layout(not_none(self.widget())):
-            self.hardware.show_design(design)
+            # While sizing runs, the rows keep the values of the design that the figures show.
+            is_waiting = session.busy and assessment is not None and self._previewed is not None
+            self.hardware.show_design(self._previewed if is_waiting else design)
             self._fixed_notice.setVisible(not editable_pins(session.project, design))
-            if assessment is None or assessment is not self._shown:
+            if not is_waiting and (assessment is None or assessment is not self._shown or self._previewed):
+                self._previewed = None
                 self._show_assessment(assessment, design)
                 self._shown = assessment
             self._show_prices(self.pricer.prices)
@@ -131,15 +137,26 @@ class RecommendationPage(Page):
             return
         self.tabs.show_assessment(project, assessment)
         if design is not None and has_nodes:
-            formatter = Formatter(i18n.current_language(), assessment.currency)
-            self.load.show_design(assessment, design, formatter)
-            self.capacity.show_design(design, formatter)
-            self.ports.show_design(design)
+            self._show_figures(assessment, design)
         findings = main_findings(project, assessment)
         self.notices.show_notices(_notices(assessment, findings))
         self.links.show_counts(assessment, findings)
         self._show_view()
         self._explainer.refresh()
+
+    def _show_figures(self, assessment: Assessment, design: Design) -> None:
+        formatter = Formatter(i18n.current_language(), assessment.currency)
+        self.load.show_design(assessment, design, formatter)
+        self.capacity.show_design(design, formatter)
+        self.ports.show_design(design)
+
+    def _show_preview(self, assessment: Assessment, total: Decimal) -> None:
+        if self.isVisible() and self.is_built and (design := assessment.chosen) is not None:
+            self._previewed = design
+            self.title.setText(localise(_design_title(assessment, design)))
+            self.price.show_price(assessment, design, total)
+            self.hardware.show_design(design)
+            self._show_figures(assessment, design)
 
     def _show_header(self, assessment: Assessment | None, design: Design | None) -> None:
         self.price.setVisible(design is not None)
@@ -152,7 +169,7 @@ class RecommendationPage(Page):
         self.title.setText(localise(_design_title(assessment, design)))
         notes = [verdict_summary(assessment), describe_choice(assessment)]
         if design is not None:
-            self.price.show_price(assessment, design)
+            self.price.show_price(assessment, design, self.session.offer_total() or design.price.total_net)
             notes += (
                 separate_licence_note(design, partial(format_amount, assessment=assessment)),
                 unpriced_items_note(design.bill),

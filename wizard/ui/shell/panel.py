@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Container, Iterable
+from decimal import Decimal
 from fractions import Fraction
 from functools import partial
 from typing import Final
@@ -97,6 +98,7 @@ class SizingPanel(ScrollArea):
         self._build_card()
         change_monitor.change_expired.connect(self._show_changes)
         session.assessed.connect(self.refresh)
+        session.previewed.connect(self._show_preview)
         session.project_changed.connect(self._on_project_changed)
         self.refresh()
 
@@ -203,8 +205,13 @@ class SizingPanel(ScrollArea):
         self._show_changes()
         if assessment is not None and solution is not None:
             self._show_design(assessment, solution)
-            self._show_price(assessment, solution)
+            self._show_price(assessment, solution, self._session.offer_total() or solution.price.total_net)
         self.explainer.refresh()
+
+    def _show_preview(self, assessment: Assessment, total: Decimal) -> None:
+        if self.isVisible() and (design := assessment.chosen) is not None:
+            self._show_figures(design, Formatter(i18n.current_language(), assessment.currency))
+            self._show_price(assessment, design, total)
 
     def _show_only_figures(self, keys: Container[str]) -> None:
         for key, separator in self._separators.items():
@@ -292,9 +299,8 @@ class SizingPanel(ScrollArea):
             tr("{needed} of {available}", needed=format_value(needed), available=format_value(available)), remark
         )
 
-    def _show_price(self, assessment: Assessment, solution: Design) -> None:
+    def _show_price(self, assessment: Assessment, solution: Design, total: Decimal) -> None:
         years, budget = solution.price.years, assessment.budget_net
-        total = self._session.offer_total() or solution.price.total_net
         self.price_name.setText(price_caption(years))
         self.price_figure.show_figure(format_amount(total, assessment))
         self.price_remark.setText(describe_budget_gap(total, assessment))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
@@ -144,6 +145,8 @@ class Services:
     """Overwrites a known version of the project file and returns the new version."""
     read_inventory: InventoryReader
     draft_project: Callable[[Inventory, Language, ImportOptions], ProjectDraft]
+    preview: Callable[[Project, date, Assessment], tuple[Assessment, Decimal] | None]
+    """Sizes only the topology that the last assessment recommended, and returns the offer's total with it."""
     rulebook: Callable[[], Rulebook]
     part_names: Callable[[], Mapping[str, Mapping[str, str]]]
     """Returns the names of the catalogue's parts, by kind (platform, cpu, drive) and id."""

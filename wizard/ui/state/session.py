@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Final
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
@@ -18,6 +18,7 @@ from wizard.flow.project.history import UndoHistory
 from wizard.flow.results.outcome import offered_solution
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
+from wizard.ui.runtime.responsiveness import mark_gui_busy
 from wizard.ui.runtime.worker import Worker, WorkResult
 from wizard.ui.state.explorer import WhatIfExplorer
 from wizard.ui.state.services import Services, error_lines
@@ -30,6 +31,9 @@ if TYPE_CHECKING:
     from wizard.model.assessment import Assessment
     from wizard.model.inventory import AuditEntry, Inventory
     from wizard.model.offer import Offer, OfferView
+
+_PREVIEW_GUESTS: Final = 500
+"""Number of guests from which a complete assessment takes long enough to show the chosen design first."""
 
 
 @dataclass(frozen=True)
@@ -59,6 +63,9 @@ class Session(Undoable[Project, str], QObject):
     project_changed = Signal()
     order_changed = Signal()
     assessed = Signal()
+    previewed = Signal(object, object)
+    """An assessment of the recommended topology alone and its total: only for figures, until ``assessed`` follows."""
+    _preview_ready = Signal(object, object)
     explored = Signal()
     busy_changed = Signal(bool)
     state_changed = Signal()
@@ -91,6 +98,7 @@ class Session(Undoable[Project, str], QObject):
         self._history = UndoHistory(new_project(i18n.current_language().code))
         self._worker = Worker(services.faults, self)
         self._worker.result_ready.connect(self._on_sized)
+        self._preview_ready.connect(self._on_preview_ready)
         self._worker.busy_changed.connect(self.busy_changed)
         # Start sizing only after a change is fully applied and painted: both threads then compete for the GIL.
         self._timer = QTimer(self, singleShot=True, interval=0)
@@ -354,8 +362,11 @@ class Session(Undoable[Project, str], QObject):
 
     def _start_sizing(self) -> None:
         project, size, today = self.project, self.services.size, self.services.today()
+        last = self.assessment
 
         def size_project() -> tuple[Project, Assessment]:
+            if last is not None and last.demand.guests >= _PREVIEW_GUESTS:
+                self._preview_ready.emit(project, self.services.preview(project, today, last))
             assessment = size(project, today)
             if offered_solution(assessment) is not None:
                 # All totals come from the offer: build it now, so that it is cached when the GUI needs it.
@@ -364,6 +375,11 @@ class Session(Undoable[Project, str], QObject):
             return project, assessment
 
         self._worker.submit(size_project)
+
+    def _on_preview_ready(self, project: Project, preview: tuple[Assessment, Decimal] | None) -> None:
+        if preview is not None and project is self.project:
+            mark_gui_busy()
+            self.previewed.emit(*preview)
 
     def _on_sized(self, result: WorkResult) -> None:
         if self._timer.isActive():

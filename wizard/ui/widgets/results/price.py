@@ -9,7 +9,6 @@ from PySide6.QtWidgets import QVBoxLayout
 
 from wizard.documents.formatting import Formatter
 from wizard.model.assessment import Assessment, Design
-from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import set_style_property
@@ -45,9 +44,8 @@ def describe_budget_gap(total: Decimal, assessment: Assessment) -> str:
 class PriceButton(FigureButton):
     """The total at the head of the configurator, with its term and the budget. It opens the calculation."""
 
-    def __init__(self, session: Session) -> None:
+    def __init__(self) -> None:
         super().__init__("price", tr("Price"), "title")
-        self._session = session
 
     def arrange_labels(self) -> None:
         """Put the remark below the total, both flush right."""
@@ -58,9 +56,9 @@ class PriceButton(FigureButton):
             label.setAlignment(Qt.AlignmentFlag.AlignRight)
             column.addWidget(label)
 
-    def show_price(self, assessment: Assessment, design: Design) -> None:
+    def show_price(self, assessment: Assessment, design: Design, total: Decimal) -> None:
         """Show the offer's total."""
-        total, budget = self._session.offer_total() or design.price.total_net, assessment.budget_net
+        budget = assessment.budget_net
         remark = tr("net, {n:year|years}", n=design.price.years)
         if budget is not None:
             remark = f"{remark} · {describe_budget_gap(total, assessment)}"
