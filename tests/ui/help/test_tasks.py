@@ -120,7 +120,7 @@ def test_keep_a_backup_at_another_place(newcomer: Person) -> None:
     assert _count_backup_servers(newcomer) == 2
     newcomer.go(StepId.RECOMMENDATION)
     newcomer.wait()
-    assert "Warnings and advice" in newcomer.words()
+    newcomer.click(newcomer.found(QPushButton, "detail-findings"))
     assert "The daily copy needs" in newcomer.words()
 
 

@@ -1,0 +1,163 @@
+"""The configurator's rows, steps, tabs, prices and notices, without a window."""
+
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from wizard.flow.configurator.notices import main_findings
+from wizard.flow.configurator.prices import further_prices, tab_price
+from wizard.flow.configurator.rows import HARDWARE_ROWS, design_values, editable_pins, shown_site, with_pins
+from wizard.flow.configurator.steps import step_pin
+from wizard.flow.configurator.tabs import design_tabs
+from wizard.flow.results.options import keep_option
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.answers import with_answer
+from wizard.model.assessment import Level
+from wizard.model.project import BACKUP_PINS, HARDWARE_PINS
+from wizard.persistence.projects import read_project
+
+pytestmark = pytest.mark.slow
+
+DAY = date(2026, 11, 22)
+EXAMPLES = Path(__file__).parents[3] / "templates" / "examples"
+STEPPED = ("nodes_per_site", "sockets", "memory_per_node", "drives_per_node", "copies")
+
+
+def example(name="vmware-replacement", **pins):
+    return with_pins(with_answer(read_project(EXAMPLES / f"{name}.json"), "budget.net", None), pins)
+
+
+def size(project, on=DAY):
+    return bundled_sizer().size(project, on)
+
+
+def total(project):
+    return tab_price(project, size(project)).total_net
+
+
+def step(project, pin, direction):
+    return step_pin(project, size(project).chosen, pin, direction, bundled_sizer(), DAY)
+
+
+def test_every_hardware_pin_is_in_exactly_one_row():
+    assert sorted(pin for row in HARDWARE_ROWS for pin in row.pins) == sorted(HARDWARE_PINS)
+
+
+@pytest.mark.parametrize("name", ["vmware-replacement", "small-company-ha", "branch-office"])
+def test_pinning_any_shown_value_keeps_the_price(name):
+    project = example(name)
+    values = design_values(size(project).chosen)
+    del values["vendor"]  # it would also apply to the backup server
+    assert {"topology", "nodes_per_site", "cpu", "memory_per_node"} <= values.keys()
+    assert {pin: total(with_pins(project, {pin: value})) for pin, value in values.items()} == dict.fromkeys(
+        values, total(project)
+    )
+
+
+@pytest.mark.parametrize("pin", STEPPED)
+def test_plus_gives_a_larger_value_that_is_built(pin):
+    project = example(topology="hci-ceph", nodes_per_site=6, sockets=1)
+    larger = step(project, pin, 1)
+    assert larger > design_values(size(project).chosen)[pin]
+    design = size(with_pins(project, {pin: larger})).chosen
+    assert design_values(design)[pin] == larger
+    assert not design.blockers
+
+
+def test_steps_end_at_the_limits_of_the_topology():
+    assert step(example(topology="hci-ceph", nodes_per_site=4), "nodes_per_site", -1) == 3
+    assert step(example(topology="hci-ceph", nodes_per_site=3), "nodes_per_site", -1) is None
+    assert step(example(topology="hci-ceph", nodes_per_site=3), "copies", 1) is None
+    assert step(example(sockets=1), "sockets", -1) is None
+
+
+def test_mirrors_grow_by_pairs():
+    project = example("small-company-ha", topology="single-zfs", drives_per_node=2)
+    project = with_answer(project, "availability", None)
+    assert step(project, "drives_per_node", 1) == 4
+
+
+def test_a_server_replaces_a_pinned_manufacturer():
+    platform = design_values(size(example(vendor="HPE")).chosen)["platform"]
+    assert with_pins(example(vendor="Lenovo"), {"platform": platform}).preferences.pinned() == ("platform",)
+
+
+def test_pin_and_tab_prices_are_the_totals_after_the_click():
+    project = with_answer(example(nodes_per_site=7), "offer.discount_percent", 10)
+    assessment = size(project)
+    *_, prices = further_prices(project, assessment, size)
+    assert prices.pins == {"nodes": total(project) - total(with_pins(project, {"nodes_per_site": None}))}
+    assert prices.pins["nodes"] > 0
+    others = [tab for tab in design_tabs(project, assessment) if not tab.is_offered]
+    assert [tab.key for tab in others] == ["economy", "standard", "performance"]
+    assert [prices.tabs[tab.key].total_net for tab in others] == [total(tab.select(project)) for tab in others]
+
+
+def test_a_standard_over_the_budget_shows_its_own_price():
+    project = with_answer(example(), "budget.net", total(example()))
+    *_, prices = further_prices(project, size(project), size)
+    performance = prices.tabs["performance"]
+    assert performance.total_net == total(with_answer(example(), "preferences.standard", "performance"))
+    assert str(performance.remark) == "over budget"
+
+
+@pytest.mark.parametrize("name", ["vmware-replacement", "server-check", "fleet"])
+def test_each_tab_is_the_only_offered_one_after_its_click(name):
+    project = example(name)
+    for tab in design_tabs(project, size(project)):
+        selected = tab.select(project)
+        assert [other.key for other in design_tabs(selected, size(selected)) if other.is_offered] == [tab.key]
+
+
+def test_changing_a_selected_option_leaves_the_option_as_it_was():
+    project = example(nodes_per_site=6)
+    kept = keep_option(project, size(project).chosen, "Six")
+    changed = with_pins(kept, {"nodes_per_site": 7})
+    assert design_values(size(changed).chosen)["nodes_per_site"] == 7
+    assert changed.options == kept.options
+    assert [tab.key for tab in design_tabs(changed, size(changed)) if tab.is_offered] == ["current"]
+
+
+def test_blockers_come_first_and_the_other_warnings_are_counted():
+    project = example(nodes_per_site=3, memory_per_node="256 GiB")
+    assessment = size(project)
+    findings, design = main_findings(project, assessment), assessment.chosen
+    assert design.blockers
+    assert findings.shown[: len(design.blockers)] == tuple(f for f in findings.shown if f.level is Level.BLOCKER)
+    assert len(findings.shown) + findings.more_warnings == len(design.blockers) + len(design.warnings)
+
+
+def test_only_the_backup_server_can_be_pinned_beside_retained_servers():
+    project = example("server-check")
+    assert editable_pins(project, size(project).chosen) == set(BACKUP_PINS)
+
+
+def test_a_fleet_shows_its_largest_site():
+    design = size(example("fleet")).chosen
+    name, site = shown_site(design)
+    assert name == "Headquarters"
+    assert site.storage.usable_bytes < design.storage.usable_bytes
+
+
+@pytest.mark.parametrize(
+    ("path", "value"), [("workload.growth_percent_per_year", 12), ("preferences.nodes_per_site", 7), ("title", "New")]
+)
+def test_the_preview_is_the_design_that_follows(path, value):
+    changed = with_answer(example(), path, value)
+    preview, price = bundled_sizer().preview(changed, DAY, size(example()))
+    assert (preview.chosen, price) == (size(changed).chosen, total(changed))
+
+
+@pytest.mark.parametrize(
+    ("path", "value"),
+    [
+        ("preferences.topology", "cluster-shared"),
+        ("preferences.standard", "economy"),
+        ("preferences.nodes_per_site", 2),
+        ("preferences.cpu", "no-such-part"),
+        ("budget.net", 1000),
+    ],
+)
+def test_there_is_no_preview_of_a_design_that_will_not_be_offered(path, value):
+    assert bundled_sizer().preview(with_answer(example(), path, value), DAY, size(example())) is None
