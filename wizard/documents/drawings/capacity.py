@@ -43,27 +43,32 @@ def _draw_bar(
 ) -> tuple[list[Shape], float]:
     segments = capacity_segments(storage, formatter)
     total = max(sum(size for _, size, _, _ in segments), storage.needed_bytes, 1)
-    top = y + _BAR_TOP
+    top = y + (_BAR_TOP if storage.needed_bytes else 2)
     shapes: list[Shape] = [Rect(0, top, width, _BAR_HEIGHT, "surface", None, 3)]
-    x = 0.0
+    x, mark_x = 0.0, width * storage.needed_bytes / total
     for role, size, name, ink in segments:
         length = width * size / total
         shapes.append(Rect(x, top, length, _BAR_HEIGHT, role, None, 0))
         label = f"{name} {formatter.size(size)}"
-        if measure(label, _FONT_SIZE, "semibold") <= length - 10:
+        if measure(label, _FONT_SIZE, "semibold") <= (mark_x - x if x < mark_x < x + length else length) - 10:
             shapes.append(Label(x + 6, top + _BAR_HEIGHT / 2 + 2.5, label, _FONT_SIZE, ink, "semibold"))
         x += length
-    mark_x = width * storage.needed_bytes / total
-    shapes.append(Line(((mark_x, top - 4), (mark_x, top + _BAR_HEIGHT + 4)), "red", 1.4))
-    mark_label = formatter.render(
-        Text("required at the end of the planning period: {needed:size}", needed=storage.needed_bytes)
-    )
-    mark_label = elide_text(mark_label, width, _FONT_SIZE, "semibold", measure)
-    half = measure(mark_label, _FONT_SIZE, "semibold") / 2
-    centre = min(max(mark_x, half), width - half)
-    shapes.append(Label(centre, top - 8, mark_label, _FONT_SIZE, "red", "semibold", "middle"))
+    if storage.needed_bytes:
+        shapes += _draw_demand_mark(storage.needed_bytes, mark_x, top, width, formatter, measure)
     legend, bottom = _draw_legend(segments, top + _BAR_HEIGHT, width, formatter, measure)
     return [*shapes, *legend], bottom
+
+
+def _draw_demand_mark(
+    needed: int, x: float, top: float, width: float, formatter: Formatter, measure: TextMeasurer
+) -> list[Shape]:
+    label = formatter.render(Text("required at the end of the planning period: {needed:size}", needed=needed))
+    label = elide_text(label, width, _FONT_SIZE, "semibold", measure)
+    half = measure(label, _FONT_SIZE, "semibold") / 2
+    return [
+        Line(((x, top - 4), (x, top + _BAR_HEIGHT + 4)), "red", 1.4),
+        Label(min(max(x, half), width - half), top - 8, label, _FONT_SIZE, "red", "semibold", "middle"),
+    ]
 
 
 class CapacitySegment(NamedTuple):
@@ -108,6 +113,8 @@ def capacity_alt_text(storage: Storage, formatter: Formatter) -> str:
 
 def _describe_bar(storage: Storage, formatter: Formatter) -> str:
     parts = "; ".join(f"{part.name}: {formatter.size(part.size)}" for part in capacity_segments(storage, formatter))
+    if not storage.needed_bytes:
+        return formatter.render(Text("Storage bar, to scale, from left to right: {parts}.", parts=parts))
     return formatter.render(
         Text(
             "Storage bar, to scale, from left to right: {parts}. A marker shows the capacity required at the end of "

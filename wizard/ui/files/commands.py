@@ -15,6 +15,7 @@ from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.inventory.file_drop import preview_drop
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.project.house_standard import HOUSE_STANDARD_SETTING, read_house_standard, with_house_standard
+from wizard.model.answers import AnswerChanges, with_answers
 from wizard.model.faults import FileFault, InputFault
 from wizard.model.text import Text
 from wizard.persistence.versions import file_version
@@ -92,6 +93,13 @@ class FileCommands(QObject):
         if self.confirm_leave():
             self._replace_project(project or self._new_project(), None)
             self.opened.emit(step)
+
+    def create_pinned_project(self, answers: AnswerChanges) -> None:
+        """Start a project whose answers describe the hardware, at its recommendation in expert mode."""
+        if self.confirm_leave():
+            self._session.set_plain(plain=False)
+            self._replace_project(with_answers(self._new_project(), answers), None)
+            self.opened.emit(StepId.RECOMMENDATION)
 
     def _new_project(self) -> Project:
         house = read_house_standard(self._session.services.preferences.get(HOUSE_STANDARD_SETTING))

@@ -20,7 +20,7 @@ from PySide6.QtWidgets import (
 from wizard.documents.drawings.pictogram import pictogram_scene
 from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import escape_tooltip, format_date, localise, tr
+from wizard.ui.text.i18n import escape_tooltip, format_date, format_shortcuts, localise, tr
 from wizard.ui.theme import SCROLL_BAR_WIDTH
 from wizard.ui.widgets.base import CARD_GAP, Card, clear_layout, create_button, create_label
 from wizard.ui.widgets.graphics.tile import TileButton
@@ -46,6 +46,7 @@ class StartPage(ScrollPage):
     template_chosen = Signal(object)
     assessment_chosen = Signal()
     import_chosen = Signal()
+    calculator_chosen = Signal()
     browse_chosen = Signal()
     back_chosen = Signal()
     recent_chosen = Signal(object)
@@ -118,12 +119,21 @@ class StartPage(ScrollPage):
             tr("For experts: nine steps in technical terms, ending with the offer."),
             name="template-empty",
         )
+        self.calculator_tile = TileButton(
+            tr("Capacity calculator"),
+            tr(
+                "The usable Ceph or ZFS capacity of given drives. No VMs needed ({keys}).",
+                keys=format_shortcuts("Ctrl+K"),
+            ),
+            name="start-capacity",
+        )
+        self.calculator_tile.clicked.connect(self.calculator_chosen)
         self.assessment_tile.clicked.connect(self.assessment_chosen)
         self.import_tile.clicked.connect(self.import_chosen)
         self.empty_tile.clicked.connect(self._on_empty_project)
-        for column, tile in enumerate((self.assessment_tile, self.import_tile, self.empty_tile)):
+        for column, tile in enumerate((self.assessment_tile, self.import_tile, self.empty_tile, self.calculator_tile)):
             top_row.addWidget(tile, 0, column)
-            top_row.setColumnStretch(column, 2 if column < 2 else 1)
+            top_row.setColumnStretch(column, 3 if column < 2 else 2)
         card.body.addLayout(top_row)
         card.add(
             create_label(tr("Or, also for experts, start from an example and replace its sample figures:"), "caption")

@@ -34,6 +34,7 @@ _SHORTCUTS: dict[str, tuple[str, ...]] = {
     "back": ("Alt+Left",),
     "next": ("Alt+Right",),
     "plain": ("Ctrl+M",),
+    "capacity": ("Ctrl+K",),
     "drill": ("Ctrl+Shift+D",),
     "prices": ("Ctrl+Shift+P",),
     "branding": ("Ctrl+Shift+B",),
@@ -97,7 +98,7 @@ class WindowActions(QObject):
             "quit": tr("Quit"),
         }
         labels |= {"prices": tr("Prices and parts …"), "branding": tr("Branding …"), "tender": tr("Tender …")}
-        labels["handover"] = tr("Handover …")
+        labels |= {"handover": tr("Handover …"), "capacity": tr("Capacity calculator …")}
         labels |= {"print": tr("Print …"), "find": tr("Find …"), "fullscreen": tr("Full screen"), "menu": tr("Menu")}
         labels |= {"help": tr("User guide"), "keys": tr("Keyboard"), "about": tr("About Rackwright")}
         labels["plain"] = tr("Expert mode") if self.plain else tr("Guided mode")

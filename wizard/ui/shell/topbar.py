@@ -165,7 +165,8 @@ class TopBar(QWidget):
 
     def _build_tools_menu(self) -> QMenu:
         menu = QMenu(tr("Tools"), self)
-        menu.addActions([self._actions[name] for name in ("drill", "prices", "branding", "tender", "handover")])
+        names = ("capacity", "drill", "prices", "branding", "tender", "handover")
+        menu.addActions([self._actions[name] for name in names])
         return menu
 
     @guard_exceptions

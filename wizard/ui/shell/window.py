@@ -228,6 +228,7 @@ class MainWindow(QMainWindow):
         workbench.session.language_changed.connect(self._start_rebuild)
         workbench.session.mode_changed.connect(self._start_rebuild)
         workbench.tools.catalogue_changed.connect(self._on_catalogue_changed)
+        workbench.tools.project_chosen.connect(workbench.files.create_pinned_project)
         # Rebuild to redraw the offer preview.
         workbench.tools.brand_changed.connect(self._start_rebuild)
 
@@ -235,6 +236,7 @@ class MainWindow(QMainWindow):
         page.template_chosen.connect(self._on_template)
         page.assessment_chosen.connect(self._on_assessment)
         page.import_chosen.connect(lambda: self.files.import_inventory(as_new_project=True))
+        page.calculator_chosen.connect(self.actions_["capacity"].trigger)
         page.browse_chosen.connect(lambda: self.files.browse_and_open())
         page.back_chosen.connect(self.show_project)
         page.recent_chosen.connect(lambda path: self.files.open_path(path))
@@ -264,6 +266,7 @@ class MainWindow(QMainWindow):
         actions["next"].triggered.connect(lambda _=False: self.view.go_next())
         actions["quit"].triggered.connect(self.close)
         actions["help"].triggered.connect(self._on_help)
+        actions["capacity"].triggered.connect(lambda: self.tools.open_capacity())
         actions["drill"].triggered.connect(lambda: self.tools.open_drill())
         actions["prices"].triggered.connect(lambda: self.tools.open_prices())
         actions["branding"].triggered.connect(lambda: self.tools.open_branding())

@@ -85,6 +85,7 @@ class ToolDialog(QDialog):
 
     guide_page = ""
     """The tool's page in the user guide."""
+    preferred_size = (1240, 800)
     guide_requested = Signal(str)
 
     def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget, title: str) -> None:

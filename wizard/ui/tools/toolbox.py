@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
 _PRELOAD_MODULES: Final = (
     "wizard.importers.sniffing",
+    "wizard.ui.tools.capacity",
     "wizard.ui.tools.prices",
     "wizard.ui.tools.branding",
     "wizard.flow.export.branding",
@@ -37,6 +38,8 @@ class ToolLauncher(QObject):
     """The active catalogue or its prices changed."""
     brand_changed = Signal()
     """The active branding changed."""
+    project_chosen = Signal(object)
+    """The capacity calculator continues as a project; carries its answers."""
 
     def __init__(self, session: Session, dialogs: Dialogs, actions: WindowActions, window: QWidget) -> None:
         super().__init__(window)
@@ -82,6 +85,14 @@ class ToolLauncher(QObject):
         self.open_tool(tool)
         tool.setGeometry(self._window.geometry())
 
+    def open_capacity(self) -> None:
+        """Open the capacity calculator."""
+        from wizard.ui.tools.capacity import CapacityTool
+
+        tool = CapacityTool(self._session, self._dialogs, self._window)
+        tool.project_chosen.connect(self.project_chosen)
+        self._open_tool(tool)
+
     def open_branding(self) -> None:
         """Open the branding tool."""
         from wizard.ui.tools.branding import BrandingTool
@@ -120,7 +131,8 @@ class ToolLauncher(QObject):
         self.current = tool
         tool.finished.connect(self._on_finished)
         tool.guide_requested.connect(self._on_guide)
-        tool.resize(min(1240, self._window.width() - 40), min(800, self._window.height() - 40))
+        width, height = tool.preferred_size
+        tool.resize(min(width, self._window.width() - 40), min(height, self._window.height() - 40))
         tool.open()
 
     def _on_guide(self, page: str) -> None:

@@ -1,0 +1,169 @@
+"""The capacity of equal nodes with equal drives, and the project that describes this hardware."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Final
+
+from wizard.flow.layouts import layout_capacity
+from wizard.flow.sizing import Sizer
+from wizard.model.answers import AnswerChanges, with_answers
+from wizard.model.assessment import Finding
+from wizard.model.catalogue import Drive
+from wizard.model.faults import InputFault
+from wizard.model.layout import CephCapacity, CephHost, CephLayout, ErasurePool, ReplicatedPool, ZfsLayout
+from wizard.model.node_group import PoolLayout
+from wizard.model.pools import Storage
+from wizard.model.project import Project
+from wizard.model.text import Text
+from wizard.model.topology import Topology
+from wizard.model.units import parse_size_input
+
+Redundancy = ReplicatedPool | ErasurePool | str
+"""A Ceph pool, or the vdev type of a ZFS pool."""
+REDUNDANCIES: Final[tuple[Redundancy, ...]] = (
+    *(ReplicatedPool(copies=copies) for copies in (2, 3, 4)),
+    *(ErasurePool(kind="erasure", data=k, coding=m) for k, m in ((2, 2), (3, 2), (4, 2), (6, 2), (6, 3), (8, 3))),
+    "mirror",
+    "raidz1",
+    "raidz2",
+    "raidz3",
+)
+_MIRROR_WIDTH: Final = 2
+
+
+@dataclass(frozen=True, slots=True)
+class StorageHardware:
+    """The calculator's input. A ZFS pool is on one node, whatever ``nodes`` is."""
+
+    nodes: int
+    drives_per_node: int
+    advertised_bytes: int
+    redundancy: Redundancy
+
+
+@dataclass(frozen=True, slots=True)
+class CapacityResult:
+    """The capacity of the hardware, and the answers of a project that comes closest to it."""
+
+    storage: Storage
+    findings: tuple[Finding, ...]
+    answers: AnswerChanges
+    project_difference: Text | None
+    """What the project uses instead, if it cannot express the hardware."""
+
+
+def describe_redundancy(redundancy: Redundancy) -> Text:
+    """Return the display name of a Ceph pool or ZFS layout."""
+    if isinstance(redundancy, ReplicatedPool):
+        return Text("Ceph with {n:replica|replicas}", n=redundancy.copies)
+    if isinstance(redundancy, ErasurePool):
+        return Text("Ceph with erasure coding {k}+{m}", k=redundancy.data, m=redundancy.coding)
+    return Text("ZFS mirrors") if redundancy == "mirror" else Text("ZFS RAIDZ{parity}", parity=redundancy[-1])
+
+
+def advertised_bytes(drive: Drive) -> int:
+    """Return the size on a drive's label, which is slightly below its exact size."""
+    return next(iter(parse_size_input(drive.label, binary=False)), drive.bytes)
+
+
+def calculate_capacity(hardware: StorageHardware, sizer: Sizer, empty: Project, on: date) -> CapacityResult:
+    """Calculate the hardware's capacity, and size ``empty`` with its pins to find where a project differs.
+
+    A size on the label of a catalogue drive stands for that drive's exact size, as it does in the project.
+
+    Raises
+    ------
+    InputFault
+        If the layout is impossible.
+    """
+    drive = _closest_drive(sizer.catalogue.drives, hardware.advertised_bytes)
+    size = hardware.advertised_bytes
+    if drive is not None and advertised_bytes(drive) == size:
+        size = drive.bytes
+    capacity = layout_capacity(_build_layout(hardware, size))
+    is_ceph = isinstance(capacity, CephCapacity)
+    storage = Storage(
+        kind="ceph-replicated" if is_ceph else "zfs",
+        copies=hardware.redundancy.copies if isinstance(hardware.redundancy, ReplicatedPool) else 1,
+        min_size=None,
+        layout="",
+        raw_bytes=capacity.raw_bytes,
+        nominal_bytes=capacity.nominal_bytes if isinstance(capacity, CephCapacity) else capacity.zvol_bytes,
+        usable_bytes=capacity.usable_bytes,
+        needed_bytes=0,
+        limited_by=capacity.limited_by,
+    )
+    answers = _project_answers(hardware, drive)
+    difference = _describe_difference(storage, with_answers(empty, answers), sizer, on)
+    return CapacityResult(storage, capacity.findings, answers, difference)
+
+
+def _closest_drive(drives: Sequence[Drive], size: int) -> Drive | None:
+    """Return the drive whose label is closest to a size; of several, the cheapest NVMe drive."""
+    return min(
+        drives,
+        key=lambda drive: (abs(advertised_bytes(drive) - size), drive.kind != "nvme", drive.cents, drive.id),
+        default=None,
+    )
+
+
+def _build_layout(hardware: StorageHardware, drive_bytes: int) -> CephLayout | ZfsLayout:
+    redundancy, drives = hardware.redundancy, hardware.drives_per_node
+    if not isinstance(redundancy, str):
+        hosts = (CephHost(name=f"node-{node + 1}", osds=(drive_bytes,) * drives) for node in range(hardware.nodes))
+        return CephLayout(format="rackwright-layout/1", storage="ceph", hosts=tuple(hosts), pool=redundancy)
+    width = _MIRROR_WIDTH if redundancy == "mirror" else drives
+    if drives % width:
+        raise InputFault(Text("Mirrors need an even number of drives."))
+    return ZfsLayout(
+        format="rackwright-layout/1",
+        storage="zfs",
+        layout=redundancy,
+        disks=width,
+        vdevs=drives // width,
+        disk=drive_bytes,
+    )
+
+
+def _project_answers(hardware: StorageHardware, drive: Drive | None) -> AnswerChanges:
+    redundancy = hardware.redundancy
+    drives = {
+        "preferences.drives_per_node": hardware.drives_per_node,
+        "preferences.drive": None if drive is None else drive.id,
+    }
+    if isinstance(redundancy, str):
+        single = {"preferences.topology": Topology.SINGLE_ZFS, "preferences.nodes_per_site": 1}
+        return {**drives, **single, "availability.ha": False}
+    pool = redundancy if isinstance(redundancy, ReplicatedPool) else ReplicatedPool()
+    return {
+        **drives,
+        "preferences.topology": Topology.HCI_CEPH,
+        "preferences.nodes_per_site": hardware.nodes,
+        "preferences.copies": pool.copies,
+    }
+
+
+def _describe_difference(calculated: Storage, project: Project, sizer: Sizer, on: date) -> Text | None:
+    design = sizer.size(project, on).chosen
+    if design is None:
+        return Text("No server in the catalogue can be built like this; the project will show why.")
+    storage = design.storage
+    if all(getattr(storage, name) == getattr(calculated, name) for name in ("raw_bytes", "usable_bytes", "copies")):
+        return None
+    pool = design.configuration.clusters[0].groups[0].pools[0]
+    return Text(
+        "The project will use {drives} instead, as {redundancy}: {usable:size} usable.",
+        drives=_describe_drives(pool),
+        redundancy=describe_redundancy(ReplicatedPool(copies=storage.copies) if pool.layout == "osd" else pool.layout),
+        usable=storage.usable_bytes,
+    )
+
+
+def _describe_drives(pool: PoolLayout) -> Text:
+    count, label = pool.drives[0].count, pool.drives[0].part.label
+    if pool.special:
+        return Text("{count} × {label} hard disks per node with flash for metadata", count=count, label=label)
+    return Text("{count} × {label} per node", count=count, label=label)
