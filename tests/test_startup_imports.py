@@ -54,7 +54,13 @@ Pictogram.paintEvent = drawn
 main([])
 """
 """The script exits when the first example's pictogram is painted."""
-MODEL_MODULES = {"pydantic", "pydantic_core", "wizard.engine", "wizard.ui.shell.workbench"}
+MODEL_MODULES = {
+    "pydantic",
+    "pydantic_core",
+    "wizard.engine",
+    "wizard.ui.shell.workbench",
+    "wizard.persistence.project_folders",
+}
 MAX_START_PAGE_MODULES = 50
 """Counts the application's modules, excluding packages; there are more than 500 in total."""
 
@@ -79,6 +85,7 @@ def test_command_imports_only_the_modules_it_needs(words: list[str], needless: s
 
 def test_start_page_is_drawn_before_heavy_modules_are_imported(tmp_path: Path) -> None:
     settings = {"language": "de", "theme": "dark", "recent": [str(ROOT / EXAMPLE_PROJECT)]}
+    settings["project_folder"] = str(ROOT / "templates")
     (tmp_path / "settings.json").write_text(json.dumps(settings), encoding="utf-8")
     modules = imported_modules(_START_PAGE_SCRIPT, tmp_path)
     assert not modules & (IMPORTER_MODULES | DOCUMENT_MODULES | RARELY_USED_MODULES | MODEL_MODULES)

@@ -211,6 +211,7 @@ class Answers(Dialogs):
     shown_faults: list[tuple[str, tuple[str, ...]]] = field(default_factory=list)
     reports: list[str] = field(default_factory=list)
     folders: list[Path] = field(default_factory=list)
+    initial_folders: list[str] = field(default_factory=list)
     asked: int = 0
     picking: Path | None = None
     phrase: str | None = None
@@ -254,7 +255,8 @@ class Answers(Dialogs):
     def show_about(self, parent: Any, lines: Sequence[str]) -> None:
         self.told = tuple(lines)
 
-    def ask_folder(self, parent: Any, title: str) -> Path | None:
+    def ask_folder(self, parent: Any, title: str, initial: str = "") -> Path | None:
+        self.initial_folders.append(initial)
         return self.directory
 
     def ask_price_list(self, parent: Any) -> Path | None:

@@ -230,11 +230,9 @@ def test_the_corrupted_file(sit_down: Callable[..., Person], tmp_path: Path) -> 
     assert person.session.project.title == "First"
     # The start page reports the corrupt file, which can be removed from the recent list.
     person.press("Ctrl+N")
-    start = person.window.start_page
-    start.recent_list.setCurrentRow(
-        [start.recent_list.item(n).text() for n in range(start.recent_list.count())].index("offer")
-    )
-    person.qtbot.waitUntil(lambda: "cannot be opened" in person.words(start))
+    projects = person.window.start_page.projects
+    person.qtbot.waitUntil(lambda: not projects.busy)
+    assert [row.summary.path for row in projects.model.all_records() if "unreadable" in row.cells] == [path]
     write_project(read_project(tmp_path / "offer.json.bak"), path)
 
 

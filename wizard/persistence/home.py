@@ -11,6 +11,7 @@ from platformdirs import user_config_path
 
 FOLDER_VARIABLE = "RACKWRIGHT_CONFIG"
 RECENT_FILES = 10
+PROJECT_FOLDER_SETTING = "project_folder"
 
 
 def settings_path() -> Path:

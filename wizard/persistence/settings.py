@@ -41,6 +41,8 @@ class Settings(BaseModel):
 
     recent: tuple[str, ...] = Field(default=(), max_length=RECENT_FILES)
     """Recently opened files, most recent first."""
+    project_folder: str = ""
+    """The folder whose projects the start page lists."""
     language: Annotated[str, AfterValidator(_validate_language)] | None = None
     """If unset, the operating system's language is used."""
     theme: Theme = "system"

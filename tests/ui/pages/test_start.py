@@ -1,4 +1,4 @@
-"""The start page: templates, recent projects with their preview, and files dropped onto the window."""
+"""The start page: templates, and files dropped onto the window."""
 
 from __future__ import annotations
 
@@ -91,30 +91,6 @@ def test_visiting_the_start_page_keeps_unsaved_changes(open_window: OpenWindow) 
     person.press("Ctrl+N")
     person.click(person.found(QPushButton, "template-empty"))
     assert person.session.project.title == ""
-
-
-@pytest.mark.slow
-def test_a_recent_project_is_previewed_before_it_is_opened(open_window: OpenWindow, tmp_path: Path) -> None:
-    path, missing = tmp_path / "one.rackwright.json", tmp_path / "gone.json"
-    write_project(sample.project(), path)
-    services = fakes.services()
-    services.recent.remember(path)
-    services.recent.remember(missing)
-    person = open_window(services)
-    person.window.show_start()
-    start = person.window.start_page
-    person.qtbot.waitUntil(lambda: "cannot be opened" in person.words(start))
-    person.click(person.found(QPushButton, "forget"))
-    person.qtbot.waitUntil(lambda: "255 VMs" in person.words(start))
-    assert services.recent.paths() == [path]
-    text = person.words(start)
-    assert "Musterwerk GmbH" in text
-    assert "Sites: 3 sites" in text
-    assert person.session.project.title == ""
-    person.click(person.found(QPushButton, "open-recent"))
-    person.wait()
-    assert person.session.project == sample.project()
-    assert not person.window.at_start
 
 
 def drop_hint_text(person: Person, *paths: Path) -> str:

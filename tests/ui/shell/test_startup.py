@@ -58,7 +58,6 @@ def drop_example(window: MainWindow) -> None:
 
 OPEN_ACTIONS: dict[str, Callable[[MainWindow], object]] = {
     "tile": lambda window: QTest.mouseClick(window.start_page.tiles[0], Qt.MouseButton.LeftButton),
-    "recent": lambda window: QTest.keyClick(window.start_page.recent_list, Qt.Key.Key_Return),
     "menu": lambda window: window.actions_["open"].trigger(),
     "drop": drop_example,
 }
@@ -89,7 +88,7 @@ def test_preloading_starts_automatically_and_moves_no_tile(begin: StartWindow) -
     tile = window.start_page.tiles[-1]
     position = tile.mapToGlobal(tile.rect().center())
     QTest.mousePress(tile, Qt.MouseButton.LeftButton)
-    assert wait_while(lambda: window.findChild(QPushButton, "open-recent") is None)
+    assert wait_while(lambda: window.start_page.projects is None or window.start_page.projects.busy)
     assert tile.mapToGlobal(tile.rect().center()) == position
     QTest.mouseRelease(tile, Qt.MouseButton.LeftButton)
     assert not window.at_start

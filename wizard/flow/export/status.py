@@ -10,9 +10,9 @@ from typing import Final, Literal
 from wizard.flow.offer.revision_labels import is_last_sent_offer
 from wizard.flow.project.answers import validated_copy, with_answer
 from wizard.flow.results.options import rename_options
-from wizard.model.commercial import OfferOutcome
+from wizard.model.commercial import OfferOutcome, SentOffer
 from wizard.model.offer import Offer
-from wizard.model.project import Customer, Project, Revision
+from wizard.model.project import Customer, Project
 from wizard.model.text import Language, Text
 
 OfferState = Literal["draft", "sent", "expired"] | OfferOutcome
@@ -40,7 +40,7 @@ _CUSTOMER_SPECIFIC_PATHS: Final = (
 _MAX_TITLE_LENGTH: Final = 10_000
 
 
-def revision_state(revision: Revision, on: date) -> OfferState:
+def revision_state(revision: SentOffer, on: date) -> OfferState:
     """Return the state of a sent revision on a date; the customer's decision takes precedence over expiry."""
     return revision.outcome or ("expired" if revision.has_expired(on) else "sent")
 

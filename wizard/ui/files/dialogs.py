@@ -12,6 +12,7 @@ from PySide6.QtGui import QColor, QDesktopServices
 from PySide6.QtWidgets import QColorDialog, QFileDialog, QInputDialog, QLineEdit, QMessageBox, QWidget
 
 from wizard.persistence.log import write_log
+from wizard.persistence.project_folders import PROJECT_SUFFIX as PROJECT_SUFFIX
 from wizard.ui.help.bug_report import BugReportDialog, format_bug_report
 from wizard.ui.offering.send_dialog import SendDialog, SendSummary
 from wizard.ui.text.i18n import localise, tr
@@ -20,8 +21,6 @@ from wizard.ui.theme import apply_style_sheet
 if TYPE_CHECKING:
     from wizard.flow.export.conflicts import SaveConflict
 
-PROJECT_SUFFIX = ".rackwright"
-"""File extension registered by the installers; older projects end in ``.json``."""
 PDF_SUFFIX = ".pdf"
 
 
@@ -73,9 +72,9 @@ class Dialogs:
         names, _ = QFileDialog.getOpenFileNames(parent, tr("Import inventory"), "", filters)
         return [Path(name) for name in names]
 
-    def ask_folder(self, parent: QWidget, title: str) -> Path | None:
-        """Ask for a folder."""
-        name = QFileDialog.getExistingDirectory(parent, title)
+    def ask_folder(self, parent: QWidget, title: str, initial: str = "") -> Path | None:
+        """Ask for a folder, starting in ``initial``."""
+        name = QFileDialog.getExistingDirectory(parent, title, initial)
         return Path(name) if name else None
 
     def ask_price_list(self, parent: QWidget) -> Path | None:

@@ -1,24 +1,18 @@
-"""The start page: new projects, recent projects with a preview, and crash recovery."""
+"""The start page: new projects, the list of existing ones, and crash recovery."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from PySide6.QtCore import QSize, Qt, QTimer, Signal
-from PySide6.QtWidgets import (
-    QFrame,
-    QGridLayout,
-    QHBoxLayout,
-    QListWidget,
-    QListWidgetItem,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QFrame, QGridLayout, QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.documents.drawings.pictogram import pictogram_scene
 from wizard.flow.project.examples import PROJECT_TEMPLATES
+from wizard.persistence.home import PROJECT_FOLDER_SETTING
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, format_date, format_shortcuts, localise, tr
 from wizard.ui.theme import SCROLL_BAR_WIDTH
@@ -29,13 +23,13 @@ from wizard.ui.widgets.scroll import ScrollPage
 if TYPE_CHECKING:
     from wizard.model.faults import FileFault
     from wizard.ui.files.autosave import OrphanedAutosave
-    from wizard.ui.pages.start_preview import RecentProjectPreview
-    from wizard.ui.state.services import RecentFiles, Services
+    from wizard.ui.pages.project_list import ProjectList
+    from wizard.ui.state.services import Services, StartupServices
 
-_TEMPLATE_COLUMNS: Final = 3
-_MIN_SIDEBAR_WIDTH, _MAX_SIDEBAR_WIDTH = 240, 320
-_RECENT_ROW_HEIGHT: Final = 40
-"""Room for a file name on two lines."""
+_TEMPLATE_COLUMNS: Final = 5
+_MIN_TILE_WIDTH: Final = 165
+_MIN_WIDTH_FOR_ONE_ROW: Final = 1340
+"""Page width from which the compact examples fit side by side."""
 _MAX_CONTENT_WIDTH: Final = 1400
 """Any wider and a tile's text would be one long line, far from the next tile."""
 
@@ -49,31 +43,33 @@ class StartPage(ScrollPage):
     calculator_chosen = Signal()
     browse_chosen = Signal()
     back_chosen = Signal()
-    recent_chosen = Signal(object)
+    project_chosen = Signal(object)
+    project_folder_requested = Signal(str)
+    """Carries the folder that is listed now."""
+    bug_found = Signal(str)
     recover_chosen = Signal(object)
     discard_chosen = Signal(object)
     folder_chosen = Signal(object)
 
-    def __init__(self, recent: RecentFiles) -> None:
+    def __init__(self, startup: StartupServices) -> None:
         super().__init__()
-        self._recent_files = recent
-        self.preview: RecentProjectPreview | None = None
+        self._startup = startup
+        self._has_projects = False
+        self._tile_arrangement: tuple[bool, int] | None = None
+        self.projects: ProjectList | None = None
         self.setAccessibleName(tr("Start"))
         inner = QWidget()
         inner.setObjectName("page")
         self._column = QVBoxLayout(inner)
-        self._column.setContentsMargins(32, 22, 32 - SCROLL_BAR_WIDTH, 24)
+        self._column.setContentsMargins(32, 18, 32 - SCROLL_BAR_WIDTH, 16)
         self._column.setSpacing(CARD_GAP)
         self._build_header()
         self._recovery_layout = QVBoxLayout()
         self._recovery_layout.setSpacing(8)
         self._column.addLayout(self._recovery_layout)
-        body = QHBoxLayout()
-        body.setSpacing(CARD_GAP)
-        body.addWidget(self._build_new_project_card(), 3, Qt.AlignmentFlag.AlignTop)
-        body.addWidget(self._build_recent_card(), 1, Qt.AlignmentFlag.AlignTop)
-        self._column.addLayout(body)
-        self._column.addStretch(1)
+        self._column.addWidget(self._build_new_project_card())
+        self._column.addWidget(self._build_projects_card())
+        self._column.addStretch(0)
         self.setWidget(inner)
         self.limit_content_width(_MAX_CONTENT_WIDTH)
 
@@ -85,7 +81,8 @@ class StartPage(ScrollPage):
         text_column.setSpacing(4)
         text_column.addWidget(create_label(tr("What would you like to plan?"), "title"))
         lead = tr("Start from a similar example and adapt it. Everything stays on this computer.")
-        text_column.addWidget(create_label(lead, "lead", wrap=True))
+        self._lead = create_label(lead, "lead", wrap=True)
+        text_column.addWidget(self._lead)
         header.addLayout(text_column, 1)
         self.back_button = create_button(tr("Back to the project"), name="back-to-project")
         self.back_button.clicked.connect(self.back_chosen)
@@ -94,6 +91,7 @@ class StartPage(ScrollPage):
 
     def _build_new_project_card(self) -> Card:
         card = Card(tr("New project"))
+        card.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         top_row = QGridLayout()
         top_row.setSpacing(10)
         self.assessment_tile = TileButton(
@@ -134,93 +132,119 @@ class StartPage(ScrollPage):
         for column, tile in enumerate((self.assessment_tile, self.import_tile, self.empty_tile, self.calculator_tile)):
             top_row.addWidget(tile, 0, column)
             top_row.setColumnStretch(column, 3 if column < 2 else 2)
+            top_row.setColumnMinimumWidth(column, _MIN_TILE_WIDTH)
         card.body.addLayout(top_row)
-        card.add(
-            create_label(tr("Or, also for experts, start from an example and replace its sample figures:"), "caption")
-        )
-        grid = QGridLayout()
-        grid.setSpacing(10)
+        caption = tr("Or, also for experts, start from an example and replace its sample figures:")
+        self._examples_caption = create_label(caption, "caption")
+        card.add(self._examples_caption)
+        card.body.addLayout(self._build_examples())
+        return card
+
+    def _build_examples(self) -> QGridLayout:
+        self._examples = QGridLayout()
+        self._examples.setSpacing(10)
         self.tiles: list[TileButton] = []
-        for number, template in enumerate(PROJECT_TEMPLATES):
-            picture = pictogram_scene(template.nodes_per_site, template.extra_device)
+        for template in PROJECT_TEMPLATES:
             tile = TileButton(
                 localise(template.title),
                 localise(template.description),
                 name=f"template-{template.id}",
-                picture=picture,
+                picture=pictogram_scene(template.nodes_per_site, template.extra_device),
             )
             tile.clicked.connect(self._on_template_clicked)
             self.tiles.append(tile)
-            grid.addWidget(tile, number // _TEMPLATE_COLUMNS, number % _TEMPLATE_COLUMNS)
-            grid.setColumnStretch(number % _TEMPLATE_COLUMNS, 1)
-        card.body.addLayout(grid)
-        return card
+        self._arrange_examples()
+        return self._examples
 
-    def _build_recent_card(self) -> Card:
-        self._recent_card = card = Card(tr("Recent"))
-        card.setMinimumWidth(_MIN_SIDEBAR_WIDTH)
-        card.setMaximumWidth(_MAX_SIDEBAR_WIDTH)
-        self.recent_list = QListWidget()
-        self.recent_list.setAccessibleName(tr("Recent projects"))
-        self.recent_list.setObjectName("recent")
-        self.recent_list.ensurePolished()
-        self.recent_list.setUniformItemSizes(True)
-        self.recent_list.setTextElideMode(Qt.TextElideMode.ElideMiddle)
-        self.recent_list.setWordWrap(True)
-        self.recent_list.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self.recent_list.currentRowChanged.connect(self._on_recent_row_changed)
-        self.recent_list.itemActivated.connect(self._on_recent_activated)
-        self.no_recent_label = create_label(tr("Projects that you save or open appear here."), "quiet", wrap=True)
+    def _build_projects_card(self) -> Card:
+        self._projects_card = card = Card(tr("Projects"))
+        card.header.setStretch(0, 0)
+        card.header.setSpacing(10)
+        self._source_label = create_label("", "caption")
+        self._source_label.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
+        card.header.addWidget(self._source_label, 1)
+        self._recent_only_button = create_button(tr("Recent only"), name="recent-only")
+        self._recent_only_button.clicked.connect(lambda: self.set_project_folder(""))
+        self._folder_button = create_button(tr("List a folder …"), name="project-folder")
+        self._folder_button.clicked.connect(lambda: self.project_folder_requested.emit(self._project_folder()))
         browse_button = create_button(tr("Open a file …"), name="browse")
         browse_button.clicked.connect(self.browse_chosen)
-        for widget in (self.no_recent_label, self.recent_list):
-            card.add(widget)
-        card.body.addWidget(browse_button, 0, Qt.AlignmentFlag.AlignLeft)
+        for button in (self._recent_only_button, self._folder_button, browse_button):
+            card.header.addWidget(button)
+        card.body.addStretch(0)
         return card
 
-    def enable_preview(self, services: Services) -> None:
-        """Add the preview of the selected recent project."""
-        from wizard.ui.pages.start_preview import RecentProjectPreview
+    def enable_project_list(self, services: Services) -> None:
+        """Add the list of projects, which needs the domain model, in the space that was left for it."""
+        from wizard.ui.pages.project_list import ProjectList
 
-        self.preview = RecentProjectPreview(services)
-        self.preview.open_chosen.connect(self.recent_chosen)
-        self.preview.forget_chosen.connect(self._on_forget)
-        self._recent_card.body.insertWidget(self._recent_card.body.indexOf(self.recent_list) + 1, self.preview)
-        self._on_recent_row_changed(self.recent_list.currentRow())
+        self.projects = ProjectList(services)
+        self.projects.open_chosen.connect(self.project_chosen)
+        self.projects.bug_found.connect(self.bug_found)
+        self._projects_card.body.insertWidget(1, self.projects, 1)
+        if self.isVisible():
+            self._refresh_projects()
 
     # --- display ------------------------------------------------------------------------------------------------------
 
     def refresh(
         self, recoveries: Sequence[OrphanedAutosave], unreadable: Sequence[FileFault] = (), *, can_go_back: bool
     ) -> None:
-        """Show the recent projects and any autosaves left by a crash."""
+        """Show the projects and any autosaves left by a crash."""
         self.back_button.setVisible(can_go_back)
         clear_layout(self._recovery_layout)
         for recovery in recoveries:
             self._recovery_layout.addWidget(self._build_recovery_card(recovery))
         for fault in unreadable:
             self._recovery_layout.addWidget(self._build_unreadable_card(fault))
-        self.refresh_recent()
+        self._refresh_projects()
 
-    def refresh_recent(self) -> None:
-        """List the recent projects and preview the newest."""
-        paths = self._recent_files.paths()
-        self.recent_list.blockSignals(True)
-        self.recent_list.clear()
-        for path in paths:
-            item = QListWidgetItem(path.name.removesuffix(".json").removesuffix(".rackwright"))
-            item.setData(Qt.ItemDataRole.UserRole, str(path))
-            item.setToolTip(escape_tooltip(str(path)))
-            item.setSizeHint(QSize(0, _RECENT_ROW_HEIGHT))
-            self.recent_list.addItem(item)
-        self.recent_list.blockSignals(False)
-        self.recent_list.setVisible(bool(paths))
-        self.no_recent_label.setVisible(not paths)
-        self.recent_list.setFixedHeight(min(len(paths), 5) * _RECENT_ROW_HEIGHT + 8)
-        if paths:
-            self.recent_list.setCurrentRow(0)
-        else:
-            self._on_recent_row_changed(-1)
+    def set_project_folder(self, folder: str) -> None:
+        """List the projects of a folder from now on; an empty name lists only the recent ones."""
+        self._startup.preferences.set(PROJECT_FOLDER_SETTING, folder)
+        self._folder_button.setFocus(Qt.FocusReason.OtherFocusReason)
+        self._refresh_projects()
+
+    def _project_folder(self) -> str:
+        return self._startup.preferences.get(PROJECT_FOLDER_SETTING) or ""
+
+    def _refresh_projects(self) -> None:
+        # The layout depends only on the settings, so nothing moves when the files have been read.
+        folder = self._project_folder()
+        self._has_projects = bool(folder or self._startup.recent.paths())
+        source = tr("Projects that you save or open appear here.")
+        if self._has_projects:
+            source = tr("Recent, and in {folder}", folder=folder) if folder else tr("Recent")
+        self._source_label.setText(source)
+        self._source_label.setToolTip(escape_tooltip(folder))
+        self._recent_only_button.setVisible(bool(folder))
+        self._column.setStretchFactor(self._projects_card, int(self._has_projects))
+        self._column.setStretch(self._column.count() - 1, int(not self._has_projects))
+        self._arrange_examples()
+        if self.projects is not None:
+            self.projects.setVisible(self._has_projects)
+            self.projects.reload()
+
+    def _arrange_examples(self) -> None:
+        """Describe the examples to a new user; once there are projects, leave the room to their list."""
+        compact = self._has_projects
+        columns = len(self.tiles) if compact and self.width() >= _MIN_WIDTH_FOR_ONE_ROW else _TEMPLATE_COLUMNS
+        if self._tile_arrangement == (compact, columns):
+            return
+        self._tile_arrangement = compact, columns
+        for label in (self._lead, self._examples_caption):
+            label.setHidden(compact)
+        for number, tile in enumerate(self.tiles):
+            tile.set_compact(compact=compact)
+            self._examples.removeWidget(tile)
+            self._examples.addWidget(tile, *divmod(number, columns))
+            self._examples.setColumnStretch(number, int(number < columns))
+
+    @guard_exceptions
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Arrange the examples for the new width."""
+        self._arrange_examples()
+        super().resizeEvent(event)
 
     def _build_recovery_card(self, autosave: OrphanedAutosave) -> QFrame:
         frame = QFrame()
@@ -269,9 +293,9 @@ class StartPage(ScrollPage):
     # --- user actions -------------------------------------------------------------------------------------------------
 
     def shut_down(self) -> None:
-        """Stop the preview's worker before the window closes."""
-        if self.preview is not None:
-            self.preview.shut_down()
+        """Stop reading projects before the window closes."""
+        if self.projects is not None:
+            self.projects.shut_down()
 
     def _on_empty_project(self) -> None:
         self.template_chosen.emit(None)
@@ -280,16 +304,3 @@ class StartPage(ScrollPage):
         sender = self.sender()
         if isinstance(sender, TileButton):
             self.template_chosen.emit(PROJECT_TEMPLATES[self.tiles.index(sender)])
-
-    def _on_recent_row_changed(self, row: int) -> None:
-        item = self.recent_list.item(row) if row >= 0 else None
-        if self.preview is not None:
-            self.preview.show_path(Path(item.data(Qt.ItemDataRole.UserRole)) if item is not None else None)
-
-    def _on_recent_activated(self, item: QListWidgetItem) -> None:
-        self.recent_chosen.emit(Path(item.data(Qt.ItemDataRole.UserRole)))
-
-    def _on_forget(self, path: Path) -> None:
-        self._recent_files.forget(path)
-        # Deferred, because the refresh deletes the button that was clicked.
-        QTimer.singleShot(0, self, self.refresh_recent)

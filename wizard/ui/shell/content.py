@@ -69,7 +69,7 @@ class WindowContent(QWidget):
         self._session = session
         self.top_bar.attach(session)
         if self._start_page is not None:
-            self._start_page.enable_preview(session.services)
+            self._start_page.enable_project_list(session.services)
 
     def _build_missing_catalogue_notice(self, path: Path) -> QWidget:
         """Build the permanent warning that the chosen catalogue is missing."""
@@ -118,9 +118,9 @@ class WindowContent(QWidget):
     def start_page(self) -> StartPage:
         """The start page, created on first access."""
         if self._start_page is None:
-            self._start_page = StartPage(self._startup.recent)
+            self._start_page = StartPage(self._startup)
             if self._session is not None:
-                self._start_page.enable_preview(self._session.services)
+                self._start_page.enable_project_list(self._session.services)
             self.start_page_created.emit(self._start_page)
             self.stack.addWidget(self._start_page)
             apply_style_sheet(self._start_page)

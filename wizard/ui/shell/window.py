@@ -25,6 +25,7 @@ from wizard.ui.shell.content import WindowContent
 from wizard.ui.shell.topbar import TopBar
 from wizard.ui.shell.window_behaviour import DEFAULT_WINDOW_SIZE, WindowBehaviour
 from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
 from wizard.ui.theme import Theme, ThemeMode
 from wizard.ui.widgets.busy import BusyBar
 from wizard.ui.widgets.commit import commit_cell_editor
@@ -56,6 +57,8 @@ _PRELOAD_MODULES: Final = (
     "wizard.ui.state.session",
     "wizard.ui.files.commands",
     "wizard.ui.help.guide",
+    "wizard.ui.widgets.fields.form",
+    "wizard.ui.pages.project_list",
     "wizard.ui.shell.workbench",
 )
 """The workbench's dependencies, split so that each import fits in one event-loop step."""
@@ -239,7 +242,9 @@ class MainWindow(QMainWindow):
         page.calculator_chosen.connect(self.actions_["capacity"].trigger)
         page.browse_chosen.connect(lambda: self.files.browse_and_open())
         page.back_chosen.connect(self.show_project)
-        page.recent_chosen.connect(lambda path: self.files.open_path(path))
+        page.project_chosen.connect(lambda path: self.files.open_path(path))
+        page.project_folder_requested.connect(self._on_choose_project_folder)
+        page.bug_found.connect(lambda details: self.dialogs.show_bug_report(self, details))
         page.recover_chosen.connect(lambda orphan: self.workbench.recover_autosave(orphan))
         page.discard_chosen.connect(lambda orphan: self.workbench.discard_autosave(orphan))
         page.folder_chosen.connect(lambda folder: self.dialogs.show_folder(folder))
@@ -310,6 +315,10 @@ class MainWindow(QMainWindow):
         self.files.create_project(
             project_from_template(template, i18n.current_language()) if template is not None else None
         )
+
+    def _on_choose_project_folder(self, current: str) -> None:
+        if (folder := self.dialogs.ask_folder(self, tr("Folder with projects"), current)) is not None:
+            self.start_page.set_project_folder(str(folder.absolute()))
 
     def _on_assessment(self) -> None:
         self.session.set_plain(plain=True)

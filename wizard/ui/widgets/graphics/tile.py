@@ -33,11 +33,19 @@ class TileButton(QPushButton):
         if picture is not None:
             column.addWidget(Pictogram(picture))
             column.addSpacing(5)
-        for content, label_role in ((title, "tile-title"), (text, "caption")):
-            text_label = create_label(content, label_role, wrap=True)
+        self._column, self._description = column, create_label(text, "caption", wrap=True)
+        for text_label in (create_label(title, "tile-title", wrap=True), self._description):
             text_label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
             column.addWidget(text_label)
         column.addStretch(1)
+
+    def set_compact(self, *, compact: bool) -> None:
+        """Show the description in the tile, or only as its tooltip."""
+        self._description.setVisible(not compact)
+        self.setToolTip(self._description.text() if compact else "")
+        self._column.setContentsMargins(*((10, 8, 6, 8) if compact else (14, 12, 14, 12)))
+        self.setMinimumHeight(self._layout_height(self.width()))
+        self.updateGeometry()
 
     def sizeHint(self) -> QSize:
         """Return the preferred width and the height that the text needs."""

@@ -1,0 +1,51 @@
+"""The start page with a folder of 2,000 sent offers against an empty folder, in alternating processes.
+
+``pytest tests/benchmarks/test_project_list.py -s`` prints the medians. No timing is asserted.
+"""
+
+from __future__ import annotations
+
+import json
+from statistics import median
+
+import pytest
+
+from tests.benchmarks.test_start import _EXIT_ON_PAINT, _START_PAGE, STARTS, _measure_startup_ms
+from tests.project_folders import fill_folder
+
+FILES = 2_000
+_LISTED = """
+from wizard.cli import main
+from wizard.ui.pages.start import StartPage
+enable = StartPage.enable_project_list
+def enable_and_watch(page, services):
+    enable(page, services)
+    model = page.projects.model
+    model.rowsInserted.connect(lambda *_: model.rowCount() >= {rows} and drawn(None, None))
+StartPage.enable_project_list = enable_and_watch
+main([])
+"""
+
+
+@pytest.mark.benchmark(group="first window")
+def test_start_with_many_projects(benchmark, tmp_path):  # type: ignore[no-untyped-def]
+    for name, count in (("empty", 0), ("full", FILES)):
+        (tmp_path / name / "offers").mkdir(parents=True)
+        settings = {"project_folder": str(fill_folder(tmp_path / name / "offers", count))}
+        (tmp_path / name / "settings.json").write_text(json.dumps(settings), encoding="utf-8")
+    runs = {
+        "painted, no files": (_START_PAGE, "empty"),
+        "painted": (_START_PAGE, "full"),
+        "first rows": (_LISTED.format(rows=1), "full"),
+        "all rows": (_LISTED.format(rows=FILES), "full"),
+    }
+    times: dict[str, list[float]] = {name: [] for name in runs}
+
+    def run_round() -> None:
+        for name, (code, folder) in runs.items():
+            times[name].append(_measure_startup_ms(_EXIT_ON_PAINT + code, tmp_path / folder))
+
+    benchmark.pedantic(run_round, rounds=STARTS)
+    figures = {f"{name} [ms]": round(median(samples)) for name, samples in times.items()}
+    benchmark.extra_info.update(figures)
+    print(f"\n{figures}")

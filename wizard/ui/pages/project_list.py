@@ -1,0 +1,304 @@
+"""The start page's list of projects: the recent ones and those of a folder, read in the background."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from functools import partial
+from pathlib import Path
+from typing import Any, Final
+
+from PySide6.QtCore import QEvent, QObject, Qt, Signal
+from PySide6.QtGui import QHideEvent, QKeyEvent
+from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QHeaderView, QSizePolicy, QVBoxLayout, QWidget
+
+from wizard.checkpoint import with_checkpoints
+from wizard.flow.export.status import OFFER_STATE_LABELS, revision_state
+from wizard.model.text import Text
+from wizard.persistence.home import PROJECT_FOLDER_SETTING
+from wizard.persistence.project_folders import PROJECT_SUFFIX, ProjectSummary, find_project_files, read_summary
+from wizard.ui.models.records import RecordColumn, RecordsModel
+from wizard.ui.runtime.worker import Worker, WorkResult
+from wizard.ui.state.services import Services
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
+from wizard.ui.text.screen_reader import announce
+from wizard.ui.widgets.base import ComboBox, create_button, create_label
+from wizard.ui.widgets.fields.form import LineEdit
+from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter, TableView
+
+FILES_PER_BATCH: Final = 100
+_MIN_VISIBLE_ROWS: Final = 4
+_FILE_STATUS_LABELS: Final = {"unreadable": Text("unreadable"), "missing": Text("not found"), "skipped": None}
+
+
+@dataclass(frozen=True, slots=True)
+class ProjectRow:
+    """A project's cells, formatted once on the worker thread."""
+
+    summary: ProjectSummary
+    is_recent: bool
+    cells: tuple[str, ...]
+    search_text: str
+
+
+@dataclass(frozen=True, slots=True)
+class _Column:
+    title: Text
+    width: int
+    """Zero shares the remaining width."""
+    sort_value: Callable[[ProjectSummary], Decimal | date | None] | None = None
+    """Without one, the column is sorted by its text."""
+    numeric: bool = False
+
+
+_COLUMNS: Final = (
+    _Column(Text("Customer"), 0),
+    _Column(Text("Project"), 0),
+    _Column(Text("Offer number"), 190),
+    _Column(Text("Total net"), 140, lambda summary: summary.sent and summary.sent.total_net, numeric=True),
+    _Column(Text("State"), 120),
+    _Column(Text("Valid until"), 110, lambda summary: summary.sent and summary.sent.valid_until),
+    _Column(Text("Saved"), 110, lambda summary: summary.saved),
+)
+
+
+def _build_row(summary: ProjectSummary, today: date, *, is_recent: bool) -> ProjectRow:
+    language, sent = i18n.current_language(), summary.sent
+    state = OFFER_STATE_LABELS["draft" if sent is None else revision_state(sent, today)]
+    cells = (
+        summary.customer,
+        summary.title or summary.path.name.removesuffix(".json").removesuffix(PROJECT_SUFFIX),
+        summary.number if sent is None else f"{summary.number} · {sent.label}",
+        "" if sent is None else f"{language.money(sent.total_net)} {sent.currency}",
+        localise(_FILE_STATUS_LABELS.get(summary.status, state)),
+        "" if sent is None else language.day_in_figures(sent.valid_until),
+        "" if summary.saved is None else language.day_in_figures(summary.saved.date()),
+    )
+    return ProjectRow(summary, is_recent, cells, " ".join((*cells, summary.path.name)).casefold())
+
+
+def _read_rows(paths: list[Path], today: date, *, is_recent: bool) -> list[ProjectRow]:
+    summaries = (read_summary(path, known_project=is_recent) for path in with_checkpoints(paths))
+    return [_build_row(summary, today, is_recent=is_recent) for summary in summaries if summary is not None]
+
+
+def _cell_text(column: int, row: ProjectRow) -> str:
+    return row.cells[column]
+
+
+def _cell_tooltip(column: int, row: ProjectRow) -> str:
+    return f"{row.cells[column]}\n{row.summary.path}".strip()
+
+
+class _ProjectModel(RecordsModel[ProjectRow]):
+    def update_rows(self, rows: list[ProjectRow]) -> None:
+        """Replace the rows; those that remain keep the selection."""
+        self._replace_records(rows, map(id, self._records), map(id, rows))
+
+
+class ProjectList(QWidget):
+    """A searchable, sortable table of project files. It keeps no index: each visit reads the files again."""
+
+    open_chosen = Signal(object)
+    bug_found = Signal(str)
+
+    def __init__(self, services: Services) -> None:
+        super().__init__()
+        self._services = services
+        self._rows: list[ProjectRow] = []
+        self._unread: list[Path] = []
+        self._folder_note = ""
+        self._on_done: Callable[[WorkResult], None] = self._on_batch_read
+        self._worker = Worker((OSError,), self)
+        self._worker.result_ready.connect(self._on_result)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(8)
+        column.addLayout(self._build_controls())
+        column.addWidget(self._build_table(), 1)
+
+    def _build_controls(self) -> QHBoxLayout:
+        self.search = LineEdit()
+        self.search.setAccessibleName(tr("Search projects"))
+        self.search.setPlaceholderText(tr("Search: customer, number, state …"))
+        self.search.setClearButtonEnabled(True)
+        self.search.textChanged.connect(self._on_search)
+        self.search.installEventFilter(self)
+        self.order = ComboBox()
+        self.order.setAccessibleName(tr("Sort order"))
+        self.order.setMinimumWidth(220)
+        self.order.addItem(tr("Recent first"))
+        for arrow in "↑↓":
+            self.order.addItems([f"{localise(column.title)} {arrow}" for column in _COLUMNS])
+        self.order.setMaxVisibleItems(self.order.count())
+        self.order.currentIndexChanged.connect(self._on_search)
+        self.count_label = create_label("", "caption")
+        self.count_label.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
+        self.forget_button = create_button(tr("Remove from list"), name="forget")
+        self.forget_button.clicked.connect(self._on_forget)
+        self.forget_button.hide()
+        row = QHBoxLayout()
+        for widget, stretch in ((self.search, 2), (self.order, 0), (self.count_label, 3), (self.forget_button, 0)):
+            row.addWidget(widget, stretch)
+        return row
+
+    def _build_table(self) -> TableView:
+        columns = [
+            RecordColumn(column.title, partial(_cell_text, n), column.width, column.numeric, partial(_cell_tooltip, n))
+            for n, column in enumerate(_COLUMNS)
+        ]
+        self.model, self.table = _ProjectModel(columns, self), TableView()
+        table = self.table
+        table.setAccessibleName(tr("Projects"))
+        table.setModel(self.model)
+        table.setItemDelegate(CellPainter(table, columns))
+        table.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectRows)
+        table.setShowGrid(False)
+        table.setWordWrap(False)
+        table.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
+        table.setMinimumHeight((_MIN_VISIBLE_ROWS + 1) * ROW_HEIGHT)
+        header = table.horizontalHeader()
+        header.setMinimumSectionSize(min(column.width for column in _COLUMNS if column.width))
+        for number, column in enumerate(_COLUMNS):
+            if column.width:
+                table.setColumnWidth(number, column.width)
+            else:
+                header.setSectionResizeMode(number, QHeaderView.ResizeMode.Stretch)
+        header.sectionClicked.connect(self._on_header_clicked)
+        table.doubleClicked.connect(self._open_current)
+        table.selectionModel().currentRowChanged.connect(self._update_forget_button)
+        table.installEventFilter(self)
+        return table
+
+    # --- reading -----------------------------------------------------------------------------------------------------
+
+    @property
+    def busy(self) -> bool:
+        """Whether files are being read."""
+        return self._worker.busy
+
+    def reload(self) -> None:
+        """Read the recent files, then search the folder and read its files in batches."""
+        self._rows, self._unread, self._folder_note = [], [], ""
+        recent = list(dict.fromkeys(self._services.recent.paths()))
+        self._submit(partial(_read_rows, recent, self._services.today(), is_recent=True), self._on_recent_read)
+        self._show_rows()
+
+    def shut_down(self) -> None:
+        """Stop reading, before the window closes."""
+        self._worker.shut_down()
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        """Stop reading when a project is shown, but not when the window is minimised."""
+        if not event.spontaneous():
+            self._worker.cancel()
+
+    def _submit(self, function: Callable[[], Any], on_done: Callable[[WorkResult], None]) -> None:
+        self._on_done = on_done
+        self._worker.submit(function)
+
+    def _on_result(self, result: WorkResult) -> None:
+        if result.bug_trace is not None:
+            self.bug_found.emit(result.bug_trace)
+            return
+        self._on_done(result)
+        self._show_rows()
+
+    def _on_recent_read(self, result: WorkResult) -> None:
+        self._rows = result.value
+        if folder := self._services.preferences.get(PROJECT_FOLDER_SETTING):
+            self._submit(partial(find_project_files, Path(folder)), self._on_folder_searched)
+
+    def _on_folder_searched(self, result: WorkResult) -> None:
+        if result.fault is not None:
+            self._folder_note = tr("The folder cannot be read.")
+            return
+        if not result.value.is_complete:
+            self._folder_note = tr("The folder is too large to list completely.")
+        listed = {row.summary.path for row in self._rows}
+        self._unread = [path for path in result.value.paths if path not in listed]
+        self._read_next_batch()
+
+    def _on_batch_read(self, result: WorkResult) -> None:
+        self._rows += result.value
+        self._read_next_batch()
+
+    def _read_next_batch(self) -> None:
+        batch, self._unread = self._unread[:FILES_PER_BATCH], self._unread[FILES_PER_BATCH:]
+        if batch:
+            self._submit(partial(_read_rows, batch, self._services.today(), is_recent=False), self._on_batch_read)
+
+    # --- display -----------------------------------------------------------------------------------------------------
+
+    def _show_rows(self) -> None:
+        words, current = self.search.text().casefold().split(), self._current_row()
+        rows = self._sorted([row for row in self._rows if all(word in row.search_text for word in words)])
+        self.model.update_rows(rows)
+        if rows and not self.table.currentIndex().isValid():
+            position = next((number for number, row in enumerate(rows) if row is current), 0)
+            self.table.setCurrentIndex(self.model.index(position, 0))
+        count = tr("{n:project|projects}", n=len(self._rows))
+        if words:
+            count = tr("{n:number} of {all:project|projects}", n=len(rows), all=len(self._rows))
+        text = " · ".join(filter(None, (count, tr("Reading …") if self.busy else self._folder_note)))
+        self.count_label.setText(text)
+        self.count_label.setToolTip(escape_tooltip(text))
+        self._update_forget_button()
+
+    def _sorted(self, rows: list[ProjectRow]) -> list[ProjectRow]:
+        """Sort by the chosen column, with empty cells last in either direction."""
+        if not self.order.currentIndex():
+            return rows
+        descending, number = divmod(self.order.currentIndex() - 1, len(_COLUMNS))
+        sort_value = _COLUMNS[number].sort_value
+
+        def key(row: ProjectRow) -> Any:
+            return row.cells[number].casefold() if sort_value is None else sort_value(row.summary)
+
+        filled = sorted((row for row in rows if row.cells[number]), key=key, reverse=bool(descending))
+        return filled + [row for row in rows if not row.cells[number]]
+
+    def _current_row(self) -> ProjectRow | None:
+        return self.model.record(self.table.currentIndex().row())
+
+    def _update_forget_button(self) -> None:
+        row = self._current_row()
+        self.forget_button.setVisible(
+            row is not None and row.is_recent and row.summary.status in ("unreadable", "missing")
+        )
+
+    # --- user actions ------------------------------------------------------------------------------------------------
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Open the current project on Enter, and move from the search field to the table on Down."""
+        if event.type() is not QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
+            return False
+        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            self._open_current()
+            return True
+        if watched is self.search and event.key() == Qt.Key.Key_Down:
+            self.table.setFocus(Qt.FocusReason.TabFocusReason)
+            return True
+        return False
+
+    def _on_search(self) -> None:
+        self._show_rows()
+        self.table.setCurrentIndex(self.model.index(0, 0))
+        announce(self.count_label.text(), "projects")
+
+    def _on_header_clicked(self, column: int) -> None:
+        ascending = column + 1
+        self.order.setCurrentIndex(ascending + len(_COLUMNS) if self.order.currentIndex() == ascending else ascending)
+
+    def _open_current(self) -> None:
+        if (row := self._current_row()) is not None:
+            self.open_chosen.emit(row.summary.path)
+
+    def _on_forget(self) -> None:
+        if (row := self._current_row()) is not None:
+            self._services.recent.forget(row.summary.path)
+            self.table.setFocus(Qt.FocusReason.OtherFocusReason)
+            self.reload()
