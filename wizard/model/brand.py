@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Literal, get_args
 
 from wizard.model.commercial import EMPTY_PARTICULARS, Particulars, VendorContact
@@ -61,6 +61,19 @@ class Brand:
         for code, name in sorted(self.conditions, key=lambda key: (key[0] == language, key)):
             defaults[name] = self.conditions[code, name]
         return EMPTY_PARTICULARS.model_copy(update=defaults)
+
+    def with_particulars(self, details: Particulars, language: str) -> Brand:
+        """Return the branding with the details that are specified; their terms apply to ``language``."""
+        merged = details.over(self.particulars(language))
+        terms = {(language, kind): text for kind in COMMERCIAL_TERM_KINDS if (text := getattr(details, kind).strip())}
+        return replace(
+            self,
+            name=merged.vendor,
+            contact=merged.contact,
+            address=merged.address,
+            tax_number=merged.tax_number,
+            conditions={**self.conditions, **terms},
+        )
 
     def words(self, language: str) -> tuple[str, ...]:
         """Return the source text of all templates for a language."""

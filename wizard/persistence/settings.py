@@ -43,6 +43,8 @@ class Settings(BaseModel):
     """Recently opened files, most recent first."""
     project_folder: str = ""
     """The folder whose projects the start page lists."""
+    export_folder: str = ""
+    """The folder of the last export, in which the next one's folder dialog starts."""
     language: Annotated[str, AfterValidator(_validate_language)] | None = None
     """If unset, the operating system's language is used."""
     theme: Theme = "system"

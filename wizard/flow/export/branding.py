@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from datetime import date
 from functools import partial
+from itertools import count
 from pathlib import Path
 from typing import Final
 
@@ -15,6 +16,7 @@ from wizard.flow.offers import made_by, make_offer
 from wizard.flow.quoting import Paper, file_content, regional
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.brand import Brand, BrandFile
+from wizard.model.commercial import Particulars
 from wizard.model.offer import Offer
 from wizard.model.text import Language
 from wizard.persistence.brands import configured_brand, read_brand, read_brand_file, write_brand
@@ -94,6 +96,22 @@ class BrandingService:
         if activate:
             self.activate_brand(target)
         return target
+
+    def remember_particulars(self, details: Particulars, language: str) -> None:
+        """Add vendor details to the active branding, or to a new one that becomes active.
+
+        Raises
+        ------
+        FileFault
+            If the active branding cannot be read or written, or the name is too long.
+        """
+        brand = self.active_brand().with_particulars(details, language)
+        folder = self.active_path
+        if folder is None:
+            # A branding that was turned off stays in its folder and must not be overwritten.
+            folders = (self.default_path.with_name(f"{BRAND_FOLDER_NAME}{number or ''}") for number in count())
+            folder = next(folder for folder in folders if not folder.exists())
+        self.save_brand(brand, folder, activate=True)
 
     def activate_brand(self, path: Path | None) -> None:
         """Use the branding in ``active_path`` for future offers; None turns branding off. No files are deleted."""

@@ -133,7 +133,7 @@ class Dialogs:
     def confirm_send(self, parent: QWidget, summary: SendSummary) -> Path | None:
         """Confirm freezing an offer; return the folder for its files, or None if cancelled."""
         title = tr("Output folder")
-        box = SendDialog(summary, lambda dialog: self.ask_folder(dialog, title), parent)
+        box = SendDialog(summary, lambda dialog: self.ask_folder(dialog, title, summary.browse_from), parent)
         return box.folder if box.exec() else None
 
     def ask_colour(self, parent: QWidget, initial: str) -> str | None:

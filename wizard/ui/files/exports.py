@@ -36,6 +36,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 WrittenFiles = tuple[Path, ...]
 PercentCallback = Callable[[int], None]
+_FOLDER_SETTING: Final = "export_folder"
 _MAX_STEM_LENGTH: Final = 60
 """Maximum length of a generated project file name."""
 OrderFileKind = Literal["certificate", "template", "columns"]
@@ -72,7 +73,7 @@ class ExportController(QObject):
         """Ask for a folder and write the offer there, or the self-assessment report in plain mode."""
         plain = self._session.plain
         title = tr("Report folder") if plain else tr("Output folder")
-        if not self._ensure_offer_possible() or (folder := self._dialogs.ask_folder(self._window, title)) is None:
+        if not self._ensure_offer_possible() or (folder := self._ask_folder(title)) is None:
             return
         if plain:
             self._start_export(folder, "customer", self._on_exported, SELF_ASSESSMENT_ORDER)
@@ -136,7 +137,7 @@ class ExportController(QObject):
         """Write the files of a sent revision again, exactly as they were sent."""
         path, export = self._session.path, self._session.services.export_revision
         title = tr("Output folder for revision {label}", label=revision.label)
-        if path is not None and (folder := self._dialogs.ask_folder(self._window, title)) is not None:
+        if path is not None and (folder := self._ask_folder(title)) is not None:
             title = tr("The files of revision {label} are not available.", label=revision.label)
             self._files.run_in_background(
                 title, tr("Writing …"), lambda: export(path, revision, folder), self._on_exported, cancellable=False
@@ -173,7 +174,8 @@ class ExportController(QObject):
             ]
 
         path = self._session.path
-        return SendSummary(title, lines, self._last_folder or (None if path is None else path.parent), describe_effects)
+        proposed = self._last_folder or (None if path is None else path.parent)
+        return SendSummary(title, lines, proposed, describe_effects, self._remembered_folder())
 
     def _project_file(self, folder: Path) -> Path:
         """Return the project's path, or an unused one in ``folder`` if the project has none."""
@@ -254,11 +256,17 @@ class ExportController(QObject):
         if path is not None:
             self._session.set_order(**{kind: str(path) if kind == "columns" else path})
 
-    def show_folder(self, folder: Path) -> None:
-        """Open a folder in the file manager."""
-        self._dialogs.show_folder(folder)
+    def show_folder(self, path: Path) -> None:
+        """Open an export's folder in the file manager, or one of its files in the default application."""
+        (self._dialogs.show_file if path.is_file() else self._dialogs.show_folder)(path)
 
     # --- writing ----------------------------------------------------------------------------------------------------
+
+    def _remembered_folder(self) -> str:
+        return self._session.services.preferences.get(_FOLDER_SETTING) or ""
+
+    def _ask_folder(self, title: str) -> Path | None:
+        return self._dialogs.ask_folder(self._window, title, self._remembered_folder())
 
     def _ensure_offer_possible(self) -> bool:
         session = self._session
@@ -351,6 +359,7 @@ class ExportController(QObject):
 
     def _on_exported(self, paths: WrittenFiles) -> None:
         self._last_folder = paths[0].parent
+        self._session.services.preferences.set(_FOLDER_SETTING, str(self._last_folder.absolute()))
         self.written_files = paths
         self.exported.emit(paths)
 

@@ -72,7 +72,7 @@ class FilesTab(OfferTab):
         card.body.addWidget(self.export_button, 0, Qt.AlignmentFlag.AlignRight)
         card.add(self._build_progress_row())
         self.saved_files = SavedFilesNotice()
-        self.saved_files.folder_requested.connect(self.folder_requested)
+        self.saved_files.open_requested.connect(self.folder_requested)
         card.add(self.saved_files)
         yield card
         self.revisions_card = RevisionsCard(self.session)

@@ -25,6 +25,8 @@ class SendSummary:
     """Default output folder."""
     describe_effects: Callable[[Path], Sequence[str]]
     """Returns the effects of writing the files to a given folder."""
+    browse_from: str = ""
+    """The folder in which the folder dialog starts."""
 
 
 class SendDialog(QDialog):

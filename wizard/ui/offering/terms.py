@@ -14,11 +14,14 @@ from wizard.ui.offering.currency import CurrencyField
 from wizard.ui.offering.section_terms import SectionTermsPanel
 from wizard.ui.offering.tab import DisplayedOffer, OfferTab
 from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.runtime.worker import run_and_wait
+from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 from wizard.ui.text.parsers import DateCodec, DecimalCodec, NumberCodec, TextCodec
+from wizard.ui.text.screen_reader import announce
 from wizard.ui.text.vendor_labels import ADDRESS_LABEL, CONDITION_LABELS, CONTACT_LABELS, TAX_NUMBER_LABEL
-from wizard.ui.widgets.base import Card, create_label
+from wizard.ui.widgets.base import Card, create_button, create_label, set_style_property
 from wizard.ui.widgets.fields.address import AddressField
 from wizard.ui.widgets.fields.form import CheckField, ChoiceField, FieldGrid, LineField, create_language_field
 from wizard.ui.widgets.fields.search import create_country_field
@@ -69,8 +72,15 @@ class TermsTab(OfferTab):
         return card
 
     def _build_vendor_details_card(self) -> Card:
-        hint = tr("Enter these once under “Branding” in the Tools menu. Entries here apply to this offer only.")
+        hint = tr("Entries here apply to this offer. Grey text comes from “Branding” in the Tools menu.")
         card, grid, session = Card(tr("Address and terms"), hint), FieldGrid(), self.session
+        self._remember_button = create_button(tr("Remember for next projects"), name="remember-vendor")
+        self._remember_button.clicked.connect(self._on_remember)
+        card.header.addWidget(self._remember_button)
+        self._remember_status = create_label("", "caption", wrap=True)
+        self._remember_status.hide()
+        card.add(self._remember_status)
+        session.project_changed.connect(self._remember_status.hide)
         self._vendor_fields: list[LineField | AddressField] = [
             LineField(session, "offer.vendor", Text("Your company"), TextCodec()),
             *(LineField(session, f"offer.contact.{part}", name, TextCodec()) for part, name in CONTACT_LABELS.items()),
@@ -85,6 +95,29 @@ class TermsTab(OfferTab):
             self.add_field(grid, field)
         card.add(grid)
         return card
+
+    def _on_remember(self) -> None:
+        services, project = self.session.services, self.session.project
+        result = run_and_wait(
+            lambda: services.load_branding().remember_particulars(project.offer, project.customer.language),
+            services.faults,
+        )
+        if result.bug_trace is not None:
+            self.session.bug_found.emit(result.bug_trace)
+            return
+        message = tr("Saved in your branding. New projects start with these details.")
+        if result.fault is not None:
+            message = "\n".join(error_lines(result.fault, i18n.current_language()))
+        self._remember_status.setText(message)
+        set_style_property(self._remember_status, "role", "caption" if result.fault is None else "error")
+        self._remember_status.show()
+        announce(message)
+        self._update_remember_button()
+
+    def _update_remember_button(self) -> None:
+        project = self.session.project
+        defaults = self.session.services.vendor_details(project.customer.language)
+        self._remember_button.setEnabled(project.offer.over(defaults).model_dump() != defaults.model_dump())
 
     def _build_validity_card(self) -> Card:
         card, grid, session = Card(tr("Validity")), FieldGrid(), self.session
@@ -164,6 +197,7 @@ class TermsTab(OfferTab):
         printed = terms.over(defaults) if displayed is None else displayed.offer.particulars
         for field in self._vendor_fields:
             field.edit.setPlaceholderText(attrgetter(field.path.removeprefix("offer."))(printed))
+        self._update_remember_button()
         self.binding_field.setVisible(terms.mode == "tender" or terms.binding_until is not None)
         self.self_assessment.setVisible(terms.self_assessment)
         self.section_terms.table.setVisible(displayed is not None)

@@ -71,7 +71,7 @@ class HandOverPage(Page):
         save_button.clicked.connect(self.save_requested)
         card.body.addWidget(save_button, 0, Qt.AlignmentFlag.AlignLeft)
         self.answers_notice = SavedFilesNotice("answers")
-        self.answers_notice.folder_requested.connect(self.folder_requested)
+        self.answers_notice.open_requested.connect(self.folder_requested)
         card.add(self.answers_notice)
         card.body.addStretch(1)
         return card
@@ -102,7 +102,7 @@ class HandOverPage(Page):
         self.no_report_label = create_label(tr("No report yet: a recommendation is needed first."), "quiet", wrap=True)
         card.add(self.no_report_label)
         self.report_notice = SavedFilesNotice("report")
-        self.report_notice.folder_requested.connect(self.folder_requested)
+        self.report_notice.open_requested.connect(self.folder_requested)
         card.add(self.report_notice)
         return card
 

@@ -58,9 +58,9 @@ _COLUMNS: Final = (
     _Column(Text("Customer"), 0),
     _Column(Text("Project"), 0),
     _Column(Text("Offer number"), 190),
-    _Column(Text("Total net"), 140, lambda summary: summary.sent and summary.sent.total_net, numeric=True),
+    _Column(Text("Total net"), 140, lambda summary: summary.sent.total_net if summary.sent else None, numeric=True),
     _Column(Text("State"), 120),
-    _Column(Text("Valid until"), 110, lambda summary: summary.sent and summary.sent.valid_until),
+    _Column(Text("Valid until"), 110, lambda summary: summary.sent.valid_until if summary.sent else None),
     _Column(Text("Saved"), 110, lambda summary: summary.saved),
 )
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
@@ -17,6 +17,7 @@ from wizard.ui.runtime.scheduler import WorkSteps, discard_widget
 from wizard.ui.shell.actions import WindowActions
 from wizard.ui.shell.topbar import TopBar
 from wizard.ui.text.i18n import tr
+from wizard.ui.text.screen_reader import announce
 from wizard.ui.theme import ThemeMode, apply_style_sheet
 from wizard.ui.widgets.base import not_none
 from wizard.ui.widgets.busy import BusyBar
@@ -27,6 +28,7 @@ if TYPE_CHECKING:
     from wizard.ui.shell.workbench import Workbench
     from wizard.ui.state.services import StartupServices
     from wizard.ui.state.session import Session
+    from wizard.ui.widgets.saved_files import SavedFilesNotice
 
 
 class WindowContent(QWidget):
@@ -50,6 +52,7 @@ class WindowContent(QWidget):
         self._view: ProjectView | None = None
         self._start_page: StartPage | None = None
         self._find_bar: FindBar | None = None
+        self._exported_bar: SavedFilesNotice | None = None
         self.top_bar, self.stack, self.busy_bar = TopBar(startup, actions, mode), QStackedWidget(), BusyBar()
         self.stack.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         # A stacked widget shows its first page immediately: add an empty one, so that no half-built page appears.
@@ -152,6 +155,23 @@ class WindowContent(QWidget):
         """Show a message in the status line below the pages."""
         if self._view is not None:
             self._view.show_status(message)
+
+    def show_exported_files(self, paths: tuple[Path, ...]) -> None:
+        """Offer to open exported files below the page, unless the page does so in its visible part."""
+        from wizard.ui.widgets.saved_files import SavedFilesNotice
+
+        notices = cast("list[SavedFilesNotice]", self.stack.findChildren(SavedFilesNotice)) if paths else []
+        if any(notice.is_showing(paths) for notice in notices):
+            paths = ()
+        if self._exported_bar is None and paths:
+            self._exported_bar = SavedFilesNotice("export", closable=True)
+            self._exported_bar.open_requested.connect(self._get_workbench().exports.show_folder)
+            self._column.addWidget(self._exported_bar)
+            apply_style_sheet(self._exported_bar)
+        if self._exported_bar is not None:
+            self._exported_bar.show_files(tr("The files have been created."), *paths)
+        if paths:
+            announce(tr("The files have been created."))
 
     def show_autosave_status(self, message: str) -> None:
         """Show when the project was last autosaved."""

@@ -37,6 +37,7 @@ class StatusDisplay(Protocol):
     def ensure_view(self) -> object: ...
     def show_status(self, message: str) -> None: ...
     def show_autosave_status(self, message: str) -> None: ...
+    def show_exported_files(self, paths: WrittenFiles) -> None: ...
 
 
 class Navigation(Protocol):
@@ -161,8 +162,8 @@ class Workbench(QObject):
         self._show_status(tr("Cancelled. The files in the folder are unchanged."))
 
     def _on_exported(self, paths: WrittenFiles | None) -> None:
-        if paths is not None:
-            self._show_status(tr("Created: {names}", names=", ".join(path.name for path in paths)))
+        # Deferred, so that a page that lists the files itself has done so.
+        QTimer.singleShot(0, self, lambda: self._navigation.content.show_exported_files(paths or ()))
 
     def _on_bug(self, details: str) -> None:
         self.dialogs.show_bug_report(self._window, details)

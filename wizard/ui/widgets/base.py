@@ -19,6 +19,7 @@ from PySide6.QtWidgets import (
     QLayoutItem,
     QPushButton,
     QStyle,
+    QStyledItemDelegate,
     QStyleOptionComboBox,
     QVBoxLayout,
     QWidget,
@@ -251,6 +252,8 @@ class ComboBox(QComboBox):
         # Take the width from the layout: the longest item must not make the page wider than the window.
         self.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
         self.setMinimumContentsLength(6)
+        # With this delegate a separator is as high as an entry, so that a long list ends with a whole one.
+        self.setItemDelegate(QStyledItemDelegate(self))
 
     def setAccessibleName(self, name: str) -> None:
         """Set the accessible name; on Linux also the description, as the current item serves as the name there."""

@@ -1,38 +1,68 @@
-"""A notice that lists saved files, with a button to open their folder."""
+"""A notice that lists saved files, with buttons to open the document and its folder."""
 
 from __future__ import annotations
 
 from pathlib import Path
+from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QHBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QPushButton, QWidget
 
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import escape_tooltip, tr
 from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.notice import Notice
+
+_DOCUMENT_SUFFIXES: Final = (".pdf", ".docx", ".xlsx", ".csv")
+"""The files that “Open” applies to, in order of preference."""
 
 
 class SavedFilesNotice(QWidget):
     """Lists saved files; hidden when there are none."""
 
-    folder_requested = Signal(object)
+    open_requested = Signal(object)
+    """Carries the path of a file or folder."""
 
-    def __init__(self, name: str = "") -> None:
+    def __init__(self, name: str = "", *, closable: bool = False) -> None:
         super().__init__()
-        self._folder: Path | None = None
+        self._name = name
+        self._paths: tuple[Path, ...] = ()
+        self._document: Path | None = None
         self.notice = Notice()
-        self.notice.setObjectName("-".join(filter(None, ("written", name))))
-        self.open_button = create_button(tr("Open folder"), name="-".join(filter(None, ("open-folder", name))))
-        self.open_button.clicked.connect(lambda: self.folder_requested.emit(self._folder))
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.addWidget(self.notice, 1)
-        row.addWidget(self.open_button, 0, Qt.AlignmentFlag.AlignVCenter)
+        self.notice.setObjectName(self._object_name("written"))
+        self._row = QHBoxLayout(self)
+        self._row.setContentsMargins(*((16, 8, 16, 8) if closable else (0, 0, 0, 0)))
+        self._row.addWidget(self.notice, 1)
+        self._document_button = self._add_button(tr("Open"), "open-document")
+        self._document_button.clicked.connect(lambda: self.open_requested.emit(self._document))
+        self._add_button(tr("Open folder"), "open-folder").clicked.connect(self._on_open_folder)
+        if closable:
+            self._add_button(tr("Close"), "close").clicked.connect(self.hide)
         self.hide()
+
+    def is_showing(self, paths: tuple[Path, ...]) -> bool:
+        """Return whether these files are listed, with the buttons in the visible part of the page."""
+        return self._paths == paths and self.visibleRegion().contains(self.rect().center())
+
+    def _on_open_folder(self) -> None:
+        self.open_requested.emit(self._paths[0].parent)
+
+    def _object_name(self, part: str) -> str:
+        return f"{part}-{self._name}" if self._name else part
+
+    def _add_button(self, text: str, name: str) -> QPushButton:
+        button = create_button(text, name=self._object_name(name))
+        self._row.addWidget(button, 0, Qt.AlignmentFlag.AlignVCenter)
+        return button
 
     def show_files(self, heading: str, *paths: Path, next_step: str = "", level: str = "advice") -> None:
         """List ``paths`` under a heading, followed by the ``next_step`` for the user."""
+        self._paths = paths
         self.setVisible(bool(paths))
-        if paths:
-            self._folder = paths[0].parent
-            self.notice.set_message(level, heading, "\n".join([*map(str, paths), *filter(None, [next_step])]))
+        if not paths:
+            return
+        self._document = next((path for suffix in _DOCUMENT_SUFFIXES for path in paths if path.suffix == suffix), None)
+        self._document_button.setVisible(self._document is not None)
+        if self._document is not None:
+            self._document_button.setAccessibleDescription(self._document.name)
+            self._document_button.setToolTip(escape_tooltip(self._document.name))
+        self.notice.set_message(level, heading, "\n".join([*map(str, paths), *filter(None, [next_step])]))

@@ -1,0 +1,35 @@
+"""A drop-down's popup shows whole entries."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+import pytest
+
+from tests.ui.person import Person
+from wizard.flow.guided.steps import StepId
+from wizard.ui.widgets.base import ComboBox
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("step", [StepId.CUSTOMER, StepId.AVAILABILITY, StepId.BACKUP, StepId.BUDGET])
+def test_popup_cuts_no_entry(open_window: Callable[..., Person], step: StepId) -> None:
+    person = open_window()
+    person.go(step)
+    combos = [combo for combo in person.window.findChildren(ComboBox) if combo.isVisible() and combo.count()]
+    assert combos
+    for combo in combos:
+        for current in (0, combo.count() - 1):
+            combo.blockSignals(True)
+            combo.setCurrentIndex(current)
+            combo.showPopup()
+            person.qtbot.wait(10)
+            view = combo.view()
+            height = view.viewport().height()
+            rects = [view.visualRect(combo.model().index(row, 0)) for row in range(combo.count())]
+            combo.hidePopup()
+            whole = [rect for rect in rects if rect.top() >= 0 and rect.bottom() < height]
+            assert len(whole) == min(combo.count(), combo.maxVisibleItems()), combo.accessibleName()
+            assert whole == [rect for rect in rects if rect.bottom() >= 0 and rect.top() < height], (
+                combo.accessibleName()
+            )
