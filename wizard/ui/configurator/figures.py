@@ -28,6 +28,7 @@ from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.results.figure_button import ElidedLabel, FigureButton
 
 _BAR_HEIGHT, _MARK_HEIGHT = 9, 15
+_VALUE_MARGIN: Final = 6
 _MAX_NETWORKS: Final = 7
 _FALLBACK_LABELS: Final = {
     "bond": Text("bond"),
@@ -73,7 +74,6 @@ class LoadButton(FigureButton):
         self.name.setProperty("role", "")
         self.name.setFixedWidth(104)
         self.value.setProperty("role", "small")
-        self.value.setFixedWidth(140)
         self.remark.setProperty("role", "amount")
         self.remark.setFixedWidth(52)
         for label in (self.value, self.remark):
@@ -88,7 +88,9 @@ class LoadButton(FigureButton):
         share = used_share(load.needed, load.there) or Fraction(2 * bool(load.needed))
         self.bar.shares = (share / growth, share, limit)
         self.bar.update()
-        amounts = tr("{needed} of {available}", needed=format_value(load.needed), available=format_value(load.there))
+        needed, available = format_value(load.needed), format_value(load.there)
+        unit = available.lstrip("0123456789.,’'")
+        amounts = tr("{needed} of {available}", needed=needed.removesuffix(unit), available=available)
         self.show_figure(amounts, tr("{share:percent}", share=Fraction(round(100 * share), 100)) if load.there else "")
         set_style_property(self.remark, "level", "blocker" if share > 1 else "warning" if share > limit else "")
 
@@ -127,6 +129,10 @@ class LoadCard(Card):
             if key in shown:
                 format_value = formatter.number if key == "cores" else formatter.size
                 button.show_load(shown[key], (1 + rate) ** years, limits.get(key, Fraction(1)), format_value)
+        values = [self.buttons[key].value for key in shown]
+        width = max(value.fontMetrics().horizontalAdvance(value.text()) for value in values) + _VALUE_MARGIN
+        for value in values:
+            value.setFixedWidth(width)
         first = shortest_runway(pool for runway in design.runway for pool in runway.stated_pools)
         text = ""
         if first is not None and first.until is not None and not design.blockers:

@@ -42,7 +42,7 @@ _COUNT_NAMES: Final = {
     "drives_per_node": Text("Data drives per node"),
     "copies": Text("Replicas"),
 }
-_STRETCH: Final = {"platform": 5, "backup_platform": 3}
+_STRETCH: Final = {"platform": 5, "backup_platform": 3, "drive": 5}
 _ROWS_WITH_DETAIL: Final = ("nodes", "memory", "drives")
 
 
@@ -117,7 +117,7 @@ class HardwareCard(Card):
             field = self.fields[pin]
             controls.addWidget(field, 0 if isinstance(field, StepperField) else _STRETCH.get(pin, 2))
         if row.key in self._details:
-            controls.addWidget(self._details[row.key], 1)
+            controls.addWidget(self._details[row.key], 3)
         release = self.release_buttons[row.key]
         release.setProperty("row", number)
         release.clicked.connect(self._on_release)
