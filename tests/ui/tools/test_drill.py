@@ -92,7 +92,8 @@ def play(open_window: Callable[..., Person]) -> OpenDrill:
 
 
 def test_failures_are_toggled_with_the_mouse(play: OpenDrill) -> None:
-    drill = play("vmware-replacement", standard="economy", topology="hci-ceph-mesh", nodes_per_site=4, vm_gbps=1)
+    """In a mesh of three nodes, one dual-port card carries all Ceph links of a node."""
+    drill = play("vmware-replacement", standard="economy", topology="hci-ceph-mesh", nodes_per_site=3, vm_gbps=1)
     table = drill.tool.failure_view.failure_table
     assert "100 VMs keep running." in drill.words()
     drill.switch("node-2")
@@ -109,7 +110,7 @@ def test_failures_are_toggled_with_the_mouse(play: OpenDrill) -> None:
     assert drill.tool.failure.devices == ("node-3", "cable-1", "node-1/drive-2")
     drill.row("One network card")
     failed = [button.placement for button in drill.tool.failure_view.board.buttons if button.isChecked()]
-    assert [placement.network for placement in failed] == ["ceph"] * 3
+    assert [placement.network for placement in failed] == ["ceph"] * 2
     assert "Power off the affected node" in drill.words()
     drill.row("Backup server")
     assert [button.placement.key for button in drill.tool.failure_view.board.buttons if button.isChecked()] == [
@@ -148,6 +149,8 @@ def test_every_device_that_can_fail_is_clickable(play: OpenDrill, example: str) 
         assert button.parentWidget().childAt(button.mapToParent(click_point(button))) is button, button.placement
         assert ("cable" in button.placement.key) == bool(button.placement.route)
     if example == "fleet":
+        backup_cables = [button.placement for button in buttons if button.placement.network == "backup"]
+        assert [cable.owners[0] for cable in backup_cables] == ["backup"] * 2
         drill.row("Branch 1: One node")
         assert drill.device("2:node-1").is_off
 

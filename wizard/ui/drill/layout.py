@@ -79,6 +79,7 @@ class BoardLayout:
             if devices[key].what == "drive":
                 self._drives[key.rpartition("/")[0]].append(key)
         self._prefix = f"{site}:" if design.per_site else ""
+        self._backup_servers = {key for key, device in devices.items() if device.what == "backup-server"}
         if design.per_site:
             name = formatter.render(Text("{site}: {reason}", site=design.per_site[site - 1].site, reason=""))
             self._titles = {key: title.removeprefix(name) for key, title in self._titles.items()}
@@ -105,7 +106,9 @@ class BoardLayout:
                 yield _MachineRow(site, machines, [cable for cable in cables if cable.key and cable.ends[0]])
 
     def _first_known_key(self, *names: str) -> str:
-        return next((key for name in names if (key := self._prefix + name) in self._titles), "")
+        """Return the key of the first name that is a device. A fleet's backup servers have no site prefix."""
+        keys = (name if name in self._backup_servers else self._prefix + name for name in names)
+        return next((key for key in keys if key in self._titles), "")
 
     def _build_cable(self, run: CableRun, site: int) -> _DrawnCable:
         def end_key(port: PortEnd) -> str:
