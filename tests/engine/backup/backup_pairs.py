@@ -175,8 +175,8 @@ BACKUP_PAIRS = [
     # --- servers
     (
         ADVICE,
-        "No server in the catalogue can store 1,000 TiB of backups, so a site’s VMs are split across * servers, about "
-        "* each. Assign each VM to one server in its backup job; deduplication does not span servers.",
+        "One server is too small or too slow for 1,000 TiB of backups, so a site’s VMs are split across * servers, "
+        "about * each. Assign each VM to one server in its backup job; deduplication does not span servers.",
         ("cluster-shared", static_data_project(100)),
         ("cluster-shared", static_data_project(1)),
     ),

@@ -41,7 +41,7 @@ def check_backup(
 def _check_server_count(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
     if plan.servers_per_location > 1:
         text = Text(
-            "No server in the catalogue can store {stored:size} of backups, so a site’s VMs are split across "
+            "One server is too small or too slow for {stored:size} of backups, so a site’s VMs are split across "
             "{n:server|servers}, about {share:size} each. Assign each VM to one server in its backup job; "
             "deduplication does not span servers.",
             stored=design.stored.typical_bytes,

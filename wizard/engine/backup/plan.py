@@ -126,7 +126,7 @@ def plan_backup(search_cache: SearchCache) -> BackupPlan | None:
 def _cheapest_servers(empty: BackupPlan, restore_rate: int, search_cache: SearchCache) -> BackupPlan | None:
     """Return the plan whose servers restore at this total rate [bytes/s].
 
-    It has the fewest servers that suffice, unless more servers with hard disks cost less than those with flash.
+    It has the fewest servers that suffice, unless a few more servers with hard disks cost less than those with flash.
     """
     context, rules = search_cache.context, search_cache.context.rules
     gbps = rules("backup.gbps")
@@ -134,9 +134,10 @@ def _cheapest_servers(empty: BackupPlan, restore_rate: int, search_cache: Search
         gbps = max(gbps, Fraction(context.answers.vm_gbps or enforced_limits(context.answers, rules).vm_gbps))
     fewest = max(1, ceil_exact(restore_rate / (gbps * GB / BITS_PER_BYTE * rules("backup.link_share"))))
     with_disks = ceil_exact(restore_rate / rules("backup.rate_restore_hdd"))
+    extra = rules.whole("backup.extra_disk_servers")
     best: BackupPlan | None = None
     for count in range(fewest, rules.whole("backup.servers_of_a_place") + 1):
-        if best is None or count == with_disks:
+        if best is None or count == with_disks <= best.servers_per_location + extra:
             plan = _with_server(replace(empty, servers_per_location=count), -(-restore_rate // count), search_cache)
             if plan is not None and (best is None or plan.cents < best.cents):
                 best = plan
