@@ -49,7 +49,7 @@ class InMemoryPreferences:
 
     def __init__(self) -> None:
         self.files: list[Path] = []
-        self.chosen: dict[str, str] = {"seen": "all"}
+        self.chosen: dict[str, str] = {}
 
     def paths(self) -> list[Path]:
         return self.files

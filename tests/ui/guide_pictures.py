@@ -126,7 +126,6 @@ def _open_window(theme: Theme, code: str, size: tuple[int, int]) -> MainWindow:
     i18n.set_language(language(code))
     theme.set_mode(ThemeMode.LIGHT)
     services = replace(app.build_services(), today=lambda: sample.DAY)
-    services.preferences.set("seen", "all")
     window = MainWindow(services, theme, fakes.Answers())
     window.resize(*size)
     window.show()

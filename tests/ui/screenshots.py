@@ -142,7 +142,6 @@ def main() -> int:
         from wizard.app import build_services as real_services
 
         services = real_services()
-        services.preferences.set("seen", "all")
     project = read_project(args.project) if args.project else new_project() if args.empty else sample.project()
     render_screenshots(app, theme, services, project, args.out, args)
     return 0

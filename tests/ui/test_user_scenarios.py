@@ -39,7 +39,6 @@ def sit_down(open_window: OpenWindow, tmp_path: Path) -> Callable[..., Person]:
 
     def start_app(**answers: object) -> Person:
         services = replace(build_services(), today=lambda: DAY)
-        services.preferences.set("seen", "all")
         person = open_window(services, fakes.Answers(leaving=UnsavedChoice.DISCARD, **answers))
         person.window.show_start()
         return person

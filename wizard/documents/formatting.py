@@ -9,8 +9,9 @@ from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 from itertools import groupby
-from typing import Any
+from typing import Any, NamedTuple
 
+from wizard.documents.input_labels import CONVERSION_FACTORS, input_label
 from wizard.model.calculation import Calculation
 from wizard.model.text import Language, Text
 from wizard.model.units import MINUTES_PER_HOUR, SECONDS_PER_DAY
@@ -19,14 +20,16 @@ MAX_NAME_LENGTH = 120
 """The longest external name that a document prints; longer ones end in an ellipsis."""
 MAX_SENTENCE_LENGTH = 700
 NBSP = "\u00a0"
-_UNIT_SYMBOLS = {"gbps": "Gbit/s", "hours": "h", "iops": "IOPS", "minutes": "min", "watts": "W"}
-_DIMENSIONLESS = ("", "count", "ratio")
+_UNIT_SYMBOLS = {"gbps": "Gbit/s", "hours": "h", "iops": "IOPS", "minutes": "min", "percent": "%", "watts": "W"}
+_DIMENSIONLESS = ("", "count", "factor", "ratio")
 """Units that are not printed, because their numbers are dimensionless."""
 _LAYOUT_WITH_COUNT = re.compile(r"(.+) \((\d+)\)")
 """A layout with the number of its drives: 1 × raidz2 (8)."""
 COUNT_UNITS: Mapping[str, Text] = {
     "backups": Text("backup|backups"),
+    "cables": Text("cable|cables"),
     "cartridges": Text("cartridge|cartridges"),
+    "checks": Text("check|checks"),
     "copies": Text("copy|copies"),
     "cores": Text("core|cores"),
     "days": Text("day|days"),
@@ -34,15 +37,19 @@ COUNT_UNITS: Mapping[str, Text] = {
     "drives": Text("drive|drives"),
     "guests": Text("VM|VMs"),
     "kinds": Text("type|types"),
+    "kinds of drive": Text("type|types"),
     "monitors": Text("monitor|monitors"),
     "months": Text("month|months"),
     "nodes": Text("node|nodes"),
+    "operations": Text("operation|operations"),
     "ports": Text("port|ports"),
     "servers": Text("server|servers"),
     "s/node": Text("s per node|s per node"),
     "sets": Text("set|sets"),
     "sites": Text("site|sites"),
+    "steps": Text("step|steps"),
     "streams": Text("stream|streams"),
+    "switches": Text("switch|switches"),
     "threads": Text("thread|threads"),
     "U": Text("rack unit|rack units"),
     "vcpus": Text("vCPU|vCPUs"),
@@ -52,6 +59,14 @@ COUNT_UNITS: Mapping[str, Text] = {
     "years": Text("year|years"),
 }
 """The singular and plural display names of countable units."""
+
+
+class LabelledInput(NamedTuple):
+    """An input of a calculation: its variable in the formula, its plain label and its formatted value."""
+
+    name: str
+    label: str
+    value: str
 
 
 def round_to_two_digits(amount: Decimal) -> int:
@@ -178,6 +193,13 @@ class Formatter:
                 yield name, f"{self.value_with_unit(value, '')}{NBSP}{self.unit_label(unit)}"
             else:
                 yield name, self.value_with_unit(value, "" if name == unit else unit)
+
+    def labelled_inputs(self, calculation: Calculation, titles: Mapping[str, Text]) -> Iterator[LabelledInput]:
+        """Yield the inputs other than conversion factors; ``titles`` has the titles of calculations by key."""
+        for name, value in self.calculation_inputs(calculation):
+            if name not in CONVERSION_FACTORS:
+                label = input_label(calculation, name, titles)
+                yield LabelledInput(name, name.replace("_", " ") if label is None else self.render(label), value)
 
     def unit_label(self, unit_label: str) -> str:
         """Return the label of a unit for use in a separate column."""

@@ -137,7 +137,7 @@ class Rulebook(Mapping[str, Rule]):
         return self._override_cache[key]
 
     def _apply_overrides(self, changes: Mapping[str, object]) -> Rulebook:
-        if faults := [fault for id, value in changes.items() if (fault := self._override_error(id, value)) is not None]:
+        if faults := [fault for id, value in changes.items() if (fault := self.override_error(id, value)) is not None]:
             raise InputFault(*faults)
         changed = [
             replace(self._rules[id], value=parse_rule_value(value), changed_from=self._values[id])
@@ -145,7 +145,7 @@ class Rulebook(Mapping[str, Rule]):
         ]
         return Rulebook((*self._rules.values(), *changed))
 
-    def _override_error(self, id: str, value: object) -> Text | None:
+    def override_error(self, id: str, value: object) -> Text | None:
         """Return the reason why a project cannot set a rule to ``value``, or None if it can."""
         rule = self._rules.get(id)
         if rule is None:

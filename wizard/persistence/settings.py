@@ -50,8 +50,6 @@ class Settings(BaseModel):
     theme: Theme = "system"
     mode: Literal["plain", "expert"] = "expert"
     """Whether to ask questions in everyday language or show every parameter."""
-    seen: str = ""
-    """Comma-separated steps whose introduction has been read."""
     window: str = ""
     """The window geometry, as serialised by Qt."""
     catalogue: str | None = None

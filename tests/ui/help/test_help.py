@@ -1,4 +1,4 @@
-"""Help: the F1 guide, the glossary, keyboard shortcuts and first-use hints."""
+"""Help: the F1 guide, the glossary and keyboard shortcuts."""
 
 from __future__ import annotations
 
@@ -13,8 +13,7 @@ import pytest
 from PIL import Image
 from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QTextDocument
-from PySide6.QtWidgets import QApplication, QDialogButtonBox, QFrame, QLabel, QPushButton
-from pytestqt.qtbot import QtBot
+from PySide6.QtWidgets import QApplication, QDialogButtonBox, QLabel
 
 from tests.documents import sample
 from tests.ui import fakes
@@ -310,24 +309,6 @@ def test_the_glossary_lists_every_term_in_both_languages(open_window: OpenWindow
 def test_abbreviations_do_not_match_inside_other_words() -> None:
     assert [term.id for term in terms_in_templates("It has a share, and a san.")] == []
     assert [term.id for term in terms_in_templates("VMs with HA")] == ["guest", "ha"]
-
-
-@pytest.mark.slow
-def test_first_use_hint_stays_dismissed(open_window: OpenWindow, qtbot: QtBot) -> None:
-    services = fakes.services()
-    services.preferences.set("seen", "")
-    person = open_window(services)
-    person.go(StepId.SITES)
-    hint = person.found(QFrame, "first-use")
-    assert "No row is needed for a single site" in hint.accessibleName()
-    person.click(person.found(QPushButton, "understood"))
-    assert not hint.isVisible()
-    assert services.preferences.get("seen") == "sites"
-    second = open_window(services)
-    second.go(StepId.SITES)
-    assert second.window.view.stack.currentWidget().findChildren(QFrame, "first-use") == []
-    second.go(StepId.BACKUP)
-    assert second.found(QFrame, "first-use").isVisible()
 
 
 def test_about_dialog_shows_versions_and_price_age(open_window: OpenWindow) -> None:

@@ -22,7 +22,6 @@ from wizard.persistence.projects import read_project
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.pages.plain_result import PlainResultPage
 from wizard.ui.widgets.base import ComboBox
-from wizard.ui.widgets.fields.rules import RulesCard
 from wizard.ui.widgets.survey.question import QuestionCard
 
 pytestmark = pytest.mark.slow
@@ -306,31 +305,6 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     )
     expected = {path for path in _leaf_field_paths(Project) if not path.startswith(imported)}
     assert sorted(expected - {"format", "survey", "unknown", "existing.way"} - reachable) == []
-
-
-def test_a_rule_is_overridden_and_reset_to_its_default(open_window: OpenWindow) -> None:
-    person = open_window()
-    person.session.open(sample.project(), None)
-    person.go(StepId.BUDGET)
-    card = person.window.view.stack.currentWidget().findChild(RulesCard)
-    card.combo.setCurrentIndex(card.combo.findData("default.years"))
-    person.window.view.stack.currentWidget().ensureWidgetVisible(card.add_button)
-    person.click(card.add_button)
-    assert person.session.project.rules == {"default.years": 3}
-    person.press("Ctrl+A")
-    person.write("five")
-    assert person.step(StepId.BUDGET).state == "wrong"
-    assert person.session.project.rules == {"default.years": 3}
-    person.press("Ctrl+A")
-    person.write("4.5")
-    assert person.session.project.rules == {"default.years": 4.5}
-    person.press("Ctrl+Z")
-    assert card.edits["default.years"].text() == "3"
-    (reset_button,) = [
-        button for button in card.findChildren(QPushButton) if button.text() == "Use default" and button.isVisible()
-    ]
-    person.click(reset_button)
-    assert person.session.project.rules == {}
 
 
 def test_a_click_during_a_language_switch_is_handled(open_window: OpenWindow) -> None:

@@ -38,7 +38,6 @@ OpenWindow = Callable[..., Person]
 def customer(open_window: OpenWindow, tmp_path: Path) -> Person:
     """Start a self-assessment in a window backed by the real services."""
     services = replace(build_services(), today=lambda: date(2026, 11, 22))
-    services.preferences.set("seen", "all")
     answers = fakes.Answers(leaving=UnsavedChoice.DISCARD, saving=tmp_path / "answers.json", directory=tmp_path / "out")
     person = open_window(services, answers)
     person.window.show_start()

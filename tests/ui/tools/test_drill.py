@@ -161,9 +161,12 @@ def test_a_remedy_is_listed_and_downtime_follows_edited_rules(play: OpenDrill) -
     drill.click(drill.person.found(QPushButton, "tab-downtime"))
     page = drill.tool.downtime_page
     before = page.range_label.text()
-    drill.click(page.rules.edits["downtime.node_failures"])
-    drill.press("Ctrl+A")
+    table = page.rules.table
+    row = next(row for row in range(20) if page.rules.model.record(row).id == "downtime.node_failures")
+    table.setCurrentIndex(page.rules.model.index(row, 2))
+    table.setFocus()
     drill.person.write("0.5")
+    drill.press("Return")
     drill.wait()
     assert drill.person.session.project.rules == {"downtime.node_failures": 0.5}
     assert page.range_label.text() != before

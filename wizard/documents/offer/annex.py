@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -21,6 +21,7 @@ from wizard.documents.blocks import (
     truncate_line,
 )
 from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.input_labels import CONVERSION_FACTORS
 from wizard.documents.offer.choices import assign_letters, list_choices, remedy_label
 from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.documents.offer.price import price_mark_legend
@@ -243,7 +244,8 @@ def calculation_chapter(source: DocumentSource) -> Iterable[Block]:
     by_site: dict[int | None, list[Calculation]] = {}
     for calculation in source.calculations:
         by_site.setdefault(split_site_key(calculation.key)[0], []).append(calculation)
-    yield from _derivation_blocks(by_site.pop(None, []), source)
+    titles = {calculation.key: calculation.title for calculation in source.calculations}
+    yield from _derivation_blocks(by_site.pop(None, []), titles, source)
     for number, calculations in by_site.items():
         if number is None or source.representative_sites.get(number, number) != number:
             continue
@@ -251,20 +253,29 @@ def calculation_chapter(source: DocumentSource) -> Iterable[Block]:
         yield Heading(2, render(abbreviate_names(names)), f"calculations-{number}")
         if len(names) > 1:
             yield Paragraph(source.identical_sites_note(names))
-        yield from _derivation_blocks(calculations, source)
+        yield from _derivation_blocks(calculations, titles, source)
 
 
-def _derivation_blocks(calculations: Iterable[Calculation], source: DocumentSource) -> Iterable[Derivation]:
+def _derivation_blocks(
+    calculations: Iterable[Calculation], titles: Mapping[str, Text], source: DocumentSource
+) -> Iterable[Derivation]:
     formatter = source.formatter
     seen: set[str] = set()
     for calculation in calculations:
-        inputs = tuple(formatter.calculation_inputs(calculation))
+        inputs = tuple(
+            (f"{entry.label} [{entry.name}]", entry.value) for entry in formatter.labelled_inputs(calculation, titles)
+        )
+        factors = (
+            f"{name} = {value}"
+            for name, value in formatter.calculation_inputs(calculation)
+            if name in CONVERSION_FACTORS
+        )
         result = formatter.value_with_unit(calculation.result, calculation.unit)
         anchor = calculation_anchor(calculation.key) if calculation.key not in seen else None
         seen.add(calculation.key)
         yield Derivation(
             truncate_line(formatter.render(calculation.title), 200),
-            calculation.formula,
+            "; ".join((calculation.formula, *factors)),
             inputs,
             result,
             calculation.rules,

@@ -266,15 +266,14 @@ class StoryBuilder:
         )
 
     def _build_derivation(self, block: Derivation) -> Flowable:
-        """Build a calculation: title and result, then formula, inputs and the linked rules."""
+        """Build a calculation: title and result, then inputs, formula and the linked rules."""
         left_width, right_width = TEXT_WIDTH - _RESULT_WIDTH - 2 * CELL_PADDING, _RESULT_WIDTH - 2 * CELL_PADDING
         parent = self._section.add("Div")
         title = self._paragraph(truncate_line(block.title, 200), "cell-strong", left_width, parent.add("P"))
         result = self._paragraph(truncate_line(block.result, 160), "figure-strong", right_width, parent.add("P"))
-        details = [self._paragraph(truncate_line(block.formula, 500), "formula", left_width, parent.add("P"))]
         inputs = ";  ".join(f"{name} = {value}" for name, value in block.inputs)
-        if inputs:
-            details.append(self._paragraph(truncate_line(inputs, 1_200), "key-note", left_width, parent.add("P")))
+        lines = ((truncate_line(inputs, 2_400), "key-note"), (truncate_line(block.formula, 600), "formula"))
+        details = [self._paragraph(text, style, left_width, parent.add("P")) for text, style in lines if text]
         style = self.look.style("note-right")
         rules = [
             build_paragraph(

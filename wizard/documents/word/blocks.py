@@ -191,6 +191,6 @@ def _address_cell(lines: tuple[str, ...]) -> CellParagraphs:
 def _derivation_cells(block: Derivation) -> tuple[CellParagraphs, CellParagraphs]:
     inputs = "; ".join(f"{name} = {value}" for name, value in block.inputs)
     return (
-        ((block.title, "Cell Strong"), (block.formula, "Cell"), (inputs, "Cell Quiet")),
+        ((block.title, "Cell Strong"), (inputs, "Cell"), (block.formula, "Cell Quiet")),
         ((block.result, "Amount Strong"), *((rule, "Amount") for rule in block.rules)),
     )

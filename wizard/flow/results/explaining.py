@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
 
 from wizard.flow.results.changes import storage_figure_key
 from wizard.flow.results.outcome import describe_choice
@@ -20,6 +20,8 @@ class ExplanationStep:
 
     calculation: Calculation
     rules: tuple[tuple[str, str], ...]
+    titles: Mapping[str, Text] = field(default_factory=dict)
+    """Titles of calculations by key, which label the inputs that are their results."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,9 +41,7 @@ def explain_figure(assessment: Assessment, figure: str) -> FigureExplanation:
         return FigureExplanation(UNSPECIFIED_STORAGE_NOTICE, ())
     for pool in stated_pools(design.storage):
         if figure == storage_figure_key(pool.medium):
-            sizes = pool.needed_bytes, pool.usable_bytes, pool.nominal_bytes
-            steps = _explanation_steps(assessment, design.calculations, sizes)
-            return FigureExplanation(describe_capacity_limit(pool), steps)
+            return _explain_pool(assessment, design, pool)
     return FigureExplanation(
         _summary_sentence(assessment, design, figure),
         _explanation_steps(assessment, design.calculations, _values_for_figure(design, figure)),
@@ -54,12 +54,39 @@ def explain_runway(assessment: Assessment, servers: ExistingAssessment, runway: 
     return FigureExplanation(None, _explanation_steps(assessment, servers.calculations, figures))
 
 
+def _explain_pool(assessment: Assessment, design: Design, pool: Storage) -> FigureExplanation:
+    """Return the steps from raw to usable capacity, followed by the demand."""
+    by_key = _index_calculations(assessment, design.calculations)
+    capacity = _inputs_first(_calculation_keys((pool.raw_bytes, pool.usable_bytes)), by_key)
+    demand = _trace_calculations(_calculation_keys((pool.needed_bytes,)), by_key)
+    calculations = {calculation.key: calculation for calculation in (*capacity, *demand)}
+    steps = tuple(explanation_step(step, assessment, by_key.values()) for step in calculations.values())
+    sentence = Text("{usable:size} is usable.", usable=pool.usable_bytes)
+    if pool.raw_bytes:
+        sentence = Text("Of {raw:size} raw, {usable:size} is usable.", raw=pool.raw_bytes, usable=pool.usable_bytes)
+    if (limit := describe_capacity_limit(pool)) is not None:
+        sentence = Text("{capacity} {limit}", capacity=sentence, limit=limit)
+    return FigureExplanation(sentence, steps)
+
+
+def _inputs_first(keys: Iterable[str], by_key: Mapping[str, Calculation]) -> Iterator[Calculation]:
+    """Yield the calculations for ``keys``, each after those of its inputs; one that is shared is repeated."""
+    for key in keys:
+        if key in by_key:
+            yield from _inputs_first(_calculation_keys(by_key[key].inputs.values()), by_key)
+            yield by_key[key]
+
+
+def _index_calculations(assessment: Assessment, calculations: Iterable[Calculation]) -> dict[str, Calculation]:
+    return {calculation.key: calculation for calculation in (*assessment.calculations, *calculations)}
+
+
 def _explanation_steps(
     assessment: Assessment, calculations: Iterable[Calculation], figures: Iterable[object]
 ) -> tuple[ExplanationStep, ...]:
-    by_key = {calculation.key: calculation for calculation in (*assessment.calculations, *calculations)}
+    by_key = _index_calculations(assessment, calculations)
     return tuple(
-        explanation_step(calculation, assessment)
+        explanation_step(calculation, assessment, by_key.values())
         for calculation in _trace_calculations(_calculation_keys(figures), by_key)
     )
 
@@ -79,11 +106,20 @@ def _calculation_keys(figures: Iterable[object]) -> list[str]:
     return [figure.key for figure in figures if isinstance(figure, TracedNumber)]
 
 
-def explanation_step(calculation: Calculation, assessment: Assessment) -> ExplanationStep:
-    """Return a calculation with the sources of its rules."""
-    sources = assessment.rule_sources
+def explanation_step(
+    calculation: Calculation, assessment: Assessment, related: Iterable[Calculation] | None = None
+) -> ExplanationStep:
+    """Return a calculation with the sources of its rules.
+
+    ``related`` holds the calculations that its inputs may come from; by default those of the chosen design.
+    """
+    if related is None:
+        related = (*assessment.calculations, *(() if assessment.chosen is None else assessment.chosen.calculations))
+    sources, keys = assessment.rule_sources, _calculation_keys(calculation.inputs.values())
     return ExplanationStep(
-        calculation, tuple((rule, sources.get(rule, "–")) for rule in dict.fromkeys(calculation.rules))
+        calculation,
+        tuple((rule, sources.get(rule, "–")) for rule in dict.fromkeys(calculation.rules)),
+        {other.key: other.title for other in related if other.key in keys},
     )
 
 

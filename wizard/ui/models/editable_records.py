@@ -21,7 +21,7 @@ from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip
-from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
+from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec, describe_input_error
 
 _Record = TypeVar("_Record")
 
@@ -57,6 +57,10 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
     def display_text(self, record: _Record, column: EditableColumn) -> str:
         """Return the text displayed in a cell."""
         raise NotImplementedError
+
+    def codec_for(self, record: _Record, column: EditableColumn) -> FieldCodec:
+        """Return the codec that parses a cell's input."""
+        return column.entry
 
     def edit_text(self, record: _Record, column: EditableColumn) -> str:
         """Return the initial text of the cell's editor."""
@@ -131,9 +135,10 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
         column = self.columns[index.column()]
         key, name = self.draft_key(record, column), self.undo_label(record, column)
         old = self.option_value(record, column) if column.options is not None else self.edit_text(record, column)
+        codec = self.codec_for(record, column)
         try:
             if value != old:
-                parsed = column.entry.parse(value, i18n.current_language()) if column.options is None else value
+                parsed = codec.parse(value, i18n.current_language()) if column.options is None else value
                 project = self.apply_edit(record, column, fraction_to_decimal(parsed))
         except INPUT_ERRORS as error:
             self.session.store_draft(key, InputDraft(str(value), describe_input_error(error), name))

@@ -10,14 +10,13 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.guided.hints import STEP_HINTS, is_hint_unseen, mark_hint_seen
 from wizard.model.text import Text
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise
 from wizard.ui.theme import SCROLL_BAR_WIDTH, apply_style_sheet
-from wizard.ui.widgets.base import CARD_GAP, FirstUseHint, create_label, show_immediately
+from wizard.ui.widgets.base import CARD_GAP, create_label, show_immediately
 from wizard.ui.widgets.fields.form import FieldGrid, FormField
 from wizard.ui.widgets.scroll import ScrollPage
 
@@ -87,15 +86,6 @@ class Page(ScrollPage):
             yield
         self.column.addStretch(1)
         self.is_built = True
-
-    def show_first_use_hint(self, step: str) -> None:
-        """Show the step's introductory hint, unless the user has already dismissed it."""
-        settings = self.session.services.preferences
-        if step in STEP_HINTS and is_hint_unseen(settings.get("seen"), step):
-            hint = FirstUseHint(STEP_HINTS[step])
-            hint.dismissed.connect(lambda: settings.set("seen", mark_hint_seen(settings.get("seen"), step)))
-            self.column.insertWidget(self.column.indexOf(self.head) + 1, hint)
-            apply_style_sheet(hint)
 
     def add_card(self, widget: QWidget, stretch: int = 0) -> None:
         """Append a card to the page."""

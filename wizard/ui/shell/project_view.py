@@ -34,7 +34,7 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, localise
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.theme import apply_style_sheet
-from wizard.ui.widgets.base import FirstUseHint, create_label
+from wizard.ui.widgets.base import create_label
 from wizard.ui.widgets.results.figure_button import ElidedLabel
 from wizard.ui.widgets.stack import PageStack
 from wizard.ui.widgets.tab_order import set_visual_tab_order
@@ -171,8 +171,6 @@ class ProjectView(QWidget):
         """Build the page of a step; if building is interrupted, it starts again when the page is next needed."""
         page = (_PLAIN_PAGE_TYPES if self._session.plain else _EXPERT_PAGE_TYPES)[step](self._session)
         yield from self.stack.build_page_in_steps(page, page.build_in_steps())
-        if not self._session.plain:
-            page.show_first_use_hint(step)
         self.pages[step] = page
         self._connect_page(page)
         return page
@@ -364,11 +362,7 @@ def _focus_first_control(page: QWidget) -> bool:
     while widget is not None and page.isAncestorOf(widget):
         focusable = widget.isVisible() and widget.isEnabled() and widget.focusPolicy() & Qt.FocusPolicy.TabFocus
         # Prefer an input over the help and links next to it.
-        if (
-            focusable
-            and widget.property("role") not in _SECONDARY_ROLES
-            and not isinstance(widget.parentWidget(), FirstUseHint)
-        ):
+        if focusable and widget.property("role") not in _SECONDARY_ROLES:
             widget.setFocus(Qt.FocusReason.TabFocusReason)
             return True
         widget = widget.nextInFocusChain()

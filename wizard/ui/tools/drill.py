@@ -255,7 +255,7 @@ class DrillTool(ToolDialog):
         self, title: Text, summary: Text | None, calculations: Iterable[Calculation], anchor: QWidget
     ) -> None:
         assert self._assessment is not None
-        steps = tuple(explanation_step(calculation, self._assessment) for calculation in calculations)
+        steps = tuple(explanation_step(calculation, self._assessment, calculations) for calculation in calculations)
         self._why_card.open_beside(anchor)
         self._why_card.show_explanation(
             truncate_line(localise(title), 140), FigureExplanation(summary, steps), self._formatter

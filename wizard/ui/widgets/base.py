@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import TypeVar
 
-from PySide6.QtCore import QEvent, QRectF, Qt, Signal
+from PySide6.QtCore import QEvent, QRectF, Qt
 from PySide6.QtGui import QAccessible, QPainter, QPen, QWheelEvent
 from PySide6.QtWidgets import (
     QAbstractButton,
@@ -26,9 +26,7 @@ from PySide6.QtWidgets import (
 )
 from shiboken6 import isValid
 
-from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.screen_reader import set_accessible_role
 
 _HEADING_ROLES = ("title", "heading")
@@ -218,29 +216,6 @@ class Card(QFrame):
     def add(self, widget: QWidget, stretch: int = 0) -> None:
         """Append a widget to the card."""
         self.body.addWidget(widget, stretch)
-
-
-class FirstUseHint(QFrame):
-    """An introductory hint that stays visible until the user dismisses it."""
-
-    dismissed = Signal()
-
-    def __init__(self, text: Text) -> None:
-        super().__init__()
-        self.setProperty("role", "notice")
-        self.setProperty("level", "advice")
-        self.setObjectName("first-use")
-        self.setAccessibleName(localise(text))
-        row = QHBoxLayout(self)
-        row.setContentsMargins(14, 10, 14, 10)
-        row.addWidget(create_label(localise(text), wrap=True), 1)
-        dismiss_button = create_button(tr("Got it"), name="understood")
-        dismiss_button.clicked.connect(self._on_dismissed)
-        row.addWidget(dismiss_button, 0, Qt.AlignmentFlag.AlignTop)
-
-    def _on_dismissed(self) -> None:
-        self.dismissed.emit()
-        self.hide()
 
 
 class ComboBox(QComboBox):

@@ -1,8 +1,9 @@
-"""Explanation of a figure (formula, inputs, rules and sources), as a popup or embedded in a page."""
+"""Explanation of a figure (result, inputs, sources and formula), as a popup or embedded in a page."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from typing import Final
 
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
@@ -18,13 +19,13 @@ from PySide6.QtWidgets import (
 )
 from shiboken6 import isValid
 
-from wizard.documents.formatting import Formatter
+from wizard.documents.formatting import Formatter, LabelledInput
 from wizard.flow.results.explaining import ExplanationStep, FigureExplanation
-from wizard.model.calculation import Calculation
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import clear_layout, create_button, create_label, create_separator, not_none
+from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.glossary import GlossaryButton
 from wizard.ui.widgets.scroll import ScrollArea
 from wizard.ui.widgets.source_label import SourceLabel
@@ -36,7 +37,7 @@ _OPERATOR_PATTERN: Final = re.compile(r"\s*(\*\*|//|[*/+])\s*")
 
 
 class CalculationView(QWidget):
-    """One calculation: its title, result and formula, and each input with its source."""
+    """One calculation: its result, its labelled inputs, their sources and, folded, the formula."""
 
     def __init__(self, step: ExplanationStep, formatter: Formatter) -> None:
         super().__init__()
@@ -52,26 +53,45 @@ class CalculationView(QWidget):
         header.addWidget(title, 1)
         header.addWidget(amount, 0, Qt.AlignmentFlag.AlignTop)
         column.addLayout(header)
-        if calculation.inputs:
-            column.addWidget(create_label(f"= {_format_formula(calculation.formula)}", "formula", wrap=True))
-            column.addLayout(self._build_inputs_grid(calculation, formatter))
+        inputs = list(formatter.labelled_inputs(calculation, step.titles))
+        column.addLayout(self._build_inputs_grid(inputs))
         if step.rules:
             source_label = SourceLabel()
             column.addWidget(source_label)
-            source_label.show_sources(*step.rules)
+            source_label.show_sources(*dict.fromkeys(("", source) for _, source in step.rules))
+        if len(calculation.inputs) > 1 or step.rules:
+            column.addWidget(_build_formula_section(step, inputs, formatter))
 
-    def _build_inputs_grid(self, calculation: Calculation, formatter: Formatter) -> QGridLayout:
+    def _build_inputs_grid(self, inputs: Sequence[LabelledInput]) -> QGridLayout:
         grid = QGridLayout()
         grid.setContentsMargins(8, 2, 0, 2)
         grid.setHorizontalSpacing(16)
         grid.setVerticalSpacing(2)
+        grid.setColumnStretch(0, 2)
         grid.setColumnStretch(1, 1)
-        for row, (name, value) in enumerate(formatter.calculation_inputs(calculation)):
-            name_label, value_label = create_label(name, "caption"), create_label(value, "small", wrap=True)
+        for row, entry in enumerate(inputs):
+            name_label = create_label(entry.label, "small", wrap=True)
+            value_label = create_label(entry.value, "small", wrap=True)
+            name_label.setAlignment(Qt.AlignmentFlag.AlignTop)
+            value_label.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
             _combine_accessible_labels(name_label, value_label, self)
-            grid.addWidget(name_label, row, 0, Qt.AlignmentFlag.AlignTop)
+            grid.addWidget(name_label, row, 0)
             grid.addWidget(value_label, row, 1)
         return grid
+
+
+def _build_formula_section(step: ExplanationStep, inputs: Sequence[LabelledInput], formatter: Formatter) -> QWidget:
+    """Build the folded formula, with the meaning of each variable and the ids of the rules."""
+    calculation = step.calculation
+    meanings = dict(formatter.calculation_inputs(calculation)) | {entry.name: entry.label for entry in inputs}
+    lines = [f"{name} = {meaning}" for name, meaning in meanings.items()]
+    if step.rules:
+        lines.append(tr("Rules: {ids}", ids=", ".join(rule for rule, _ in step.rules)))
+    section = CollapsibleSection(tr("Formula"), name="formula")
+    section.button.setAccessibleDescription(localise(calculation.title))
+    section.body.addWidget(create_label(f"= {_format_formula(calculation.formula)}", "formula", wrap=True))
+    section.body.addWidget(create_label("\n".join(lines), "caption", wrap=True))
+    return section
 
 
 def _combine_accessible_labels(name_label: QLabel, value_label: QLabel, owner: QWidget) -> None:
