@@ -154,7 +154,6 @@ def test_exploration_output() -> None:
         "",
         "With one requirement relaxed:",
         "  no spare node: −200.00 EUR",
-        "  slower restart: unchanged",
         "  no backup: no design",
         "",
         "Price sensitivity, with each value 20 % lower and higher:",

@@ -90,7 +90,9 @@ def _existing_server_lines(assessment: Assessment, existing: ExistingAssessment,
             verdict.describe_runway_end(runway),
         )
         yield "  {:<20} {:<20} {}".format(*(cell.render(language) for cell in cells))
-    yield from (_finding_line(finding, language) for finding in verdict.verdict_findings(assessment))
+    for title, findings in verdict.verdict_findings(assessment):
+        yield f"{title.render(language)}:"
+        yield from (_finding_line(finding, language) for finding in findings)
     if existing.tried:
         yield f"{Text('Each topology on these servers').render(language)}:"
     for trial in existing.tried:

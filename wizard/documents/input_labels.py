@@ -14,6 +14,8 @@ CONVERSION_FACTORS: Final = frozenset(
 )
 """Variables that only convert between units. They are listed with the formula, not among the inputs."""
 
+_LONG_TITLES: Final = ("ideal", "balanced")
+"""Results whose own titles are too long for a label."""
 _HOSTS_LEFT_OUT: Final = re.compile(r"(?:site_(\d+)_)?without_(\d+)")
 _LABELS: Final[Mapping[str, Text]] = {
     "after_host": Text("Capacity left after a host failure"),
@@ -180,6 +182,7 @@ _LABELS: Final[Mapping[str, Text]] = {
     "space": Text("Remaining capacity"),
     "start": Text("Start time per VM"),
     "stated": Text("Stated capacity"),
+    "stored": Text("Backup space used"),
     "streams": Text("Parallel streams"),
     "surviving": Text("VMs that must keep running"),
     "survivors": Text("Remaining nodes"),
@@ -209,7 +212,7 @@ _LABELS: Final[Mapping[str, Text]] = {
     "write_thread": Text("Writes per thread"),
     "writers": Text("Drives that take separate writes"),
     "writes": Text("Share of writes"),
-    "years": Text("Period"),
+    "years": Text("Years"),
 }
 """By variable name, or by ``name:unit`` where a name has several meanings. ``#`` stands for a number."""
 
@@ -217,7 +220,7 @@ _LABELS: Final[Mapping[str, Text]] = {
 def input_label(calculation: Calculation, name: str, titles: Mapping[str, Text]) -> Text | None:
     """Return the label of an input, if it has one; another calculation's result takes its title from ``titles``."""
     value = calculation.inputs[name]
-    if isinstance(value, TracedNumber) and value.key in titles:
+    if isinstance(value, TracedNumber) and value.key in titles and name not in _LONG_TITLES:
         return titles[value.key]
     if match := _HOSTS_LEFT_OUT.fullmatch(name):
         site, hosts = match[1], int(match[2])

@@ -162,6 +162,11 @@ class Exploration:
     rule_costs: tuple[RuleCost, ...] = ()
 
     @property
+    def effective_relaxations(self) -> tuple[Relaxation, ...]:
+        """The relaxations other than those that leave the price as it is."""
+        return tuple(relaxation for relaxation in self.relaxations if relaxation.difference_net != 0)
+
+    @property
     def moving(self) -> tuple[Sensitivity, ...]:
         """The inputs that change the price or make a design impossible; empty without a recommended design."""
         candidates = self.sensitivities if self.recommended is not None else ()

@@ -165,7 +165,7 @@ def test_a_remedy_is_listed_and_downtime_follows_edited_rules(play: OpenDrill) -
     row = next(row for row in range(20) if page.rules.model.record(row).id == "downtime.node_failures")
     table.setCurrentIndex(page.rules.model.index(row, 2))
     table.setFocus()
-    drill.person.write("0.5")
+    drill.person.write("50")
     drill.press("Return")
     drill.wait()
     assert drill.person.session.project.rules == {"downtime.node_failures": 0.5}

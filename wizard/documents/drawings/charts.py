@@ -216,6 +216,8 @@ def _draw_swing_bar(
     *,
     left: bool,
 ) -> list[Shape]:
+    if amount == 0:
+        return []
     label = formatter.render(Text("no design")) if amount is None else format_price_change(amount, formatter)
     length = 0.0 if amount is None else float(abs(amount) / largest) * bar_width
     x = middle - length if left else middle

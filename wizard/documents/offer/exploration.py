@@ -72,7 +72,7 @@ def _format_total_with_change(total: Decimal, variant: Variant, source: Document
 
 def _relaxations_section(exploration: Exploration, source: DocumentSource) -> Iterable[Block]:
     render = source.formatter.render
-    if not exploration.relaxations:
+    if not exploration.effective_relaxations:
         return
     yield Heading(2, render(Text("Relaxing one requirement")), "relaxations")
     if exploration.relaxation is not None and exploration.relaxation.figures is not None:
@@ -88,7 +88,9 @@ def _relaxations_section(exploration: Exploration, source: DocumentSource) -> It
         Column(render(Text("New design")), weight=1.4),
         Column(render(Text("Change, net ({currency})", currency=source.offer.assessment.currency)), "money"),
     )
-    rows = tuple(_relaxation_row(relaxation, source) for relaxation in exploration.relaxations[:MAX_EXPLORATION_ROWS])
+    rows = tuple(
+        _relaxation_row(relaxation, source) for relaxation in exploration.effective_relaxations[:MAX_EXPLORATION_ROWS]
+    )
     yield Table(
         columns, rows, caption=render(Text("Each requirement is relaxed separately, smallest concession first."))
     )

@@ -13,7 +13,7 @@ from wizard.model.standard import DEFAULT_STANDARD, DESIGN_STANDARDS, STANDARD_L
 from wizard.model.text import Text
 
 _AREAS: Final[Mapping[tuple[str, ...], Text]] = {
-    ("standard",): Text("Design standard"),
+    ("standard",): Text("Design limits"),
     ("default", "workload", "measured"): Text("Defaults"),
     ("host", "built", "placement"): Text("Nodes"),
     ("cluster", "recovery", "downtime"): Text("Availability"),

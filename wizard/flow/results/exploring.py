@@ -28,9 +28,9 @@ def exploration_lines(assessment: Assessment, language: Language) -> Iterator[st
             text=exploration.relaxation.text,
             price=_format_price(exploration.relaxation.figures, currency),
         ).render(language)
-    yield ""
-    yield Text("With one requirement relaxed:").render(language)
-    yield from (f"  {_relaxation_line(relaxation, currency, language)}" for relaxation in exploration.relaxations)
+    if relaxations := exploration.effective_relaxations:
+        yield from ("", Text("With one requirement relaxed:").render(language))
+        yield from (f"  {_relaxation_line(relaxation, currency, language)}" for relaxation in relaxations)
     if not exploration.moving:
         return
     yield ""
@@ -47,6 +47,7 @@ def _standard_lines(exploration: Exploration, currency: str, language: Language)
     costs = [
         (STANDARD_RULE_LABELS[cost.rule], _format_price_change(cost.cost_net, currency))
         for cost in exploration.rule_costs
+        if cost.cost_net != 0
     ]
     for title, rows in ((Text("Design standards:"), standards), (Text("What each rule costs:"), costs)):
         if rows:

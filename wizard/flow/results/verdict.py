@@ -13,7 +13,7 @@ from wizard.flow.project.answers import with_answer
 from wizard.model.assessment import Assessment, BillLine, Design, DesignPrice, Finding, Level
 from wizard.model.existing import Extension, Resource, ResourceRunway
 from wizard.model.loads import growth_parameters
-from wizard.model.names import POOL_LABELS
+from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS
 from wizard.model.project import ExtensionKind, Project
 from wizard.model.text import Text
 
@@ -51,7 +51,25 @@ def verdict_summary(assessment: Assessment) -> Text | None:
     existing = assessment.existing
     if existing is None or not existing.tried:
         return None
-    return Text("Are the servers sufficient as they are? {answer}", answer=existing.answer)
+    verdict = Text("Are the existing servers sufficient as they are? {answer}", answer=existing.answer)
+    design, extension = assessment.chosen, assessment.extension
+    if design is not None and not design.keeps_servers:
+        return Text("The figures are for all-new hardware. {verdict}", verdict=verdict)
+    if extension is not None and any(line.group != "kept" for line in extension.bill):
+        return Text("The figures include the extension. {verdict}", verdict=verdict)
+    return verdict
+
+
+def describe_extension_runway(extension: Extension) -> Text:
+    """Name an extension, and state until when it is sufficient in every respect."""
+    if extension.lasts_until is None:
+        return Text("Expanded: {title}.", title=extension.title)
+    text = Text("Expanded: {title}. Overall sufficient until {day:month}.")
+    limit = next((runway for runway in extension.lasting if runway.until == extension.lasts_until), None)
+    if limit is not None:
+        text = Text("Expanded: {title}. Overall sufficient until {day:month}; first limit: {resource}.")
+        return text.filled(title=extension.title, day=extension.lasts_until, resource=runway_label(limit))
+    return text.filled(title=extension.title, day=extension.lasts_until)
 
 
 def failure_case_label(failures: int) -> Text:
@@ -83,15 +101,20 @@ def shortest_runway(runways: Iterable[ResourceRunway]) -> ResourceRunway | None:
     return min(runways, key=sort_key, default=None)
 
 
-def verdict_findings(assessment: Assessment) -> list[Finding]:
-    """Return the findings on the existing servers and the chosen extension, most severe first."""
-    findings = [
-        finding for part in (assessment.existing, assessment.extension) if part is not None for finding in part.findings
+def verdict_findings(assessment: Assessment) -> list[tuple[Text, list[Finding]]]:
+    """Return the findings on the unchanged servers and on the chosen extension, each under its own heading."""
+    groups = []
+    if assessment.existing is not None:
+        groups.append((Text("Existing servers, unchanged"), assessment.existing.findings))
+    if assessment.extension is not None:
+        if groups and groups[0][1] == assessment.extension.findings:
+            groups.clear()
+        groups.append((assessment.extension.title, assessment.extension.findings))
+    return [
+        (title, sorted(findings, key=lambda finding: list(Level).index(finding.level)))
+        for title, findings in groups
+        if findings
     ]
-    return sorted(
-        {str(finding.text): finding for finding in findings}.values(),
-        key=lambda finding: list(Level).index(finding.level),
-    )
 
 
 def unpriced_items_note(bill: Sequence[BillLine]) -> Text | None:
@@ -148,7 +171,9 @@ def _comparison_rows(
 ) -> tuple[tuple[Text, Text], ...]:
     design = solution if isinstance(solution, Design) else solution.design
     licences = Text("{net:money} {currency}", net=solution.licence_cost_net, currency=solution.price.currency)
+    topology = Text("unknown") if solution.topology is None else TOPOLOGY_LABELS[solution.topology]
     return (
+        (Text("Topology"), topology),
         *([(Text("Plus licences"), licences)] if design is not None and design.separate_licences else []),
         (Text("Sufficient until"), end),
         (Text("Warranty"), warranty),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent, QKeySequence
@@ -252,7 +252,7 @@ class DrillTool(ToolDialog):
             )
 
     def _show_explanation(
-        self, title: Text, summary: Text | None, calculations: Iterable[Calculation], anchor: QWidget
+        self, title: Text, summary: Text | None, calculations: Sequence[Calculation], anchor: QWidget
     ) -> None:
         assert self._assessment is not None
         steps = tuple(explanation_step(calculation, self._assessment, calculations) for calculation in calculations)

@@ -13,6 +13,7 @@ from wizard.documents.formatting import Formatter
 from wizard.flow.results.explaining import explain_runway
 from wizard.flow.results.verdict import (
     RESOURCE_LABELS,
+    describe_extension_runway,
     describe_runway_end,
     failure_case_label,
     runway_label,
@@ -34,7 +35,7 @@ class RunwayTable(Card):
     """One row per resource and one column per failure case. Each date opens its calculation."""
 
     def __init__(self) -> None:
-        super().__init__(tr("Sufficient until"))
+        super().__init__(tr("Without changes, sufficient until"))
         self._grid = QGridLayout()
         self._grid.setVerticalSpacing(8)
         self.body.addLayout(self._grid)
@@ -110,6 +111,8 @@ class RunwayChart(Card):
         self.drawing = SceneWidget(tr("Chart showing which resource runs out first"))
         self.add(self._title)
         self.add(self.drawing)
+        self.caption = create_label("", "caption", wrap=True)
+        self.add(self.caption)
         self.body.addStretch(1)
 
     def show_existing_assessment(
@@ -131,6 +134,9 @@ class RunwayChart(Card):
         chart = RunwayChartData(shortest, extended, *growth_parameters(assessment), assessment.growth_start)
         self._title.setText(_runway_title(shortest))
         self.drawing.show_scene(partial(runway_scene, chart, formatter))
+        is_extended = extension is not None and len(chart.capacity_levels(formatter)) > 1
+        self.caption.setText(localise(describe_extension_runway(extension)) if extension and is_extended else "")
+        self.caption.setVisible(is_extended)
         descriptions = (
             f"{name}, {localise(describe_runway_end(runway))}" for runway, name in chart.capacity_levels(formatter)
         )

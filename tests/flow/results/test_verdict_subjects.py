@@ -1,0 +1,60 @@
+"""With existing servers, each verdict, date and warning names the design that it belongs to."""
+
+from datetime import date
+
+import pytest
+
+from wizard.flow.results import verdict
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.project import Project
+
+pytestmark = pytest.mark.slow
+
+SERVER = {
+    "name": "Example server",
+    "count": 3,
+    "cores": 32,
+    "memory": "256 GiB",
+    "drives": [{"count": 4, "size": "3.84 TB", "kind": "flash"}],
+    "ports": [{"count": 2, "gbps": 10}],
+}
+GUESTS = {"name": "Application", "count": 36, "vcpus": 3, "memory": "10 GiB", "disk": "200 GiB"}
+
+
+def assess(way):
+    project = Project.model_validate(
+        {
+            "format": "rackwright-project/1",
+            "workload": {"groups": [GUESTS], "growth_percent_per_year": 20},
+            "existing": {"servers": [SERVER]},
+        }
+    )
+    return bundled_sizer().size(verdict.with_upgrade_option(project, way), date(2026, 11, 22))
+
+
+@pytest.fixture(scope="module")
+def extended():
+    return assess("nodes")
+
+
+def test_verdict_says_which_design_the_figures_describe(extended):
+    assert str(verdict.verdict_summary(extended)).startswith("The figures include the extension. Are the existing")
+    assert str(verdict.verdict_summary(assess(None))).startswith("The figures are for all-new hardware.")
+
+
+def test_warning_about_three_hosts_is_not_listed_for_the_extension(extended):
+    groups = {
+        str(title): " ".join(str(finding.text) for finding in findings)
+        for title, findings in verdict.verdict_findings(extended)
+    }
+    assert "would require 4 hosts" in groups["Existing servers, unchanged"]
+    assert "would require 4 hosts" not in groups[str(extended.extension.title)]
+
+
+def test_card_names_its_topology_and_agrees_with_the_chart_caption(extended):
+    card = next(option for option in verdict.upgrade_options(extended) if option.chosen)
+    rows = {str(name): str(value) for name, value in card.lines}
+    assert rows["Topology"] == str(TOPOLOGY_LABELS[extended.chosen.topology])
+    caption = str(verdict.describe_extension_runway(extended.extension))
+    assert f"{card.title}. Overall sufficient until {rows['Sufficient until']}" in caption
