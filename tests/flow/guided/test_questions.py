@@ -147,7 +147,7 @@ def test_open_question_is_shown_at_its_step_until_answered() -> None:
         for candidate in open_question_problems(project, StepId.WORKLOAD)
         if candidate.field.endswith("per_year")
     ]
-    assert "fast is your data growing" in str(problem.text)
+    assert "fast are your IT needs growing" in str(problem.text)
     assert not problem.blocking
     project = with_answer(project, "workload.growth_percent_per_year", Fraction(15))
     assert "workload.growth_percent_per_year" not in project.unknown
