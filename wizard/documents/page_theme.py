@@ -85,7 +85,7 @@ _STYLES: Mapping[str, _TextStyle] = {
     "key-note": _TextStyle(SMALL_SIZE, 10, role="quiet"),
     "caption": _TextStyle(SMALL_SIZE, 10, role="quiet", space_before=4, space_after=10),
     "note-label": _TextStyle(CELL_SIZE, 11, "semibold"),
-    "formula": _TextStyle(CELL_SIZE, 11, "tabular"),
+    "inputs": _TextStyle(CELL_SIZE, 11, "tabular"),
     "eyebrow": _TextStyle(BODY_SIZE, 13, "semibold", "accent", space_before=20, space_after=3),
     "front-long": _TextStyle(FIGURE_SIZE, 18, "semibold", space_after=6),
     "front-1": _TextStyle(CHAPTER_SIZE, 23, "semibold", space_after=6),

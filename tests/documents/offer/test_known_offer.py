@@ -188,7 +188,6 @@ TABLES = {
     "copies": COPIES,
     "relaxations": [
         ("no spare node", "Hyper-converged Ceph", -200),
-        ("slower restart", "Hyper-converged Ceph", 0),
         ("no backup", "–", None),
     ],
     "sums": [

@@ -100,8 +100,8 @@ def _derivation_texts(block: Derivation) -> Iterator[str]:
     yield from (
         truncate_line(block.title, 200),
         truncate_line(block.result, 160),
-        truncate_line(block.formula, 500),
-        truncate_line(inputs, 1_200),
+        truncate_line(inputs, 2_400),
+        truncate_line(block.formula, 600),
     )
     yield from block.rules[:12]
 

@@ -24,7 +24,7 @@ from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project
 from wizard.ui.shell import change_summary
-from wizard.ui.widgets.results.explanation import ExplanationPopup
+from wizard.ui.widgets.results.explanation import CalculationView, ExplanationPopup
 from wizard.ui.widgets.results.figure_button import FigureButton
 
 OpenWindow = Callable[..., Person]
@@ -79,7 +79,7 @@ def test_each_pool_has_its_own_figure(open_window: OpenWindow) -> None:
         assert figure.name.text() == name
         assert value in text
         person.click(figure)
-        assert "= " in popup_text(person)
+        assert "is usable." in popup_text(person)
         assert ENGLISH.size(storage.usable_bytes) not in " ".join(popup_text(person).split())
         person.click(figure)
 
@@ -92,7 +92,7 @@ def test_every_figure_opens_its_explanation(open_window: OpenWindow, key: str) -
     person.click(figure)
     text = popup_text(person)
     assert f"{figure.name.text()}: {figure.value.text()}" in text
-    assert "= " in text
+    assert visible_popup(person).findChildren(CalculationView)
     person.click(figure)
     assert visible_popup(person) is None
 
@@ -124,10 +124,18 @@ def test_an_explanation_shows_formula_inputs_and_rule_sources(open_window: OpenW
     text = popup_text(person)
     design = person.session.assessment.best.design  # type: ignore[union-attr]
     calculation = next(entry for entry in design.calculations if entry.key == "compute.reserved_threads")
-    assert "= host + osds × osd_threads + monitor + manager" in text
+    assert "OSDs per node" in text.split("\n")
+    assert "osd_threads" not in text
     assert f"{calculation.inputs['osds']}\xa0drives" in text.split("\n")
     for rule in calculation.rules:
-        assert f"rule {rule}: {current_assessment(person).rule_sources[rule]}" in text
+        assert current_assessment(person).rule_sources[rule] in text
+    for button in visible_popup(person).findChildren(QPushButton, "formula"):
+        button.setFocus()
+        person.press("Space")
+    text = popup_text(person)
+    assert "= host + osds × osd_threads + monitor + manager" in text
+    assert "osds = OSDs per node" in text
+    assert ", ".join(calculation.rules) in text
 
 
 @pytest.mark.slow
@@ -166,7 +174,7 @@ def test_the_popup_can_be_closed_or_switched_while_it_is_built(open_window: Open
     assert popup is not None
     assert popup.updatesEnabled()
     text = popup_text(person)
-    assert "= host + osds × osd_threads + monitor + manager" in text
+    assert "OSDs per node" in text
     assert figures["storage"].name.text() not in text.split("\n")[0]
     content = popup.findChild(QWidget, "why-inner")
     assert popup.height() >= min(content.heightForWidth(content.width()), 400), "as high as its words"

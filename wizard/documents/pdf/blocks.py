@@ -272,7 +272,7 @@ class StoryBuilder:
         title = self._paragraph(truncate_line(block.title, 200), "cell-strong", left_width, parent.add("P"))
         result = self._paragraph(truncate_line(block.result, 160), "figure-strong", right_width, parent.add("P"))
         inputs = ";  ".join(f"{name} = {value}" for name, value in block.inputs)
-        lines = ((truncate_line(inputs, 2_400), "key-note"), (truncate_line(block.formula, 600), "formula"))
+        lines = ((truncate_line(inputs, 2_400), "inputs"), (truncate_line(block.formula, 600), "key-note"))
         details = [self._paragraph(text, style, left_width, parent.add("P")) for text, style in lines if text]
         style = self.look.style("note-right")
         rules = [
