@@ -220,12 +220,19 @@ def measure_offer_page(timer: ActionTimer) -> None:
 
 def measure_recommendation_page(timer: ActionTimer) -> None:
     page = timer.page_at(StepId.RECOMMENDATION, RecommendationPage)
-    timer.do("recommendation: racks", lambda: page.diagrams.select_diagram("rack"))
-    view = page.diagrams.view
-    timer.do("recommendation: zoom", lambda: view.zoom_by(ZOOM_STEP**4))
-    timer.do("recommendation: move", lambda: view.pan_by(-60, -60))
-    timer.do("what if: a pin", lambda: page.whatif.fields[0].apply_value(Topology.CLUSTER_REPLICATED))
-    timer.do("what if: undo", timer.window.session.undo)
+    for key in [key for key, button in page.links.buttons.items() if button.isVisible()]:
+        timer.do(f"configurator: {key}", lambda key=key: page.links.open_view(key))
+    page.links.open_view("diagram")
+    diagrams = page.links.views["diagram"].diagrams
+    timer.do("diagram: racks", lambda: diagrams.select_diagram("rack"))
+    timer.do("diagram: zoom", lambda: diagrams.view.zoom_by(ZOOM_STEP**4))
+    timer.do("diagram: move", lambda: diagrams.view.pan_by(-60, -60))
+    timer.do("configurator: back", page.links.back_button.click)
+    fields = page.hardware.fields
+    timer.do("configurator: a pin", lambda: fields["topology"].apply_value(Topology.CLUSTER_REPLICATED))
+    timer.do("configurator: undo", timer.window.session.undo)
+    timer.do("configurator: one node more", fields["nodes_per_site"].plus_button.click)
+    timer.do("configurator: reset", page.hardware.reset_button.click)
 
 
 def measure_plain_mode(timer: ActionTimer) -> None:

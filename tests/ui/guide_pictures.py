@@ -45,7 +45,7 @@ _WIDTH: Final = 700
 _WINDOW_SIZE: Final = (940, 900)
 """Narrow enough that a page is as wide as a picture."""
 _COLOURS, _README_COLOURS = 48, 256
-_EXPLORE_TIMEOUT_MS: Final = 120_000
+_PRICING_TIMEOUT_MS: Final = 120_000
 _COMPANIES: Final = {
     "en": ("Fantasia Metal Works Ltd", "Example Systems Ltd"),
     "de": ("Musterwerk GmbH", "Systemhaus Beispiel GmbH"),
@@ -151,7 +151,7 @@ def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Guid
 
     def show_step(step: StepId) -> QWidget:
         window.show_project(step)
-        wait_for_assessment(qapp, window, _EXPLORE_TIMEOUT_MS)
+        wait_for_assessment(qapp, window, _PRICING_TIMEOUT_MS)
         return window.view.stack.currentWidget()
 
     window.show_start()
@@ -213,11 +213,11 @@ def _tool_pictures(window: MainWindow, code: str) -> Iterator[GuidePicture]:
 
 
 def open_readme_page(qapp: QApplication, theme: Theme) -> tuple[MainWindow, QWidget]:
-    """Return the window and recommendation page of an example project, after exploration has finished."""
+    """Return the window and recommendation page of an example project, once all its prices are known."""
     window = _open_window(theme, "en", (1440, 900))
     window.session.open(read_project(asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"), None)
     window.show_project(StepId.RECOMMENDATION)
-    wait_for_assessment(qapp, window, _EXPLORE_TIMEOUT_MS)
+    wait_for_assessment(qapp, window, _PRICING_TIMEOUT_MS)
     return window, window.view.stack.currentWidget()
 
 

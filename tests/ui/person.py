@@ -20,6 +20,7 @@ from wizard.ui.tools.branding import BrandingTool
 from wizard.ui.tools.prices import PricesTool
 from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.rules import RulesCard
+from wizard.ui.widgets.results.figure_button import FigureButton
 from wizard.ui.widgets.tables.table import RowsTable
 
 _Widget = TypeVar("_Widget", bound=QWidget)
@@ -97,7 +98,8 @@ class Person:
         assert combo is not None
         combo.setFocus()
         rows = [combo.itemText(row) for row in range(combo.count())]
-        offset = rows.index(words) - combo.currentIndex()
+        # The first entry of a pin's list repeats the design's value, so the last match is the one that pins it.
+        offset = len(rows) - 1 - rows[::-1].index(words) - combo.currentIndex()
         for _ in range(abs(offset)):
             QTest.keyClick(combo, Qt.Key.Key_Down if offset > 0 else Qt.Key.Key_Up)
         self.rest()
@@ -185,6 +187,10 @@ class Person:
     def figure(self, key: str) -> str:
         """Return the text of a figure in the panel."""
         return self.window.view.panel.figures[key].value.text()
+
+    def price(self) -> str:
+        """Return the visible total: in the panel, or on the configurator."""
+        return self.found(FigureButton, "figure-price").value.text()
 
     def step(self, step: StepId) -> StepButton:
         """Return a step's button in the rail."""

@@ -8,6 +8,7 @@ import sys
 import threading
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from itertools import groupby
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +18,7 @@ from PySide6.QtWidgets import QPushButton, QWidget
 
 from tests.documents import sample
 from tests.ui import fakes
+from tests.ui.at_configurator import configurator
 from tests.ui.look import find_visual_defects
 from tests.ui.person import Person
 from tests.ui.tool_scenes import show_tool_states
@@ -153,15 +155,19 @@ def test_import_shows_progress_and_can_be_cancelled(open_window: OpenWindow, tmp
     assert person.session.project.workload.groups[0].name == "imported"
 
 
-def test_recommendation_tab_order_starts_with_drill_and_diagram(open_window: OpenWindow) -> None:
+def test_configurator_tab_order_runs_from_price_and_tabs_to_hardware_figures_and_links(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.wait()
-    person.window.show_project(StepId.RECOMMENDATION)
-    person.wait()
-    person.window.show_project(StepId.RECOMMENDATION)
-    names = []
-    for _ in range(6):
-        names.append(person.focus().accessibleName())
+    person.go(StepId.RECOMMENDATION)
+    page, visited = configurator(person), []
+    page.price.setFocus()
+    while page.isAncestorOf(person.focus()) and person.focus() not in visited:
+        visited.append(person.focus())
         person.press("Tab")
-    assert names == ["Failure drill …", "Networks", "Racks", "Zoom out (−)", "Zoom in (+)", "Fit"]
+    blocks = (page.head, page.tabs, page.hardware, page.load, page.capacity, page.notices, page.links)
+    owners = [next(n for n, block in enumerate(blocks) if block.isAncestorOf(widget)) for widget in visited]
+    assert [number for number, _ in groupby(owners)] == list(range(len(blocks)))
+    names = [widget.accessibleName() for widget in visited]
+    start = names.index("Topology")
+    assert names[start + 1 : start + 5] == ["Less: Nodes per site", "Nodes per site", "More: Nodes per site", "Server"]

@@ -17,6 +17,7 @@ from PySide6.QtWidgets import QPushButton, QTableView
 
 from tests.importers.books import VINFO_HEADER, guest_row, write_workbook
 from tests.ui import fakes
+from tests.ui.at_configurator import configurator, open_detail
 from tests.ui.person import Person
 from wizard.app import build_services
 from wizard.cli import main
@@ -90,7 +91,10 @@ def test_inventory_to_pdf_and_workbook_matches_the_cli(
     design = next(
         topology["design"] for topology in assessment["topologies"] if topology["id"] == assessment["recommended"]
     )
+    check_configurator(person, assessment, design)
+    person.go(StepId.BUDGET)
     check_panel(person, assessment, design)
+    person.go(StepId.RECOMMENDATION)
     person.click(person.window.view.next_button)
     person.wait()
     check_bill(person, design)
@@ -115,7 +119,17 @@ def check_panel(person: Person, assessment: dict[str, Any], design: dict[str, An
         == f"{FORMATTER.size(storage['needed_bytes'])} of {FORMATTER.size(storage['usable_bytes'])}"
     )
     assert person.figure("ports") == str(design["ports_per_node"])
-    assert person.window.view.panel.price.text() == FORMATTER.money(Decimal(design["price"]["total_net"]))
+    assert person.price() == f"{Decimal(design['price']['total_net']):,.0f}\xa0EUR"
+
+
+def check_configurator(person: Person, assessment: dict[str, Any], design: dict[str, Any]) -> None:
+    page, compute = configurator(person), design["compute"]
+    assert page.title.text().startswith(str(TOPOLOGY_LABELS[assessment["recommended"]]))
+    cores = f"{compute['cores_needed_after_failure']} of {compute['cores_after_failure']}"
+    assert page.load.buttons["cores"].value.text() == cores
+    assert f"{FORMATTER.size(design['storage']['usable_bytes'])} usable" in page.capacity.heading.text()
+    assert person.price() == f"{Decimal(design['price']['total_net']):,.0f}\xa0EUR"
+    open_detail(person, "topologies")
     text = person.words()
     for topology in assessment["topologies"]:
         assert str(TOPOLOGY_LABELS[topology["id"]]) in text
@@ -152,14 +166,14 @@ def check_files(person: Person, folder: Path, design: dict[str, Any]) -> None:
 @pytest.mark.slow
 def test_undo_triggers_resizing(person: Person) -> None:
     complete_wizard(person)
-    before = person.window.view.panel.price.text()
+    before = person.price()
     person.press("Ctrl+2")
     person.fill("workload.years", "10")
     person.wait()
-    assert person.window.view.panel.price.text() != before
+    assert person.price() != before
     person.press("Ctrl+Z")
     person.wait()
-    assert person.window.view.panel.price.text() == before
+    assert person.price() == before
 
 
 @pytest.mark.slow
@@ -171,4 +185,4 @@ def test_exceeded_budget_is_reported(person: Person) -> None:
     step = person.step(StepId.RECOMMENDATION)
     assert step.state == "question"
     assert step.note.startswith("Budget: ")
-    assert "over the budget of 1,000.00" in person.window.view.panel.price_remark.text()
+    assert "over the budget of 1,000\xa0EUR" in person.window.view.panel.price_remark.text()

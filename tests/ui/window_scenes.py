@@ -11,11 +11,16 @@ from PySide6.QtCore import QLockFile
 from PySide6.QtWidgets import QApplication, QMessageBox, QWidget
 
 from tests.documents import sample
+from tests.ui.person import has_pending_steps
+from tests.ui.waiting import wait_while
+from wizard.flow.configurator.rows import with_pins
 from wizard.flow.guided.steps import StepId
 from wizard.flow.inventory.pasting import PastedTable
+from wizard.model.text import Text
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
 from wizard.persistence.recovery import RecoveryCopy
+from wizard.ui.configurator.details import DiagramView
 from wizard.ui.files.autosave import OrphanedAutosave
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.list_dialog import ImportReviewDialog
@@ -30,6 +35,7 @@ from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.glossary import GlossaryButton, GlossaryPopup
 
+_PINS = {"nodes_per_site": 5, "memory_per_node": "768 GiB"}
 _SAVED_AT = datetime(2026, 11, 22, 9, 41, 7, tzinfo=UTC)
 _TRACEBACK = (
     'Traceback (most recent call last):\n  File "wizard/flow/guided/steps.py", line 41, in problems\nKeyError: 4'
@@ -40,12 +46,10 @@ _INVALID_PROJECT = (
 
 
 def show_step_views(window: MainWindow) -> Iterator[str]:
-    """Show each view of the current step: diagrams, or each tab with sections expanded in both offer views."""
+    """Show each view of the current step: of the configurator, or each offer tab with its sections expanded."""
     page = window.view.stack.currentWidget()
-    if isinstance(page, RecommendationPage) and page.diagrams.isVisible():
-        for key in ("rack", "topology"):
-            page.diagrams.select_diagram(key)
-            yield key
+    if isinstance(page, RecommendationPage):
+        yield from _configurator_views(window, page)
         return
     if not isinstance(page, OfferPage):
         yield ""
@@ -61,6 +65,31 @@ def show_step_views(window: MainWindow) -> Iterator[str]:
             yield f"{key} {view}"
     window.session.view = "customer"
     page.show_tab("bill")
+
+
+def _configurator_views(window: MainWindow, page: RecommendationPage) -> Iterator[str]:
+    """Show the configurator as it is, each of its detail views, and the configurator with two pins."""
+    session = window.session
+
+    def settle() -> None:
+        wait_while(lambda: session.busy or has_pending_steps(window))
+
+    yield ""
+    for key in [key for key, button in page.links.buttons.items() if button.isVisible()]:
+        page.links.open_view(key)
+        settle()
+        yield key
+        if isinstance(view := page.links.views[key], DiagramView):
+            view.diagrams.select_diagram("rack")
+            yield "rack"
+            view.diagrams.select_diagram("topology")
+    page.links.open_view(None)
+    if (pinned := with_pins(session.project, _PINS)) != session.project:
+        session.apply_change(pinned, Text("Configuration"))
+        settle()
+        yield "pinned"
+        session.undo()
+    settle()
 
 
 def show_overlays(window: MainWindow) -> Iterator[tuple[str, QWidget]]:

@@ -22,7 +22,7 @@ from wizard.flow.offer.hardware import (
 )
 from wizard.flow.offer.positions import add_spare, change_position, change_terms, remove_position, reset_position
 from wizard.flow.offers import make_offer
-from wizard.flow.results.pins import with_standard
+from wizard.flow.results.options import select_standard
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.answers import with_answer
 from wizard.model.catalogue import Cpu, Drive, HostedBackup, MemoryModule, Platform, QuorumHost, Subscription
@@ -206,7 +206,7 @@ def test_fixed_hardware_follows_the_subscription_level():
 def test_another_standard_releases_fixed_hardware():
     project = typed(four_nodes(), Platform, 5).project
     assert project.configuration is not None
-    changed = with_standard(project, "economy")
+    changed = select_standard(project, "economy")
     assert (changed.configuration, changed.preferences.standard) == (None, "economy")
 
 

@@ -17,6 +17,7 @@ from PySide6.QtWidgets import QApplication, QDialogButtonBox, QLabel
 
 from tests.documents import sample
 from tests.ui import fakes
+from tests.ui.at_configurator import configurator, open_detail
 from tests.ui.guide_pictures import (
     GUIDE_PICTURES_FOLDER,
     README_PICTURE,
@@ -254,7 +255,7 @@ def test_panel_and_recommendation_have_glossary_buttons(open_window: OpenWindow)
     for code in ("en", "de"):
         person.session.set_language(code)
         person.rest()
-        person.go(StepId.RECOMMENDATION)
+        person.go(StepId.CUSTOMER)
         person.wait()
         panel = person.window.view.panel
         assert {"node", "ceph"} <= {term.id for term in panel.terms_button.terms}
@@ -266,14 +267,15 @@ def test_panel_and_recommendation_have_glossary_buttons(open_window: OpenWindow)
         term = next(entry for entry in load_glossary() if entry.id == "ceph")
         assert term.definitions[code] in card.accessibleName()
         card.close()
-        page = person.window.view.stack.currentWidget()
-        blocks: set[str] = set()
-        for button in page.findChildren(GlossaryButton):
-            owner = button.parentWidget()
-            if button.isVisible():
-                assert button.terms
-                blocks.add(type(owner).__name__)
-        assert {"TopologyComparison", "Notice", "VariantCard"} <= blocks
+        person.go(StepId.RECOMMENDATION)
+        page = configurator(person)
+        assert page.terms_button.isVisible()
+        assert {"node", "ceph", "corosync"} <= {term.id for term in page.terms_button.terms}
+        for key in ("topologies", "findings"):
+            buttons = [button for button in open_detail(person, key).findChildren(GlossaryButton) if button.isVisible()]
+            assert buttons
+            assert all(button.terms for button in buttons)
+        person.click(page.links.back_button)
 
 
 def test_explanation_popup_shows_glossary_button_if_it_has_terms(open_window: OpenWindow) -> None:

@@ -6,8 +6,8 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMessageBox, QPushButton
-from wizard.ui.pages.whatif import WhatIfCard
 
+from tests.ui.at_configurator import configurator
 from tests.ui.offering.test_offer_page import bill_editor, cell_text, edit_cell, total_text
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
@@ -52,11 +52,11 @@ def test_pins_wait_until_fixed_hardware_is_released(person: Person) -> None:
     assert "The hardware is fixed" in person.words()
     person.go(StepId.RECOMMENDATION)
     person.wait()
-    card = person.window.findChild(WhatIfCard)
-    assert not any(field.isEnabled() for field in card.fields)
-    person.click(card.findChild(QPushButton, "release-hardware"))
+    fields = configurator(person).hardware.fields.values()
+    assert not any(field.isEnabled() for field in fields)
+    person.click(person.found(QPushButton, "release-hardware"))
     person.wait()
-    assert all(field.isEnabled() for field in card.fields)
+    assert all(field.isEnabled() for field in fields)
 
 
 @pytest.mark.parametrize(("answer", "installed", "spares"), [("Install", 2, "1"), ("All additional", 0, "3")])

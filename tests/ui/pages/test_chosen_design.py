@@ -8,13 +8,13 @@ from dataclasses import replace
 import pytest
 
 from tests.chosen_designs import BLOCKED, DAY, project_of
+from tests.ui.at_configurator import blocker_texts, configurator, open_detail
 from tests.ui.person import Person
 from tests.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.model.offer import SPECIFIED_NOTICE
 from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE
-from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.tools.drill import DrillTool
 
 pytestmark = pytest.mark.slow
@@ -35,37 +35,46 @@ def show(open_window: Callable[..., Person]) -> Show:
 
 
 def visible_figures(person: Person) -> set[str]:
+    """Go to a step that has the panel, and return the panel's figures."""
+    person.go(StepId.CUSTOMER)
     return {key for key, figure in person.window.view.panel.figures.items() if figure.isVisible()}
 
 
 def test_extension_has_the_figures_and_diagrams_of_a_new_design(show: Show) -> None:
     person = show("server-check")
-    page = person.window.findChild(RecommendationPage)
+    page = configurator(person)
+    assert all(widget.isVisible() for widget in (page.load, page.capacity.chart, page.ports))
+    assert open_detail(person, "diagram").diagrams.isVisible()
     assert visible_figures(person) >= {"nodes", "cores", "memory", "storage", "ports", "recovery"}
-    assert page.diagrams.isVisible()
-    assert page.capacity_chart.isVisible()
-    assert not page.comparison.isVisible()
 
 
 def test_unknown_figures_are_not_shown_as_zero(show: Show) -> None:
-    assert visible_figures(show("backup-only")) == {"power", "price"}
+    person = show("backup-only")
+    page = configurator(person)
+    assert not any(card.isVisible() for card in (page.load, page.capacity, page.ports))
+    assert visible_figures(person) == {"power", "price"}
     person = show("unspecified-storage")
-    assert person.window.view.panel.figures["storage"].value.text() == "not specified"
     assert str(UNSPECIFIED_STORAGE_NOTICE) in person.words()
+    assert not page.capacity.chart.isVisible()
+    assert [key for key, button in page.load.buttons.items() if button.isVisible()] == ["cores", "memory"]
+    assert "storage" in visible_figures(person)
+    assert person.figure("storage") == "not specified"
 
 
 def test_blockers_come_first_until_they_are_resolved(show: Show) -> None:
     for case in (*BLOCKED, "fixed"):
-        person = show(case)
-        panel, page = person.window.view.panel, person.window.findChild(RecommendationPage)
-        is_blocked = case in BLOCKED
-        assert (panel.findings_box.y() < panel.figures_box.y()) == is_blocked
-        assert ("cannot be ordered" in panel.price_notes.text()) == is_blocked
-        assert ("recovery" in visible_figures(person)) != is_blocked
-        assert page.blockers.isVisible() == is_blocked
-        assert page.column.indexOf(page.blockers) == 0
+        person, is_blocked = show(case), case in BLOCKED
+        blockers = [f"✕ {finding.text}" for finding in person.session.assessment.chosen.blockers]
+        assert sorted(blocker_texts(person)) == sorted(blockers)
+        assert (configurator(person).notices.rows[0].property("level") == "blocker") == is_blocked
         assert str(SPECIFIED_NOTICE) in person.words()
         assert str(person.session.assessment.recommendation) not in person.words()
+        open_detail(person, "calculations")
+        assert len(blocker_texts(person)) == len(blockers)
+        assert ("recovery" in visible_figures(person)) != is_blocked
+        panel = person.window.view.panel
+        assert (panel.findings_box.y() < panel.figures_box.y()) == is_blocked
+        assert ("cannot be ordered" in panel.price_notes.text()) == is_blocked
 
 
 @pytest.mark.parametrize("case", ["array", "fixed-unequal", "backup-only", "no-drives", "no-cables"])

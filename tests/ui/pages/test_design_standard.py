@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 from PySide6.QtWidgets import QCheckBox, QPushButton
-from wizard.ui.pages.variants import VariantCard
 
 from tests.engine.conftest import DAY
 from tests.engine.standard.projects import plain_project, size
+from tests.ui.at_configurator import open_cost_drivers
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.house_standard import read_house_standard
@@ -21,25 +21,25 @@ def person(open_window):
     return open_window(replace(build_services(), today=lambda: DAY))
 
 
-def explore(person, project):
+def show(person, project):
     person.session.open(project, None)
     person.go(StepId.RECOMMENDATION)
-    person.wait()
-    person.qtbot.waitUntil(lambda: person.session.assessment.exploration is not None, timeout=120_000)
     person.wait()
 
 
 def test_waiving_a_rule_saves_what_it_was_shown_to_cost(person):
-    explore(person, plain_project(60, topology="hci-ceph"))
+    show(person, plain_project(60, topology="hci-ceph"))
     before = person.session.assessment.chosen.price.total_net
-    person.click(person.found(QPushButton, "rule-costs"))
+    open_cost_drivers(person)
     box = person.found(QCheckBox, "keep-subscription")
     shown = box.accessibleDescription()
     person.click(box)
     person.wait()
     assert person.session.project.preferences.waived == ("subscription",)
     assert shown == f"+{before - person.session.assessment.chosen.price.total_net:,.2f}\u00a0EUR"
+    person.click(person.found(QPushButton, "detail-back"))
     assert "The subscription level is Basic; the standard asks for Standard." in person.words()
+    person.click(person.found(QPushButton, "detail-costs"))
     person.press("Ctrl+Z")
     person.wait()
     assert box.isChecked()
@@ -47,11 +47,12 @@ def test_waiving_a_rule_saves_what_it_was_shown_to_cost(person):
 
 def test_a_relaxed_design_stands_beside_the_standard_one(person):
     price = size(plain_project(60)).chosen.price.total_net
-    explore(person, plain_project(60, budget=price - 1))
-    assert "Relaxed for the budget." in person.words(person.found(VariantCard, "variant-recommended"))
-    standard = person.found(VariantCard, "variant-standard")
-    assert f"{price:,.2f}" in standard.price.text()
-    assert not standard.select_button.isVisible()
+    show(person, plain_project(60, budget=price - 1))
+    tab = person.found(QPushButton, "design-standard")
+    assert tab.isChecked()
+    assert tab.text().endswith("(relaxed)")
+    remark = next(line for line in person.words().splitlines() if "Within the standard: " in line)
+    assert f"{price:,.0f}" in remark
 
 
 def test_new_projects_copy_the_house_standard(person, open_window):

@@ -1,4 +1,4 @@
-"""The recommendation page with the real engine: variants, zoomable diagrams and what-if pins."""
+"""The configurator with the real engine: standards, cost drivers, zoomable diagrams and pins."""
 
 from __future__ import annotations
 
@@ -11,21 +11,20 @@ import pytest
 from PySide6.QtCore import QPoint, QPointF, Qt
 from PySide6.QtGui import QHelpEvent, QImage, QWheelEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QToolTip, QWidget
-from wizard.ui.pages.variants import VariantCard
+from PySide6.QtWidgets import QApplication, QPushButton, QToolTip, QWidget
 
+from tests.ui.at_configurator import blocker_texts, configurator, open_cost_drivers, open_detail, wait_for_prices
 from tests.ui.person import Person
 from wizard.app import build_services
 from wizard.assets import AssetKind, asset_folder
 from wizard.checkpoint import checkpoint
 from wizard.flow.guided.steps import StepId
-from wizard.flow.results.pins import with_standard
+from wizard.flow.project.answers import with_answer
 from wizard.model.assessment import Assessment
 from wizard.model.project import Project, Workload
-from wizard.model.standard import STANDARD_SUMMARIES
+from wizard.model.standard import DESIGN_STANDARDS, STANDARD_SUMMARIES
 from wizard.model.text import Text
 from wizard.persistence.projects import read_project
-from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.state import step_status
 
 pytestmark = pytest.mark.slow
@@ -44,20 +43,6 @@ def open_recommendation(open_window: OpenWindow, name: str = "branch-shop", **ov
     return person
 
 
-def wait_for_exploration(person: Person) -> None:
-    person.qtbot.waitUntil(
-        lambda: person.session.assessment is not None and person.session.assessment.exploration is not None,
-        timeout=60_000,
-    )
-    QApplication.processEvents()
-
-
-def recommendation_page(person: Person) -> RecommendationPage:
-    page = person.window.view.stack.currentWidget()
-    assert isinstance(page, RecommendationPage)
-    return page
-
-
 def grab_image(person: Person, view: QWidget) -> QImage:
     """Return an image of the view once it has finished rendering."""
     view.grab()
@@ -65,52 +50,41 @@ def grab_image(person: Person, view: QWidget) -> QImage:
     return view.grab().toImage()
 
 
-def test_the_standards_are_sized_in_the_background_and_shown_side_by_side(open_window: OpenWindow) -> None:
+def test_the_standards_are_priced_in_the_background_and_shown_side_by_side(open_window: OpenWindow) -> None:
     person = open_recommendation(open_window)
-    wait_for_exploration(person)
-    assessment = person.session.assessment
-    assert assessment is not None
-    assert assessment.exploration is not None
-    recommended = person.found(VariantCard, "variant-recommended")
-    assert recommended.price.text() == person.window.view.panel.price.text()
-    assert recommended.heading.text() == "Standard"
-    others = [option for option in assessment.exploration.standards if option.standard != "standard"]
-    assert [option.standard for option in others] == ["economy", "performance"]
-    for option in others:
-        card = person.found(VariantCard, f"variant-{option.standard}")
-        difference = option.figures.total_net - assessment.chosen.price.total_net
-        assert card.price.text() == f"{option.figures.total_net:,.2f}\xa0EUR"
-        assert card.change.text() == (
-            "unchanged" if not difference else f"{'+' if difference > 0 else '−'}{abs(difference):,.2f}\xa0EUR"
-        )
-        assert str(STANDARD_SUMMARIES[option.standard]) in card.notes_label.text()
-    page_text = person.words()
-    for relaxation in assessment.exploration.relaxations:
-        assert str(relaxation.text) in page_text
-    assert recommendation_page(person).sensitivity_card.chart.isVisible()
-    # Titles share one line and one inset: the thicker frame of one card does not shift its content.
-    cards = [card for card in recommendation_page(person).findChildren(VariantCard) if card.isVisible()]
-    assert len(cards) == 3
-    positions = [(card.title.x(), card.mapTo(person.window, card.title.pos()).y()) for card in cards]
-    assert len(set(positions)) == 1
+    wait_for_prices(person)
+    assert person.session.assessment.exploration is None, "only the cost drivers need the exploration"
+    tabs = {standard: person.found(QPushButton, f"design-{standard}") for standard in DESIGN_STANDARDS}
+    assert [standard for standard, tab in tabs.items() if tab.isChecked()] == ["standard"]
+    assert tabs["standard"].text() == f"Standard · {person.price().split()[0]}"
+    assert len({tab.y() for tab in tabs.values()}) == 1
+    view = open_cost_drivers(person)
+    exploration = person.session.assessment.exploration
+    assert [option.standard for option in exploration.standards] == list(tabs)
+    for option in exploration.standards:
+        assert f" · {option.figures.total_net:,.0f}" in tabs[option.standard].text()
+        assert str(STANDARD_SUMMARIES[option.standard]) in tabs[option.standard].toolTip()
+    for relaxation in exploration.relaxations:
+        assert (str(relaxation.text) in person.words()) == (relaxation.difference_net != 0)
+    assert view.sensitivities.chart.isVisible()
 
 
 @pytest.mark.parametrize(("own", "kind"), [("performance", "economy"), ("standard", "performance")])
 def test_a_standard_is_applied_at_its_stated_price_and_undone(open_window: OpenWindow, own: str, kind: str) -> None:
     person = open_recommendation(open_window, "small-company-ha")
-    person.session.apply_change(with_standard(person.session.project, own), Text("Standard"))
+    project = with_answer(with_answer(person.session.project, "budget.net", None), "preferences.standard", own)
+    person.session.apply_change(project, Text("Budget"))
+    wait_for_prices(person)
+    before, tab = person.price(), person.found(QPushButton, f"design-{kind}")
+    stated = tab.text().split(" · ")[1] + "\xa0EUR"
+    assert stated != before
+    person.click(tab)
     person.wait()
-    wait_for_exploration(person)
-    before, card = person.window.view.panel.price.text(), person.found(VariantCard, f"variant-{kind}")
-    variant_price = card.price.text()
-    assert variant_price != before
-    person.click(card.select_button)
-    person.wait()
-    assert person.window.view.panel.price.text() == variant_price
+    assert (person.price(), tab.isChecked()) == (stated, True)
     assert person.session.project.preferences.standard == kind
     person.press("Ctrl+Z")
     person.wait()
-    assert person.window.view.panel.price.text() == before
+    assert person.price() == before
 
 
 def test_a_budget_too_small_gets_the_smallest_relaxation(open_window: OpenWindow) -> None:
@@ -123,7 +97,7 @@ def test_a_budget_too_small_gets_the_smallest_relaxation(open_window: OpenWindow
     person.fill("budget.net", str(int(price * 9 / 10)))
     person.wait()
     person.go(StepId.RECOMMENDATION)
-    wait_for_exploration(person)
+    open_cost_drivers(person)
     exploration = person.session.assessment.exploration
     assert exploration is not None
     relaxation = exploration.relaxation
@@ -143,6 +117,7 @@ def test_the_exploration_is_cancelled_and_restarted(open_window: OpenWindow) -> 
         return assessment
 
     person = open_recommendation(open_window, explore=explore)
+    open_detail(person, "costs")
     person.qtbot.waitUntil(lambda: len(trials) > 3, timeout=10_000)
     assert "Evaluating alternatives" in person.words()
     stop = person.found(QPushButton, "explore-stop")
@@ -153,7 +128,7 @@ def test_the_exploration_is_cancelled_and_restarted(open_window: OpenWindow) -> 
     count = len(trials)
     person.qtbot.wait(100)
     assert len(trials) == count, "it goes on although it was cancelled"
-    assert "Alternatives were not evaluated." in person.words()
+    assert "Evaluating alternatives" not in person.words()
     person.click(person.found(QPushButton, "explore-again"))
     person.qtbot.waitUntil(lambda: len(trials) > count, timeout=10_000)
     person.go(StepId.BUDGET)
@@ -166,7 +141,7 @@ def test_the_exploration_is_cancelled_and_restarted(open_window: OpenWindow) -> 
 
 def test_diagrams_zoom_by_keys_wheel_and_buttons(open_window: OpenWindow) -> None:
     person = open_recommendation(open_window)
-    view = recommendation_page(person).diagrams.view
+    view = open_detail(person, "diagram").diagrams.view
     view.setFocus()
     person.write("++")
     assert view.zoom == pytest.approx(1.5625)
@@ -202,7 +177,7 @@ def test_diagrams_zoom_by_keys_wheel_and_buttons(open_window: OpenWindow) -> Non
 
 def test_the_focused_or_hovered_diagram_area_is_described(open_window: OpenWindow) -> None:
     person = open_recommendation(open_window, "vmware-replacement")
-    diagrams = recommendation_page(person).diagrams
+    diagrams = open_detail(person, "diagram").diagrams
     view = diagrams.view
     view.setFocus()
     assert view.scene is not None
@@ -235,33 +210,35 @@ def test_the_focused_or_hovered_diagram_area_is_described(open_window: OpenWindo
 
 def test_the_rack_diagram_states_its_rack_units(open_window: OpenWindow) -> None:
     person = open_recommendation(open_window, "vmware-replacement")
+    diagrams = open_detail(person, "diagram").diagrams
     person.click(person.found(QPushButton, "picture-rack"))
     assessment = person.session.assessment
     assert assessment is not None
     assert assessment.best is not None
     assert assessment.best.design is not None
     units = assessment.best.design.power.rack_units
-    description = recommendation_page(person).diagrams.view.accessibleName()
+    description = diagrams.view.accessibleName()
     assert f"{units} rack units" in description.replace("\xa0", " ")
 
 
 def test_a_pin_changes_the_design_and_undo_reverts_it(open_window: OpenWindow) -> None:
     person = open_recommendation(open_window, "vmware-replacement")
-    before = person.window.view.panel.price.text()
-    person.fill("preferences.nodes_per_site", "6")
+    before = person.price()
+    person.fill("preferences.nodes_per_site", "7")
     person.wait()
-    assert person.figure("nodes") == "6"
-    assert person.window.view.panel.price.text() != before
-    person.click(person.found(QPushButton, "whatif-undo"))
+    assert configurator(person).title.text().endswith(", 7\xa0nodes")
+    assert person.price() != before
+    person.press("Ctrl+Z")
     person.wait()
-    assert person.window.view.panel.price.text() == before
-    person.choose("preferences.topology", "Hyper-converged Ceph, full mesh")
+    assert person.price() == before
+    person.choose("preferences.topology", "Hyper-converged Ceph")
     person.wait()
-    assert person.window.view.panel.topology.text() == "Hyper-converged Ceph, full mesh"
-    person.click(person.found(QPushButton, "whatif-release"))
+    assert person.session.project.preferences.topology == "hci-ceph"
+    assert configurator(person).title.text().startswith("Hyper-converged Ceph, ")
+    person.click(person.found(QPushButton, "reset-pins"))
     person.wait()
     assert person.session.project.preferences.topology is None
-    assert person.window.view.panel.price.text() == before
+    assert person.price() == before
 
 
 @pytest.mark.slow
@@ -275,7 +252,7 @@ def test_pinned_hardware_without_vms_has_a_result(open_window: OpenWindow) -> No
     nodes = person.session.assessment.chosen.configuration.clusters[0].groups[0]
     assert (nodes.memory_bytes, nodes.chassis.part.vendor) == (256 * 2**30, "Lenovo")
     assert step_status.first_blocked_step(person.session) is None
-    assert person.figure("nodes") == "3"
+    assert person.line("preferences.nodes_per_site").placeholderText() == "3"
 
 
 def test_an_infeasible_pin_shows_the_reason(open_window: OpenWindow) -> None:
@@ -283,10 +260,8 @@ def test_an_infeasible_pin_shows_the_reason(open_window: OpenWindow) -> None:
     person.choose("preferences.topology", "Hyper-converged Ceph, full mesh")
     person.fill("preferences.nodes_per_site", "40")
     person.wait()
-    labels = recommendation_page(person).whatif.findChildren(QLabel)
-    text = "\n".join(label.text() for label in labels if label.isVisible())
-    assert "This cannot be built" in text
-    assert "40 nodes; this topology meets the requirements with 3 to" in text
-    person.click(person.found(QPushButton, "whatif-undo"))
+    assert "40 nodes; this topology meets the requirements with 3 to" in " ".join(blocker_texts(person))
+    person.press("Ctrl+Z")
     person.wait()
-    assert person.window.view.panel.topology.text() == "Hyper-converged Ceph, full mesh"
+    assert configurator(person).title.text().startswith("Hyper-converged Ceph, full mesh")
+    assert not blocker_texts(person)

@@ -10,6 +10,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.importers.inventory.test_cluster import write_cluster_files
+from tests.ui.at_configurator import configurator, open_detail
 from tests.ui.at_offer import DAY
 from tests.ui.pages.test_start import drop_files
 from tests.ui.person import Person
@@ -42,6 +43,7 @@ def set_answer(owner: Person, path: str, value: object) -> None:
 
 @pytest.mark.slow
 def test_the_earliest_date_is_marked_and_opens_its_calculation(owner: Person) -> None:
+    open_detail(owner, "servers")
     assert "Are your 3 servers sufficient?" in owner.words()
     (marked,) = [
         button for button in owner.window.findChildren(QPushButton) if button.isVisible() and button.property("level")
@@ -55,21 +57,21 @@ def test_the_earliest_date_is_marked_and_opens_its_calculation(owner: Person) ->
 
 
 @pytest.mark.slow
-def test_the_selected_extension_is_shown_in_the_steps_and_panel(owner: Person) -> None:
-    panel, options = owner.window.view.panel, owner.session.assessment.existing.ways
+def test_the_selected_extension_is_shown_in_the_steps_and_the_header(owner: Person) -> None:
+    page, options = configurator(owner), owner.session.assessment.existing.ways
     assert len(options) > 1
+    open_detail(owner, "servers")
     owner.click(owner.found(QPushButton, "take-new"))
     owner.wait()
-    assert "All topologies" in owner.words()
-    assert panel.figures["ports"].isVisible()
+    assert owner.found(QPushButton, "design-standard").isChecked()
     for option in options:
         owner.click(owner.found(QPushButton, f"take-{option.way}"))
         owner.wait()
         assert owner.focus().accessibleName().startswith(f"Selected: {option.title}")
-        assert panel.topology.text() == str(option.title)
-        assert ENGLISH.money(option.price.total_net) in panel.price.text()
+        assert page.title.text() == str(option.title)
+        assert owner.price() == f"{option.price.total_net:,.0f}\xa0EUR"
+        assert owner.found(QPushButton, f"design-{option.way}").isChecked()
         assert str(option.title) in owner.step(StepId.RECOMMENDATION).accessibleName()
-        assert "All topologies" not in owner.words()
 
 
 @pytest.mark.slow
@@ -106,6 +108,8 @@ def test_the_files_of_a_cluster_lead_to_a_verdict(
     assert person.session.assessment.demand.guests == 16
     assert "sufficient as they are? Yes" in person.words(person.window.view.panel)
     person.go(StepId.RECOMMENDATION)
+    assert "sufficient as they are? Yes" in person.words()
+    open_detail(person, "servers")
     assert "Are your 3 servers sufficient?\nYes" in person.words()
 
 

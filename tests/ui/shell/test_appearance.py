@@ -25,6 +25,7 @@ from pytestqt.qtbot import QtBot
 
 from tests.documents import sample
 from tests.ui import fakes
+from tests.ui.at_configurator import configurator
 from tests.ui.person import Person
 from tests.ui.screenshots import render_screenshots
 from tests.ui.window_scenes import show_step_views
@@ -35,7 +36,6 @@ from wizard.ui import theme as themes
 from wizard.ui.models.rows import RowsModel
 from wizard.ui.pages.offer import OfferPage
 from wizard.ui.pages.page import Page
-from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.pages.workload import _guest_columns
 from wizard.ui.shell.rail import wrap_note
 from wizard.ui.theme import Theme, ThemeMode, load_colours
@@ -129,7 +129,7 @@ def test_tab_reaches_the_whole_page_and_comes_back(open_window: OpenWindow) -> N
         visited.append(person.focus())
         person.press("Tab")
     names = {widget.accessibleName() for widget in visited}
-    assert {"Budget, net", "Currency", "Subscription", "Topology", "Next", "Save", "File"} <= names
+    assert {"Budget, net", "Currency", "Subscription", "Processor manufacturer", "Next", "Save", "File"} <= names
 
 
 @pytest.mark.slow
@@ -193,25 +193,22 @@ def test_a_page_does_not_shift_when_it_becomes_scrollable(open_window: OpenWindo
 
 
 @pytest.mark.slow
-def test_fields_reflow_into_fewer_columns_before_text_is_clipped(open_window: OpenWindow) -> None:
+def test_the_configurator_stacks_its_columns_in_a_narrow_window(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.session.set_language("de")
     person.rest()
     person.go(StepId.RECOMMENDATION)
     person.wait()
-    page = person.window.view.stack.currentWidget()
-    assert isinstance(page, RecommendationPage)
-    rows = {}
-    for width in (1440, 900):
+    page = configurator(person)
+    for width, is_stacked in ((1440, False), (900, True)):
         person.window.resize(width, 700)
         person.rest()
         assert page.widget().width() <= page.viewport().width()
-        fields = page.whatif.fields
-        rows[width] = len({field.y() for field in fields})
-        for combo in [combo for field in fields for combo in field.findChildren(QComboBox)]:
-            assert combo.fontMetrics().horizontalAdvance(combo.currentText()) <= combo.width() - 36
-    assert rows[1440] < rows[900]
+        assert (_horizontal_extent(page.load)[0] == _horizontal_extent(page.hardware)[0]) is is_stacked
+        for combo in page.hardware.findChildren(QComboBox):
+            is_whole = combo.fontMetrics().horizontalAdvance(combo.currentText()) <= combo.width() - 36
+            assert is_whole or combo.currentText() in combo.toolTip()
 
 
 @pytest.mark.slow

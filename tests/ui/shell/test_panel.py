@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QApplication, QCheckBox, QLabel, QPushButton, QWid
 from tests.documents import sample
 from tests.two_pools import summed_figures, two_pool_project
 from tests.ui import fakes
+from tests.ui.at_configurator import configurator
 from tests.ui.person import Person, has_pending_steps
 from wizard.app import build_services
 from wizard.assets import AssetKind, asset_folder
@@ -111,7 +112,7 @@ def test_each_figure_matches_the_design(open_window: OpenWindow) -> None:
         "ports": "7 | 4 × 25 G, 3 × 1 G",
         "recovery": "3 min | no data loss",
         "power": "2,100 W | 7,170 BTU/h, 14 U",
-        "price": "155,837.04 EUR | ",
+        "price": "155,837 EUR | ",
     }
     assert figures["recovery"].toolTip() == "Guests start again on the nodes left; nothing is lost"
     assert figures["nodes"].toolTip() == "2U server, 24 × NVMe"
@@ -243,13 +244,15 @@ def test_opening_another_project_shows_no_differences(open_window: OpenWindow) -
     assert [figure.change.text() for figure in person.window.view.panel.figures.values() if figure.change.text()] == []
 
 
-def test_the_more_findings_button_opens_the_recommendation(open_window: OpenWindow) -> None:
+def test_the_more_findings_button_opens_all_findings(open_window: OpenWindow) -> None:
     person = open_with_real_engine(open_window)
     more_button = person.found(QPushButton, "more-findings")
     assert more_button.text().split()[-1].isdigit()
     more_button.setFocus()
     QTest.keyClick(more_button, Qt.Key.Key_Space)
     assert person.window.view.step is StepId.RECOMMENDATION
+    person.rest()
+    assert configurator(person).links.views["findings"].isVisible()
 
 
 @pytest.mark.slow

@@ -21,25 +21,25 @@ pytestmark = pytest.mark.slow
 D = Decimal
 
 
-def displayed_totals(person: Person) -> set[str]:
-    """Return the distinct totals shown in the step rail, the panel and the bill."""
+def displayed_totals(person: Person) -> set[int]:
+    """Return the distinct totals shown in the step rail, the panel and the bill, rounded as the panel does."""
     rail = person.found(StepButton, "step-offer").note
-    panel = person.window.view.panel.price.text()
-    return {text.replace("\xa0", " ") for text in (rail, panel, person.found(QLabel, "offer-total-2").text())}
+    texts = (rail, person.window.view.panel.price.text(), person.found(QLabel, "offer-total-2").text())
+    return {round(D(text.split()[0].replace(",", ""))) for text in texts}
 
 
 def test_services_and_discounts_are_in_every_total(person: Person) -> None:
     session = person.session
     parts_total = session.assessment.best.design.price.total_net  # type: ignore[union-attr]
-    assert displayed_totals(person) == {f"{parts_total:,.2f} EUR"}
+    assert displayed_totals(person) == {round(parts_total)}
     project = positions.add_position(session.project, "Work", quantity=D(10), unit_net=D("1000.00"))
     project = project.model_copy(update={"budget": project.budget.model_copy(update={"net": parts_total + 5000})})
     session.apply_change(project, positions.NEW_POSITION_TEXTS["normal"])
     person.wait()
-    assert displayed_totals(person) == {f"{parts_total + 10_000:,.2f} EUR"}
+    assert displayed_totals(person) == {round(parts_total) + 10_000}
     best = session.assessment.best  # type: ignore[union-attr]
     assert (best.verdict, best.missing_net) == (Verdict.OVER_BUDGET, D("5000.00"))  # type: ignore[union-attr]
-    assert "5,000.00\xa0EUR over the budget" in person.window.view.panel.price_remark.text()
+    assert "5,000\xa0EUR over the budget" in person.window.view.panel.price_remark.text()
     session.apply_change(
         positions.change_terms(session.project, discount_percent=D(50)), positions.NEW_POSITION_TEXTS["normal"]
     )

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable
-from dataclasses import replace
 from datetime import date
 from fractions import Fraction
 from pathlib import Path
@@ -14,18 +13,16 @@ from PySide6.QtWidgets import QLabel, QPushButton
 
 from tests.documents import sample
 from tests.ui import fakes
+from tests.ui.at_configurator import configurator, open_detail, wait_for_prices
 from tests.ui.person import Person
-from tests.ui.waiting import wait_while
 from wizard.documents.formatting import Formatter
 from wizard.engine.explore.baseline import summarise_design
 from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
-from wizard.model.exploration import Exploration, Relaxation, Sensitivity, StandardOption
+from wizard.model.exploration import Exploration, Relaxation, Sensitivity
 from wizard.model.project import Budget, Project
-from wizard.model.standard import DESIGN_STANDARDS
 from wizard.model.text import ENGLISH, Text
 from wizard.ui.pages.offer import OfferPage
-from wizard.ui.pages.recommendation import RecommendationPage
 
 pytestmark = pytest.mark.slow
 
@@ -139,33 +136,26 @@ def test_an_import_from_the_start_page_switches_to_expert_mode(open_window: Open
     assert not person.session.plain
 
 
-def test_arriving_standards_do_not_shift_the_layout(open_window: OpenWindow) -> None:
+def test_the_configurator_does_not_move_when_further_prices_arrive(open_window: OpenWindow) -> None:
     release = threading.Event()
 
-    def explore(project: Project, assessment: Assessment, on_progress: Callable[[], None] = lambda: None) -> Assessment:
-        on_progress()
-        release.wait(20)
-        summary = summarise_design(assessment.chosen)
-        assert summary is not None
-        standards = tuple(StandardOption(standard, summary, None, None) for standard in DESIGN_STANDARDS)
-        exploration = Exploration(summary, None, None, (), None, (), Fraction(1, 10), (), standards=standards)
-        return replace(assessment, exploration=exploration)
+    def size(project: Project, on: date) -> Assessment:
+        if project.preferences.standard == "performance":
+            release.wait(20)
+        return fakes.size(project, on)
 
-    person = open_window(replace(fakes.services(), explore=explore))
+    person = open_window(fakes.services(size))
     person.window.resize(1400, 800)
     person.session.open(sample.project().model_copy(update={"budget": Budget()}), None)
     person.wait()
     person.go(StepId.RECOMMENDATION)
-    page = person.window.view.stack.currentWidget()
-    assert isinstance(page, RecommendationPage)
-    assert wait_while(lambda: page.session.explorer.trial_count == 0)
-    person.rest()
-    before = page.diagrams.mapTo(page.widget(), page.diagrams.rect().topLeft()).y()
+    page, tab = configurator(person), person.found(QPushButton, "design-performance")
+    before = page.columns.geometry(), page.links.geometry()
+    assert tab.text() == "Performance · …"
     release.set()
-    assert wait_while(lambda: page.session.explorer.running)
-    person.rest()
-    assert all(card.isVisible() and card.price.text() for card in page.variants.cards)
-    assert page.diagrams.mapTo(page.widget(), page.diagrams.rect().topLeft()).y() == before
+    wait_for_prices(person)
+    assert tab.text() == "Performance · 155,837"
+    assert (page.columns.geometry(), page.links.geometry()) == before
 
 
 def test_the_sensitivity_chart_is_hidden_when_no_design_fits(open_window: OpenWindow) -> None:
@@ -173,19 +163,18 @@ def test_the_sensitivity_chart_is_hidden_when_no_design_fits(open_window: OpenWi
     person.session.open(sample.project(), None)
     person.wait()
     person.go(StepId.RECOMMENDATION)
-    page = person.window.view.stack.currentWidget()
-    assert isinstance(page, RecommendationPage)
+    view = open_detail(person, "costs").sensitivities
     empty_sensitivity = Sensitivity("workload.groups.count", Text("Number of VMs"), None, None, None, None)
     assert person.session.assessment is not None
     summary = summarise_design(person.session.assessment.chosen)
     relaxation = Relaxation("availability.ha", Text("no HA"), summary, None, None, None)
-    page.sensitivity_card.show_exploration(
+    view.show_exploration(
         Exploration(None, None, None, (), relaxation, (relaxation,), Fraction(1, 10), (empty_sensitivity,)),
         Formatter(ENGLISH, "EUR"),
     )
-    assert not page.sensitivity_card.isHidden()
-    assert page.sensitivity_card.chart.isHidden()
-    texts = [label.text() for label in page.sensitivity_card.findChildren(QLabel)]
+    assert not view.isHidden()
+    assert view.chart.isHidden()
+    texts = [label.text() for label in view.findChildren(QLabel)]
     assert "155,837.04\N{NO-BREAK SPACE}EUR" in texts, "what it costs then, and not that there is no design"
 
 

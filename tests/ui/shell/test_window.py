@@ -17,6 +17,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 
 from tests.documents import sample
 from tests.ui import fakes
+from tests.ui.at_configurator import configurator, open_detail
 from tests.ui.person import Person
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.assessment import Assessment
@@ -38,7 +39,6 @@ def test_fields_change_the_project_and_the_panel(open_window: OpenWindow) -> Non
     assert person.session.assessment is not None
     assert person.figure("nodes") == "4"
     assert person.figure("cores") == "84 of 96"
-    assert "ms" in person.window.view.panel.time_label.text()
 
 
 @pytest.mark.slow
@@ -303,17 +303,16 @@ def test_recommendation_shows_calculations_and_excluded_topologies(open_window: 
     person.session.open(sample.project(), None)
     person.go(StepId.RECOMMENDATION)
     person.wait()
-    text = person.words()
-    assert "Hyper-converged Ceph" in text
-    assert text.count("excluded") == 10
-    page = person.window.view.stack.currentWidget()
-    page.calculations.setFocus()
+    assert "Hyper-converged Ceph" in person.words()
+    open_detail(person, "calculations").table.setFocus()
     person.press("Down")
-    assert "drives * drive_bytes" in page.formula.text()
-    show_button = person.found(QPushButton, "show-hci-ceph-mesh")
-    page.ensureWidgetVisible(show_button)
-    person.click(show_button)
-    assert page.title.text() == "Hyper-converged Ceph, full mesh"
+    assert "drives × drive_bytes" in person.words()
+    open_detail(person, "topologies")
+    assert person.words().count("excluded") == 10
+    select_button = person.found(QPushButton, "take-hci-ceph-mesh")
+    configurator(person).ensureWidgetVisible(select_button)
+    person.click(select_button)
+    assert person.session.project.preferences.topology == "hci-ceph-mesh"
 
 
 def test_without_failure_tolerance_the_panel_shows_normal_operation(open_window: OpenWindow) -> None:

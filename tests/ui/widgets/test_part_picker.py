@@ -39,7 +39,7 @@ def person(open_window: Callable[..., Person]) -> Person:
     person = open_window(replace(fakes.services(), offered_parts=fake_offered_parts, unfit_reasons=fake_unfit_reasons))
     person.session.open(sample.project(), None)
     person.wait()
-    person.go(StepId.BUDGET)
+    person.go(StepId.RECOMMENDATION)
     return person
 
 
@@ -92,6 +92,6 @@ def test_a_part_is_chosen_by_keyboard_and_reset_to_automatic(person: Person) -> 
     person.rest()
     assert not picker.isVisible()
     assert person.session.project.preferences.cpu == picker.model.all_records()[1].id
-    person.click(person.found(QPushButton, "automatic-cpu"))
+    person.click(person.found(QPushButton, "release-cpu"))
     assert person.session.project.preferences.cpu is None
-    assert not person.field("preferences.cpu").findChild(QPushButton, "automatic-cpu").isVisible()
+    assert not person.window.findChild(QPushButton, "release-cpu").isVisible()

@@ -9,6 +9,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel
 
 from tests.documents import sample
+from tests.ui.at_configurator import open_detail
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.persistence.languages import language
@@ -53,8 +54,7 @@ def test_findings_link_to_their_sources(open_window: OpenWindow, opened_pages: l
     person.wait()
     person.go(StepId.RECOMMENDATION)
     person.wait()
-    page = person.window.view.pages[StepId.RECOMMENDATION]
-    notices = page.findChildren(Notice)
+    notices = open_detail(person, "findings").findChildren(Notice)
     links = [label for notice in notices for label in notice.findChildren(QLabel) if "<a href=" in label.text()]
     assert links
     links[0].linkActivated.emit(SOURCE_URL)

@@ -155,7 +155,7 @@ class PriceSensitivities(QWidget):
         description = "; ".join(f"{swing.name}: {_describe_swing(swing, formatter)}" for swing in swings)
         self.chart.setAccessibleDescription(description)
         clear_layout(self._grid)
-        relaxations = [relaxation for relaxation in exploration.relaxations if relaxation.difference_net != 0]
+        relaxations = exploration.effective_relaxations
         self.relaxations_heading.setVisible(bool(relaxations))
         for row, relaxation in enumerate(relaxations):
             consequences = "\n".join([localise(relaxation.text), *(localise(text) for text in relaxation.consequences)])

@@ -14,13 +14,13 @@ from PySide6.QtWidgets import QVBoxLayout, QWidget
 from wizard.documents.formatting import Formatter
 from wizard.flow.configurator.notices import MainFindings, main_findings, summarise_deviations
 from wizard.flow.configurator.prices import FurtherPrices
-from wizard.flow.configurator.rows import editable_pins
+from wizard.flow.configurator.rows import HARDWARE_ROWS, editable_pins
 from wizard.flow.results.changes import count_compute_nodes, storage_figure_key
 from wizard.flow.results.outcome import describe_choice, describe_standard_design, offered_solution_name
 from wizard.flow.results.verdict import unpriced_items_note, verdict_summary
 from wizard.model.assessment import Assessment, Design, Finding, Level
 from wizard.model.licence_notes import separate_licence_note
-from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.names import NETWORK_LABELS, TOPOLOGY_LABELS
 from wizard.model.pools import stated_pools
 from wizard.model.text import Text
 from wizard.ui.configurator.figures import CapacityCard, LoadCard, PortsCard
@@ -37,6 +37,7 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import not_none, suspend_layout
 from wizard.ui.widgets.fixed_hardware import FixedHardwareNotice
+from wizard.ui.widgets.glossary import GlossaryButton
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.results.explainer import FigureExplainer
 from wizard.ui.widgets.results.placeholder import MissingResultCard, explain_missing_result
@@ -78,6 +79,8 @@ class RecommendationPage(Page):
         yield self._fixed_notice
         self.columns = ResponsiveColumns(2, _MIN_COLUMN_WIDTH, gaps=(12, _GAP), weights=(6, 5))
         self.hardware = HardwareCard(session)
+        self.terms_button = GlossaryButton()
+        self.hardware.header.addWidget(self.terms_button)
         self.columns.add(self.hardware)
         self.columns.add(self._build_figures())
         yield self.columns
@@ -140,6 +143,7 @@ class RecommendationPage(Page):
             self._show_figures(assessment, design)
         findings = main_findings(project, assessment)
         self.notices.show_notices(_notices(assessment, findings))
+        self.terms_button.set_texts(*_texts_with_terms(assessment, design, findings))
         self.links.show_counts(assessment, findings)
         self._show_view()
         self._explainer.refresh()
@@ -220,6 +224,14 @@ def _design_title(assessment: Assessment, design: Design | None) -> Text:
     label, nodes = TOPOLOGY_LABELS[design.topology], count_compute_nodes(design)
     # The names of the topologies with one or two nodes already say so.
     return label if nodes <= 2 and not design.per_site else Text("{topology}, {n:node|nodes}", topology=label, n=nodes)
+
+
+def _texts_with_terms(assessment: Assessment, design: Design | None, findings: MainFindings) -> Iterator[Text]:
+    """Yield the texts on the first screen whose terms the glossary button explains."""
+    yield _design_title(assessment, design)
+    yield from (row.label for row in HARDWARE_ROWS)
+    yield from (NETWORK_LABELS[network.name] for network in (design.networks if design else ()))
+    yield from (finding.text for finding in findings.shown)
 
 
 def _notices(assessment: Assessment, findings: MainFindings) -> list[tuple[Level, str, Finding | None]]:

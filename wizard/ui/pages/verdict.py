@@ -120,7 +120,7 @@ class VerdictView(QWidget):
         self._show_topology_results(existing)
         yield
         open_findings = unaccepted_findings(project.offer, existing.findings)
-        self._findings_section.set_title(tr("Warnings and advice for these servers: {n}", n=len(open_findings)))
+        self._findings_section.set_title(tr("Warnings and advice for the unchanged servers: {n}", n=len(open_findings)))
         self._findings_section.setVisible(bool(open_findings))
         if self._last_keep_nodes != project.existing.keep_nodes:
             # Collapse the findings for users who buy everything new; they only need the design.

@@ -169,7 +169,6 @@ class FormField(QWidget):
         row = QHBoxLayout()
         row.setSpacing(8)
         row.addWidget(control, 1)
-        self._control_row = row
         if unit:
             self._unit_label = create_label(unit, "quiet")
             row.addWidget(self._unit_label)
