@@ -20,6 +20,7 @@ from wizard.ui.tools.branding import BrandingTool
 from wizard.ui.tools.prices import PricesTool
 from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.rules import RulesCard
+from wizard.ui.widgets.fields.standard import RuleWaivers
 from wizard.ui.widgets.results.figure_button import FigureButton
 from wizard.ui.widgets.tables.table import RowsTable
 
@@ -202,7 +203,7 @@ class Person:
         field_paths = {field.path for field in page.findChildren(FormField)}
         for table in page.findChildren(RowsTable):
             field_paths |= {f"{table.path}.{field}" for column in table.model.columns for field in column.fields}
-        return field_paths | {rules.path for rules in page.findChildren(RulesCard)}
+        return field_paths | {rules.path for kind in (RulesCard, RuleWaivers) for rules in page.findChildren(kind)}
 
     def words(self, inside: QWidget | None = None) -> str:
         """Return the text of all visible labels on the page."""

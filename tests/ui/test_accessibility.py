@@ -171,3 +171,15 @@ def test_configurator_tab_order_runs_from_price_and_tabs_to_hardware_figures_and
     names = [widget.accessibleName() for widget in visited]
     start = names.index("Topology")
     assert names[start + 1 : start + 5] == ["Less: Nodes per site", "Nodes per site", "More: Nodes per site", "Server"]
+
+
+def test_releasing_a_pin_leaves_the_focus_in_its_row(open_window: OpenWindow) -> None:
+    person = open_window()
+    person.session.open(sample.project(), None)
+    person.go(StepId.RECOMMENDATION)
+    person.fill("preferences.nodes_per_site", "5")
+    person.found(QPushButton, "release-nodes").setFocus()
+    person.press("Space")
+    assert person.session.project.preferences.nodes_per_site is None
+    assert person.focus() is person.line("preferences.nodes_per_site")
+    assert person.focus().accessibleDescription().startswith("Automatic")

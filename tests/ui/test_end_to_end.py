@@ -127,7 +127,7 @@ def check_configurator(person: Person, assessment: dict[str, Any], design: dict[
     assert page.title.text().startswith(str(TOPOLOGY_LABELS[assessment["recommended"]]))
     cores = f"{compute['cores_needed_after_failure']} of {compute['cores_after_failure']}"
     assert page.load.buttons["cores"].value.text() == cores
-    assert f"{FORMATTER.size(design['storage']['usable_bytes'])} usable" in page.capacity.heading.text()
+    assert f"{ENGLISH.size(design['storage']['usable_bytes'])} usable" in page.capacity.heading.text()
     assert person.price() == f"{Decimal(design['price']['total_net']):,.0f}\xa0EUR"
     open_detail(person, "topologies")
     text = person.words()

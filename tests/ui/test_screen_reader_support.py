@@ -37,9 +37,9 @@ def test_screen_reader_announces_the_effect_of_a_change(tmp_path: Path) -> None:
     # The bus daemons also print to stdout.
     heard = json.loads(result.stdout.splitlines()[-1].replace("\\u00a0", " "))
     price, nodes = heard["seen"]
-    displayed = re.fullmatch(r"Price over 3 years, net (.+)\.00 EUR \+(.+) EUR", price)
+    displayed = re.fullmatch(r"Price over 3 years, net ([\d,]+) EUR \+(.+) EUR", price)
     count = re.match(r"Nodes (\d+) ", nodes)
-    before = re.fullmatch(r"Price over 3 years, net (.+)\.00 EUR", heard["before"])
+    before = re.fullmatch(r"Price over 3 years, net (.+) EUR", heard["before"])
     assert displayed is not None
     assert count is not None
     assert before is not None

@@ -36,7 +36,7 @@ def test_waiving_a_rule_saves_what_it_was_shown_to_cost(person):
     person.click(box)
     person.wait()
     assert person.session.project.preferences.waived == ("subscription",)
-    assert shown == f"+{before - person.session.assessment.chosen.price.total_net:,.2f}\u00a0EUR"
+    assert shown == f"+{before - person.session.assessment.chosen.price.total_net:,.0f} EUR"
     person.click(person.found(QPushButton, "detail-back"))
     assert "The subscription level is Basic; the standard asks for Standard." in person.words()
     person.click(person.found(QPushButton, "detail-costs"))

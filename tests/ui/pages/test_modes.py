@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QPushButton, QWid
 
 from tests.documents import sample
 from tests.ui import fakes
+from tests.ui.at_configurator import open_detail
 from tests.ui.person import Person
 from wizard.flow.guided.questions import is_marked_unknown, selected_option, selected_options, survey_answers
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
@@ -291,6 +292,9 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     reachable: set[str] = set()
     for step in WIZARD_STEPS:
         person.go(step.id)
+        if step.id is StepId.RECOMMENDATION:
+            person.wait()
+            open_detail(person, "costs")
         reachable |= person.paths()
     imported = (
         "workload.groups.measured.",

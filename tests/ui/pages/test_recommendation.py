@@ -69,11 +69,10 @@ def test_the_standards_are_priced_in_the_background_and_shown_side_by_side(open_
     assert view.sensitivities.chart.isVisible()
 
 
-@pytest.mark.parametrize(("own", "kind"), [("performance", "economy"), ("standard", "performance")])
-def test_a_standard_is_applied_at_its_stated_price_and_undone(open_window: OpenWindow, own: str, kind: str) -> None:
-    person = open_recommendation(open_window, "small-company-ha")
-    project = with_answer(with_answer(person.session.project, "budget.net", None), "preferences.standard", own)
-    person.session.apply_change(project, Text("Budget"))
+@pytest.mark.parametrize("kind", ["economy", "performance"])
+def test_a_standard_is_applied_at_its_stated_price_and_undone(open_window: OpenWindow, kind: str) -> None:
+    person = open_recommendation(open_window, "vmware-replacement")
+    person.session.apply_change(with_answer(person.session.project, "budget.net", None), Text("Budget"))
     wait_for_prices(person)
     before, tab = person.price(), person.found(QPushButton, f"design-{kind}")
     stated = tab.text().split(" · ")[1] + "\xa0EUR"
@@ -226,7 +225,7 @@ def test_a_pin_changes_the_design_and_undo_reverts_it(open_window: OpenWindow) -
     before = person.price()
     person.fill("preferences.nodes_per_site", "7")
     person.wait()
-    assert configurator(person).title.text().endswith(", 7\xa0nodes")
+    assert configurator(person).title.text().endswith(", 7 nodes")
     assert person.price() != before
     person.press("Ctrl+Z")
     person.wait()

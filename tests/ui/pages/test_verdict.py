@@ -10,7 +10,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.importers.inventory.test_cluster import write_cluster_files
-from tests.ui.at_configurator import configurator, open_detail
+from tests.ui.at_configurator import open_detail
 from tests.ui.at_offer import DAY
 from tests.ui.pages.test_start import drop_files
 from tests.ui.person import Person
@@ -57,8 +57,8 @@ def test_the_earliest_date_is_marked_and_opens_its_calculation(owner: Person) ->
 
 
 @pytest.mark.slow
-def test_the_selected_extension_is_shown_in_the_steps_and_the_header(owner: Person) -> None:
-    page, options = configurator(owner), owner.session.assessment.existing.ways
+def test_the_selected_extension_is_shown_in_the_steps_tabs_and_price(owner: Person) -> None:
+    options = owner.session.assessment.existing.ways
     assert len(options) > 1
     open_detail(owner, "servers")
     owner.click(owner.found(QPushButton, "take-new"))
@@ -68,7 +68,6 @@ def test_the_selected_extension_is_shown_in_the_steps_and_the_header(owner: Pers
         owner.click(owner.found(QPushButton, f"take-{option.way}"))
         owner.wait()
         assert owner.focus().accessibleName().startswith(f"Selected: {option.title}")
-        assert page.title.text() == str(option.title)
         assert owner.price() == f"{option.price.total_net:,.0f}\xa0EUR"
         assert owner.found(QPushButton, f"design-{option.way}").isChecked()
         assert str(option.title) in owner.step(StepId.RECOMMENDATION).accessibleName()

@@ -47,7 +47,7 @@ def test_the_total_is_visible_on_every_offer_tab(open_window: OpenWindow) -> Non
         if tab.isVisible():
             person.click(tab)
         total = person.found(QLabel, "offer-total")
-        assert "155,837.04" in total.text()
+        assert "155,837\xa0EUR" in total.text()
         assert not page.isAncestorOf(total), "it would scroll away"
 
 
@@ -56,10 +56,15 @@ def test_exactly_one_price_is_visible(open_window: OpenWindow) -> None:
     person.go(StepId.BACKUP)
     assert person.window.view.panel.isVisible()
     assert not [label for label in person.window.findChildren(QLabel, "offer-total") if label.isVisible()]
+    person.go(StepId.RECOMMENDATION)
+    assert configurator(person).price.isVisible()
+    assert not person.window.view.panel.isVisible()
+    assert not person.window.view.total_label.isVisible()
+    person.go(StepId.BACKUP)
     person.window.resize(1000, 700)
     person.rest()
     assert not person.window.view.panel.isVisible()
-    assert "155,837.04" in person.found(QLabel, "offer-total").text()
+    assert "155,837\xa0EUR" in person.found(QLabel, "offer-total").text()
 
 
 def test_no_prompt_for_guests_while_the_first_result_is_pending(open_window: OpenWindow) -> None:
@@ -150,6 +155,7 @@ def test_the_configurator_does_not_move_when_further_prices_arrive(open_window: 
     person.wait()
     person.go(StepId.RECOMMENDATION)
     page, tab = configurator(person), person.found(QPushButton, "design-performance")
+    person.rest()
     before = page.columns.geometry(), page.links.geometry()
     assert tab.text() == "Performance · …"
     release.set()

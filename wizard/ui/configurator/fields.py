@@ -6,12 +6,13 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from PySide6.QtCore import QEvent, QObject, Qt
-from PySide6.QtGui import QKeyEvent
+from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QWidget
 
 from wizard.flow.configurator.rows import with_pins
 from wizard.flow.configurator.steps import step_pin
 from wizard.model.text import Text
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
@@ -49,7 +50,8 @@ class StepperField(LineField):
         self.edit.setFixedWidth(width)
         self.edit.setAccessibleName(localise(name))
         self.edit.installEventFilter(self)
-        self.setFocusProxy(self.edit)
+        # With the line edit as focus proxy, Tab would skip the minus button before it.
+        self.setFocusProxy(None)  # type: ignore[arg-type]
 
     def create_control(self) -> QWidget:
         """Return the line edit between its buttons."""
@@ -62,12 +64,21 @@ class StepperField(LineField):
             row.addWidget(widget)
         return frame
 
+    def described_control(self) -> QWidget:
+        """Return the line edit."""
+        return self.edit
+
     def show_automatic(self, value: Any, text: str = "") -> None:
         """Show the design's value, or None if it has none, in place of an empty pin."""
         shown = "" if value is None else self.entry.to_text(value, i18n.current_language())
         self.edit.setPlaceholderText(shown)
         self._description_parts["empty"] = tr("Automatic: {name}", name=shown) if self.value() is None else ""
         self.refresh()
+
+    @guard_exceptions
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        """Pass the focus to the line edit."""
+        self.edit.setFocus(event.reason())
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Step with the arrow keys, plus and minus."""

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.configurator.notices import MainFindings
@@ -26,7 +26,8 @@ from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import apply_style_sheet
-from wizard.ui.widgets.base import create_button, set_checked_silently
+from wizard.ui.widgets.base import create_button, not_none, set_checked_silently
+from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
 _VIEWS: Final[dict[str, tuple[Text, Callable[[Session], DetailView]]]] = {
     "servers": (Text("Existing servers"), ServersView),
@@ -56,18 +57,17 @@ class DetailLinks(QWidget):
         self.buttons = {
             key: create_button(localise(title), "link", name=f"detail-{key}") for key, (title, _) in _VIEWS.items()
         }
-        row = QHBoxLayout()
-        row.setSpacing(12)
-        row.addWidget(self.back_button)
         for button in self.buttons.values():
             button.setCheckable(True)
             button.toggled.connect(self._on_toggled)
-            row.addWidget(button)
-        row.addWidget(self.drill_button)
-        row.addStretch(1)
+        links, left = (self.back_button, *self.buttons.values(), self.drill_button), Qt.AlignmentFlag.AlignLeft
+        self._row = ResponsiveColumns(len(links), gaps=(12, 2), fill=True, align=left, weights=(0,) * len(links))
+        not_none(self._row.layout()).setAlignment(left)
+        for button in links:
+            self._row.add(button)
         self._column = QVBoxLayout(self)
         self._column.setContentsMargins(0, 0, 0, 0)
-        self._column.addLayout(row)
+        self._column.addWidget(self._row)
         self.back_button.hide()
         session.replaced.connect(self._on_replaced)
 
@@ -91,6 +91,7 @@ class DetailLinks(QWidget):
                 )
             self.buttons["findings"].setText(text)
             self.buttons["findings"].setAccessibleName(text)
+        self._row.arrange_widgets()
         if self.current is not None and assessment is not None and self.buttons[self.current].isHidden():
             self.open_view(None)
 
@@ -106,6 +107,7 @@ class DetailLinks(QWidget):
         for name, view in self.views.items():
             view.setVisible(name == key)
         self.back_button.setVisible(key is not None)
+        self._row.arrange_widgets()
         self.changed.emit()
 
     def accept_warning(self, finding: Finding) -> None:

@@ -229,9 +229,9 @@ def _design_title(assessment: Assessment, design: Design | None) -> Text:
 def _texts_with_terms(assessment: Assessment, design: Design | None, findings: MainFindings) -> Iterator[Text]:
     """Yield the texts on the first screen whose terms the glossary button explains."""
     yield _design_title(assessment, design)
-    yield from (row.label for row in HARDWARE_ROWS)
     yield from (NETWORK_LABELS[network.name] for network in (design.networks if design else ()))
     yield from (finding.text for finding in findings.shown)
+    yield from (row.label for row in HARDWARE_ROWS)
 
 
 def _notices(assessment: Assessment, findings: MainFindings) -> list[tuple[Level, str, Finding | None]]:

@@ -189,9 +189,13 @@ class FormField(QWidget):
         self._description_parts["unit"] = unit
         self._update_accessible_description()
 
+    def described_control(self) -> QWidget | None:
+        """Return the control for which screen readers read the unit, hint and error."""
+        return self.focusProxy()
+
     def _update_accessible_description(self, message: str = "") -> None:
         """Describe the control with the error message, or else with its unit, placeholder and hint."""
-        if (control := self.focusProxy()) is not None:
+        if (control := self.described_control()) is not None:
             set_accessible_description(
                 control, message or ". ".join(part for part in (*self._description_parts.values(), self._hint) if part)
             )
