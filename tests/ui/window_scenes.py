@@ -79,7 +79,8 @@ def _configurator_views(window: MainWindow, page: RecommendationPage) -> Iterato
         page.links.open_view(key)
         settle()
         yield key
-        if isinstance(view := page.links.views[key], DiagramView):
+        view = page.links.views[key]
+        if isinstance(view, DiagramView) and view.findChild(QWidget, "picture-rack").isVisible():
             view.diagrams.select_diagram("rack")
             yield "rack"
             view.diagrams.select_diagram("topology")

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from tests.documents import sample
-from wizard.flow.results.pins import clear_pins, pin_conflicts, pinned_fields
+from wizard.flow.results.pins import clear_pins, pin_conflicts
 from wizard.model.assessment import Reason, Verdict
 from wizard.model.project import Preferences, Topology
 from wizard.model.text import Text
@@ -15,7 +15,7 @@ def project_with_preferences(**preferences: object):  # type: ignore[no-untyped-
 
 def test_clearing_pins_keeps_other_preferences() -> None:
     project = project_with_preferences(cpu_vendor="AMD", copies=2, nodes_per_site=4)
-    assert pinned_fields(project) == ("nodes_per_site", "copies")
+    assert project.preferences.pinned() == ("nodes_per_site", "copies")
     assert clear_pins(project).preferences == Preferences(cpu_vendor="AMD")
 
 

@@ -372,8 +372,9 @@ def test_the_panel_is_hidden_in_a_narrow_window(open_window: OpenWindow) -> None
 def test_every_step_can_be_rendered(qapp: QApplication, theme: Theme, tmp_path: Path) -> None:
     options = Namespace(languages=["de"], modes=["light"], sizes=["1366x768"], steps=["2", "8"], full=True)
     render_screenshots(qapp, theme, fakes.services(), sample.project(), tmp_path, options)
-    assert sorted(path.name for path in tmp_path.glob("*.png")) == [
-        "2-workload-de-light-1366x768.png",
-        "8-recommendation-rack-de-light-1366x768.png",
-        "8-recommendation-topology-de-light-1366x768.png",
-    ]
+    views = ("diagram", "rack", "topologies", "costs", "calculations", "findings", "pinned")
+    assert {path.name.removesuffix("-de-light-1366x768.png") for path in tmp_path.glob("*.png")} == {
+        "2-workload",
+        "8-recommendation",
+        *(f"8-recommendation-{view}" for view in views),
+    }

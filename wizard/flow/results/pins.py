@@ -1,15 +1,10 @@
-"""Pinned choices for what-if sizing: list them, explain why they cannot be met, and clear them."""
+"""Pinned hardware: explain why the pins cannot be met, and clear them."""
 
 from __future__ import annotations
 
 from wizard.flow.project.answers import validated_copy
 from wizard.model.assessment import Assessment, Reason
 from wizard.model.project import HARDWARE_PINS, Preferences, Project
-
-
-def pinned_fields(project: Project) -> tuple[str, ...]:
-    """Return the names of the project's pinned preferences."""
-    return project.preferences.pinned()
 
 
 def clear_pins(project: Project) -> Project:
@@ -34,7 +29,7 @@ def pin_conflicts(project: Project, assessment: Assessment) -> tuple[Reason, ...
     if topology is not None:
         judged = assessment.judged(topology)
         return judged.reasons if judged.design is None else ()
-    if assessment.best is not None or not pinned_fields(project):
+    if assessment.best is not None or not project.preferences.pinned():
         return ()
     fewest = min((len(judged.reasons) for judged in assessment.topologies if judged.reasons), default=0)
     reasons = [reason for judged in assessment.topologies if len(judged.reasons) == fewest for reason in judged.reasons]
