@@ -2,13 +2,17 @@
 
 ``pytest tests/benchmarks/test_typing.py -s`` prints the figures; ``RACKWRIGHT_KEYS=400`` types more keys. Wall-clock
 times need an idle machine; CPU time per key is meaningful on any. No timing is asserted.
+The last test prints the same figures for an earlier commit.
 """
 
 from __future__ import annotations
 
 import os
 import random
+import subprocess
+import sys
 from collections.abc import Iterator
+from fractions import Fraction
 from itertools import count
 from pathlib import Path
 from time import perf_counter, process_time
@@ -19,11 +23,13 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
 from tests.benchmarks.gui import StallMonitor, quantile, wait_for_sizing
+from tests.benchmarks.test_examples import BASELINE_COMMIT, baseline  # noqa: F401 - a fixture
 from tests.ui.person import wait_for_pending_steps
 from wizard.app import build_services
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.model.answers import with_answers
 from wizard.model.project import Project
-from wizard.model.text import ENGLISH
+from wizard.model.text import ENGLISH, Text
 from wizard.ui.runtime.responsiveness import prioritise_gui
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.text import i18n
@@ -171,11 +177,34 @@ class CellTypist(Typist):
         self.write(f"{number} GiB")
 
 
+class PlusClicker(Typist):
+    """Clicks plus on the number of nodes of the configurator."""
+
+    def __init__(self, window: MainWindow) -> None:
+        self.page = window.view.stack.currentWidget()
+        super().__init__(window, self.page.hardware.fields["nodes_per_site"].plus_button, "")
+        self.price = self.page.price.value
+        self.price.installEventFilter(self)
+
+    def prepare(self, number: int) -> None:
+        """Pin the nodes, with a growth that has not been sized before."""
+        changes = {"preferences.nodes_per_site": 20, "workload.growth_percent_per_year": Fraction(number, 100)}
+        self.window.session.apply_change(with_answers(self.window.session.project, changes), Text("Nodes"))
+
+    def _press(self) -> None:
+        self._armed, self._pressed, self._worked = True, perf_counter(), process_time()
+        QTest.mouseClick(self.target, Qt.MouseButton.LeftButton)
+
+
 def create_typist(window: MainWindow, step: StepId, path: str, start: str) -> Typist:
     window.view.go_to([spec.id for spec in WIZARD_STEPS].index(step))
     wait_for_pending_steps(window)
     if path == "workload.groups":
         return CellTypist(window)
+    if step is StepId.RECOMMENDATION:
+        wait_for_sizing(window)
+        wait_for_pending_steps(window)
+        return PlusClicker(window)
     line = window.findChild(FormField, path).findChild(QLineEdit)
     line.setFocus()
     return Typist(window, line, start)
@@ -189,6 +218,7 @@ def create_typist(window: MainWindow, step: StepId, path: str, start: str) -> Ty
         (StepId.BUDGET, "budget.net", "2500000"),
         (StepId.AVAILABILITY, "availability.rto_minutes", "60"),
         (StepId.WORKLOAD, "workload.groups", ""),
+        (StepId.RECOMMENDATION, "preferences.nodes_per_site", ""),
     ],
 )
 def test_typing(benchmark, window, step, path, start):  # type: ignore[no-untyped-def]
@@ -214,3 +244,12 @@ def test_typing(benchmark, window, step, path, start):  # type: ignore[no-untype
     print(f"\n{path}: {figures}")
     assert len(typist.milliseconds) == KEYS
     assert window.view.panel.price.text() != "–"
+
+
+def test_typing_at_the_baseline(baseline):  # noqa: F811
+    command = [sys.executable, "-m", "pytest", "-q", "-s", "tests/benchmarks/test_typing.py"]
+    environment = os.environ | {"PYTHONPATH": str(baseline)}
+    result = subprocess.run(command, cwd=baseline, env=environment, capture_output=True, text=True, check=True)
+    lines = [line for line in result.stdout.splitlines() if "'p95 [ms]'" in line]
+    print(f"\nAt {BASELINE_COMMIT}:", *lines, sep="\n")
+    assert len(lines) == 4
