@@ -38,7 +38,7 @@ def test_the_card_appears_with_licensed_software_and_the_cost_beside_the_price(o
     person.choose("licences.windows", "per VM")
     person.fill("licences.owned.windows_standard", "60")
     person.wait()
-    assert "2,458.20" in person.words(person.window)
+    assert "2,458\xa0EUR" in person.words(person.window.view.panel)
     choose_software("Windows Server", "–")
     assert not card.isVisible()
     assert "licence desk" not in person.words(person.window)
