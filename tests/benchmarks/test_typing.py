@@ -188,7 +188,7 @@ class PlusClicker(Typist):
 
     def prepare(self, number: int) -> None:
         """Pin the nodes, with a growth that has not been sized before."""
-        changes = {"preferences.nodes_per_site": 20, "workload.growth_percent_per_year": Fraction(number, 100)}
+        changes = {"preferences.nodes_per_site": 20, "workload.growth_percent_per_year": 3 + Fraction(number, 100)}
         self.window.session.apply_change(with_answers(self.window.session.project, changes), Text("Nodes"))
 
     def _press(self) -> None:
