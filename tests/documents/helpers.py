@@ -12,14 +12,19 @@ import pikepdf
 import pypdfium2
 
 
-def pdf_text(content: bytes) -> str:
-    """Return the text of a PDF on one line, with ligatures expanded."""
+def pdf_pages(content: bytes) -> list[str]:
+    """Return the text of each page of a PDF on one line, with ligatures expanded."""
     document = pypdfium2.PdfDocument(content)
     try:
         pages = [page.get_textpage().get_text_range() for page in document]
     finally:
         document.close()
-    return re.sub(r"\s+", " ", unicodedata.normalize("NFKC", "\n".join(pages)))
+    return [re.sub(r"\s+", " ", unicodedata.normalize("NFKC", page)) for page in pages]
+
+
+def pdf_text(content: bytes) -> str:
+    """Return the text of a PDF on one line, with ligatures expanded."""
+    return re.sub(r"\s+", " ", " ".join(pdf_pages(content)))
 
 
 def workbook_cells(content: bytes, *, values: bool = True) -> dict[str, dict[str, object]]:

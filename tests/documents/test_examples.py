@@ -16,10 +16,12 @@ from wizard.documents.drawings.rack import build_rack_elevations, rack_scene
 from wizard.documents.drawings.scene import Label
 from wizard.documents.drawings.topology import topology_scene
 from wizard.documents.formatting import Formatter
+from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import project_attachment
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.assessment import Assessment
+from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.persistence.languages import language
 
@@ -31,6 +33,13 @@ EXAMPLES = sorted((asset_folder(AssetKind.TEMPLATES) / "examples").glob("*.json"
 def assess_example(path: Path) -> tuple[Project, Assessment]:
     project = Project.model_validate_json(path.read_text(encoding="utf-8"))
     return project, bundled_sizer().size(project, DAY)
+
+
+@cache
+def example_offer(name: str) -> Offer:
+    """Return an example's offer as it is exported, with its remedies and expansion."""
+    project, assessment = assess_example(next(path for path in EXAMPLES if path.stem == name))
+    return build_full_offer(project, assessment, bundled_sizer().size, on=DAY)
 
 
 @pytest.mark.slow

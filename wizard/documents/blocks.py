@@ -34,6 +34,8 @@ class Heading:
     anchor: str
     front_matter: bool = False
     """Whether it is on the opening decision pages: unnumbered and omitted from the contents."""
+    kept_blocks: int = 0
+    """Number of following blocks that share its page, if they fit on one."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,6 +8,7 @@ from typing import Literal
 from wizard.model.text import Text
 from wizard.model.units import Exact
 
+BMC_NETWORK = "bmc"
 LinkFallback = Literal["bond", "multipath", "routed", "second-link", "by-hand"]
 """The fallback when a link fails.
 

@@ -80,6 +80,13 @@ def describe_pools(pools: Iterable[Storage | PoolSize], template: Text) -> Text:
     return texts[0] if len(texts) == 1 else join_texts(texts, "; ")
 
 
+def describe_capacity(pool: Storage) -> Text:
+    """Return a pool's raw and usable capacity. The drives of the customer's own storage system are unknown."""
+    if pool.existing or not pool.raw_bytes:
+        return Text("raw not known, {usable:size} usable", usable=pool.usable_bytes)
+    return Text("{raw:size} raw, {usable:size} usable", raw=pool.raw_bytes, usable=pool.usable_bytes)
+
+
 def describe_room(storage: Storage) -> Text:
     """Return the usable capacity of several pools as part of a sentence, in the units printed on drives."""
     templates = {

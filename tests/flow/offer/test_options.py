@@ -10,7 +10,7 @@ from tests.documents import bills, sample
 from tests.examples import example_count
 from wizard.documents.blocks import Table
 from wizard.documents.formatting import Formatter
-from wizard.documents.offer.cover import glance_chapter
+from wizard.documents.offer.glance import glance_chapter
 from wizard.documents.offer.source import DocumentSource
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer

@@ -45,7 +45,8 @@ def lay_out_fleet(
         kept = kept[: max(min(len(kept) - 1, int(len(kept) * (max_height - _LEGEND_HEIGHT) / bottom)), 1)]
         layouts, bottom = _lay_out_grid(kept, formatter, measure, line_styles, width, min(max_columns, len(kept)))
     if len(kept) < len(shown):
-        more = formatter.render(Text("and {n:more independent site|more independent sites}", n=len(shown) - len(kept)))
+        omitted = sum(1 + len(site.represented_names) for site in shown[len(kept) :])
+        more = formatter.render(Text("and {n:more independent site|more independent sites}", n=omitted))
         bottom += LEADING + 4
         text = elide_text(more, width - _SPINE_WIDTH, SMALL_FONT_SIZE, "regular", measure)
         layouts[0].foreground.append(Label(_SPINE_WIDTH, bottom, text, SMALL_FONT_SIZE, "quiet"))

@@ -74,11 +74,13 @@ def topology_scene(
     measure: TextMeasurer,
     width: float = SCENE_WIDTH,
     max_height: float = MAX_SCENE_HEIGHT,
+    *,
+    notes: bool = True,
 ) -> Scene:
     """Draw every switch, node and cable of a design, with machines at their rack height.
 
-    If the drawing would exceed ``max_height``, identical nodes and identical fleet sites are drawn once, and a note
-    states this.
+    If the drawing would exceed ``max_height``, identical nodes and identical fleet sites are drawn once. With
+    ``notes``, the drawing states this and explains its scale.
     """
     graph = build_topology_graph(design, formatter)
     collapsed = TopologyGraph(
@@ -86,7 +88,11 @@ def topology_scene(
     )
     attempts = ((graph, False, False), (graph, True, False), (collapsed, False, True))
     for candidate, dense, grouped in attempts:
-        scene = _draw_topology(candidate, formatter, measure, width, max_height, dense=dense, grouped=grouped)
+        layers, bottom, sites_merged = _draw_topology(candidate, formatter, measure, width, max_height, dense=dense)
+        if notes:
+            y = bottom + RACK_UNIT_HEIGHT
+            bottom = _draw_scale_note(layers, y, formatter, measure, grouped=grouped or sites_merged)
+        scene = layers.to_scene(bottom)
         if scene.height <= max_height:
             break
     return scene
@@ -100,9 +106,9 @@ def _draw_topology(
     max_height: float,
     *,
     dense: bool,
-    grouped: bool,
-) -> Scene:
-    layers = _SceneLayers(width)
+) -> tuple[_SceneLayers, float, bool]:
+    """Return the drawing with its legend, its bottom edge, and whether identical sites were merged."""
+    layers, sites_merged = _SceneLayers(width), False
     layers.has_owned_devices = any(device.owned for site in graph.sites for device in site.devices)
     wires = list(graph.wires)
     line_styles = network_styles(wire.network for wire in wires)
@@ -111,7 +117,6 @@ def _draw_topology(
         layouts, bottom, sites_merged = lay_out_fleet(graph.sites, formatter, measure, line_styles, width, max_height)
         for layout in layouts:
             layers.add_site(layout)
-        grouped = grouped or sites_merged
     else:
         bottom = _draw_sites(layers, graph, formatter, measure, line_styles, dense=dense)
     entries = [
@@ -121,7 +126,7 @@ def _draw_topology(
         entries.append(LegendEntry(*_WITNESS_LINK_STYLE, formatter.render(Text("via existing networks"))))
     legend, height = draw_legend(entries, width, bottom + 14, measure)
     layers.foreground += legend
-    return layers.to_scene(_draw_scale_note(layers, height + RACK_UNIT_HEIGHT, formatter, measure, grouped=grouped))
+    return layers, height, sites_merged
 
 
 def _draw_scale_note(

@@ -22,11 +22,16 @@ from wizard.documents.blocks import (
 )
 from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH
 from wizard.documents.offer.choices import OfferChoice, choice_blocks, list_choices
-from wizard.documents.offer.cover import blocker_notes
 from wizard.documents.offer.deliverables import deliverables_blocks
 from wizard.documents.offer.existing_servers import describe_replacement_price
 from wizard.documents.offer.failure_table import failure_table_blocks
+from wizard.documents.offer.glance import blocker_notes
 from wizard.documents.offer.parties import address_lines, contact_notice
+from wizard.documents.offer.prerequisites import (
+    PREREQUISITES_TITLE,
+    has_prerequisites_on_second_page,
+    prerequisite_blocks,
+)
 from wizard.documents.offer.price import SUMS_ANCHOR, indicative_price_notes, licence_notes, tax_notes
 from wizard.documents.offer.scope import scope_lists
 from wizard.documents.offer.source import DocumentSource
@@ -48,6 +53,9 @@ def decision_pages(source: DocumentSource, title: str, *, has_terms: bool) -> It
     yield PageBreak(soft=True)
     yield scope_lists(source)
     yield from choice_blocks(source, offer_choices)
+    if has_prerequisites_on_second_page(source):
+        yield Heading(2, source.formatter.render(PREREQUISITES_TITLE), "scope", front_matter=True)
+        yield from prerequisite_blocks(source)
     yield from _conditions_section(source)
     yield from _order_section(source, offer_choices, has_terms=has_terms)
     yield PageBreak(soft=not source.has_chapter("contents"))

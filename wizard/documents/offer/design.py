@@ -27,7 +27,7 @@ from wizard.documents.drawings.rack import (
     rack_alt_text,
     rack_scene,
 )
-from wizard.documents.drawings.topology import topology_scene
+from wizard.documents.drawings.topology import MAX_SCENE_HEIGHT, topology_scene
 from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.offer.backup import backup_chapter
 from wizard.documents.offer.network import network_chapter, recovery_chapter
@@ -74,21 +74,29 @@ def design_chapters(source: DocumentSource) -> Iterable[Block]:
 
 
 def _overview_chapter(source: DocumentSource) -> Iterable[Block]:
-    design, formatter, render = source.offer.design, source.formatter, source.formatter.render
+    design, render = source.offer.design, source.formatter.render
     yield Heading(1, render(Text("The design")), "design")
-    name = source.topology_title() if design.topology is None else TOPOLOGY_LABELS[design.topology]
-    yield Figure(
-        topology_scene(design, formatter, source.measure),
-        render(Text("{topology}: machines and connections", topology=name)),
-        topology_alt_text(build_topology_graph(design, formatter), formatter),
-    )
-    if design.has_assumed_cabling:
-        yield Paragraph(render(ASSUMED_CABLING_NOTICE), "small")
+    yield from topology_blocks(source)
     yield Heading(2, render(Text("Machines")), "machines")
     yield from machine_blocks(source)
     if design.per_site:
         yield Heading(2, render(Text("Individual sites")), "fleet")
         yield _fleet_table(source)
+
+
+def topology_blocks(
+    source: DocumentSource, max_height: float = MAX_SCENE_HEIGHT, *, captioned: bool = True
+) -> Iterable[Block]:
+    """Yield the topology diagram, with a note if it shows assumed cables."""
+    design, formatter, render = source.offer.design, source.formatter, source.formatter.render
+    name = source.topology_title() if design.topology is None else TOPOLOGY_LABELS[design.topology]
+    yield Figure(
+        topology_scene(design, formatter, source.measure, max_height=max_height, notes=captioned),
+        render(Text("{topology}: machines and connections", topology=name)) if captioned else "",
+        topology_alt_text(build_topology_graph(design, formatter), formatter),
+    )
+    if design.has_assumed_cabling:
+        yield Paragraph(render(ASSUMED_CABLING_NOTICE), "small")
 
 
 def machine_blocks(source: DocumentSource) -> Iterable[Block]:

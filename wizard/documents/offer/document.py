@@ -28,13 +28,14 @@ from wizard.documents.offer.cabling import cabling_chapter
 from wizard.documents.offer.comparison import comparison_chapter
 from wizard.documents.offer.cost import cost_chapter, price_range_chapter
 from wizard.documents.offer.costing import costing_chapters
-from wizard.documents.offer.cover import build_cover, glance_chapter
+from wizard.documents.offer.cover import build_cover
 from wizard.documents.offer.decision_pages import decision_pages
 from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.drill import drill_chapter
 from wizard.documents.offer.editions import OFFER_EDITIONS, Edition
 from wizard.documents.offer.existing_servers import existing_servers_chapter, extension_options_chapter
 from wizard.documents.offer.exploration import exploration_chapter
+from wizard.documents.offer.glance import glance_chapter
 from wizard.documents.offer.growth import growth_chapter
 from wizard.documents.offer.option_comparison import option_comparison_chapter
 from wizard.documents.offer.parties import build_opening

@@ -34,6 +34,9 @@ def heading_level(block: Block) -> int | None:
 
 def required_height(blocks: Sequence[Block], block_flowables: Sequence[Sequence[Flowable]]) -> float:
     """Return the height that the heading ``blocks[0]`` needs: all of a short section, the start of a long one."""
+    if isinstance(blocks[0], Heading) and blocks[0].kept_blocks:
+        kept = [flowable for flowables in block_flowables[: blocks[0].kept_blocks + 1] for flowable in flowables]
+        return min(_total_height(kept) + sum(flowable.getSpaceBefore() for flowable in kept), TEXT_HEIGHT - 1)
     total = start_height = figure_and_table = 0.0
     has_content, kinds = False, set()
     for index, (block, flowables) in enumerate(zip(blocks, block_flowables, strict=True)):

@@ -18,11 +18,11 @@ from wizard.engine.network.switching import (
     uses_existing_switches,
 )
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
+from wizard.model.cabling import BMC_NETWORK
 from wizard.model.catalogue import Adapter, Cable, Catalogue, Connector
 from wizard.model.node_group import Cables, Cards, Connection
 from wizard.model.text import Text
 
-BMC_NETWORK = "bmc"
 """Network of the remote management ports: one per mainboard, connected if there is a management switch."""
 PEER_NETWORK = "peer"
 """Network of the cables between switches."""

@@ -13,13 +13,13 @@ from typing import NamedTuple
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.equality_cache import EqualityCache
-from wizard.engine.network.cabling import BMC_NETWORK, PEER_NETWORK, is_array_on_lan, qdevice_port, uplink_network_name
+from wizard.engine.network.cabling import PEER_NETWORK, is_array_on_lan, qdevice_port, uplink_network_name
 from wizard.engine.network.layout import POINT_TO_POINT, machine_links, planned_lan_gbps
 from wizard.engine.network.switching import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.topologies.networks import tie_breaker_networks
 from wizard.engine.topologies.site_pairs import tie_breaker_site
 from wizard.engine.topologies.spec import Fabric, NetworkNeed
-from wizard.model.cabling import CableRun, PortEnd
+from wizard.model.cabling import BMC_NETWORK, CableRun, PortEnd
 from wizard.model.catalogue import Cable
 from wizard.model.configuration import BackupConfiguration, Configuration
 from wizard.model.names import short_part_name

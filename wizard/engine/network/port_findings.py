@@ -6,9 +6,9 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from wizard.engine.demand.context import Context
-from wizard.engine.network.cabling import BMC_NETWORK, UPLINK_NETWORK
+from wizard.engine.network.cabling import UPLINK_NETWORK
 from wizard.model.assessment import Finding, Level, NodeSet
-from wizard.model.cabling import CableRun
+from wizard.model.cabling import BMC_NETWORK, CableRun
 from wizard.model.catalogue import Cable, Part
 from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.text import Text

@@ -1,0 +1,285 @@
+"""The “At a glance” chapter."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from wizard.documents.blocks import (
+    UNKNOWN_MARK,
+    Block,
+    Cell,
+    Column,
+    Heading,
+    KeyFigure,
+    KeyFigures,
+    NoteBlock,
+    Paragraph,
+    Row,
+    Table,
+    group_anchor,
+    truncate_line,
+)
+from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.offer.bill import discount_label
+from wizard.documents.offer.core_figures import core_figure_blocks
+from wizard.documents.offer.existing_servers import describe_existing_verdict, describe_work
+from wizard.documents.offer.price import SUMS_ANCHOR
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.assessment import Level
+from wizard.model.loads import used_share
+from wizard.model.names import LEVEL_LABELS, POOL_LABELS, SHORT_POSITION_KIND_LABELS, TOPOLOGY_LABELS
+from wizard.model.offer import SPECIFIED_NOTICE, BillGroup
+from wizard.model.pools import describe_pools, stated_pools
+from wizard.model.project import Topology
+from wizard.model.text import Text
+
+
+def glance_chapter(source: DocumentSource) -> Iterable[Block]:
+    """Yield “At a glance”: the core figures, unless the design has its own chapters, and key figures."""
+    offer, render = source.offer, source.formatter.render
+    opening: list[Block] = [] if source.has_decision_pages else [*blocker_notes(source)]
+    opening.append(Paragraph(source.topology_title(), "lead"))
+    core_figures = () if source.has_chapter("design") else tuple(core_figure_blocks(source))
+    kept_blocks = len(opening) + len(core_figures) if core_figures else 0
+    yield Heading(1, render(Text("At a glance")), "glance", kept_blocks=kept_blocks)
+    yield from (*opening, *core_figures)
+    if core_figures:
+        yield Heading(2, render(Text("Key figures")), "key-figures")
+    if not source.is_bid:
+        yield from map(Paragraph, _explain_choice(source))
+    if existing := " ".join((*describe_existing_verdict(source), *describe_work(source))):
+        yield Paragraph(existing)
+    if source.has_chapter("topologies") and source.is_search_result:
+        yield from sizing_price_note(source)
+    yield from _key_figures(source, brief=source.has_decision_pages and bool(core_figures))
+    if source.has_decision_pages and offer.design.storage.specified and not core_figures:
+        conversion = Text("{size:size} of storage is about {size:sold}.")
+        sentences = (describe_pools([pool], conversion) for pool in stated_pools(offer.design.storage))
+        yield Paragraph(" ".join(map(render, sentences)), "small")
+    if source.has_decision_pages and not source.has_chapter("request") and offer.assessment.demand.guests:
+        basis = Text(
+            "Sized for {n:VM|VMs} as you described them. The technical annex is available on request.",
+            n=offer.assessment.demand.guests,
+        )
+        if offer.is_specified:
+            basis = Text(
+                "Checked against {n:VM|VMs} as you described them. The technical annex is available on request.",
+                n=offer.assessment.demand.guests,
+            )
+        yield Paragraph(render(basis), "small")
+    if not source.is_self_assessment and not offer.check_only and not offer.packaged and source.has_chapter("design"):
+        yield _group_summary_table(source)
+
+
+def blocker_notes(source: DocumentSource) -> Iterable[NoteBlock]:
+    """Yield a prominent note for each blocking finding."""
+    for finding in source.offer.findings:
+        if finding.level is Level.BLOCKER:
+            yield NoteBlock(
+                "blocker", source.formatter.label_for(LEVEL_LABELS, finding.level), source.format_sentence(finding.text)
+            )
+
+
+def _explain_choice(source: DocumentSource) -> Iterable[str]:
+    """Yield how the design was selected: by the user, by the existing servers or by the search."""
+    topology, render = source.offer.design.topology, source.formatter.render
+    if source.offer.is_specified:
+        yield render(SPECIFIED_NOTICE)
+    elif source.is_search_result:
+        yield _explain_topology_choice(source)
+    elif topology is not None and source.offer.design.keeps_servers:
+        yield render(Text("Calculated for: {topology}.", topology=TOPOLOGY_LABELS[topology]))
+
+
+def _explain_topology_choice(source: DocumentSource) -> str:
+    """Explain the choice of topology; the recommendation's reasons apply only to the recommended one."""
+    assessment, formatter = source.offer.assessment, source.formatter
+    if assessment.recommended in (None, source.offer.topology):
+        return formatter.render(assessment.recommendation)
+    other = formatter.label_for(TOPOLOGY_LABELS, str(assessment.recommended))
+    sentences = [formatter.render(Text("Chosen on request; our recommendation is: {topology}.", topology=other))]
+    ranking = assessment.judged(Topology(source.offer.topology)).ranking
+    if ranking is not None and not formatter.approximate:  # The ranking quotes prices to the cent.
+        sentences.append(source.format_sentence(ranking))
+    return " ".join(sentences)
+
+
+def sizing_price_note(source: DocumentSource) -> Iterable[Paragraph]:
+    """Yield a note on why the sizing price differs from the offer total, if the vendor changed the bill."""
+    offer, price = source.offer, source.offer.design.price
+    if not offer.as_sized:
+        note = Text(
+            "Topologies are compared on the net price of machines and subscriptions only: {sized} over {years}. With "
+            "the other items, quantities and discounts in this offer, the total is {offered}.",
+            sized=source.formatter.money(price.total_net),
+            years=source.formatter.quantity(price.years, "years"),
+            offered=source.formatter.money(offer.total_net),
+        )
+        yield Paragraph(source.formatter.render(note), "small")
+
+
+def _key_figures(source: DocumentSource, *, brief: bool) -> Iterable[Block]:
+    """Yield the key figures; ``brief`` omits those that the first page and the capacity bars already state."""
+    sizes: tuple[KeyFigure, ...] = ()
+    if source.offer.design.has_nodes:
+        capacities = (*_compute_figures(source), *(() if brief else _storage_figures(source)))
+        if not source.offer.assessment.demand.guests:  # Their notes state the demand.
+            capacities = tuple(replace(figure, note="") for figure in capacities)
+        sizes = (_node_figure(source), *capacities)
+    rows = [sizes, (*_recovery_figures(source), *_power_figures(source), *_price_figures(source))]
+    if brief and sizes:
+        rows = [(*sizes, *_power_figures(source), *(figure for figure in _price_figures(source) if figure.note))]
+    yield from map(KeyFigures, filter(None, rows))
+    if source.offer.caveat is not None:
+        yield Paragraph(source.formatter.render(source.offer.caveat), "strong")
+
+
+def _node_figure(source: DocumentSource) -> KeyFigure:
+    design, formatter, render = source.offer.design, source.formatter, source.formatter.render
+    count = sum(nodes.count for nodes in design.nodes if nodes.role == "compute")
+    sites = len({nodes.site for nodes in design.nodes if nodes.role == "compute"})
+    notes = [Text("at {n:site|sites}", n=sites) if sites > 1 else Text("at one site")]
+    if design.retained_nodes:
+        notes.append(Text("{n:retained|retained}", n=design.retained_nodes))
+    link = source.link_to(design.compute.cores_after_failure)
+    return KeyFigure(render(Text("Nodes")), formatter.number(count), ", ".join(map(render, notes)), link)
+
+
+def _storage_figures(source: DocumentSource) -> Iterable[KeyFigure]:
+    """Yield the usable capacity of each pool."""
+    formatter, render = source.formatter, source.formatter.render
+    if not source.offer.design.storage.specified:
+        yield KeyFigure(render(Text("Usable storage")), UNKNOWN_MARK, render(Text("not specified")))
+        return
+    for pool in stated_pools(source.offer.design.storage):
+        label = Text("Usable storage")
+        note = Text("{n:size} required at the end of the planning period", n=pool.needed_bytes)
+        if pool.medium:
+            label = Text("{pool}, usable", pool=POOL_LABELS[pool.medium])
+            share = used_share(pool.needed_bytes, pool.usable_bytes)
+            note = Text("{n:size} required, fill level {share:percent}", n=pool.needed_bytes, share=share)
+        yield KeyFigure(
+            render(label), formatter.size(pool.usable_bytes), render(note), source.link_to(pool.usable_bytes)
+        )
+
+
+def _compute_figures(source: DocumentSource) -> Iterable[KeyFigure]:
+    """Yield the cores and memory left after the planned failure, or the totals if none is planned."""
+    compute, formatter, render = source.offer.design.compute, source.formatter, source.formatter.render
+    if not source.plans_failure:
+        needed = render(Text("{n:is|are} required", n=compute.cores_needed))
+        yield KeyFigure(
+            render(Text("Cores for VMs")),
+            formatter.number(compute.cores_available),
+            needed,
+            source.link_to(compute.cores_available),
+        )
+        needed = render(Text("{n:size} required", n=compute.memory_needed_bytes))
+        yield KeyFigure(
+            render(Text("Memory for VMs")),
+            formatter.size(compute.memory_available_bytes),
+            needed,
+            source.link_to(compute.memory_available_bytes),
+        )
+        return
+    yield KeyFigure(
+        render(Text("Cores after a failure")),
+        formatter.number(compute.cores_after_failure),
+        render(Text("{n:is|are} then required", n=compute.cores_needed_after_failure)),
+        source.link_to(compute.cores_after_failure),
+    )
+    yield KeyFigure(
+        render(Text("Memory after a failure")),
+        formatter.size(compute.memory_after_failure_bytes),
+        render(Text("{n:size} then required", n=compute.memory_needed_after_failure_bytes)),
+        source.link_to(compute.memory_after_failure_bytes),
+    )
+
+
+def _recovery_figures(source: DocumentSource) -> Iterable[KeyFigure]:
+    """Yield the data loss and recovery time or, for a backup server alone, its capacity and restore time."""
+    design, formatter, render = source.offer.design, source.formatter, source.formatter.render
+    if design.has_nodes and not design.blockers:
+        for title, minutes in (
+            (Text("Data loss on node failure"), design.recovery.rpo_minutes),
+            (Text("Back in service after"), design.recovery.rto_minutes),
+        ):
+            yield KeyFigure(render(title), formatter.minutes(minutes), link=source.link_to(minutes))
+    elif not design.has_nodes and design.backup is not None:
+        size, restore = design.backup.usable_bytes, design.backup.restore_all_minutes
+        yield KeyFigure(render(Text("Usable backup capacity")), formatter.size(size), link=source.link_to(size))
+        yield KeyFigure(render(Text("Full restore")), formatter.minutes(restore), link=source.link_to(restore))
+
+
+def _power_figures(source: DocumentSource) -> Iterable[KeyFigure]:
+    offer, formatter, render = source.offer, source.formatter, source.formatter.render
+    if (power := offer.design.power).typical_watts:
+        yield KeyFigure(
+            render(Text("Additional power draw") if offer.design.keeps_servers else Text("Typical power draw")),
+            f"{formatter.number(power.typical_watts)}\u00a0W",
+            formatter.quantity(power.rack_units, "U") if power.rack_units else "",
+            source.link_to(power.typical_watts),
+        )
+
+
+def _price_figures(source: DocumentSource) -> Iterable[KeyFigure]:
+    offer, formatter, render = source.offer, source.formatter, source.formatter.render
+    if not offer.check_only:
+        total = render(Text("Total over {years:year|years}, net", years=offer.years))
+        yield KeyFigure(total, formatter.money(offer.total_net), _budget_note(source), SUMS_ANCHOR)
+
+
+def _group_summary_table(source: DocumentSource) -> Table:
+    """Return the table of item counts and amounts per bill group."""
+    render = source.formatter.render
+    rows = [
+        Row(
+            (
+                group.number,
+                truncate_line(group.title, MAX_NAME_LENGTH) or source.group_title(group.key),
+                sum(line.priced for line in group.lines),
+                *_group_amounts(source, group),
+            ),
+            links=(None, None, *[group_anchor(group.key)] * 3),
+        )
+        for group in source.offer.groups
+    ]
+    rows += [
+        Row(
+            ("", discount_label(source, discount, ""), "", -discount.once_net, -discount.per_year_net),
+            links=(None, None, None, SUMS_ANCHOR, SUMS_ANCHOR),
+        )
+        for discount in source.offer.discounts
+    ]
+    sums = ("", render(Text("Total")), "", source.offer.once_net, source.offer.per_year_net)
+    rows.append(Row(sums, "total", links=(None, None, None, SUMS_ANCHOR, SUMS_ANCHOR)))
+    currency = source.formatter.currency
+    columns = (
+        Column(render(Text("No."))),
+        Column(render(Text("Offer section")), weight=3),
+        Column(render(Text("Items")), "number"),
+        Column(render(Text("One-off, net ({currency})", currency=currency)), "money"),
+        Column(render(Text("Per year, net ({currency})", currency=currency)), "money"),
+    )
+    return Table(columns, tuple(rows))
+
+
+def _group_amounts(source: DocumentSource, group: BillGroup) -> tuple[Cell, Cell]:
+    """Return a group's subtotals; a group of only options is labelled so that it does not look free."""
+    if group.beside is not None:
+        return source.formatter.label_for(SHORT_POSITION_KIND_LABELS, group.beside), ""
+    if not group.once_net and any(line.on_request for line in group.lines):
+        return source.formatter.render(Text("on request")), group.per_year_net
+    return group.once_net, group.per_year_net
+
+
+def _budget_note(source: DocumentSource) -> str:
+    budget = source.offer.assessment.budget_net
+    if budget is None:
+        return source.formatter.render(Text("no budget specified")) if source.is_internal else ""
+    budget_text, excess = source.formatter.exact_money(budget), source.offer.total_net - budget
+    if excess > 0 and not source.formatter.approximate:
+        text = Text("{over} over the budget of {budget}", over=source.formatter.money(excess), budget=budget_text)
+        return source.formatter.render(text)
+    return source.formatter.render(Text("budget: {budget}", budget=budget_text))
