@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date
-from decimal import Decimal
+from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
 from itertools import groupby
 from typing import Any, NamedTuple
@@ -69,6 +69,11 @@ class LabelledInput(NamedTuple):
     value: str
 
 
+def round_to_whole(amount: Decimal) -> int:
+    """Round an amount to whole currency units."""
+    return int(amount.to_integral_value(ROUND_HALF_UP))
+
+
 def round_to_two_digits(amount: Decimal) -> int:
     """Round an amount to two significant digits."""
     whole = int(amount.to_integral_value())
@@ -84,6 +89,8 @@ class Formatter:
     currency: str
     approximate: bool = False
     """Whether amounts are rounded to two significant digits, as in a self-assessment."""
+    whole_estimates: bool = False
+    """Whether totals and price differences outside the bill are shown without cents."""
 
     def render(self, text: Text) -> str:
         """Render a text in the document's language."""
@@ -107,6 +114,12 @@ class Formatter:
         if self.approximate:
             return f"≈{NBSP}{self.with_currency(self.language.number(round_to_two_digits(amount), signed=signed))}"
         return self.with_currency(self.language.money(amount, signed=signed))
+
+    def estimate(self, amount: Decimal, *, signed: bool = False) -> str:
+        """Format a total or price difference outside the bill, without cents if the document is an estimate."""
+        if self.whole_estimates and not self.approximate:
+            return self.with_currency(self.language.number(round_to_whole(amount), signed=signed))
+        return self.money(amount, signed=signed)
 
     def exact_money(self, amount: Decimal, currency: str = "") -> str:
         """Format an amount to the cent even in an approximate document, such as one that the user entered."""

@@ -63,7 +63,7 @@ def _check_mail_gateway(context: Context) -> Iterator[Finding]:
             "in the bill of materials.",
             n=hosts,
         )
-        yield context.finding(Level.WARNING, "mail.keys_per_host", text)
+        yield context.seller_warning("mail.keys_per_host", text, Text("Mail gateway subscriptions"))
     text = Text(
         "Each mail gateway is a machine or VM with {memory:size} of memory and redundant storage; if it runs "
         "as a VM, enter it with the other VMs.",

@@ -184,7 +184,13 @@ def build_backup_only_design(configuration: Configuration, backup: BackupPlan | 
     )
     if context.answers.backup.own_network or context.answers.management_network:
         text = Text("Separate networks are not included: specify the existing servers, which need ports for them.")
-        figures = figures._replace(findings=(context.finding(Level.WARNING, "existing.free_pcie_slots", text),))
+        figures = figures._replace(
+            findings=(
+                context.seller_warning(
+                    "existing.free_pcie_slots", text, Text("Separate backup and management networks")
+                ),
+            )
+        )
     backup_design = build_backup_design(backup, context, ledger, backup_link_gbps({}, context)) if backup else None
     return complete_design(configuration, figures, backup, backup_design, context, ledger)
 

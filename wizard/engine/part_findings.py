@@ -33,14 +33,14 @@ def _check_catalogue_gaps(chassis: Platform, cpus: Cpus, context: Context) -> It
             platform=platform,
             watts=cpus.part.tdp_watts,
         )
-        yield context.finding(Level.WARNING, "choice.parts_checked", text)
+        yield context.seller_warning("choice.parts_checked", text)
     if cpus.count < chassis.sockets and chassis.pcie_slots_one_cpu is None:
         text = Text(
             "The catalogue does not specify which slots in {platform} work with one processor: check that the cards "
             "can be fitted.",
             platform=platform,
         )
-        yield context.finding(Level.WARNING, "choice.parts_checked", text)
+        yield context.seller_warning("choice.parts_checked", text)
 
 
 def check_memory_population(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -155,4 +155,4 @@ def check_core_performance(cluster: ResolvedCluster, context: Context) -> Iterat
                 "compare their throughput.",
                 cpu=group.cpu_name,
             )
-            yield context.finding(Level.WARNING, "choice.parts_checked", text)
+            yield context.seller_warning("choice.parts_checked", text)

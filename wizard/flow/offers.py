@@ -20,6 +20,7 @@ from wizard.flow.offer.customer_view import (
     customer_assessment,
     customer_line,
     customer_project,
+    without_seller_waivers,
 )
 from wizard.flow.offer.lines import PricedLine, PricingContext, price_lines
 from wizard.flow.offer.missing_glyphs import check_glyphs
@@ -333,7 +334,7 @@ def _to_customer_view(offer: Offer, lines: Sequence[PricedLine]) -> Offer:
     assessment = customer_assessment(offer.assessment, offer.topology, show_budget=show_budget)
     return replace(
         offer,
-        project=customer_project(offer.project, lines),
+        project=without_seller_waivers(customer_project(offer.project, lines), offer.sized.findings),
         assessment=assessment,
         sized=sizing_result_for(assessment, offer.topology) or offer.sized,
         groups=tuple(

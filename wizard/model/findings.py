@@ -24,6 +24,10 @@ class Finding:
     source: str
     combined: Annotated[tuple[Finding, ...], Field(exclude=True)] = ()
     """The findings that this one summarises, if any. It has the rule of the first."""
+    seller_only: Annotated[bool, Field(exclude=True)] = False
+    """Whether it is a note for the seller, which no customer file shows."""
+    exclusion: Annotated[Text | None, Field(exclude=True)] = None
+    """What an offer lists as not included because of this finding."""
 
     @property
     def causes(self) -> tuple[Finding, ...]:

@@ -323,12 +323,24 @@ class Offer:
 
     @property
     def findings(self) -> tuple[Finding, ...]:
-        """The findings of the offered solution, excluding accepted warnings and those that its services resolve."""
+        """The findings that this view shows, excluding accepted warnings and those that its services resolve."""
         waived = [waiver.finding for waiver in self.accepted]
-        resolved = (
-            CONVERSION_WORK_MISSING if any(line.counted and line.group == "services" for line in self.lines) else None
-        )
-        return tuple(finding for finding in self.sized.findings if finding not in waived and finding.text != resolved)
+        return tuple(finding for finding in self._unresolved_findings if finding not in waived and self.shows(finding))
+
+    @property
+    def exclusions(self) -> tuple[Text, ...]:
+        """What the findings, accepted or not, say is not included."""
+        return tuple(dict.fromkeys(finding.exclusion for finding in self._unresolved_findings if finding.exclusion))
+
+    @property
+    def _unresolved_findings(self) -> tuple[Finding, ...]:
+        has_services = any(line.counted and line.group == "services" for line in self.lines)
+        resolved = CONVERSION_WORK_MISSING if has_services else None
+        return tuple(finding for finding in self.sized.findings if finding.text != resolved)
+
+    def shows(self, finding: Finding) -> bool:
+        """Return whether the files of this view may show a finding."""
+        return self.view == "internal" or not finding.seller_only
 
     @property
     def extension(self) -> Extension | None:

@@ -95,9 +95,9 @@ def _describe_cards(group: NodeGroup, numbers: Sequence[int]) -> Text:
     for number in numbers:
         by_model.setdefault(short_part_name(cards[number - 1]), []).append(str(number))
     texts = [
-        (Text("{name:part} (card {numbers})") if len(own) == 1 else Text("{name:part} (cards {numbers})")).filled(
-            name=name, numbers=",\u00a0".join(own)
-        )
+        (
+            Text("{name:part} (card\u00a0{numbers})") if len(own) == 1 else Text("{name:part} (cards\u00a0{numbers})")
+        ).filled(name=name, numbers=",\u00a0".join(own))
         for name, own in by_model.items()
     ]
     return join_texts(texts, "; ") if texts else Text("existing") if group.server else _UNKNOWN

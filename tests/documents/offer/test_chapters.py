@@ -9,7 +9,7 @@ from functools import cache
 import pytest
 
 from tests.documents.offer.test_wording import PATHS
-from wizard.documents.blocks import Document, Heading, NoteBlock, Paragraph
+from wizard.documents.blocks import Document, Heading, Paragraph
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition
 from wizard.flow.export.preparing import build_full_offer
@@ -30,7 +30,7 @@ CHAPTERS: dict[Edition, str] = {
     "offer": f"{OFFER_CHAPTERS} prices",
     "annex": f"{TECHNICAL_CHAPTERS} assumptions calculations rules cabling search",
     "complete": f"{OFFER_CHAPTERS} calculations rules cabling prices search",
-    "self-assessment": f"in-short glance {TECHNICAL_CHAPTERS} sums findings assumptions",
+    "self-assessment": "front glance findings",
 }
 BRAND = Brand(texts={("en", kind): BrandFile(kind, f"Own {kind}".encode()) for kind in BRAND_TEXT_KINDS})
 
@@ -72,8 +72,8 @@ def test_the_customers_documents_have_none_of_the_vendors_chapters() -> None:
 @pytest.mark.parametrize("edition", CHAPTERS)
 def test_only_self_assessment_has_the_non_binding_note(edition: Edition) -> None:
     document = offer_document(revised_offer("customer"), ENGLISH, edition=edition)
-    labels = [block.label for block in document.blocks if isinstance(block, NoteBlock)]
-    assert labels.count("Self-assessment, non-binding") == (edition == "self-assessment")
+    texts = [block.text for block in document.blocks if isinstance(block, Paragraph)]
+    assert any("It is not an offer; a partner reviews it" in text for text in texts) == (edition == "self-assessment")
 
 
 @pytest.mark.parametrize(

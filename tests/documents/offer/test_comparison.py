@@ -12,8 +12,9 @@ from wizard.documents.drawings.scene import Label, Rect
 from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.offer.cabling import cabling_chapter
 from wizard.documents.offer.comparison import comparison_chapter
-from wizard.documents.offer.design import design_chapters, machine_blocks
+from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.document import offer_source
+from wizard.documents.offer.machines import machine_blocks
 from wizard.documents.offer.source import DocumentSource
 from wizard.flow.offers import make_offer
 from wizard.model.loads import Load, resource_loads

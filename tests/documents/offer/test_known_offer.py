@@ -56,7 +56,7 @@ FACTS = {
         Power: up to 3,400 W
         Cooling: 3,400 W (7,170 BTU/h)
         Witness (QDevice): a machine outside the cluster for the third vote
-        Inter-site links: as specified, including latency""",
+        Link Vienna – Graz: 25 Gbit/s, round trip up to 1.2 ms""",
     "availability": """
         High availability: yes
         Node failures tolerated: 1
@@ -120,12 +120,12 @@ FACTS = {
         Topology: Hyper-converged Ceph
         Nodes: 4
         Cores, memory, usable storage: 128, 2 TiB, 30 TiB
-        Full-term price, net: 900.00 EUR (−100.00 EUR)
+        Full-term price, net: 900 EUR (−100 EUR)
         Trade-off: one node less
         Topology: Hyper-converged Ceph
         Nodes: 4
         Cores, memory, usable storage: 128, 2 TiB, 30 TiB
-        Full-term price, net: 1,250.00 EUR
+        Full-term price, net: 1,250 EUR
         Sufficient until: 22 November 2032
         Benefit: two years more""",
     "media": """
@@ -165,7 +165,6 @@ TABLES = {
             "Vienna",
             "1 × AMD EPYC 9355P, 32 cores",
             512 * GIB,
-            "boot: 2 × 480 GB M.2; OSD: 6 × 7.68 TB NVMe",
         ),
         (
             1,
@@ -173,9 +172,8 @@ TABLES = {
             "Vienna",
             "1 × AMD EPYC 8024P, 8 cores",
             64 * GIB,
-            "backup: 8 × 20 TB HDD",
         ),
-        (1, "QDevice: Small fanless computer", "Vienna", "4 cores", 8 * GIB, "–"),
+        (1, "QDevice: Small fanless computer", "Vienna", "4 cores", 8 * GIB),
     ],
     "storage": [
         ("Raw: total of all drives", 184_320_000_000_000),
@@ -187,7 +185,7 @@ TABLES = {
     "network": NETWORKS,
     "copies": COPIES,
     "relaxations": [
-        ("no spare node", "Hyper-converged Ceph", -200),
+        ("no spare node", "Hyper-converged Ceph", "−200"),
         ("no backup", "–", None),
     ],
     "sums": [
@@ -269,7 +267,7 @@ def test_overview_shows_the_key_figures() -> None:
         "Data loss on node failure: 0 min ()",
         "Back in service after: 3 min ()",
         "Typical power draw: 2,100 W (14 rack units)",
-        "Total over 3 years, net: 155,837.04 EUR (5,837.04 EUR over the budget of 150,000.00 EUR)",
+        "Total over 3 years, net: 155,837 EUR (5,837 EUR over the budget of 150,000.00 EUR)",
     ]
 
 

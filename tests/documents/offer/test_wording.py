@@ -144,7 +144,7 @@ def test_budget_overrun_is_shown_beside_the_price() -> None:
     assessment = replace(offer.assessment, budget_net=offer.total_net)
     over_budget = replace(offer, assessment=assessment, total_net=offer.total_net + 1, as_sized=False)
     texts = document_texts(offer_document(over_budget, ENGLISH))
-    assert any("1.00\u00a0EUR over the budget of" in text for text in texts)
+    assert any("1\u00a0EUR over the budget of" in text for text in texts)
     assert any(
         text.startswith("Topologies are compared on the net price of machines and subscriptions") for text in texts
     )

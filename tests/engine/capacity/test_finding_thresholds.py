@@ -72,7 +72,7 @@ CASES = [
     ),
     (
         WARNING,
-        "Host sizes range from 10 TiB to 12 TiB: the balancer cannot even them out; propose equal hosts or suitable "
+        "Host sizes range from 10 TiB to 12 TiB: the balancer cannot even them out; that takes equal hosts or suitable "
         "CRUSH weights",
         lambda: ceph_findings(12, 10, 10, 10),
         lambda: ceph_findings(11, 10, 10, 10),

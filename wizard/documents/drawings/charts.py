@@ -230,4 +230,4 @@ def format_price_change(amount: Decimal, formatter: Formatter) -> str:
     """Format a price change with its sign, or as “unchanged”."""
     if not amount:
         return formatter.render(Text("unchanged"))
-    return formatter.money(amount, signed=True)
+    return formatter.estimate(amount, signed=True)

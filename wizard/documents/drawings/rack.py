@@ -43,6 +43,7 @@ class RackElevation:
 
     location: str
     machines: tuple[MountedDevice, ...]
+    site: str = ""
 
     @property
     def units(self) -> int:
@@ -83,7 +84,7 @@ def build_rack_elevations(design: Design, formatter: Formatter) -> list[RackElev
     return [
         rack
         for site, devices in mounted.items()
-        for rack in _fill_racks(site[:MAX_NAME_LENGTH], devices, rack_counts.get(site, 1), formatter)
+        for rack in _fill_racks(site, devices, rack_counts.get(site, 1), formatter)
     ]
 
 
@@ -110,12 +111,13 @@ def _fill_racks(
             if not number or sum(mounted.units for mounted in groups[-1]) + machine.units > MAX_RACK_UNITS:
                 groups.append([])
             groups[-1].append(machine)
+    location = site[:MAX_NAME_LENGTH]
     if len(groups) == 1:
-        return [RackElevation(site, tuple(machines))]
+        return [RackElevation(location, tuple(machines), site)]
     racks = []
     for number, group in enumerate(groups, start=1):
-        name = Text("{site}, rack {n}", site=site, n=number) if site else Text("Rack {n}", n=number)
-        racks.append(RackElevation(formatter.render(name), tuple(group)))
+        name = Text("{site}, rack {n}", site=location, n=number) if site else Text("Rack {n}", n=number)
+        racks.append(RackElevation(formatter.render(name), tuple(group), site))
     return racks
 
 

@@ -83,6 +83,7 @@ def _finding_rows(source: DocumentSource) -> Iterator[Row]:
     accepted = [
         (acceptance.finding, render(Text("Reason: {reason}", reason=acceptance.reason)))
         for acceptance in offer.accepted
+        if offer.shows(acceptance.finding)
     ]
     for title, entries in (
         (Text("To be resolved before installation"), list(findings_at(Level.BLOCKER))),
@@ -144,10 +145,10 @@ def _topology_row(judged: JudgedTopology, source: DocumentSource) -> Row:
     sentences = list(_format_reasons(judged.reasons[:4], source))
     if judged.ranking is not None and not formatter.approximate:  # The ranking quotes prices to the cent.
         sentences.insert(0, source.format_sentence(judged.ranking))
-    if (licences := separate_licence_note(judged.design, formatter.money)) is not None:
+    if (licences := separate_licence_note(judged.design, formatter.estimate)) is not None:
         sentences.append(render(licences))
     if judged.missing_net is not None:
-        amount = formatter.money(judged.missing_net)
+        amount = formatter.estimate(judged.missing_net)
         shortfall = Text("The budget is exceeded by {amount}.", amount=amount)
         if not source.offer.as_sized:
             shortfall = Text(
@@ -161,7 +162,7 @@ def _topology_row(judged: JudgedTopology, source: DocumentSource) -> Row:
         (
             title,
             chosen_label if chosen else verdict,
-            source.money_cell(price),
+            source.estimate_cell(price),
             truncate_line(" ".join(sentences), 690) or "–",
         ),
         "total" if chosen else "body",
@@ -302,7 +303,7 @@ def used_rules(source: DocumentSource) -> list[RuleReference]:
 def rules_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the chapter on the rules and their sources."""
     render = source.formatter.render
-    origins = {finding.rule: finding.source for finding in source.offer.sized.findings}
+    origins = {finding.rule: finding.source for finding in filter(source.offer.shows, source.offer.sized.findings)}
     finding_rules = [
         RuleReference(rule, source.formatter.rule_source(origin), source_url(origin))
         for rule, origin in origins.items()

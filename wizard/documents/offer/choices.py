@@ -57,7 +57,7 @@ def _remedy_choice(source: DocumentSource, remedy: Remedy) -> OfferChoice:
             return formatter.render(
                 Text("about {amount}", amount=formatter.with_currency(formatter.number(round_to_two_digits(amount))))
             )
-        return formatter.money(amount)
+        return formatter.estimate(amount)
 
     once, yearly = (format_amount(amount) if amount else "" for amount in (remedy.once_net, remedy.per_year_net))
     return OfferChoice(
@@ -79,9 +79,9 @@ def _option_choice(source: DocumentSource, line: OfferLine) -> OfferChoice:
         amount = render(Text("on request"))
     elif base is not None and base.per != line.per:
         amount = ""
-        notes.append(f"{render(Text('Change in total'))} {formatter.money(change, signed=True)}")
+        notes.append(f"{render(Text('Change in total'))} {formatter.estimate(change, signed=True)}")
     else:
-        amount = formatter.money(
+        amount = formatter.estimate(
             change if line.per == "once" else to_cents(change / offer.years), signed=base is not None
         )
     amounts = (amount, "") if line.per == "once" else ("", amount)
@@ -92,7 +92,7 @@ def remedy_label(source: DocumentSource, letter: str, choice: OfferChoice) -> st
     """Return a remedy's letter and price as a label."""
     render = source.formatter.render
     yearly = choice.per_year and render(Text("{amount} a year", amount=choice.per_year))
-    price = " + ".join(filter(None, (choice.once, yearly))) or source.formatter.money(ZERO)
+    price = " + ".join(filter(None, (choice.once, yearly))) or source.formatter.estimate(ZERO)
     return render(Text("Option {letter}: {price}", letter=letter, price=price))
 
 
@@ -102,7 +102,8 @@ def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Ite
         return
     render = source.formatter.render
     yield Heading(2, render(Text("Optional extras")), CHOICES_ANCHOR, front_matter=True)
-    first_column = 0 if any(choice.orderable for choice in choices[:_MAX_CHOICES]) else 1
+    orderable = any(choice.orderable for choice in choices[:_MAX_CHOICES]) and not source.is_self_assessment
+    first_column = 0 if orderable else 1
     columns = (
         Column("", weight=20),
         Column("", weight=18, muted=True),
@@ -125,7 +126,8 @@ def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Ite
         for letter, choice in assign_letters(choices)
     )
     yield Table(columns[first_column:], rows, heading_column=2 - first_column, plain=True)
-    yield Paragraph(" ".join(map(render, _small_print(choices))), "small")
+    if not source.is_self_assessment:
+        yield Paragraph(" ".join(map(render, _small_print(choices))), "small")
 
 
 def _small_print(choices: Sequence[OfferChoice]) -> Iterator[Text]:

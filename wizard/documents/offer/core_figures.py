@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, Row, Table, truncate_line
 from wizard.documents.drawings.capacity import capacity_alt_text, capacity_scene
 from wizard.documents.formatting import MAX_NAME_LENGTH
-from wizard.documents.offer.design import topology_blocks
+from wizard.documents.offer.design import MAX_DIAGRAM_HEIGHT, topology_blocks
 from wizard.documents.offer.network import MAX_SITE_TYPES
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.design import Design
@@ -16,15 +16,15 @@ from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, Storage, describe_cap
 from wizard.model.ports import NetworkPorts, NodePorts, node_ports
 from wizard.model.text import Text
 
-_CLUSTER_DIAGRAM_HEIGHT, _FLEET_DIAGRAM_HEIGHT = 310.0, 480.0
-"""The heights above which identical machines and sites are drawn once."""
+_CLUSTER_DIAGRAM_HEIGHT = 310.0
+"""The height above which identical nodes are drawn once, to leave room for capacity and ports."""
 
 
 def core_figure_blocks(source: DocumentSource) -> Iterator[Block]:
     """Yield the diagram, then capacity and ports; a fleet has these for each type of site."""
     design, render = source.offer.design, source.formatter.render
     if design.nodes:
-        height = _FLEET_DIAGRAM_HEIGHT if design.per_site else _CLUSTER_DIAGRAM_HEIGHT
+        height = MAX_DIAGRAM_HEIGHT if design.per_site else _CLUSTER_DIAGRAM_HEIGHT
         yield from topology_blocks(source, height, captioned=False)
     if not design.has_nodes:
         return

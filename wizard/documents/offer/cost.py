@@ -28,24 +28,19 @@ def cost_chapter(source: DocumentSource) -> Iterable[Block]:
     )
 
 
-def price_range_chapter(source: DocumentSource) -> Iterable[Block]:
-    """Yield a self-assessment's price range and its caveats."""
+def price_range_section(source: DocumentSource) -> Iterable[Block]:
+    """Yield a self-assessment's price range and its caveats, for the first page."""
     render = source.formatter.render
-    yield Heading(1, render(Text("Estimated price")), "sums")
-    yield Paragraph(
-        render(
-            Text(
-                "This is only a rough price: list prices change, and the answers have not yet been checked. The range "
-                "is the calculated total plus or minus {percent} %.",
-                percent=price_range_percent(),
-            )
-        )
-    )
+    yield Heading(2, render(Text("Estimated price")), "sums", front_matter=True)
     yield KeyFigures(price_range_figures(source))
-    yield from map(Paragraph, licence_notes(source))
+    caveat = Text(
+        "This is only a rough price: list prices change, and the answers have not yet been checked. The range "
+        "is the calculated total plus or minus {percent} %.",
+        percent=price_range_percent(),
+    )
+    yield Paragraph(" ".join((render(caveat), *licence_notes(source))), "small")
     if source.offer.caveat is not None:
         yield Paragraph(render(source.offer.caveat), "strong")
-    yield from cost_chapter(source)
 
 
 def price_range_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:

@@ -22,9 +22,8 @@ def build_cover(source: DocumentSource, title: str) -> CoverBlock:
     offer, render = source.offer, source.formatter.render
     unpriced = source.edition == "annex" or offer.check_only
     facts = [Fact(render(Text("Date")), source.format_date(offer.date))]
-    if source.edition != "self-assessment":
-        number = Text("Number") if source.is_self_assessment or offer.check_only else Text("Offer number")
-        facts.insert(0, Fact(render(number), format_offer_number(source)))
+    number = Text("Number") if source.is_self_assessment or offer.check_only else Text("Offer number")
+    facts.insert(0, Fact(render(number), format_offer_number(source)))
     if not unpriced and not source.is_self_assessment:
         facts.append(
             Fact(
@@ -76,11 +75,11 @@ def _cover_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
 def _total_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
     offer, formatter, render = source.offer, source.formatter, source.formatter.render
     return (
-        KeyFigure(render(Text("One-off, net")), formatter.money(offer.once_net), link=SUMS_ANCHOR),
-        KeyFigure(render(Text("Per year, net")), formatter.money(offer.per_year_net), link=SUMS_ANCHOR),
+        KeyFigure(render(Text("One-off, net")), formatter.estimate(offer.once_net), link=SUMS_ANCHOR),
+        KeyFigure(render(Text("Per year, net")), formatter.estimate(offer.per_year_net), link=SUMS_ANCHOR),
         KeyFigure(
             render(Text("Total over {years:year|years}, net", years=offer.years)),
-            formatter.money(offer.total_net),
+            formatter.estimate(offer.total_net),
             link=SUMS_ANCHOR,
         ),
     )

@@ -20,8 +20,9 @@ from wizard.documents.blocks import (
     Table,
     truncate_line,
 )
-from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH
+from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, round_to_whole
 from wizard.documents.offer.choices import OfferChoice, choice_blocks, list_choices
+from wizard.documents.offer.cost import price_range_section
 from wizard.documents.offer.deliverables import deliverables_blocks
 from wizard.documents.offer.existing_servers import describe_replacement_price
 from wizard.documents.offer.failure_table import failure_table_blocks
@@ -40,6 +41,11 @@ from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import Offer
 from wizard.model.text import Text
 
+SELF_ASSESSMENT_NOTICE = Text(
+    "This report was generated automatically from the answers to a questionnaire. It shows the approximate "
+    "size and price of an infrastructure. It is not an offer; a partner reviews it before anything is ordered."
+)
+
 
 def decision_pages(source: DocumentSource, title: str, *, has_terms: bool) -> Iterator[Block]:
     """Yield both pages; ``has_terms`` is true if the partner's terms close the document."""
@@ -48,10 +54,12 @@ def decision_pages(source: DocumentSource, title: str, *, has_terms: bool) -> It
     yield Heading(1, title, "front", front_matter=True)
     yield from blocker_notes(source)
     yield from deliverables_blocks(source)
-    yield from _price_section(source)
+    if not source.offer.check_only:
+        yield from price_range_section(source) if source.is_self_assessment else _price_section(source)
     yield from failure_table_blocks(source, offer_choices)
     yield PageBreak(soft=True)
-    yield scope_lists(source)
+    if not source.offer.check_only:
+        yield scope_lists(source)
     yield from choice_blocks(source, offer_choices)
     if has_prerequisites_on_second_page(source):
         yield Heading(2, source.formatter.render(PREREQUISITES_TITLE), "scope", front_matter=True)
@@ -62,7 +70,7 @@ def decision_pages(source: DocumentSource, title: str, *, has_terms: bool) -> It
 
 
 def _price_section(source: DocumentSource) -> Iterator[Block]:
-    offer, money, render = source.offer, source.formatter.money, source.formatter.render
+    offer, money, render = source.offer, source.formatter.estimate, source.formatter.render
     net, vat = (offer.once_net, offer.per_year_net), (_vat_amount(offer, "once"), _vat_amount(offer, "year"))
     gross = [amount + tax for amount, tax in zip(net, vat, strict=True)]
     rate = Text("VAT") if offer.vat.percent is None else Text("VAT {percent:number} %", percent=offer.vat.percent)
@@ -89,6 +97,15 @@ def _price_section(source: DocumentSource) -> Iterator[Block]:
         yield Paragraph(" ".join(notes), "small")
     if offer.caveat is not None:
         yield Paragraph(render(offer.caveat), "strong")
+
+
+def can_omit_cents(offer: Offer) -> bool:
+    """Return whether an offer is a budgetary estimate whose totals still add up when each is rounded."""
+    if offer.mode != "indication" or not (offer.estimated or offer.indicative):
+        return False
+    once, yearly = offer.once_net, offer.per_year_net
+    sums = ((once, _vat_amount(offer, "once")), (yearly, _vat_amount(offer, "year")), (once, *[yearly] * offer.years))
+    return all(sum(map(round_to_whole, amounts)) == round_to_whole(sum(amounts, ZERO)) for amounts in sums)
 
 
 def _vat_amount(offer: Offer, per: Literal["once", "year"]) -> Decimal:
@@ -120,7 +137,7 @@ def _conditions_section(source: DocumentSource) -> Iterator[Block]:
         for label, text in conditions
         for number, part in enumerate(wrap(text, MAX_SENTENCE_LENGTH))
     )
-    if rows:
+    if rows and not source.is_self_assessment:
         yield Heading(2, render(Text("Commercial terms")), "conditions", front_matter=True)
         yield Table((Column("", weight=92, strong=True), Column("", weight=398)), rows, plain=True)
 
@@ -128,17 +145,18 @@ def _conditions_section(source: DocumentSource) -> Iterator[Block]:
 def _order_section(source: DocumentSource, choices: Sequence[OfferChoice], *, has_terms: bool) -> Iterator[Block]:
     """Yield the order form. Non-binding and internal documents have no signature lines."""
     offer, render = source.offer, source.formatter.render
-    if offer.mode == "indication":
+    if offer.mode == "indication" or source.is_self_assessment:
         yield Heading(2, render(Text("Next step")), "order", front_matter=True)
         step = Text("Tell us what you would like to change or add. We will then send you a binding offer to sign.")
+        step = SELF_ASSESSMENT_NOTICE if source.is_self_assessment else step
         yield Paragraph(" ".join((render(step), *contact_notice(source))))
     elif not source.is_internal and not source.has_blockers:
         accepted = Text(
             "We accept offer {number} dated {day} at {once} one-off and {yearly} per year, excluding VAT.",
             number=format_offer_number(source),
             day=source.format_date(offer.date),
-            once=source.formatter.money(offer.once_net),
-            yearly=source.formatter.money(offer.per_year_net),
+            once=source.formatter.estimate(offer.once_net),
+            yearly=source.formatter.estimate(offer.per_year_net),
         )
         statements = [accepted]
         if any(choice.orderable for choice in choices):

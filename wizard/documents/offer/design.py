@@ -27,29 +27,27 @@ from wizard.documents.drawings.rack import (
     rack_alt_text,
     rack_scene,
 )
-from wizard.documents.drawings.topology import MAX_SCENE_HEIGHT, topology_scene
+from wizard.documents.drawings.topology import topology_scene
 from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.offer.backup import backup_chapter
+from wizard.documents.offer.machines import MAX_DESIGN_ROWS, machine_blocks
 from wizard.documents.offer.network import network_chapter, recovery_chapter
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.assessment import DriveSet, NodeSet, Storage, StorageSystem
+from wizard.model.assessment import Storage
 from wizard.model.failures import ASSUMED_CABLING_NOTICE
 from wizard.model.loads import resource_loads
 from wizard.model.money import ZERO
 from wizard.model.names import (
-    DRIVE_USE_LABELS,
-    ENDPOINT_LABELS,
     POOL_LABELS,
-    ROLE_LABELS,
     STORAGE_LABELS,
     TOPOLOGY_LABELS,
-    abbreviate_names,
 )
 from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, describe_pools, pool_sizes, stated_pools, with_pool_name
 from wizard.model.text import Text
 
 _MAX_NAME_LENGTH = 80
-MAX_DESIGN_ROWS = 60
+MAX_DIAGRAM_HEIGHT = 480.0
+"""A taller diagram would need a page of its own, and could leave the previous one nearly empty."""
 _PLACEMENT_TEXTS = {
     "every guest placed": Text("There is capacity for every VM"),
     "every guest with HA placed": Text("There is capacity for every HA VM; the others may have to wait for the repair"),
@@ -85,7 +83,7 @@ def _overview_chapter(source: DocumentSource) -> Iterable[Block]:
 
 
 def topology_blocks(
-    source: DocumentSource, max_height: float = MAX_SCENE_HEIGHT, *, captioned: bool = True
+    source: DocumentSource, max_height: float = MAX_DIAGRAM_HEIGHT, *, captioned: bool = True
 ) -> Iterable[Block]:
     """Yield the topology diagram, with a note if it shows assumed cables."""
     design, formatter, render = source.offer.design, source.formatter, source.formatter.render
@@ -97,99 +95,6 @@ def topology_blocks(
     )
     if design.has_assumed_cabling:
         yield Paragraph(render(ASSUMED_CABLING_NOTICE), "small")
-
-
-def machine_blocks(source: DocumentSource) -> Iterable[Block]:
-    """Yield the table of machines; existing ones are shown with the parts added to them."""
-    groups, render = _group_identical_nodes(source.offer.sized.nodes), source.formatter.render
-    rows = [_machine_row(nodes, source) for nodes in groups[:MAX_DESIGN_ROWS]]
-    columns = (
-        Column(render(Text("Count")), "number"),
-        Column(render(Text("Machine")), weight=2),
-        *((Column(render(Text("Site"))),) if has_sites(source) else ()),
-        Column(render(Text("Processor")), weight=1.6),
-        Column(render(Text("Memory")), "size"),
-        Column(render(Text("Drives")), weight=2),
-    )
-    yield Table(columns, (*rows, *_storage_system_rows(source)))
-    if len(groups) > MAX_DESIGN_ROWS:
-        yield Paragraph(render(Text("and {n:more row|more rows}", n=len(groups) - MAX_DESIGN_ROWS)), "small")
-
-
-def _storage_system_rows(source: DocumentSource) -> Iterable[Row]:
-    design, formatter = source.offer.design, source.formatter
-    sites_by_system: dict[StorageSystem, list[str]] = {}
-    for site_design in [entry.design for entry in design.per_site] or [design]:
-        if site_design.storage_system is not None:
-            sites_by_system.setdefault(site_design.storage_system, []).append(
-                truncate_line(site_design.nodes[0].site or "–", _MAX_NAME_LENGTH)
-            )
-    for system, sites in sites_by_system.items():
-        name = (
-            f"{formatter.label_for(ENDPOINT_LABELS, 'array')}: "
-            f"{truncate_line(formatter.part_name(system.text), _MAX_NAME_LENGTH)}"
-        )
-        site = (formatter.render(abbreviate_names(sites)),) if has_sites(source) else ()
-        yield Row((len(sites), name, *site, None, None, _format_drives(system.drives, source)), links=("storage",))
-
-
-def _format_drives(drives: tuple[DriveSet, ...], source: DocumentSource) -> str:
-    formatter = source.formatter
-    return "; ".join(
-        f"{formatter.label_for(DRIVE_USE_LABELS, d.use)}: {d.count} × "
-        f"{truncate_line(formatter.part_name(d.text), _MAX_NAME_LENGTH)}"
-        for d in drives[:8]
-    )
-
-
-def _group_identical_nodes(nodes: tuple[NodeSet, ...]) -> list[list[NodeSet]]:
-    """Group identical machines; a fleet has the same machine at many sites."""
-    kinds: dict[NodeSet, list[NodeSet]] = {}
-    for node_set in nodes:
-        kinds.setdefault(replace(node_set, site=None, count=0), []).append(node_set)
-    return list(kinds.values())
-
-
-def _machine_row(group: list[NodeSet], source: DocumentSource) -> Row:
-    formatter, nodes = source.formatter, group[0]
-    drives = _format_drives(nodes.drives, source)
-    cores = formatter.quantity(nodes.cores, "cores") if nodes.cores else "–"
-    cpu = (
-        f"{nodes.sockets} × {truncate_line(nodes.cpu_text, _MAX_NAME_LENGTH)}, {cores}"
-        if nodes.sockets and nodes.cpu_text
-        else cores
-    )
-    role = formatter.label_for(ROLE_LABELS, nodes.role)
-    if nodes.owned:
-        role = formatter.render(Text("{role} (existing)", role=role))
-    name = ": ".join(filter(None, (role, truncate_line(formatter.part_name(nodes.platform_text), _MAX_NAME_LENGTH))))
-    memory = nodes.memory_bytes or None  # An unspecified size is unknown, not zero.
-    sites = formatter.render(
-        abbreviate_names([truncate_line(node_set.site or "–", _MAX_NAME_LENGTH) for node_set in group])
-    )
-    site = (sites,) if has_sites(source) else ()
-    count_link, memory_link = _machine_links(nodes, source)
-    links = (count_link, None, *([None] * len(site)), None, memory_link)
-    return Row((sum(node_set.count for node_set in group), name, *site, cpu, memory, drives or "–"), links=links)
-
-
-def _machine_links(nodes: NodeSet, source: DocumentSource) -> tuple[str | None, str | None]:
-    """Return links to the calculations that use the machine count and the memory size."""
-    design = source.offer.design
-    match nodes.role:
-        case "compute":
-            site = next((n for n, entry in enumerate(design.per_site, 1) if entry.site == nodes.site), None)
-            site_source = source if site is None else source.for_site(site)
-            cores = site_source.link_to(site_source.offer.design.compute.cores_after_failure)
-            return cores, site_source.link_to(nodes.guest_memory_bytes) or cores
-        case "backup" if design.backup is not None:
-            return source.link_to(design.backup.side_by_side), source.link_to(design.backup.memory_needed_bytes)
-    return source.link_to(design.quorum.votes), source.link_to(design.quorum.votes)
-
-
-def has_sites(source: DocumentSource) -> bool:
-    """Return whether any machine is assigned to a site."""
-    return any(nodes.site for nodes in source.offer.sized.nodes)
 
 
 def _fleet_table(source: DocumentSource) -> Table:

@@ -26,10 +26,10 @@ from wizard.documents.offer.annex import (
 from wizard.documents.offer.branding import FREE_SOFTWARE, render_brand_text, text_blocks
 from wizard.documents.offer.cabling import cabling_chapter
 from wizard.documents.offer.comparison import comparison_chapter
-from wizard.documents.offer.cost import cost_chapter, price_range_chapter
+from wizard.documents.offer.cost import cost_chapter
 from wizard.documents.offer.costing import costing_chapters
 from wizard.documents.offer.cover import build_cover
-from wizard.documents.offer.decision_pages import decision_pages
+from wizard.documents.offer.decision_pages import SELF_ASSESSMENT_NOTICE, can_omit_cents, decision_pages
 from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.drill import drill_chapter
 from wizard.documents.offer.editions import OFFER_EDITIONS, Edition
@@ -39,7 +39,6 @@ from wizard.documents.offer.glance import glance_chapter
 from wizard.documents.offer.growth import growth_chapter
 from wizard.documents.offer.option_comparison import option_comparison_chapter
 from wizard.documents.offer.parties import build_opening
-from wizard.documents.offer.plain_summary import plain_summary_chapter
 from wizard.documents.offer.price import changes_chapter, price_chapters
 from wizard.documents.offer.request import requirements_chapter
 from wizard.documents.offer.running_costs import running_cost_chapters
@@ -61,7 +60,6 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
     is_offer, is_annex = source.edition in OFFER_EDITIONS, source.edition == "annex"
     is_sale = is_offer and not offer.check_only
     return (
-        (plain_summary_chapter, is_report),
         (glance_chapter, has("glance") or (offer.check_only and not is_annex)),
         (scope_chapter, is_sale),
         (price_chapters, is_sale),
@@ -74,17 +72,19 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
         (partial(_free_software_chapter, brand), source.has_decision_pages and has("software")),
         # Sizing by measured use and changed rules are always disclosed.
         (requirements_chapter, has("request") or offer.assessment.demand.reserve_percent is not None),
-        (existing_servers_chapter, has("design") or has("glance") or offer.check_only),
+        (existing_servers_chapter, not is_report and (has("design") or has("glance") or offer.check_only)),
         (design_chapters, has("design")),
         (drill_chapter, has("drill")),
         (growth_chapter, has("growth")),
         (technical_data_chapter, is_offer),
         (extension_options_chapter, has("topologies") and not is_annex and not offer.check_only),
-        (price_range_chapter, is_report and not offer.check_only),
-        (exploration_chapter, not (is_annex or source.is_bid or offer.is_configured)),
+        (exploration_chapter, not (is_annex or is_report or source.is_bid or offer.is_configured)),
         (findings_chapter, not is_annex),
         (topologies_chapter, source.is_search_result and has("topologies")),
-        (assumptions_chapter, has("assumptions") or offer.check_only or offer.assessment.rules_changed),
+        (
+            assumptions_chapter,
+            has("assumptions") or (offer.check_only and not is_report) or offer.assessment.rules_changed,
+        ),
         (calculation_chapter, has("calculations")),
         (rules_chapter, has("calculations")),
         (cabling_chapter, has("cabling")),
@@ -117,7 +117,9 @@ def offer_document(
     chapters: frozenset[str] | None = None,
 ) -> Document:
     """Return an offer document in ``language`` with the branding's texts; ``measure`` fits the drawings."""
-    source = replace(offer_source(offer, language, measure, edition), merge_identical_sites=True, chapters=chapters)
+    source = offer_source(offer, language, measure, edition)
+    formatter = replace(source.formatter, whole_estimates=can_omit_cents(source.offer))
+    source = replace(source, formatter=formatter, merge_identical_sites=True, chapters=chapters)
     render = source.formatter.render
     title = truncate_line(offer.project.title, MAX_NAME_LENGTH) or render(default_title(source))
     blocks = _document_blocks(source, brand, title)
@@ -138,13 +140,9 @@ def offer_document(
 
 
 def _self_assessment_notice(source: DocumentSource) -> Iterable[Block]:
-    if source.is_self_assessment:
+    if source.is_self_assessment and not source.has_decision_pages:
         render = source.formatter.render
-        notice = Text(
-            "This report was generated automatically from the answers to a questionnaire. It shows the approximate "
-            "size and price of an infrastructure. It is not an offer; a partner reviews it before anything is ordered."
-        )
-        yield NoteBlock("warning", render(Text("Self-assessment, non-binding")), render(notice))
+        yield NoteBlock("warning", render(Text("Self-assessment, non-binding")), render(SELF_ASSESSMENT_NOTICE))
 
 
 def offer_source(

@@ -54,5 +54,5 @@ DEFAULT_CHAPTERS: Mapping[Edition, frozenset[str]] = {
     "offer": frozenset(OPTIONAL_CHAPTERS) - {"calculations", "cabling"},
     "complete": frozenset(OPTIONAL_CHAPTERS),
     "annex": _TECHNICAL_CHAPTERS | {"calculations", "cabling"},
-    "self-assessment": _TECHNICAL_CHAPTERS | {"glance", "advice"},
+    "self-assessment": frozenset(("glance",)),
 }

@@ -8,7 +8,7 @@ from fractions import Fraction
 
 from wizard.documents.blocks import UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table, truncate_line
 from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
-from wizard.documents.offer.design import MAX_DESIGN_ROWS
+from wizard.documents.offer.machines import MAX_DESIGN_ROWS
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.design import Design
 from wizard.model.existing import ResourceRunway, has_ended
@@ -94,7 +94,7 @@ def describe_replacement_price(source: DocumentSource) -> Iterator[Text]:
         text = Text(
             "For comparison, all-new hardware with subscriptions and backup costs {net} over {years:year|years}."
         )
-    yield text.filled(net=source.formatter.money(replacement.design.price.total_net), years=offer.years)
+    yield text.filled(net=source.formatter.estimate(replacement.design.price.total_net), years=offer.years)
 
 
 def existing_servers_chapter(source: DocumentSource) -> Iterable[Block]:
@@ -234,7 +234,7 @@ def _extension_option_rows(source: DocumentSource) -> Iterator[Row]:
         price_missing = source.offer.lacking if option.chosen else any(line.on_request for line in option.bill)
         until = render(Text("no limit reached")) if option.lasts_until is None else formatter.month(option.lasts_until)
         total = source.extension_total(option)
-        price = render(Text("on request")) if price_missing else source.money_cell(total)
+        price = render(Text("on request")) if price_missing else source.estimate_cell(total)
         cells = (source.format_sentence(title), source.format_sentence(option.work), until, price)
         links, note = (None, None, None, source.link_to(total)), _licence_note(option.design, source)
         yield Row(cells, "total" if option.chosen else "body", note=note, links=links)
@@ -249,12 +249,12 @@ def _extension_option_rows(source: DocumentSource) -> Iterator[Row]:
             Text("at least the end of the planning period"),
         )
         yield Row(
-            (*map(render, texts), source.money_cell(replacement_total)),
+            (*map(render, texts), source.estimate_cell(replacement_total)),
             note=_licence_note(best.design, source),
             links=(None, None, None, source.link_to(replacement_total)),
         )
 
 
 def _licence_note(design: Design | None, source: DocumentSource) -> str:
-    note = separate_licence_note(design, source.formatter.money)
+    note = separate_licence_note(design, source.formatter.estimate)
     return "" if note is None else source.formatter.render(note)

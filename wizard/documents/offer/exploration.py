@@ -64,7 +64,7 @@ def _variant_blocks(variant: Variant, source: DocumentSource) -> Iterable[Block]
 
 
 def _format_total_with_change(total: Decimal, variant: Variant, source: DocumentSource) -> str:
-    amount = source.formatter.money(total)
+    amount = source.formatter.estimate(total)
     if variant.difference is None:
         return amount
     return f"{amount} ({format_price_change(variant.difference.total_net, source.formatter)})"
@@ -76,7 +76,7 @@ def _relaxations_section(exploration: Exploration, source: DocumentSource) -> It
         return
     yield Heading(2, render(Text("Relaxing one requirement")), "relaxations")
     if exploration.relaxation is not None and exploration.relaxation.figures is not None:
-        price = source.formatter.money(exploration.relaxation.figures.total_net)
+        price = source.formatter.estimate(exploration.relaxation.figures.total_net)
         advice = Text(
             "{text}: this makes a design possible, at {price}.", text=exploration.relaxation.text, price=price
         )
@@ -103,7 +103,7 @@ def _relaxation_row(relaxation: Relaxation, source: DocumentSource) -> Row:
     cells = (
         f"{description} ({drawbacks})" if drawbacks else description,
         name,
-        source.money_cell(relaxation.difference_net),
+        source.estimate_cell(relaxation.difference_net),
     )
     return Row(cells, links=(None, None, source.link_to(relaxation.difference_net)))
 

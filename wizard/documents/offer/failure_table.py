@@ -153,7 +153,7 @@ def _data_loss_scenarios(offer: Offer) -> Iterator[FailureScenario]:
     backup, deleted, attack = offer.sized.backup, Text("Files are deleted"), Text("Ransomware attack")
     yield _fire_scenario(offer)
     if backup is None:
-        yield FailureScenario(NOT_COVERED, deleted, (Text("This offer does not include backup."),), "backup")
+        yield FailureScenario(NOT_COVERED, deleted, (Text("Backup is not included."),), "backup")
     else:
         yield FailureScenario(WORK_CONTINUES, deleted, (Text("You can restore them from the last backup."),))
         if backup.copy_rule is not None and backup.copy_rule.offline:

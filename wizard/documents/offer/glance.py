@@ -57,7 +57,11 @@ def glance_chapter(source: DocumentSource) -> Iterable[Block]:
         conversion = Text("{size:size} of storage is about {size:sold}.")
         sentences = (describe_pools([pool], conversion) for pool in stated_pools(offer.design.storage))
         yield Paragraph(" ".join(map(render, sentences)), "small")
-    if source.has_decision_pages and not source.has_chapter("request") and offer.assessment.demand.guests:
+    if (
+        source.has_decision_pages
+        and not (source.has_chapter("request") or source.is_self_assessment)
+        and offer.assessment.demand.guests
+    ):
         basis = Text(
             "Sized for {n:VM|VMs} as you described them. The technical annex is available on request.",
             n=offer.assessment.demand.guests,
@@ -112,9 +116,9 @@ def sizing_price_note(source: DocumentSource) -> Iterable[Paragraph]:
         note = Text(
             "Topologies are compared on the net price of machines and subscriptions only: {sized} over {years}. With "
             "the other items, quantities and discounts in this offer, the total is {offered}.",
-            sized=source.formatter.money(price.total_net),
+            sized=source.formatter.estimate(price.total_net),
             years=source.formatter.quantity(price.years, "years"),
-            offered=source.formatter.money(offer.total_net),
+            offered=source.formatter.estimate(offer.total_net),
         )
         yield Paragraph(source.formatter.render(note), "small")
 
@@ -227,7 +231,7 @@ def _price_figures(source: DocumentSource) -> Iterable[KeyFigure]:
     offer, formatter, render = source.offer, source.formatter, source.formatter.render
     if not offer.check_only:
         total = render(Text("Total over {years:year|years}, net", years=offer.years))
-        yield KeyFigure(total, formatter.money(offer.total_net), _budget_note(source), SUMS_ANCHOR)
+        yield KeyFigure(total, formatter.estimate(offer.total_net), _budget_note(source), SUMS_ANCHOR)
 
 
 def _group_summary_table(source: DocumentSource) -> Table:
@@ -280,6 +284,6 @@ def _budget_note(source: DocumentSource) -> str:
         return source.formatter.render(Text("no budget specified")) if source.is_internal else ""
     budget_text, excess = source.formatter.exact_money(budget), source.offer.total_net - budget
     if excess > 0 and not source.formatter.approximate:
-        text = Text("{over} over the budget of {budget}", over=source.formatter.money(excess), budget=budget_text)
+        text = Text("{over} over the budget of {budget}", over=source.formatter.estimate(excess), budget=budget_text)
         return source.formatter.render(text)
     return source.formatter.render(Text("budget: {budget}", budget=budget_text))

@@ -16,12 +16,14 @@ _MAX_ADDRESS_LINES = 5
 def build_opening(source: DocumentSource) -> LetterOpening:
     """Return the header of the first page."""
     offer, customer, render = source.offer, source.offer.project.customer, source.formatter.render
-    facts = (
+    facts: tuple[Fact, ...] = (
         Fact(render(Text("Offer number")), format_offer_number(source)),
         Fact(render(Text("Date")), source.format_date(offer.date)),
         Fact(render(Text("Valid until")), source.format_date(offer.valid_until)),
         *reference_facts(source),
     )
+    if source.is_self_assessment:  # It is not an offer, so it has no number and no validity.
+        facts = (Fact(render(Text("Date")), source.format_date(offer.date)),)
     recipient = (*_non_empty_lines((customer.name, customer.contact)), *address_lines(customer.address))
     return LetterOpening(sender_lines(source), _non_empty_lines(offer.contact.said), recipient, facts)
 

@@ -19,6 +19,7 @@ from wizard.documents.blocks import (
 from wizard.documents.offer.bill import bill_table, discount_label, group_title, open_items_notice, options_section
 from wizard.documents.offer.source import ESTIMATED_MARK, STALE_MARK, DocumentSource
 from wizard.model.licence_notes import licence_note
+from wizard.model.offer import Offer
 from wizard.model.text import Text
 
 SUMS_ANCHOR = "sums"
@@ -38,9 +39,13 @@ def price_chapters(source: DocumentSource) -> Iterable[Block]:
     )
     yield Paragraph(" ".join(notes), "small")
     yield bill_table(source)
-    yield from options_section(source)
-    yield Heading(1, render(Text("Price summary")), SUMS_ANCHOR)
-    yield totals_table(source, short=False)
+    totals = totals_table(source, short=False)
+    if source.edition == "short":  # The totals close the bill; the first page already has a section on the price.
+        yield replace(totals, rows=(replace(totals.rows[0], anchor=SUMS_ANCHOR), *totals.rows[1:]))
+        yield from options_section(source)
+    else:
+        yield from options_section(source)
+        yield from (Heading(1, render(Text("Price summary")), SUMS_ANCHOR), totals)
     yield from map(Paragraph, licence_notes(source))
     notes = (*validity_notes(source), *indicative_price_notes(source), *tax_notes(source))
     yield Paragraph(" ".join(notes), "small")
@@ -48,7 +53,7 @@ def price_chapters(source: DocumentSource) -> Iterable[Block]:
 
 def licence_notes(source: DocumentSource) -> Iterator[str]:
     """Yield the note on Microsoft licences. A bid states no amount beside its price."""
-    note = licence_note(source.offer.sized, source.formatter.money)
+    note = licence_note(source.offer.sized, source.formatter.estimate)
     if note is not None and not (source.is_bid and source.offer.sized.separate_licences):
         yield source.formatter.render(note)
 
@@ -125,19 +130,26 @@ def vat_rows(source: DocumentSource) -> Iterator[tuple[str, Decimal]]:
     """Yield the label and VAT amount for each rate."""
     offer, render = source.offer, source.formatter.render
     for vat in offer.vat_lines:
-        label = Text("VAT {percent} % ({country})", percent=vat.percent, country=vat.country)
+        label = Text("VAT {percent} %", percent=vat.percent)
         if len(offer.vat_lines) > 1:
-            label = Text(
-                "VAT {percent} % on {net:money} ({country})", percent=vat.percent, net=vat.net, country=vat.country
-            )
-        yield render(label), vat.vat
+            label = Text("VAT {percent} % on {net:money}", percent=vat.percent, net=vat.net)
+        yield render(with_vat_country(label, offer)), vat.vat
+
+
+def with_vat_country(label: Text, offer: Offer) -> Text:
+    """Add the customer's country to a VAT label, if the project states it."""
+    country = offer.project.customer.country
+    return Text("{label} ({country})", label=label, country=country) if country else label
 
 
 def tax_notes(source: DocumentSource) -> Iterable[str]:
-    """Yield notes on reverse charge and on the exchange rate used."""
+    """Yield notes on reverse charge, an assumed VAT rate and the exchange rate used."""
     offer, render = source.offer, source.formatter.render
     if offer.reverse_charge:
         yield render(Text("The recipient of the supply is liable for VAT (reverse charge)."))
+    elif offer.project.customer.country is None and offer.project.offer.vat_percent is None:
+        text = Text("Your country is not stated; the VAT rate of {country} is assumed.", country=offer.vat.country)
+        yield render(text)
     if offer.exchange is not None:
         rate = source.formatter.language.number(offer.exchange.rate, 8)
         day = source.format_date(offer.exchange.date)

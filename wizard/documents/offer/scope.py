@@ -55,14 +55,16 @@ def _included_items(source: DocumentSource) -> Iterator[str]:
         if line.counted and not line.on_request and line.group not in (KEPT_HEADING, PACKAGE_HEADING)
     ]
     if any(line.per == "once" and line.group not in _SERVICE_GROUPS for line in counted):
-        yield render(Text("The machines and parts in the bill of materials"))
+        listed = Text("The machines and parts in the bill of materials")
+        yield render(Text("The new machines and parts") if source.is_self_assessment else listed)
     yield from _shared_service_level(source, [line for line in counted if line.article.machine])
     if subscriptions := [line for line in counted if line.group == "subscriptions"]:
         yield render(Text("Per year: tested updates from Proxmox"))
         if not _has_forum_support_only(source):
             yield from _shared_service_level(source, subscriptions)
     if any(line.group == LICENCE_HEADING for line in counted):
-        yield render(Text("The Microsoft licences in the bill of materials"))
+        listed = Text("The Microsoft licences in the bill of materials")
+        yield render(Text("Microsoft licences") if source.is_self_assessment else listed)
     items = [
         truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH)
         for line in counted
@@ -105,6 +107,7 @@ def _excluded_items(source: DocumentSource) -> Iterator[Text]:
         group_lines = [line for line in lines if line.group == group]
         if not any(line.counted for line in group_lines):
             yield Text("{what} (see options)", what=label) if group_lines and group != "other" else label
+    yield from source.offer.exclusions
     if _has_forum_support_only(source):
         yield Text("Proxmox support, other than the forum")
     if product := source.offer.design.backup_product:

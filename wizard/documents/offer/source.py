@@ -11,7 +11,7 @@ from functools import cached_property
 
 from wizard.documents.blocks import UNKNOWN_MARK, Fact, calculation_anchor, truncate_line
 from wizard.documents.drawings.scene import TextMeasurer
-from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter
+from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter, round_to_whole
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS, OFFER_EDITIONS, Edition
 from wizard.documents.offer.same_sites import find_representative_sites, represented_site_names, split_site_key
 from wizard.model.assessment import JudgedTopology
@@ -63,12 +63,20 @@ class DocumentSource:
 
     @property
     def has_decision_pages(self) -> bool:
-        """Whether the document opens with the two order pages; a bid follows the buyer's forms instead."""
+        """Whether the document opens with the two decision pages; a bid follows the buyer's forms instead."""
+        if self.edition == "self-assessment":
+            return True
         return self.edition in OFFER_EDITIONS and not (self.is_self_assessment or self.offer.check_only or self.is_bid)
 
     def money_cell(self, value: Decimal | None) -> Decimal | str | None:
         """Return an amount for a money column: exact, or as rounded text in an approximate document."""
         return self.formatter.money(value) if value is not None and self.formatter.approximate else value
+
+    def estimate_cell(self, value: Decimal | None) -> Decimal | str | None:
+        """Return an amount for a money column that is not added up, without cents if the document is an estimate."""
+        if value is None or self.formatter.approximate or not self.formatter.whole_estimates:
+            return self.money_cell(value)
+        return self.formatter.number(round_to_whole(value))
 
     @property
     def is_self_assessment(self) -> bool:

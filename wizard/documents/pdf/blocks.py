@@ -37,7 +37,13 @@ from wizard.documents.pdf.contents import ContentsLine, tighten_to_fit
 from wizard.documents.pdf.facts import build_facts_table
 from wizard.documents.pdf.fitting import fit_front_pages
 from wizard.documents.pdf.front import FrontPageLayout
-from wizard.documents.pdf.keep_together import heading_level, is_closing_note, required_height
+from wizard.documents.pdf.keep_together import (
+    closing_section,
+    heading_level,
+    is_closing_note,
+    keep_last_rows_together,
+    required_height,
+)
 from wizard.documents.pdf.paragraphs import TaggedParagraph, build_paragraph
 from wizard.documents.pdf.rows import LayoutCell, LayoutRow, RowsFlowable, RuleLine
 from wizard.documents.pdf.scene import SceneFigure
@@ -108,9 +114,11 @@ class StoryBuilder:
         for figure in fit_front_pages(blocks, flowables, first_page_height):
             self.root.remove(figure.element)
         story: list[Flowable] = []
+        if not (closing := closing_section(blocks, flowables)):
+            keep_last_rows_together(flowables)
         for index, block in enumerate(blocks):
             if heading_level(block) is not None:
-                story.append(CondPageBreak(required_height(blocks[index:], flowables[index:])))
+                story.append(CondPageBreak(closing.get(index) or required_height(blocks[index:], flowables[index:])))
             story += flowables[index]
         return story
 

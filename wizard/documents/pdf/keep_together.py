@@ -8,7 +8,17 @@ from typing import Any
 
 from reportlab.platypus import Flowable
 
-from wizard.documents.blocks import Block, Figure, Heading, LetterOpening, PageBreak, Paragraph, Table
+from wizard.documents.blocks import (
+    Block,
+    ContentsBlock,
+    CoverBlock,
+    Figure,
+    Heading,
+    LetterOpening,
+    PageBreak,
+    Paragraph,
+    Table,
+)
 from wizard.documents.page_theme import PAGE_HEIGHT, TEXT_HEIGHT, TEXT_WIDTH
 from wizard.documents.pdf.rows import RowsFlowable
 
@@ -19,8 +29,10 @@ _MAX_KEPT_HEIGHT = TEXT_HEIGHT * 0.61
 """Maximum height reserved so that a figure and the table below it share a page."""
 _MIN_KEPT_HEIGHT = 90.0
 _STRONG_LEVEL = 9
-_KEPT_ROWS, _MAX_KEPT_ROWS_HEIGHT = 4, 130.0
+_KEPT_ROWS, _MAX_KEPT_ROWS_HEIGHT = 3, 150.0
 """Number of table rows kept with a heading, and their maximum total height."""
+_MIN_LAST_PAGE_HEIGHT, _MAX_MOVED_HEIGHT = TEXT_HEIGHT * 0.3, TEXT_HEIGHT * 0.78
+"""The least content of the last page, and the most that is moved there to reach it."""
 _MAX_CLOSING_HEIGHT = 42.0
 """Maximum height of a closing note: three lines."""
 
@@ -36,7 +48,7 @@ def required_height(blocks: Sequence[Block], block_flowables: Sequence[Sequence[
     """Return the height that the heading ``blocks[0]`` needs: all of a short section, the start of a long one."""
     if isinstance(blocks[0], Heading) and blocks[0].kept_blocks:
         kept = [flowable for flowables in block_flowables[: blocks[0].kept_blocks + 1] for flowable in flowables]
-        return min(_total_height(kept) + sum(flowable.getSpaceBefore() for flowable in kept), TEXT_HEIGHT - 1)
+        return min(_occupied_height(kept), TEXT_HEIGHT - 1)
     total = start_height = figure_and_table = 0.0
     has_content, kinds = False, set()
     for index, (block, flowables) in enumerate(zip(blocks, block_flowables, strict=True)):
@@ -69,6 +81,38 @@ def required_height(blocks: Sequence[Block], block_flowables: Sequence[Sequence[
     )
 
 
+def closing_section(blocks: Sequence[Block], flowables: Sequence[Sequence[Flowable]]) -> dict[int, float]:
+    """Return the index of the heading from which the document's end stays on one page, with the height of that end.
+
+    This prevents a last page with only a few lines. The result is empty if no heading is suitable.
+    """
+    height = 0.0
+    for index in reversed(range(len(blocks))):
+        height += _occupied_height(flowables[index])
+        if isinstance(blocks[index], PageBreak | CoverBlock | ContentsBlock) or height > _MAX_MOVED_HEIGHT:
+            break
+        starts_section = heading_level(blocks[index]) is not None and heading_level(blocks[index - 1]) is None
+        if starts_section and height >= _MIN_LAST_PAGE_HEIGHT:
+            return {index: height}
+    return {}
+
+
+def keep_last_rows_together(flowables: Sequence[Sequence[Flowable]]) -> None:
+    """Prevent the document's last table from leaving only a few rows on the last page."""
+    height = 0.0
+    for flowable in reversed([flowable for group in flowables for flowable in group]):
+        if isinstance(flowable, RowsFlowable):
+            for row in reversed(flowable.rows[1:]):
+                height += row.height
+                if height >= _MIN_LAST_PAGE_HEIGHT:
+                    break
+                row.keep_with_previous = True
+        else:
+            height += _occupied_height([flowable])
+        if height >= _MIN_LAST_PAGE_HEIGHT:
+            return
+
+
 def is_closing_note(blocks: Sequence[Block], flowables: Sequence[Sequence[Flowable]], index: int) -> bool:
     """Return whether a block is a short note, such as a table footnote, that belongs with the preceding rows."""
     block, previous = blocks[index], flowables[index - 1] if index else ()
@@ -88,22 +132,19 @@ def _section_has_figure(blocks: Sequence[Block]) -> bool:
 
 def _first_block_height(block: Block, flowables: Sequence[Any], height: float) -> float:
     """Return the height of the first block to keep with its heading; a figure is kept whole."""
-    if isinstance(block, Figure):
-        return height
-    rows = _first_row_heights(flowables) if isinstance(block, Table) else ()
-    return min(sum(rows), _MAX_KEPT_ROWS_HEIGHT) if rows else height
-
-
-def _first_row_heights(flowables: Sequence[Any]) -> Sequence[float]:
-    """Return the heights of the first rows of a table that can be split."""
-    return (
-        [row.height for row in flowables[0].visible_rows[:_KEPT_ROWS]]
-        if flowables and not flowables[0].settings.keep_together
-        else ()
-    )
+    if not flowables or not isinstance(flowables[0], RowsFlowable):
+        return height if isinstance(block, Figure) else min(height, TEXT_HEIGHT / 2)
+    rows = flowables[0]
+    start = max(rows.first_part_height(1), min(rows.first_part_height(_KEPT_ROWS), _MAX_KEPT_ROWS_HEIGHT))
+    return start + float(rows.getSpaceBefore())
 
 
 def _total_height(flowables: Sequence[Any]) -> float:
     return sum(
         float(flowable.wrap(TEXT_WIDTH, PAGE_HEIGHT)[1]) + float(flowable.getSpaceAfter()) for flowable in flowables
     )
+
+
+def _occupied_height(flowables: Sequence[Any]) -> float:
+    """Return the height including the space before each flowable."""
+    return _total_height(flowables) + sum(float(flowable.getSpaceBefore()) for flowable in flowables)

@@ -186,6 +186,17 @@ class RowsFlowable(Flowable):
                 first.rows.append(self.settings.carry(sums))
         return [first, rest]
 
+    def first_part_height(self, rows: int) -> float:
+        """Return the height needed to start on a page with about ``rows`` rows, or with all if they stay together."""
+        total = sum(row.height for row in self.visible_rows)
+        if self.settings.keep_together and total <= self.settings.page_height:
+            return total
+        while rows < len(self.rows) and self.rows[rows].keep_with_previous:
+            rows += 1
+        carry = self.settings.carry
+        carry_height = 0.0 if carry is None else carry(self._running_totals(self.rows)).height
+        return min(total, total - sum(row.height for row in self.rows[rows:]) + carry_height)
+
     def append_closing_note(self, paragraph: TaggedParagraph) -> None:
         """Attach a closing paragraph to the last row so that it cannot start a page on its own."""
         ending = LayoutCell(0, self.settings.width, (paragraph,))

@@ -23,7 +23,8 @@ _SHORT_CELL_LENGTH = 160
 _MAX_UNSPLIT_HEIGHT = TEXT_HEIGHT * 0.22
 """Tables up to this height are not split, to avoid fragments of a few rows."""
 _MIN_COLUMN_WIDTH = 34.0
-_MAX_UNBROKEN_WORD_WIDTH = 90.0
+_MAX_UNBROKEN_WORD_WIDTH = 210.0
+"""Wide enough for any rule key."""
 _MAX_UNWRAPPED_HEADER_WIDTH = 62.0
 
 

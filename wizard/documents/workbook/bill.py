@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import describe_line, group_title, line_kind_label, unit_label
-from wizard.documents.offer.price import price_mark_legend, tax_notes, totals_scope_notes
+from wizard.documents.offer.price import price_mark_legend, tax_notes, totals_scope_notes, with_vat_country
 from wizard.documents.workbook.bill_columns import BillColumn
 from wizard.documents.workbook.writer import (
     INPUT_STYLE,
@@ -26,7 +26,7 @@ from wizard.documents.workbook.writer import (
     cell_ref,
 )
 from wizard.model.money import ZERO
-from wizard.model.offer import PACKAGE_HEADING, BillGroup, Discount, OfferLine
+from wizard.model.offer import PACKAGE_HEADING, BillGroup, Discount, Offer, OfferLine
 from wizard.model.text import Text
 
 BILL_HEADER_ROW = 2
@@ -136,7 +136,7 @@ def write_bill_sheet(sheet: Worksheet, book: WorkbookWriter) -> BillReferences:
         _write_group(sheet, book, group, rows)
     bill_refs = _write_totals(sheet, book, rows)
     last = _write_footnotes(sheet, book, rows.next_row + 1)
-    sheet.print_area(0, 0, last, max(BillColumn))
+    sheet.print_area(0, 0, last, BillColumn.VAT)
     sheet.protect("", PROTECTION_OPTIONS)
     return bill_refs
 
@@ -322,7 +322,7 @@ def _write_totals(sheet: Worksheet, book: WorkbookWriter, rows: _RowTracker) -> 
         net_total_label, years_cell, f"{once}+{year}*{years}", offer.total_net, strong=True
     )
     taxes = list(_write_taxes(totals, rows, end, years))
-    tax = totals.add_total(Text("VAT"), "+".join(taxes) or "0", offer.vat.vat)
+    tax = taxes[0] if len(taxes) == 1 else totals.add_total(Text("VAT"), "+".join(taxes) or "0", offer.vat.vat)
     gross = totals.add_total_with_live_label(
         gross_total_label, years_cell, f"{total}+{tax}", offer.vat.gross, strong=True
     )
@@ -339,8 +339,8 @@ def gross_total_label(years: int | Decimal) -> Text:
     return Text("Total over {years:year|years}, gross", years=years)
 
 
-def _vat_label(country: str, percent: int | Decimal) -> Text:
-    return Text("VAT {percent} % ({country})", percent=percent, country=country)
+def _vat_label(offer: Offer, percent: int | Decimal) -> Text:
+    return with_vat_country(Text("VAT {percent} %", percent=percent), offer)
 
 
 def _write_taxes(totals: _TotalsWriter, rows: _RowTracker, end: int, years: str) -> Iterator[str]:
@@ -356,7 +356,7 @@ def _write_taxes(totals: _TotalsWriter, rows: _RowTracker, end: int, years: str)
         formula = f"ROUND({net}*{rate}/100,2)"
         if totals.row > top:
             formula = f"IF({_count_same_rate_above(top, totals.row)}>0,0,{formula})"
-        build_label = partial(_vat_label, vat.country)
+        build_label = partial(_vat_label, book.source.offer)
         yield totals.add_total_with_live_label(build_label, (rate, vat.percent or ZERO), formula, vat.vat)
 
 

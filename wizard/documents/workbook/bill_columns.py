@@ -21,8 +21,8 @@ class BillColumn(IntEnum):
         column.title, column.width, column.numeric = title, width, numeric
         return column
 
-    POSITION = Text("Item"), 10
-    KIND = Text("Kind"), 13
+    POSITION = Text("Item"), 9
+    KIND = Text("Kind"), 11
     DESCRIPTION = Text("Description"), 42
     PART = Text("Part"), 15
     QUANTITY = Text("Quantity"), 8, True

@@ -7,6 +7,7 @@ from decimal import Decimal
 
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import describe_line, line_kind_label
+from wizard.documents.offer.choices import OfferChoice, list_choices
 from wizard.documents.workbook.bill import BILL_HEADER_ROW, PROTECTION_OPTIONS, BillReferences, write_line_prices
 from wizard.documents.workbook.bill_columns import BillColumn
 from wizard.documents.workbook.writer import WorkbookWriter, Worksheet, cell_ref
@@ -14,19 +15,19 @@ from wizard.model.offer import OfferLine
 from wizard.model.text import Text
 
 OPTION_WIDTHS = (
-    11,
-    24,
-    52,
-    18,
     9,
+    18,
+    42,
     12,
-    12,
-    10,
-    13,
-    15,
-    15,
     8,
-    15,
+    10,
+    11,
+    8,
+    11,
+    14,
+    14,
+    6.5,
+    14,
     2,
     BillColumn.PART_NUMBER.width,
     BillColumn.EAN.width,
@@ -39,6 +40,37 @@ _AMOUNT_COLUMNS = ((_OPTION_ONCE, BillColumn.ONCE), (_OPTION_YEAR, BillColumn.YE
 def write_options_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences) -> None:
     """Write the lines excluded from the totals, and the total with all options."""
     offer, render, source = book.source.offer, book.render, book.source
+    _write_header(sheet, book)
+    excluded = [line for line in offer.lines if line.priced and not line.counted]
+    row = BILL_HEADER_ROW + 1
+    for line in excluded:
+        book.write_text(sheet, row, BillColumn.POSITION, line.position)
+        book.write_text(sheet, row, BillColumn.KIND, line_kind_label(source, line))
+        book.write_text(sheet, row, BillColumn.DESCRIPTION, describe_line(source, line, columns=True))
+        write_line_prices(sheet, book, line, row)
+        column = _OPTION_YEAR if line.per == "year" else _OPTION_ONCE
+        if not line.in_package:
+            book.write_formula(
+                sheet,
+                row,
+                column,
+                f"=ROUND({cell_ref(row, BillColumn.QUANTITY)}*{cell_ref(row, BillColumn.UNIT_PRICE)},2)",
+                line.net,
+            )
+        if line.kind == "optional":
+            book.write_number(sheet, row, _OPTION_VAT, line.vat_percent)
+        _write_change(sheet, book, line, row, bill_refs)
+        row += 1
+    extras = [choice for choice in list_choices(source) if choice.remedy and not choice.remedy.positions]
+    if not excluded and not extras:
+        book.write_text(sheet, row, BillColumn.DESCRIPTION, render(Text("This offer has no options.")))
+        row += 1
+    _write_option_sums(sheet, book, bill_refs, excluded, row + 1)
+    sheet.print_area(0, 0, _write_extras(sheet, book, extras, row + 5), _OPTION_CHANGE)
+    sheet.protect("", PROTECTION_OPTIONS)
+
+
+def _write_header(sheet: Worksheet, book: WorkbookWriter) -> None:
     titles = (
         Text("Item"),
         Text("Kind"),
@@ -64,35 +96,23 @@ def write_options_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
         _OPTION_VAT,
         _OPTION_CHANGE,
     )
-    book.write_header_row(sheet, BILL_HEADER_ROW, [render(title) for title in titles], numeric_columns)
+    book.write_header_row(sheet, BILL_HEADER_ROW, [book.render(title) for title in titles], numeric_columns)
     for bill_column in (BillColumn.PART_NUMBER, BillColumn.EAN):
-        book.write_text(sheet, BILL_HEADER_ROW, bill_column, render(bill_column.title), book.header_format())
-    excluded = [line for line in offer.lines if line.priced and not line.counted]
-    row = BILL_HEADER_ROW + 1
-    for line in excluded:
-        book.write_text(sheet, row, BillColumn.POSITION, line.position)
-        book.write_text(sheet, row, BillColumn.KIND, line_kind_label(source, line))
-        book.write_text(sheet, row, BillColumn.DESCRIPTION, describe_line(source, line, columns=True))
-        write_line_prices(sheet, book, line, row)
-        column = _OPTION_YEAR if line.per == "year" else _OPTION_ONCE
-        if not line.in_package:
-            book.write_formula(
-                sheet,
-                row,
-                column,
-                f"=ROUND({cell_ref(row, BillColumn.QUANTITY)}*{cell_ref(row, BillColumn.UNIT_PRICE)},2)",
-                line.net,
-            )
-        if line.kind == "optional":
-            book.write_number(sheet, row, _OPTION_VAT, line.vat_percent)
-        _write_change(sheet, book, line, row, bill_refs)
-        row += 1
-    if not excluded:
-        book.write_text(sheet, row, BillColumn.DESCRIPTION, render(Text("This offer has no options.")))
-        row += 1
-    _write_option_sums(sheet, book, bill_refs, excluded, row + 1)
-    sheet.print_area(0, 0, row + 4, BillColumn.EAN)
-    sheet.protect("", PROTECTION_OPTIONS)
+        book.write_text(sheet, BILL_HEADER_ROW, bill_column, book.render(bill_column.title), book.header_format())
+
+
+def _write_extras(sheet: Worksheet, book: WorkbookWriter, extras: Sequence[OfferChoice], row: int) -> int:
+    """Write the optional extras that are not items yet, worded as in the PDF; return the last row."""
+    if not extras:
+        return row - 1
+    title = book.render(Text("Optional extras on request, not in these totals"))
+    book.write_text(sheet, row, BillColumn.DESCRIPTION, title, book.cell_format(bold=True, indent=1, align="left"))
+    amount_format = book.cell_format(align="right", text_wrap=True)
+    for extra_row, extra in enumerate(extras, start=row + 1):
+        book.write_text(sheet, extra_row, BillColumn.DESCRIPTION, f"{extra.title}: {extra.note}")
+        book.write_text(sheet, extra_row, _OPTION_ONCE, extra.once, amount_format)
+        book.write_text(sheet, extra_row, _OPTION_YEAR, extra.per_year, amount_format)
+    return row + len(extras)
 
 
 def _write_change(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: int, bill_refs: BillReferences) -> None:

@@ -106,7 +106,7 @@ class WorkbookWriter:
         sheet.set_landscape()
         sheet.set_paper(_A4)
         sheet.fit_to_pages(1, 0)
-        sheet.set_margins(left=0.6, right=0.6, top=0.7, bottom=0.7)
+        sheet.set_margins(left=0.4, right=0.4, top=0.7, bottom=0.7)
         sheet.hide_gridlines(2)
         number = self.source.offer.number[:_MAX_FOOTER_NUMBER_LENGTH].replace("&", "&&")
         fingerprint = self.source.offer.assessment.fingerprint[:16]

@@ -128,7 +128,9 @@ def _check_offsite_copy(plan: BackupPlan, design: BackupDesign, context: Context
         text = Text(
             "A copy at a provider requires Internet access and a catalogue price: a second server is planned instead."
         )
-        yield context.finding(Level.WARNING, "backup.offsite_copies", text)
+        yield context.seller_warning(
+            "backup.offsite_copies", text, Text("Backup copy at a provider; a second server replaces it")
+        )
     if copy.mode != "object":
         yield _sync_roles_finding(plan, copy, context)
     if copy.namespaces > 1:
@@ -212,7 +214,7 @@ def _check_tape_available(plan: BackupPlan, context: Context) -> Iterator[Findin
             "Tape was requested, but this catalogue has no tape drive with matching cartridges and card, so none is "
             "included."
         )
-        yield context.finding(Level.WARNING, "tape.fill", text)
+        yield context.seller_warning("tape.fill", text, Text("Backup to tape"))
 
 
 def _check_tape_operation(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
@@ -255,7 +257,7 @@ def _check_removable_disks(plan: BackupPlan, design: BackupDesign, context: Cont
         text = Text(
             "Removable disks were requested, but no server in this catalogue has bays for a set, so none are included."
         )
-        yield context.finding(Level.WARNING, "removable.filesystems", text)
+        yield context.seller_warning("removable.filesystems", text, Text("Backup to removable disks"))
     if copy is None:
         return
     text = Text(
@@ -281,7 +283,7 @@ def _check_object_store(design: BackupDesign, context: Context) -> Iterator[Find
         "is in the bill of materials.",
         stored=store.stored_bytes,
     )
-    yield context.finding(Level.WARNING, "s3.cache", text)
+    yield context.seller_warning("s3.cache", text, Text("Object store fees for storage, requests and retrieval"))
     text = Text(
         "Object lock must stay off because garbage collection deletes data: the object store is not an immutable copy."
     )
@@ -342,4 +344,4 @@ def backups_too_large_finding(plan: BackupPlan, context: Context) -> Finding:
         stored=plan.stored.typical_bytes,
         n=context.rules("backup.servers_of_a_place"),
     )
-    return context.finding(Level.WARNING, "backup.servers_of_a_place", text)
+    return context.seller_warning("backup.servers_of_a_place", text)

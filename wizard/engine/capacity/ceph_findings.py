@@ -140,7 +140,7 @@ def _check_balance(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding
                 Level.WARNING,
                 "ceph.balance.unequal_hosts",
                 Text(
-                    "Host sizes range from {least:size} to {most:size}: the balancer cannot even them out; propose "
+                    "Host sizes range from {least:size} to {most:size}: the balancer cannot even them out; that takes "
                     "equal hosts or suitable CRUSH weights",
                     least=min(sizes),
                     most=max(sizes),

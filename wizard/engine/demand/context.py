@@ -40,6 +40,11 @@ class Context:
         """Build a finding with the source of its rule."""
         return Finding(level, rule_id, text, self.rules[rule_id].source)
 
+    def seller_warning(self, rule_id: str, text: Text, exclusion: Text | None = None) -> Finding:
+        """Build a warning for the seller; the customer sees only its ``exclusion``, under “Not included”."""
+        source = self.rules[rule_id].source
+        return Finding(Level.WARNING, rule_id, text, source, seller_only=True, exclusion=exclusion)
+
 
 def build_context(answers: Answers, catalogue: Catalogue, ledger: Ledger, on: date) -> Context:
     """Return the context of an assessment. Without guests, the pinned drive decides the storage medium."""

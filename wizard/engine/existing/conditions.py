@@ -86,7 +86,7 @@ def _drive_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     drives = [drive for server in plan.servers for drive in server.drives]
     clause = Text("the drives are as assumed")
     if any(drive.assumed for drive in drives):
-        text = Text("The drives are unknown: each local storage is assumed to be a two-drive mirror. Enter the drives.")
+        text = Text("The drives are unknown: each local storage is assumed to be a two-drive mirror.")
         yield VerdictCondition(clause, _build_warning(plan, "existing.storage", text))
     if any(drive.kind is None for drive in drives):
         text = Text("Drives of unspecified type are counted as flash.")

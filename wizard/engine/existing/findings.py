@@ -93,7 +93,9 @@ def check_omitted_items(
 ) -> Iterator[Finding]:
     """Yield findings on what the price of an extension does not include."""
     if any(plan.needs_rebuild for plan in plans):
-        yield context.finding(Level.WARNING, "existing.storage", CONVERSION_WORK_MISSING)
+        yield context.seller_warning(
+            "existing.storage", CONVERSION_WORK_MISSING, Text("Work on converting the existing servers")
+        )
     if existing.servers and not subscriptions and existing.subscription is None:
         text = Text(
             "Subscriptions for the existing servers are not included. All nodes of a cluster need the same level."

@@ -178,4 +178,4 @@ def _check_price_currency(editions: Iterable[Edition], context: Context) -> Iter
             currency=currency,
             rules=", ".join(rule.id for rule in foreign),
         )
-        yield context.finding(Level.WARNING, PRICE_RULE, text)
+        yield context.seller_warning(PRICE_RULE, text)

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from wizard.engine.choice.ranking import apply_budget
 from wizard.engine.pricing import OfferPrices
+from wizard.flow.offer.accepted_warnings import warning_key
 from wizard.flow.offer.lines import PricedLine
 from wizard.model.assessment import Assessment, BillLine, Design, Verdict
 from wizard.model.commercial import OfferTerms, Pricing, SentPosition, SizedEdit
 from wizard.model.existing import ExistingAssessment, Extension
 from wizard.model.exploration import Exploration
+from wizard.model.findings import Finding
 from wizard.model.offer import EXTENSION_SOLUTION, OfferLine, Remark, Solution
 from wizard.model.project import Project, Revision
 from wizard.model.text import Text
@@ -46,6 +48,19 @@ def customer_project(project: Project, lines: Sequence[PricedLine] = ()) -> Proj
     revisions = tuple(_customer_revision(revision) for revision in project.revisions)
     offer = _customer_terms(_fix_derived_prices(project.offer, lines))
     return project.model_copy(update={"offer": offer, "revisions": revisions, "handover": {}})
+
+
+def without_seller_waivers(project: Project, findings: Iterable[Finding]) -> Project:
+    """Return the project and its revisions without the reasons for accepting warnings that only the seller sees."""
+    keys = {warning_key(finding) for finding in findings if finding.seller_only}
+
+    def cleaned(original: Project) -> Project:
+        waivers = tuple(waiver for waiver in original.offer.set_aside if waiver.warning not in keys)
+        revisions = tuple(sent.model_copy(update={"asked": cleaned(sent.asked)}) for sent in original.revisions)
+        terms = original.offer.model_copy(update={"set_aside": waivers})
+        return original.model_copy(update={"offer": terms, "revisions": revisions})
+
+    return cleaned(project) if keys else project
 
 
 def _customer_revision(revision: Revision) -> Revision:

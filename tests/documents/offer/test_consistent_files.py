@@ -1,0 +1,138 @@
+"""An offer's files agree with each other, state prerequisites per site, and hold no notes for the seller."""
+
+import io
+import re
+from dataclasses import replace
+from decimal import Decimal
+from typing import get_args
+
+import openpyxl
+import pytest
+
+from tests.documents.helpers import pdf_pages, pdf_text, workbook_cells
+from tests.documents.offer.test_core_figures import GROUP, offer_for
+from tests.documents.once import pdf, workbook
+from tests.documents.test_examples import DAY, example_offer
+from wizard.documents.blocks import FactList, Table
+from wizard.documents.files import offer_file_name
+from wizard.documents.offer.choices import list_choices
+from wizard.documents.offer.decision_pages import can_omit_cents
+from wizard.documents.offer.document import offer_source
+from wizard.documents.offer.editions import Edition
+from wizard.documents.offer.machines import machine_blocks
+from wizard.documents.offer.prerequisites import prerequisite_blocks
+from wizard.flow.offer.accepted_warnings import accept_warning
+from wizard.flow.offers import make_offer
+from wizard.flow.quoting import project_attachment
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.offer import Offer
+from wizard.model.text import ENGLISH
+
+pytestmark = pytest.mark.slow
+WORKLOAD = {"groups": [GROUP]}
+
+
+def prerequisites(offer: Offer) -> dict[object, tuple[object, ...]]:
+    rows: list[tuple[object, ...]] = []
+    for block in prerequisite_blocks(offer_source(offer, ENGLISH)):
+        if isinstance(block, Table):
+            rows += (row.cells for row in block.rows)
+        elif isinstance(block, FactList):
+            rows += ((fact.label, fact.value) for fact in block.facts)
+    return {label: tuple(str(value).replace("\u00a0", " ") for value in values) for label, *values in rows}
+
+
+def test_each_edition_has_its_own_file_name() -> None:
+    names = {offer_file_name(example_offer("branch-shop"), "pdf", edition) for edition in get_args(Edition)}
+    assert len(names) == len(get_args(Edition))
+
+
+def test_workbook_lists_the_extras_of_the_pdf() -> None:
+    offer = example_offer("small-company-ha")
+    choices = list_choices(offer_source(offer, ENGLISH))
+    sheet = " ".join(map(str, workbook_cells(workbook(offer, ENGLISH))["Options"].values()))
+    assert choices
+    assert [choice for choice in choices if choice.title not in sheet or choice.once not in sheet] == []
+    assert "no options" not in sheet
+
+
+def test_workbook_bill_states_a_single_vat_rate_once() -> None:
+    cells = workbook_cells(workbook(example_offer("small-company-ha"), ENGLISH))["Bill"]
+    assert sum(address[0] == "C" and str(value).startswith("VAT") for address, value in cells.items()) == 1
+
+
+@pytest.mark.parametrize("name", ["Bill", "Options"])
+def test_workbook_prints_at_seven_points_or_more(name: str) -> None:
+    sheet = openpyxl.load_workbook(io.BytesIO(workbook(example_offer("small-company-ha"), ENGLISH)))[name]
+    last = openpyxl.utils.column_index_from_string(re.findall(r"\$([A-Z]+)\$", sheet.print_area)[-1])
+    widths = {n: span.width for span in sheet.column_dimensions.values() for n in range(span.min, span.max + 1)}
+    printed_inches = sum(widths[n] for n in range(1, last + 1)) * 7 / 96
+    assert 9 * (11.69 - sheet.page_margins.left - sheet.page_margins.right) / printed_inches >= 7
+
+
+def test_fleet_prerequisites_are_per_site() -> None:
+    offer = example_offer("fleet")
+    space, power, ports = prerequisites(offer)["Branch 1, Branch 2 and 4 more"]
+    branch = offer.design.per_site[1].design
+    assert space.startswith(f"{branch.power.rack_units} rack unit")
+    assert power.startswith(f"{branch.power.maximum_watts} W")
+    assert ports.startswith(f"{len(branch.cabling)} × ")
+
+
+def test_stretch_cluster_states_each_site_and_the_figures_of_its_links() -> None:
+    offer = example_offer("two-sites")
+    rows, link = prerequisites(offer), offer.project.site_links[0]
+    assert "Linz" in rows
+    assert "Space in the rack" not in rows
+    assert rows["Link Vienna – Graz"][0].startswith(f"{link.gbps} Gbit/s, round trip up to")
+
+
+def test_rack_failure_needs_several_racks() -> None:
+    offer = offer_for(workload=WORKLOAD, availability={"survive_rack_loss": True})
+    assert offer.design.racks > 1
+    assert prerequisites(offer)["Space in the rack"][0].startswith(f"{offer.design.racks} racks with up to")
+
+
+def test_vat_of_an_unstated_country_is_called_an_assumption() -> None:
+    text = pdf_text(pdf(offer_for(workload=WORKLOAD), ENGLISH, edition="short"))
+    assert "(DE)" not in text
+    assert "the VAT rate of DE is assumed" in text
+    text = pdf_text(pdf(offer_for(workload=WORKLOAD, customer={"country": "AT"}), ENGLISH, edition="short"))
+    assert "VAT 20 % (AT)" in text
+    assert "VAT rate of" not in text
+
+
+def test_sellers_warning_is_an_exclusion_for_the_customer() -> None:
+    offer = offer_for(workload=WORKLOAD, backup={"wanted": True, "s3": True})
+    (warning,) = (finding for finding in offer.design.warnings if finding.rule == "s3.cache")
+    pages = pdf_pages(pdf(offer, ENGLISH, edition="short"))
+    assert "Object store fees" in pages[1]
+    assert "who charges for storage" not in " ".join(pages)
+
+    project = accept_warning(offer.project, warning, "do not mention it")
+    assessment = bundled_sizer().size(project, DAY)
+    for view in ("customer", "internal"):
+        accepted = make_offer(project, assessment, on=DAY, view=view)
+        text, embedded = pdf_text(pdf(accepted, ENGLISH, edition="short")), project_attachment(accepted, ENGLISH)
+        shown = ("who charges for storage" in text, "do not mention it" in text, "do not mention it" in repr(embedded))
+        assert shown == (view == "internal",) * 3
+        assert "Object store fees" in text
+
+
+def test_each_set_of_drives_has_its_own_row() -> None:
+    offer = example_offer("vmware-replacement")
+    _, drives = machine_blocks(offer_source(offer, ENGLISH))
+    assert isinstance(drives, Table)
+    assert sum(row.role == "body" for row in drives.rows) == sum(len(nodes.drives) for nodes in offer.design.nodes)
+
+
+def test_estimate_has_no_cents_outside_the_bill() -> None:
+    offer = replace(example_offer("small-company-ha"), per_year_net=Decimal(1000))
+    pages = pdf_pages(pdf(offer, ENGLISH, edition="short"))
+    assert re.findall(r"\d\.\d\d EUR", " ".join(pages[:3])) == []
+    assert ENGLISH.money(offer.once_net) in " ".join(pages[3:])
+    assert not can_omit_cents(replace(offer, mode="binding"))
+
+
+def test_cents_stay_if_the_rounded_totals_would_not_add_up() -> None:
+    assert not can_omit_cents(replace(example_offer("small-company-ha"), per_year_net=Decimal("1000.40")))

@@ -1,0 +1,135 @@
+"""The tables of a design's machines and their drives."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from wizard.documents.blocks import (
+    Block,
+    Cell,
+    Column,
+    Paragraph,
+    Row,
+    Table,
+    truncate_line,
+)
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.assessment import DriveSet, NodeSet, StorageSystem
+from wizard.model.names import (
+    DRIVE_USE_LABELS,
+    ENDPOINT_LABELS,
+    ROLE_LABELS,
+    abbreviate_names,
+)
+from wizard.model.text import Text
+
+_MAX_NAME_LENGTH = 80
+MAX_DESIGN_ROWS = 60
+_MAX_DRIVE_SETS = 8
+
+
+def machine_blocks(source: DocumentSource) -> Iterable[Block]:
+    """Yield the tables of machines and of their drives; existing ones are shown with the parts added to them."""
+    groups, render = _group_identical_nodes(source.offer.sized.nodes), source.formatter.render
+    rows = [_machine_row(nodes, source) for nodes in groups[:MAX_DESIGN_ROWS]]
+    columns = (
+        Column(render(Text("Count")), "number"),
+        Column(render(Text("Machine")), weight=2),
+        *((Column(render(Text("Site"))),) if has_sites(source) else ()),
+        Column(render(Text("Processor")), weight=1.6),
+        Column(render(Text("Memory")), "size"),
+    )
+    systems = _storage_systems(source)
+    yield Table(columns, (*rows, *(_storage_system_row(system, sites, source) for system, sites in systems.items())))
+    owners = [(row.cells[1], nodes[0].drives) for row, nodes in zip(rows, groups, strict=False)]
+    owners += ((_storage_system_name(system, source), system.drives) for system in systems)
+    yield _drives_table(owners, source)
+    if len(groups) > MAX_DESIGN_ROWS:
+        yield Paragraph(render(Text("and {n:more row|more rows}", n=len(groups) - MAX_DESIGN_ROWS)), "small")
+
+
+def _storage_systems(source: DocumentSource) -> dict[StorageSystem, list[str]]:
+    """Return each purchased storage system with its sites."""
+    design = source.offer.design
+    sites_by_system: dict[StorageSystem, list[str]] = {}
+    for site_design in [entry.design for entry in design.per_site] or [design]:
+        if site_design.storage_system is not None:
+            sites_by_system.setdefault(site_design.storage_system, []).append(
+                truncate_line(site_design.nodes[0].site or "–", _MAX_NAME_LENGTH)
+            )
+    return sites_by_system
+
+
+def _storage_system_name(system: StorageSystem, source: DocumentSource) -> str:
+    name = truncate_line(source.formatter.part_name(system.text), _MAX_NAME_LENGTH)
+    return f"{source.formatter.label_for(ENDPOINT_LABELS, 'array')}: {name}"
+
+
+def _storage_system_row(system: StorageSystem, sites: list[str], source: DocumentSource) -> Row:
+    site = (source.formatter.render(abbreviate_names(sites)),) if has_sites(source) else ()
+    return Row((len(sites), _storage_system_name(system, source), *site, None, None), links=("storage",))
+
+
+def _drives_table(owners: Iterable[tuple[Cell, tuple[DriveSet, ...]]], source: DocumentSource) -> Table:
+    """Return a row for each set of drives, below the name of its machine."""
+    formatter, rows = source.formatter, []
+    for name, drive_sets in dict.fromkeys(owner for owner in owners if owner[1]):
+        rows.append(Row((name, ""), "group"))
+        for drives in drive_sets[:_MAX_DRIVE_SETS]:
+            model = truncate_line(formatter.part_name(drives.text), _MAX_NAME_LENGTH)
+            rows.append(Row((formatter.label_for(DRIVE_USE_LABELS, drives.use), f"{drives.count} × {model}")))
+    columns = (
+        Column(formatter.render(Text("Purpose"))),
+        Column(formatter.render(Text("Drives per machine")), weight=3),
+    )
+    return Table(columns, tuple(rows), heading_column=0)
+
+
+def _group_identical_nodes(nodes: tuple[NodeSet, ...]) -> list[list[NodeSet]]:
+    """Group identical machines; a fleet has the same machine at many sites."""
+    kinds: dict[NodeSet, list[NodeSet]] = {}
+    for node_set in nodes:
+        kinds.setdefault(replace(node_set, site=None, count=0), []).append(node_set)
+    return list(kinds.values())
+
+
+def _machine_row(group: list[NodeSet], source: DocumentSource) -> Row:
+    formatter, nodes = source.formatter, group[0]
+    cores = formatter.quantity(nodes.cores, "cores") if nodes.cores else "–"
+    cpu = (
+        f"{nodes.sockets} × {truncate_line(nodes.cpu_text, _MAX_NAME_LENGTH)}, {cores}"
+        if nodes.sockets and nodes.cpu_text
+        else cores
+    )
+    role = formatter.label_for(ROLE_LABELS, nodes.role)
+    if nodes.owned:
+        role = formatter.render(Text("{role} (existing)", role=role))
+    name = ": ".join(filter(None, (role, truncate_line(formatter.part_name(nodes.platform_text), _MAX_NAME_LENGTH))))
+    memory = nodes.memory_bytes or None  # An unspecified size is unknown, not zero.
+    sites = formatter.render(
+        abbreviate_names([truncate_line(node_set.site or "–", _MAX_NAME_LENGTH) for node_set in group])
+    )
+    site = (sites,) if has_sites(source) else ()
+    count_link, memory_link = _machine_links(nodes, source)
+    links = (count_link, None, *([None] * len(site)), None, memory_link)
+    return Row((sum(node_set.count for node_set in group), name, *site, cpu, memory), links=links)
+
+
+def _machine_links(nodes: NodeSet, source: DocumentSource) -> tuple[str | None, str | None]:
+    """Return links to the calculations that use the machine count and the memory size."""
+    design = source.offer.design
+    match nodes.role:
+        case "compute":
+            site = next((n for n, entry in enumerate(design.per_site, 1) if entry.site == nodes.site), None)
+            site_source = source if site is None else source.for_site(site)
+            cores = site_source.link_to(site_source.offer.design.compute.cores_after_failure)
+            return cores, site_source.link_to(nodes.guest_memory_bytes) or cores
+        case "backup" if design.backup is not None:
+            return source.link_to(design.backup.side_by_side), source.link_to(design.backup.memory_needed_bytes)
+    return source.link_to(design.quorum.votes), source.link_to(design.quorum.votes)
+
+
+def has_sites(source: DocumentSource) -> bool:
+    """Return whether any machine is assigned to a site."""
+    return any(nodes.site for nodes in source.offer.sized.nodes)
