@@ -26,12 +26,12 @@ def write_project(folder: Path, **fields: object) -> str:
     return str(path)
 
 
-def test_blockers_come_first_and_prevent_sending(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_blockers_are_in_the_summary_and_prevent_sending(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     project = write_project(tmp_path, workload=VMS)
     assert cli.main(["size", project, "--language", "en"]) == 0
-    _, heading, blocker, *_ = capsys.readouterr().out.splitlines()
-    assert heading == "Specified hardware: hci-ceph"
-    assert blocker.startswith("  Blocker: Short of")
+    summary, details = capsys.readouterr().out.split("\n\n", 1)
+    assert "\nBlocker:   Short of" in summary
+    assert details.startswith("Specified hardware: hci-ceph")
     assert cli.main(["quote", project, "--out", str(tmp_path / "out"), "--send", "--language", "en"]) == 2
     assert "of memory with 1 node down" in capsys.readouterr().err
 
@@ -40,7 +40,7 @@ def test_hardware_without_vms_is_reported_and_quoted(tmp_path: Path, capsys: pyt
     project = write_project(tmp_path)
     assert cli.main(["size", project, "--language", "en"]) == 0
     report = capsys.readouterr().out
-    assert all(label in report for label in ("usable", "Ceph: 2 × 25 Gbit/s", "Power:", "Price:"))
+    assert all(label in report for label in ("usable", "Ceph 2 × 25 Gbit/s", "Power:", "Price:"))
     assert "Current VMs" not in report
     assert cli.main(["quote", project, "--out", str(tmp_path / "out")]) == 0
     assert {path.suffix for path in (tmp_path / "out").iterdir()} == {".pdf", ".xlsx"}

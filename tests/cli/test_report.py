@@ -22,30 +22,29 @@ EXCLUSION_REASON = "One node may fail without loss, and this arrangement loses u
 
 def test_assessment_output() -> None:
     lines = list(assessment_lines(sample.project(), sample.assessment(sample.design()), ENGLISH))
-    assert lines[:14] == [
-        "VMware replacement 2027",
+    assert lines[0] == "VMware replacement 2027"
+    assert "Price:     155,837.04 EUR net over 3 years" in lines
+    lines = lines[lines.index("") + 1 :]
+    assert lines[:10] == [
         "Current VMs: 803. Required at the end of the planning period: 3,212 vCPUs, 1.18 TiB memory, 25.4 TiB of disk "
         "space",
         "",
         "Recommended: hci-ceph",
-        "  Hyper-converged Ceph",
         "  The cheapest infrastructure that survives one node without losing data, and heals itself afterwards.",
         "  4 × Node (Vienna): 2U server, 24 × NVMe, 1 × AMD EPYC 9355P, 512 GiB",
         "  1 × Backup server (Vienna): 2U backup server, 1 × AMD EPYC 8024P, 64 GiB",
         "  1 × QDevice (Vienna): Small fanless computer",
         "  Storage: 167.64 TiB raw, 32.7 TiB usable, 25.4 TiB required; one node may fail, and its data is rebuilt on "
         "the others",
-        "  Price: 155,837.04 EUR net over 3 years (149,957.04 one-off, 1,960.00 per year)",
         "  Prices: 10 lines, 2 estimated, 1 no longer valid on 22 November 2026",
-        "  Warning: The switch speed is unknown: two new 25 Gbit/s switches are in the bill",
         "  Advice: 4 nodes rebuild a lost node; three would not",
     ]
-    assert lines[14:17] == ["", "All topologies:", f"  single-disk          excluded       {EXCLUSION_REASON}"]
-    assert lines[24:26] == [
+    assert lines[10:13] == ["", "All topologies:", f"  single-disk          excluded       {EXCLUSION_REASON}"]
+    assert lines[20:22] == [
         "  hci-ceph             suitable       155,837.04 EUR",
         "  hci-ceph-mesh        over budget    155,837.04 EUR",
     ]
-    assert lines[28:] == [
+    assert lines[24:] == [
         "",
         "Assumptions:",
         "  4 virtual processors share one core",
@@ -62,14 +61,15 @@ def test_second_backup_server_without_a_site_is_labelled_off_site() -> None:
     server = next(node_set for node_set in design.nodes if node_set.role == "backup")
     both = (replace(server, site=None), replace(server, site=None))
     lines = assessment_lines(sample.project(), sample.assessment(replace(design, nodes=both)), ENGLISH)
-    labels = [line.partition(":")[0] for line in lines if "Backup server" in line]
+    labels = [line.partition(":")[0] for line in lines if "Backup server" in line and ":" in line]
     assert labels == ["  1 × Backup server", "  1 × Backup server (off site)"]
 
 
 def test_assessment_without_a_design_states_the_reason() -> None:
     assessment = replace(sample.assessment(sample.design()), recommended=None, recommendation=Text("Nothing fits."))
     lines = list(assessment_lines(sample.project(), assessment, ENGLISH))
-    assert lines[2:7] == ["", "Recommended: –", "  Nothing fits.", "", "All topologies:"]
+    assert lines[1] == "Design:    Nothing fits."
+    assert lines[4:8] == ["", "Recommended: –", "", "All topologies:"]
 
 
 def test_inventory_output() -> None:

@@ -158,8 +158,9 @@ def _run_size(options: argparse.Namespace) -> int:
             )
         )
     else:
-        print_lines(assessment_lines(project, assessment, locale))
-        print_lines(comparison_lines(project, sizer, options.on, locale))
+        print_lines(assessment_lines(project, assessment, locale, brief=options.brief))
+        if not options.brief:
+            print_lines(comparison_lines(project, sizer, options.on, locale))
         if options.explore:
             from wizard.flow.results.exploring import exploration_lines
 
@@ -264,11 +265,12 @@ def _add_size_parser(commands: Any, add_common: AddCommonArguments) -> None:
     size = commands.add_parser(
         "size",
         help="size a project and compare all topologies",
-        description="Evaluate all twelve topologies and print the cheapest design for each, or why it is ruled out.",
+        description="Print a one-screen summary of the design, then its details and all twelve topologies.",
     )
     size.set_defaults(subject=attrgetter("project"))
     size.add_argument("project", type=Path, help="project file (see rackwright schema project)")
     size.add_argument("--json", action="store_true", help="print the full result as JSON")
+    size.add_argument("--brief", action="store_true", help="print only the summary; has no effect with --json")
     size.add_argument("--explore", action="store_true", help="add variants, relaxed requirements and price drivers")
     add_common(size, default_language="en")
 

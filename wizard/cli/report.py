@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from wizard.cli.summary import build_summary
 from wizard.flow.results import verdict
 from wizard.flow.results.outcome import describe_standard
 from wizard.model.assessment import Assessment, Design, DesignPrice, Finding, JudgedTopology, Storage
@@ -12,7 +13,7 @@ from wizard.model.existing import ExistingAssessment
 from wizard.model.licence_notes import separate_licence_note
 from wizard.model.loads import used_share
 from wizard.model.measured import total_measured_use
-from wizard.model.names import LEVEL_LABELS, NETWORK_LABELS, POOL_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, VERDICT_LABELS
+from wizard.model.names import LEVEL_LABELS, POOL_LABELS, ROLE_LABELS, VERDICT_LABELS
 from wizard.model.pools import stated_pools
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
@@ -22,22 +23,33 @@ if TYPE_CHECKING:
     from wizard.model.layout import CephCapacity, ZfsCapacity
 
 
-def assessment_lines(project: Project, assessment: Assessment, language: Language) -> Iterator[str]:
-    """Yield the assessment: demand, chosen design, other topologies and assumptions."""
+def assessment_lines(
+    project: Project, assessment: Assessment, language: Language, *, brief: bool = False
+) -> Iterator[str]:
+    """Yield the summary and, unless ``brief``, the details that it does not state."""
+    summary = build_summary(project, assessment, language)
+    yield from summary.lines
+    if not brief:
+        stated = {_finding_line(finding, language) for finding in summary.findings}
+        yield ""
+        yield from (line for line in _detail_lines(project, assessment, language) if line.lstrip() not in stated)
+
+
+def _detail_lines(project: Project, assessment: Assessment, language: Language) -> Iterator[str]:
+    """Yield the demand, the chosen design, the other topologies and the assumptions."""
 
     def render(text: Text) -> str:
         return text.render(language)
 
     chosen, best = assessment.chosen, assessment.best
     is_recommended = chosen is (best and best.design)
-    yield project.title
     if chosen is not None and assessment.configured is not None:
         yield from _configured_lines(chosen, assessment, language)
     if project.workload.groups:
         yield from (render(text) for text in _describe_demand(project, assessment))
         yield ""
     if assessment.existing is not None:
-        yield f"{render(verdict.verdict_question(project))} {render(assessment.existing.answer)}"
+        yield f"{render(Text('Existing servers'))}:"
         yield from (f"  {line}" for line in _existing_server_lines(assessment, assessment.existing, language))
         yield ""
         yield from _upgrade_option_lines(assessment, language)
@@ -117,12 +129,9 @@ def _recommendation_lines(assessment: Assessment, language: Language) -> Iterato
     best = assessment.best
     yield Text("Recommended: {topology}", topology="–" if best is None else best.id).render(language)
     if best is not None and best.design is not None:
-        yield f"  {TOPOLOGY_LABELS[best.id].render(language)}"
         yield f"  {assessment.recommendation.render(language)}"
         yield from (f"  {text.render(language)}" for text in describe_standard(assessment))
         yield from (f"  {line}" for line in _design_lines(best.design, assessment, language))
-    else:
-        yield f"  {assessment.recommendation.render(language)}"
     yield ""
 
 
@@ -151,15 +160,12 @@ def _licence_lines(design: Design, language: Language) -> Iterator[str]:
 
 
 def _design_lines(design: Design, assessment: Assessment, language: Language) -> Iterator[str]:
-    yield from (_finding_line(finding, language) for finding in design.blockers)
     yield from _node_lines(design, language)
     has_guests = bool(assessment.demand.guests)
     for pool in stated_pools(design.storage) if design.storage.specified else ():
         yield (_storage_line(pool) if has_guests else _capacity_line(pool)).render(language)
     if not has_guests:
         yield from (text.render(language) for text in _describe_hardware(design))
-    yield _price_line(design.price, language)
-    yield from _licence_lines(design, language)
     yield Text(
         "Prices: {n:line|lines}, {estimated} estimated, {stale} no longer valid on {day}",
         n=len(design.bill),
@@ -168,7 +174,7 @@ def _design_lines(design: Design, assessment: Assessment, language: Language) ->
         day=assessment.priced_on,
     ).render(language)
     yield from (Text("Deviation: {text}", text=missed.text).render(language) for missed in design.deviations)
-    yield from (_finding_line(finding, language) for finding in design.findings if finding not in design.blockers)
+    yield from (_finding_line(finding, language) for finding in design.findings)
 
 
 def _describe_hardware(design: Design) -> Iterator[Text]:
@@ -179,9 +185,6 @@ def _describe_hardware(design: Design) -> Iterator[Text]:
             cores=design.compute.cores_available,
             memory=design.compute.memory_available_bytes,
         )
-    for network in design.networks:
-        text = Text("{network}: {links} × {gbps} Gbit/s per node")
-        yield text.filled(network=NETWORK_LABELS[network.name], links=network.links, gbps=network.gbps)
     power = design.power
     yield Text("Power: {typical} W typical, {most} W maximum", typical=power.typical_watts, most=power.maximum_watts)
 

@@ -1,0 +1,226 @@
+"""The summary of an assessment on one terminal screen: design, load, capacity, ports, price and main findings."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from fractions import Fraction
+from textwrap import wrap
+
+from wizard.flow.offer.accepted_warnings import unaccepted_findings
+from wizard.flow.results import verdict
+from wizard.flow.results.outcome import budget_shortfall, offered_solution_name
+from wizard.model.assessment import Assessment, Design, Finding, Level, NodeSet
+from wizard.model.cabling import BMC_NETWORK
+from wizard.model.licence_notes import separate_licence_note
+from wizard.model.loads import resource_loads, used_share
+from wizard.model.names import LEVEL_LABELS, NETWORK_LABELS, ROLE_LABELS, abbreviate_names, join_texts
+from wizard.model.pools import describe_capacity, stated_pools, with_pool_name
+from wizard.model.ports import NodePorts, node_ports
+from wizard.model.project import Project
+from wizard.model.text import Language, Text
+from wizard.model.units import TB
+
+SCREEN_LINES, SCREEN_COLUMNS = 24, 80
+_PROMPT_LINES = 1
+_LABEL_WIDTH = 11
+_MAIN_WARNINGS = 3
+_MAX_SITE_TYPES = 2
+_SPACE_IN_FIGURE = re.compile(r"(?<=\d) (?=[×%]|Gbit|[GT]i?B)|(?<=×) ")
+_NBSP = "\u00a0"
+
+_LabelledText = tuple[Text, Text]
+
+
+@dataclass(frozen=True, slots=True)
+class Summary:
+    """The lines of a summary, and the findings that it states in full."""
+
+    lines: tuple[str, ...]
+    findings: tuple[Finding, ...]
+
+
+def build_summary(project: Project, assessment: Assessment, language: Language) -> Summary:
+    """Return the summary. Warnings are shortened to fit the screen; figures and blockers never are."""
+    design = assessment.chosen
+    lines = wrap(project.title, SCREEN_COLUMNS, max_lines=1, placeholder=" …")
+    previous = None
+    for label, text in _summary_rows(project, assessment, language):
+        lines += _wrap_row("" if label == previous else label.render(language), text.render(language))
+        previous = label
+    if design is None:
+        return Summary(tuple(lines), ())
+    for blocker in design.blockers:
+        lines += _finding_lines(blocker, language)
+    findings = (*design.findings, *(assessment.existing.findings if assessment.existing else ()))
+    others = [finding for finding in dict.fromkeys(findings) if finding not in design.blockers]
+    warnings = [finding for finding in unaccepted_findings(project.offer, others) if finding.level is not Level.ADVICE]
+    main = warnings[:_MAIN_WARNINGS]
+    rest = _remainder_lines([finding for finding in others if finding not in main], language)
+    free_lines = SCREEN_LINES - _PROMPT_LINES - len(lines) - len(rest)
+    warning_lines, complete = _fit_warnings(main, free_lines, language)
+    return Summary((*lines, *warning_lines, *rest), (*design.blockers, *complete))
+
+
+def _wrap_row(label: str, text: str, max_lines: int | None = None) -> list[str]:
+    lines = wrap(
+        _SPACE_IN_FIGURE.sub(_NBSP, text),
+        SCREEN_COLUMNS,
+        initial_indent=f"{label} ".ljust(_LABEL_WIDTH),
+        subsequent_indent=" " * _LABEL_WIDTH,
+        break_on_hyphens=False,
+        max_lines=max_lines,
+        placeholder=" …",
+    )
+    return [line.replace(_NBSP, " ") for line in lines]
+
+
+def _finding_lines(finding: Finding, language: Language, max_lines: int | None = None) -> list[str]:
+    return _wrap_row(f"{LEVEL_LABELS[finding.level].render(language)}:", finding.text.render(language), max_lines)
+
+
+def _fit_warnings(warnings: Sequence[Finding], free_lines: int, language: Language) -> tuple[list[str], list[Finding]]:
+    """Return the lines of the warnings, the longest shortened first, and the warnings that remain complete."""
+    lengths = [len(_finding_lines(warning, language)) for warning in warnings]
+    allowed = list(lengths)
+    while sum(allowed) > max(free_lines, len(warnings)):
+        allowed[allowed.index(max(allowed))] -= 1
+    lines, complete = [], []
+    for warning, length, limit in zip(warnings, lengths, allowed, strict=True):
+        lines += _finding_lines(warning, language, limit)
+        if limit == length:
+            complete.append(warning)
+    return lines, complete
+
+
+def _remainder_lines(findings: Sequence[Finding], language: Language) -> list[str]:
+    advice = sum(finding.level is Level.ADVICE for finding in findings)
+    counts = ((Text("{n:more warning|more warnings}"), len(findings) - advice), (Text("{n:note|notes}"), advice))
+    text = join_texts([template.filled(n=count) for template, count in counts if count])
+    return _wrap_row(Text("Details:").render(language), text.render(language)) if findings else []
+
+
+def _summary_rows(project: Project, assessment: Assessment, language: Language) -> Iterator[_LabelledText]:
+    design, existing = assessment.chosen, assessment.existing
+    if existing is not None:
+        question = verdict.verdict_question(project)
+        yield Text("Verdict:"), Text("{question} {answer}", question=question, answer=existing.answer)
+    if design is None:
+        yield Text("Design:"), assessment.recommendation
+        return
+    name = offered_solution_name(assessment) or Text("not known")
+    yield Text("Design:"), Text("{label} ({id})", label=name, id=design.topology) if design.topology else name
+    yield from ((Text("Design:"), text) for text in _describe_machines(design))
+    if design.has_nodes:
+        yield Text("Load:"), _describe_load(design, has_guests=bool(assessment.demand.guests))
+        yield from _cluster_rows(design)
+    yield from ((Text("Price:"), text) for text in _describe_price(design, assessment, language))
+
+
+def _describe_machines(design: Design) -> Iterator[Text]:
+    """Yield a line for each kind of node, and one for all other machines."""
+    nodes: Counter[Text] = Counter()
+    others: Counter[str] = Counter()
+    for node_set in design.nodes:
+        if node_set.role == "compute":
+            nodes[_describe_node(node_set)] += node_set.count
+        else:
+            others[node_set.role] += node_set.count
+    yield from (Text("{n} × {role}", n=count, role=text) for text, count in nodes.items())
+    if others:
+        yield join_texts([Text("{n} × {role}", n=count, role=ROLE_LABELS[role]) for role, count in others.items()])
+
+
+def _describe_node(nodes: NodeSet) -> Text:
+    role = Text("{role} (existing)", role=ROLE_LABELS[nodes.role]) if nodes.owned else ROLE_LABELS[nodes.role]
+    parts = [Text("{cores:core|cores}, {memory:size}", cores=nodes.cores, memory=nodes.memory_bytes)]
+    parts += (
+        Text("{n} × {size:number} TB", n=drives.count, size=round(Fraction(drives.bytes, TB), 2))
+        for drives in nodes.drives
+        if drives.use not in ("boot", "special")
+    )
+    return Text("{role}: {parts}", role=role, parts=join_texts(parts))
+
+
+def _describe_load(design: Design, *, has_guests: bool) -> Text:
+    """Return the load on cores and memory, after the planned failure if there is one; without VMs, what is left."""
+    compute, loads = design.compute, resource_loads(design)
+    cores, memory = (used_share(loads[name].needed, loads[name].there) for name in ("cores", "memory"))
+    if design.per_site and has_guests and cores is not None and memory is not None:
+        return Text("at the fullest site: cores {cores:percent}, memory {memory:percent}", cores=cores, memory=memory)
+    available = compute.cores_available, compute.memory_available_bytes
+    needed = compute.cores_needed, compute.memory_needed_bytes
+    case = Text("with all nodes running")
+    if compute.plans_failure:
+        available = compute.cores_after_failure, compute.memory_after_failure_bytes
+        needed = compute.cores_needed_after_failure, compute.memory_needed_after_failure_bytes
+        case = Text("with {n:node|nodes} down", n=compute.failures_tolerated)
+    cores, memory = map(used_share, needed, available)
+    if not has_guests or cores is None or memory is None:
+        text = Text("{case}: {cores:core|cores} and {memory:size} for VMs")
+        return text.filled(case=case, cores=available[0], memory=available[1])
+    return Text("{case}: cores {cores:percent}, memory {memory:percent}", case=case, cores=cores, memory=memory)
+
+
+def _cluster_rows(design: Design) -> Iterator[_LabelledText]:
+    """Yield capacity and ports; sites of a fleet with the same figures share their rows."""
+    for label, describe in ((Text("Capacity:"), _describe_pools), (Text("Ports:"), _describe_ports)):
+        if not design.per_site:
+            yield from ((label, text) for text in describe(design))
+        sites_by_texts: dict[tuple[Text, ...], list[str]] = {}
+        for site in design.per_site:
+            sites_by_texts.setdefault(tuple(describe(site.design)), []).append(site.site)
+        for texts, sites in list(sites_by_texts.items())[:_MAX_SITE_TYPES]:
+            name = abbreviate_names(sites) if len(sites) == 1 else Text("each of {n:site|sites}", n=len(sites))
+            yield label, Text("{sites}: {text}", sites=name, text=join_texts(texts, "; "))
+        if (omitted := len(sites_by_texts) - _MAX_SITE_TYPES) > 0:
+            yield label, Text("and {n:more site type|more site types}", n=omitted)
+
+
+def _describe_pools(design: Design) -> Iterator[Text]:
+    if not design.storage.specified:
+        yield Text("not known")
+        return
+    for pool in stated_pools(design.storage):
+        text, share = describe_capacity(pool), used_share(pool.needed_bytes, pool.usable_bytes)
+        if share:
+            text = Text("{capacity}, {share:percent} used", capacity=text, share=share)
+        yield with_pool_name(pool.medium, text)
+
+
+def _describe_ports(design: Design) -> Iterator[Text]:
+    kinds = node_ports(design)
+    for kind in kinds:
+        ports = _list_ports(kind)
+        yield Text("{n:node|nodes}: {ports}", n=kind.nodes, ports=ports) if len(kinds) > 1 else ports
+
+
+def _list_ports(kind: NodePorts) -> Text:
+    texts = [
+        NETWORK_LABELS[ports.network]
+        if ports.network == BMC_NETWORK
+        else Text("{network} {ports}", network=NETWORK_LABELS[ports.network], ports=ports.text)
+        for ports in kind.networks
+        if ports.network != BMC_NETWORK or ports.count
+    ]
+    return join_texts(texts)
+
+
+def _describe_price(design: Design, assessment: Assessment, language: Language) -> Iterator[Text]:
+    price = design.price
+    yield Text(
+        "{total:money} {currency} net over {years:year|years}",
+        total=price.total_net,
+        currency=price.currency,
+        years=price.years,
+    )
+    yield Text("{once:money} one-off, {yearly:money} per year", once=price.once_net, yearly=price.per_year_net)
+    if note := verdict.unpriced_items_note(design.bill):
+        yield note
+    if note := separate_licence_note(design, lambda amount: f"{language.money(amount)} {price.currency}"):
+        yield note
+    if (missing := budget_shortfall(assessment)) is not None:
+        amount = Text("{net:money} {currency}", net=missing, currency=price.currency)
+        yield Text("The budget is exceeded by {amount}.", amount=amount)
