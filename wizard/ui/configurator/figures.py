@@ -16,9 +16,11 @@ from wizard.flow.configurator.rows import shown_site
 from wizard.flow.results.changes import storage_figure_key
 from wizard.flow.results.verdict import RESOURCE_LABELS, runway_label, shortest_runway
 from wizard.model.assessment import Assessment, Design
+from wizard.model.cabling import BMC_NETWORK
 from wizard.model.loads import Load, growth_parameters, pool_loads, resource_loads, used_share
 from wizard.model.names import NETWORK_LABELS, POOL_LABELS, join_texts
-from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, Storage, stated_pools, with_pool_name
+from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, Storage, describe_capacity, stated_pools, with_pool_name
+from wizard.model.ports import node_ports
 from wizard.model.text import Text
 from wizard.ui import theme
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -170,9 +172,7 @@ class CapacityCard(Card):
 
 
 def _describe_pool(pool: Storage, site: str | None) -> Text:
-    sizes = Text("{raw:size} raw, {usable:size} usable", raw=pool.raw_bytes, usable=pool.usable_bytes)
-    if not pool.raw_bytes:
-        sizes = Text("{size:size} usable", size=pool.usable_bytes)
+    sizes = describe_capacity(pool)
     if pool.medium:
         return with_pool_name(pool.medium, sizes)
     name = site or {"ceph-replicated": Text("Ceph"), "zfs": Text("ZFS")}.get(pool.kind, Text("Storage"))
@@ -203,19 +203,17 @@ class PortsCard(Card):
         self.body.addStretch(1)
 
     def show_design(self, design: Design) -> None:
-        """Show the networks of the cluster that the hardware rows describe."""
+        """Show the ports in the cluster that the hardware rows describe; in an extension, its new nodes."""
         _, site = shown_site(design)
-        lines = [
-            (NETWORK_LABELS[net.name], net.links, net.gbps, _FALLBACK_LABELS.get(net.fallback or ""), net.redundancy)
-            for net in site.networks
-        ]
-        lines.append((Text("BMC"), 1, 1, Text("remote management"), Text("remote management")))
+        lines = min(node_ports(site), key=lambda kind: kind.owned).networks
+        fallbacks = {net.name: _FALLBACK_LABELS.get(net.fallback or "") for net in site.networks}
+        fallbacks[BMC_NETWORK] = Text("remote management")
         for number, labels in enumerate(self.rows):
             for label in labels:
                 label.setVisible(number < len(lines))
-        for (name, ports, fallback), (title, links, gbps, short, long) in zip(self.rows, lines, strict=False):
-            name.setText(localise(title))
-            ports.setText(tr("{n} × {gbps} Gbit/s", n=links, gbps=gbps))
-            fallback.setText(localise(short))
-            fallback.setToolTip(escape_tooltip(localise(long)))
-            name.setAccessibleName(f"{name.text()}: {ports.text()}, {localise(long)}")
+        for (name, ports, fallback), line in zip(self.rows, lines, strict=False):
+            name.setText(localise(NETWORK_LABELS[line.network]))
+            ports.setText(localise(line.text))
+            fallback.setText(localise(fallbacks[line.network]) if line.count else "")
+            fallback.setToolTip(escape_tooltip(localise(line.redundancy)))
+            name.setAccessibleName(f"{name.text()}: {ports.text()}, {localise(line.redundancy)}")

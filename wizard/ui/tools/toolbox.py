@@ -89,9 +89,9 @@ class ToolLauncher(QObject):
         """Open the capacity calculator."""
         from wizard.ui.tools.capacity import CapacityTool
 
-        tool = CapacityTool(self._session, self._dialogs, self._window)
+        tool = CapacityTool(self._session, self.dialogs, self._window)
         tool.project_chosen.connect(self.project_chosen)
-        self._open_tool(tool)
+        self.open_tool(tool)
 
     def open_branding(self) -> None:
         """Open the branding tool."""
