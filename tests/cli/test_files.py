@@ -81,7 +81,7 @@ def test_control_characters_in_a_title_are_not_printed(folder: Path, capsys: pyt
     (folder / "p.json").write_text(json.dumps({**PROJECT, "title": title}), encoding="utf-8")
     assert cli.main(["size", "p.json"]) == 0
     out = capsys.readouterr().out
-    assert out.splitlines()[0] == "Mill[2J31mRecommended: nothing"
+    assert out.splitlines()[0] == "Mill[2J31m Recommended: nothing"
     assert not any(char in out for char in "\u001b\u009b\u0000")
     assert cli.main(["size", "p.json", "--json"]) == 0
     assert "\u009b" not in capsys.readouterr().out

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from textwrap import wrap
 
-from wizard.flow.offer.accepted_warnings import unaccepted_findings
+from wizard.flow.configurator.notices import main_findings
 from wizard.flow.results import verdict
 from wizard.flow.results.outcome import budget_shortfall, offered_solution_name
 from wizard.model.assessment import Assessment, Design, Finding, Level, NodeSet
@@ -26,7 +26,6 @@ from wizard.model.units import TB
 SCREEN_LINES, SCREEN_COLUMNS = 24, 80
 _PROMPT_LINES = 1
 _LABEL_WIDTH = 11
-_MAIN_WARNINGS = 3
 _MAX_SITE_TYPES = 2
 _SPACE_IN_FIGURE = re.compile(r"(?<=\d) (?=[×%]|Gbit|[GT]i?B)|(?<=×) ")
 _NBSP = "\u00a0"
@@ -56,8 +55,7 @@ def build_summary(project: Project, assessment: Assessment, language: Language) 
         lines += _finding_lines(blocker, language)
     findings = (*design.findings, *(assessment.existing.findings if assessment.existing else ()))
     others = [finding for finding in dict.fromkeys(findings) if finding not in design.blockers]
-    warnings = [finding for finding in unaccepted_findings(project.offer, others) if finding.level is not Level.ADVICE]
-    main = warnings[:_MAIN_WARNINGS]
+    main = [finding for finding in main_findings(project, assessment).shown if finding.level is Level.WARNING]
     rest = _remainder_lines([finding for finding in others if finding not in main], language)
     free_lines = SCREEN_LINES - _PROMPT_LINES - len(lines) - len(rest)
     warning_lines, complete = _fit_warnings(main, free_lines, language)

@@ -36,10 +36,10 @@ def sum_power_load(items: Iterable[BillItem]) -> PowerLoad:
         if isinstance(part, Cpu):
             tdp += quantity * part.tdp_watts
         elif isinstance(part, Platform):
-            board += quantity * part.board_watts
-        else:
-            typical += quantity * part.typical_watts
-            maximum += quantity * part.maximum_watts
+            board += part.board_watts * quantity
+        elif part.typical_watts or part.maximum_watts:
+            typical += part.typical_watts * quantity
+            maximum += part.maximum_watts * quantity
     return PowerLoad(tdp, board, typical, maximum, units)
 
 

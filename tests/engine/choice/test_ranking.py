@@ -156,10 +156,10 @@ def test_ranking_states_the_extra_cost_of_each_offer():
     offers = (make_offer(MESH, 200), make_offer(CEPH, 100), make_offer(SAN, 99, warnings=1))
     judged, _, _ = rank_offers(*offers, make_offer(Topology.TWO_NODE_SHARED, 80, cause=None))
     assert [(offer.rank, str(offer.ranking)) for offer in judged] == [
-        (3, "100.00 EUR more than the first choice."),
+        (3, "100 EUR more than the first choice."),
         (1, "It meets every requirement, has fewer warnings than the cheapest design and costs little more."),
-        (2, "1.00 EUR less, but with more warnings."),
-        (4, "20.00 EUR less, but outside the design standard: Cluster size."),
+        (2, "1 EUR less, but with more warnings."),
+        (4, "20 EUR less, but outside the design standard: Cluster size."),
     ]
     (closest, *_), _, _ = rank_offers(make_offer(CEPH, 100), make_offer(MESH, 101), lost=True)
     assert str(closest.ranking) == ("Closest match: if a site is lost, its VMs are restored manually at another site.")

@@ -1,6 +1,7 @@
 """Capacity of hardware RAID with LVM-thin: RAID set size, installer partitioning and space for guests."""
 
 from dataclasses import dataclass
+from functools import lru_cache
 
 from wizard.engine.demand.ledger import build_calculation
 from wizard.model.calculation import Calculation
@@ -118,6 +119,7 @@ def installer_thin_pool(disk_bytes: int, memory_bytes: int, rules: Rulebook) -> 
     return ThinPool(swap, root, free, metadata, int(pool.figure), int(usable.figure), (pool, usable))
 
 
+@lru_cache(maxsize=4096)
 def dedicated_thin_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
     """Return a thin pool on a dedicated disk or RAID set, with the installer's metadata size.
 

@@ -130,15 +130,17 @@ def _describe_rank(
         return Text("Closest match: if a site is lost, its VMs are restored manually at another site.")
     if topology is first:
         return _describe_first(first, judged)
-    amount = {"amount": abs(difference), "currency": design.price.currency}
+    amount = {"amount": round(abs(difference)), "currency": design.price.currency}
     if difference >= 0:
-        return Text("{amount:money} {currency} more than the first choice.", **amount)
+        return Text("{amount:number} {currency} more than the first choice.", **amount)
     if missed := unexplained_deviations(design) - unexplained_deviations(_design_of(first)):
         labels = join_labels(STANDARD_RULE_LABELS, *(rule for rule in STANDARD_RULES if rule in missed))
-        return Text("{amount:money} {currency} less, but outside the design standard: {rules}.", rules=labels, **amount)
+        return Text(
+            "{amount:number} {currency} less, but outside the design standard: {rules}.", rules=labels, **amount
+        )
     if len(design.warnings) > len(_design_of(first).warnings):
-        return Text("{amount:money} {currency} less, but with more warnings.", **amount)
-    return Text("{amount:money} {currency} less than the first choice.", **amount)  # prices were edited manually
+        return Text("{amount:number} {currency} less, but with more warnings.", **amount)
+    return Text("{amount:number} {currency} less than the first choice.", **amount)  # prices were edited manually
 
 
 def _describe_first(first: JudgedTopology, judged: Sequence[JudgedTopology]) -> Text:

@@ -47,6 +47,7 @@ def guest_memory(memory: int, reserved: int, rules: Rulebook) -> int:
     return int(GUEST_MEMORY_FORMULA(memory=memory, kernel=kernel_memory(memory).value(rules), reserved=reserved))
 
 
+@lru_cache(maxsize=4096)
 def installed_memory_for(available: int, rules: Rulebook) -> int:
     """Return the least installed memory of which kernel and firmware leave ``available`` bytes."""
     share = rules("built.memory_share")

@@ -8,7 +8,7 @@ from typing import Any
 
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.existing_availability import availability_from_existing
-from wizard.engine.demand.guests import summarise_guests
+from wizard.engine.demand.guests import intern_groups, summarise_guests
 from wizard.engine.demand.limits import enforced_limits
 from wizard.engine.demand.media import average_write_share, classify_by_medium
 from wizard.engine.demand.usage_sizing import size_by_usage
@@ -82,9 +82,10 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: tuple[StandardRu
     reserve = _resolve_usage_reserve(workload, defaults)
     growth_text = Text("No growth specified: {value} % per year is assumed.")
     _record_media_assumptions(workload.groups, defaults)
+    groups = workload.groups if reserve is None else size_by_usage(workload.groups, percent_to_share(reserve))
     stated_growth = workload.growth_percent_per_year
     answers = Answers(
-        groups=workload.groups if reserve is None else size_by_usage(workload.groups, percent_to_share(reserve)),
+        groups=intern_groups(groups),
         reserve_percent=reserve,
         obstacles=workload.obstacles,
         licences=project.licences,

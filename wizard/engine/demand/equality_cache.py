@@ -6,10 +6,17 @@ The budget is applied afterwards, so changes to amounts and names take effect im
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import dataclass
 from typing import Generic, TypeVar
 
 K = TypeVar("K")
 V = TypeVar("V")
+
+
+@dataclass(slots=True)
+class _Entry(Generic[K, V]):
+    key: K
+    value: V
 
 
 class EqualityCache(Generic[K, V]):
@@ -20,13 +27,15 @@ class EqualityCache(Generic[K, V]):
 
     def __init__(self, *, maxsize: int) -> None:
         self._maxsize = maxsize
-        self._entries: tuple[tuple[K, V], ...] = ()
+        self._entries: tuple[_Entry[K, V], ...] = ()
 
     def get_or_compute(self, key: K, compute: Callable[[], V]) -> V:
         """Return the cached value, or compute it and evict the oldest entry if the cache is full."""
-        for cached_key, value in self._entries:  # never mutated in place: two threads may read at once
-            if cached_key == key:
-                return value
+        for entry in self._entries:  # the tuple is never mutated in place: two threads may read at once
+            if entry.key == key:
+                # An equal copy, as from a reopened file, is slow to compare; the next key will share its objects.
+                entry.key = key
+                return entry.value
         value = compute()
-        self._entries = ((key, value), *self._entries[: self._maxsize - 1])
+        self._entries = (_Entry(key, value), *self._entries[: self._maxsize - 1])
         return value

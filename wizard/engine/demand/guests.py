@@ -61,6 +61,12 @@ _GET_COUNT, _GET_NAME, _GET_DISK = attrgetter("count"), attrgetter("name"), attr
 _PLACEMENT_KEY = attrgetter("vcpus", "vcpus_per_core", "memory", "ha", "kind", "migratable", "apart")
 """The attributes that distinguish guests for placement."""
 _SUMMARY_CACHE = EqualityCache[tuple[GuestGroup, ...], GuestSummary](maxsize=8)
+_GROUPS_CACHE = EqualityCache[tuple[GuestGroup, ...], tuple[GuestGroup, ...]](maxsize=8)
+
+
+def intern_groups(groups: tuple[GuestGroup, ...]) -> tuple[GuestGroup, ...]:
+    """Return the same tuple for equal groups, so that cache keys that contain them compare by identity."""
+    return _GROUPS_CACHE.get_or_compute(groups, lambda: groups)
 
 
 def summarise_guests(groups: tuple[GuestGroup, ...]) -> GuestSummary:

@@ -72,7 +72,7 @@ def drive_sets_for_iops(seconds: BoundFormula | None, context: Context) -> int |
     """
     if seconds is None:
         return None if context.demand.iops else 1
-    return ceil_exact(context.demand.expected_iops * seconds.value(context.rules))
+    return ceil_exact(seconds.value(context.rules) * context.demand.expected_iops)
 
 
 def raid_effective_writers(level: str, drives: int, rules: Rulebook) -> Fraction:

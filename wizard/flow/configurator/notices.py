@@ -47,7 +47,7 @@ def main_findings(project: Project, assessment: Assessment) -> MainFindings:
     conflicts = () if blockers else pin_conflicts(project, assessment)
     blockers += (Finding(Level.BLOCKER, reason.rule, reason.text, reason.source) for reason in conflicts)
     warnings = [finding for finding in findings if finding.level is Level.WARNING]
-    shown = warnings[: max(0, MAIN_WARNINGS - len(blockers))]
+    shown = warnings[:MAIN_WARNINGS]
     advice = sum(finding.level is Level.ADVICE for finding in findings)
     return MainFindings((*blockers, *shown), len(warnings) - len(shown), advice)
 

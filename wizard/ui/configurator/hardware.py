@@ -61,7 +61,11 @@ def _create_fields(session: Session) -> dict[str, PinField]:
     choices = {
         "topology": (Text("Topology"), list(TOPOLOGY_LABELS.items()), none),
         "vendor": (Text("Server manufacturer"), parts("vendor"), none),
-        "drive_kind": (Text("Drive type"), list(DRIVE_KIND_LABELS.items()), none),
+        "drive_kind": (
+            Text("Drive type"),
+            [(kind, Text("on {kind}", kind=label)) for kind, label in DRIVE_KIND_LABELS.items()],
+            none,
+        ),
         "vm_gbps": (Text("VM network"), speeds(Text("VMs {gbps} Gbit/s"), "ethernet"), none),
         "storage_gbps": (Text("Storage network"), speeds(Text("Storage {gbps} Gbit/s"), "ethernet", "fc", "sas"), none),
         "switch": (Text("Switch"), parts("switch"), Text("no new switches")),

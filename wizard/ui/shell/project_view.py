@@ -362,7 +362,7 @@ def _focus_first_control(page: QWidget) -> bool:
     while widget is not None and page.isAncestorOf(widget):
         focusable = widget.isVisible() and widget.isEnabled() and widget.focusPolicy() & Qt.FocusPolicy.TabFocus
         # Prefer an input over the help and links next to it.
-        if focusable and widget.property("role") not in _SECONDARY_ROLES:
+        if focusable and widget.property("role") not in _SECONDARY_ROLES and not widget.property("secondary"):
             widget.setFocus(Qt.FocusReason.TabFocusReason)
             return True
         widget = widget.nextInFocusChain()

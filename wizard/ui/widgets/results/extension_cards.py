@@ -14,8 +14,17 @@ from wizard.model.assessment import Assessment, DesignPrice
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator, set_style_property
+from wizard.ui.widgets.base import (
+    Card,
+    clear_layout,
+    create_button,
+    create_label,
+    create_separator,
+    not_none,
+    set_style_property,
+)
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
+from wizard.ui.widgets.results.price import format_amount
 
 _MIN_CARD_WIDTH: Final = 240
 
@@ -52,9 +61,8 @@ class ExtensionCard(Card):
         self._choice, price, title = choice, choice.price, localise(choice.title)
         set_style_property(self, "chosen", choice.chosen)
         self.title.setText(title)
-        self.price.setText(
-            format_price_range(price) if self._session.plain and price.total_net else formatter.money(price.total_net)
-        )
+        amount = format_amount(price.total_net, not_none(self._session.assessment))
+        self.price.setText(format_price_range(price) if self._session.plain and price.total_net else amount)
         price_notes = tr("Over {n:year|years}, excl. VAT", n=price.years), localise(unpriced_items_note(choice.bill))
         self._price_note.setText("\n".join(filter(None, price_notes)))
         clear_layout(self._lines)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from decimal import Decimal
 
 from PySide6.QtCore import Qt
@@ -22,7 +23,7 @@ def format_amount(amount: Decimal, assessment: Assessment) -> str:
         assessment.chosen.bill if assessment.chosen else (),
     )
     is_estimate = assessment.catalogue_indicative or any(line.price_estimated or line.price_indicative for line in bill)
-    return formatter.with_currency(formatter.number(round(amount))) if is_estimate else formatter.money(amount)
+    return replace(formatter, whole_estimates=is_estimate).estimate(amount)
 
 
 def price_caption(years: int) -> str:
@@ -46,11 +47,12 @@ class PriceButton(FigureButton):
 
     def __init__(self) -> None:
         super().__init__("price", tr("Price"), "title")
+        self.setProperty("secondary", True)
 
     def arrange_labels(self) -> None:
         """Put the remark below the total, both flush right."""
         column = QVBoxLayout(self)
-        column.setContentsMargins(4, 0, 4, 2)
+        column.setContentsMargins(6, 0, 6, 2)
         column.setSpacing(2)
         for label in (self.value, self.remark):
             label.setAlignment(Qt.AlignmentFlag.AlignRight)
@@ -63,5 +65,5 @@ class PriceButton(FigureButton):
         if budget is not None:
             remark = f"{remark} · {describe_budget_gap(total, assessment)}"
         self.show_figure(format_amount(total, assessment), remark)
-        self.remark.setMinimumWidth(self.remark.sizeHint().width())
+        self.remark.setMinimumWidth(self.remark.fontMetrics().horizontalAdvance(remark) + 2)
         set_style_property(self.value, "level", "blocker" if budget is not None and total > budget else "")
