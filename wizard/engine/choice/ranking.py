@@ -10,7 +10,7 @@ from fractions import Fraction
 from wizard.engine.demand.answers import Answers
 from wizard.model.assessment import Design, JudgedTopology, Level, Reason, Verdict
 from wizard.model.names import TOPOLOGY_LABELS, join_labels
-from wizard.model.project import Topology
+from wizard.model.project import HARDWARE_PINS, Topology
 from wizard.model.rulebook import Rulebook
 from wizard.model.standard import STANDARD_RULE_LABELS, STANDARD_RULES, StandardRule
 from wizard.model.text import Text
@@ -129,7 +129,7 @@ def _describe_rank(
     if topology is first and _needs_manual_site_recovery(topology, answers):
         return Text("Closest match: if a site is lost, its VMs are restored manually at another site.")
     if topology is first:
-        return _describe_first(first, judged)
+        return _describe_first(first, judged, answers)
     amount = {"amount": round(abs(difference)), "currency": design.price.currency}
     if difference >= 0:
         return Text("{amount:number} {currency} more than the first choice.", **amount)
@@ -143,12 +143,14 @@ def _describe_rank(
     return Text("{amount:number} {currency} less than the first choice.", **amount)  # prices were edited manually
 
 
-def _describe_first(first: JudgedTopology, judged: Sequence[JudgedTopology]) -> Text:
+def _describe_first(first: JudgedTopology, judged: Sequence[JudgedTopology], answers: Answers) -> Text:
     """Return why a design ranks first."""
     if _wins_near_tie(first, judged):
         return Text("It meets every requirement, has fewer warnings than the cheapest design and costs little more.")
     if _total_net(first) > min(map(_total_net, _equally_compliant(first, judged))):  # prices were edited manually
         return Text("It meets every requirement.")
+    if answers.has_pins(HARDWARE_PINS):
+        return Text("The best match for the requirements and the design standard with the specified hardware.")
     if _missed_weight(first):
         return Text("The cheapest design that meets every requirement and comes closest to the design standard.")
     if _design_of(first).deviations:
@@ -201,7 +203,7 @@ def _recommend_cheapest(sized: list[JudgedTopology], answers: Answers) -> tuple[
         return first.id, _describe_over_budget(first, fitting, answers)
     if len(sized) == 1:
         return first.id, Text("The only topology that meets every requirement.")
-    return first.id, _describe_first(first, sized)
+    return first.id, _describe_first(first, sized, answers)
 
 
 def _describe_over_budget(first: JudgedTopology, fitting: list[JudgedTopology], answers: Answers) -> Text:

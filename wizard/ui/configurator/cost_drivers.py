@@ -17,14 +17,13 @@ from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.explorer import TYPICAL_TRIAL_COUNT
 from wizard.ui.state.session import Session
-from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import clear_layout, create_button, create_label, create_separator
 from wizard.ui.widgets.busy import DeferredProgressBar
 from wizard.ui.widgets.fields.standard import RuleWaivers
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.results.price import format_amount
+from wizard.ui.widgets.results.price import estimate_formatter, format_amount
 
 _MAX_SENSITIVITY_BARS = 8
 
@@ -80,7 +79,7 @@ class CostDriversView(DetailView):
     def _show_exploration(self) -> None:
         if (assessment := self.session.assessment) is None:
             return
-        exploration, formatter = assessment.exploration, Formatter(i18n.current_language(), assessment.currency)
+        exploration, formatter = assessment.exploration, estimate_formatter(assessment)
         costs = exploration.rule_costs if exploration else ()
         prices = {
             cost.rule: localise(signed_money(cost.cost_net, assessment.currency)) for cost in costs if cost.cost_net
@@ -170,7 +169,7 @@ def _format_price_effect(relaxation: Relaxation, formatter: Formatter) -> str:
     if relaxation.figures is None:
         return tr("no design")
     if relaxation.difference_net is None:
-        return formatter.money(relaxation.figures.total_net)
+        return formatter.estimate(relaxation.figures.total_net)
     return localise(signed_money(relaxation.difference_net, formatter.currency))
 
 

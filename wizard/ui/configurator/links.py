@@ -8,7 +8,6 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.documents.formatting import Formatter
 from wizard.flow.configurator.notices import MainFindings
 from wizard.model.assessment import Assessment, Finding
 from wizard.model.text import Text
@@ -23,11 +22,11 @@ from wizard.ui.configurator.details import (
 )
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
-from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import create_button, not_none, set_checked_silently
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
+from wizard.ui.widgets.results.price import estimate_formatter
 
 _VIEWS: Final[dict[str, tuple[Text, Callable[[Session], DetailView]]]] = {
     "servers": (Text("Existing servers"), ServersView),
@@ -121,7 +120,7 @@ class DetailLinks(QWidget):
     def refresh_in_steps(self) -> WorkSteps:
         """Bring the open view up to date."""
         if self.current is not None and (assessment := self._session.assessment) is not None:
-            formatter = Formatter(i18n.current_language(), assessment.currency)
+            formatter = estimate_formatter(assessment)
             yield from self.views[self.current].refresh_in_steps(assessment, formatter)
 
     def _on_toggled(self, checked: bool) -> None:

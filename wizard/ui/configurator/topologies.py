@@ -125,8 +125,10 @@ class TopologyComparison(QWidget):
 def _format_reasons(judged: JudgedTopology, formatter: Formatter) -> str:
     if judged.design is None:
         return "\n".join(localise(reason.text) for reason in judged.reasons)
-    lines = [localise(text) for text in (judged.ranking, separate_licence_note(judged.design, formatter.money)) if text]
+    lines = [
+        localise(text) for text in (judged.ranking, separate_licence_note(judged.design, formatter.estimate)) if text
+    ]
     lines += [localise(reason.text) for reason in judged.reasons]
     if judged.missing_net:
-        lines.append(tr("{missing} over budget", missing=formatter.money(judged.missing_net)))
+        lines.append(tr("{missing} over budget", missing=formatter.estimate(judged.missing_net)))
     return "\n".join(lines)

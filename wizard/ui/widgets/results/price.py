@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from decimal import Decimal
 
 from PySide6.QtCore import Qt
@@ -16,14 +15,16 @@ from wizard.ui.widgets.base import set_style_property
 from wizard.ui.widgets.results.figure_button import FigureButton
 
 
-def format_amount(amount: Decimal, assessment: Assessment) -> str:
-    """Format an amount of the offered design, to the cent only if all its prices are firm."""
-    formatter, bill = (
-        Formatter(i18n.current_language(), assessment.currency),
-        assessment.chosen.bill if assessment.chosen else (),
-    )
+def estimate_formatter(assessment: Assessment) -> Formatter:
+    """Return a formatter whose estimates have cents only if all prices of the offered design are firm."""
+    bill = assessment.chosen.bill if assessment.chosen else ()
     is_estimate = assessment.catalogue_indicative or any(line.price_estimated or line.price_indicative for line in bill)
-    return replace(formatter, whole_estimates=is_estimate).estimate(amount)
+    return Formatter(i18n.current_language(), assessment.currency, whole_estimates=is_estimate)
+
+
+def format_amount(amount: Decimal, assessment: Assessment) -> str:
+    """Format a total of the offered design."""
+    return estimate_formatter(assessment).estimate(amount)
 
 
 def price_caption(years: int) -> str:
