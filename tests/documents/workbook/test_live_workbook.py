@@ -232,8 +232,8 @@ def test_growth_and_guests_change_demand_capacity_and_backup(tmp_path: Path) -> 
         {**stored.inputs, "data": disk_needed}
     )
     assert edited.named("Calc_backup_stored_typical_bytes") == edited.named("Backup_typical_bytes")
-    memory = next(calculation for calculation in assessment.calculations if calculation.key == "demand.memory_bytes")
-    needed = compile_formula(memory.formula).evaluate({**memory.inputs, "growth": D("0.25")})
+    parts = [c for c in assessment.calculations if c.key in ("demand.memory_bytes", "demand.memory_overhead_bytes")]
+    needed = sum(compile_formula(part.formula).evaluate({**part.inputs, "growth": D("0.25")}) for part in parts)
     shown = edited.label("Capacity", "Memory (GiB)")
     assert shown == round_to_cents(needed / 2**30)
 
