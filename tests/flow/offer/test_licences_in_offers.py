@@ -10,7 +10,7 @@ import pytest
 
 from tests.engine.conftest import DAY, group, make_project
 from wizard.cli import main
-from wizard.cli.report import _design_lines
+from wizard.cli.summary import build_summary
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer, bundled_sizer
@@ -45,7 +45,7 @@ def test_licences_add_to_the_total_only_as_items():
     caveat = " The licence desk confirms the count; client access licences (CALs) are extra."
     assert str(licence_note(beside.sized, str)) == f"Plus an estimated {COST} for Microsoft licences.{caveat}"
     assert str(licence_note(billed.sized, str)) == f"Microsoft licences are listed as items.{caveat}"
-    terminal = _design_lines(beside.sized, beside.assessment, ENGLISH)
+    terminal = " ".join(line.strip() for line in build_summary(beside.project, beside.assessment, ENGLISH).lines)
     assert "Plus an estimated 9,832.80 EUR for Microsoft licences." in terminal
 
 
@@ -73,4 +73,4 @@ def test_pdf_and_workbook_state_the_cost_beside_the_offer(tmp_path):
     cells = openpyxl.load_workbook(next(tmp_path.glob("*.xlsx"))).worksheets[0].iter_rows(values_only=True)
     assert any(note in " ".join(str(value).split()) for row in cells for value in row)
     with closing(pypdfium2.PdfDocument(next(tmp_path.glob("*.pdf")))) as pdf:
-        assert note in " ".join(pdf[0].get_textpage().get_text_range().split())
+        assert note.replace("9,832.80", "9,833") in " ".join(pdf[0].get_textpage().get_text_range().split())

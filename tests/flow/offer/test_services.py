@@ -26,8 +26,8 @@ def project_with(vms: int, **parts: object) -> Project:
     return Project.model_validate({"format": "rackwright-project/1", "workload": {"groups": groups}, **parts})
 
 
-def offer_for(project: Project) -> Offer:
-    return make_offer(project, SIZER.size(project, DAY), on=DAY)
+def offer_for(project: Project, view="customer") -> Offer:
+    return make_offer(project, SIZER.size(project, DAY), on=DAY, view=view)
 
 
 def days_for(project: Project) -> dict[str, D]:
@@ -70,7 +70,10 @@ def test_conversion_includes_its_work() -> None:
     days = days_for(project)
     assert (days["installation"], days["migration"], "training" in days) == (D("3.5"), 4, False)
     with_work = propose_services(project, days, RATE, ENGLISH).project
-    warned = [CONVERSION_WORK_MISSING in [f.text for f in offer_for(each).findings] for each in (project, with_work)]
+    warned = [
+        CONVERSION_WORK_MISSING in [f.text for f in offer_for(each, "internal").findings]
+        for each in (project, with_work)
+    ]
     assert warned == [True, False]
 
 

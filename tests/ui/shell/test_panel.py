@@ -20,6 +20,7 @@ from tests.ui.person import Person, has_pending_steps
 from wizard.app import build_services
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.steps import StepId
+from wizard.model.answers import with_answers
 from wizard.model.assessment import Assessment
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import ENGLISH
@@ -53,9 +54,10 @@ def open_sample_project(open_window: OpenWindow) -> Person:
     return person
 
 
-def open_with_real_engine(open_window: OpenWindow, path: Path = EXAMPLE) -> Person:
+def open_with_real_engine(open_window: OpenWindow, path: Path = EXAMPLE, **preferences: object) -> Person:
     person = open_window(replace(build_services(), today=lambda: date(2026, 11, 22)))
-    person.session.open(read_project(path), None)
+    changes = {f"preferences.{name}": value for name, value in preferences.items()}
+    person.session.open(with_answers(read_project(path), changes), None)
     person.wait()
     return person
 
@@ -212,7 +214,7 @@ def test_a_change_is_shown_briefly_with_its_difference(
     open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(change_summary, "CHANGE_DISPLAY_MS", 2500)
-    person = open_with_real_engine(open_window)
+    person = open_with_real_engine(open_window, standard="economy")
     panel = person.window.view.panel
     assert [figure.change.text() for figure in panel.figures.values()] == [""] * len(panel.figures)
     before = current_assessment(person)
@@ -271,7 +273,7 @@ def test_names_in_an_explanation_are_shown_as_plain_text(open_window: OpenWindow
 
 @pytest.mark.slow
 def test_the_ports_add_up_beside_a_sas_array_and_with_separate_networks(open_window: OpenWindow) -> None:
-    person = open_with_real_engine(open_window, EXAMPLE.with_name("fleet.json"))
+    person = open_with_real_engine(open_window, topology="cluster-shared", storage_gbps=48, vm_gbps=10)
     ports = person.window.view.panel.figures["ports"]
 
     def ports_text() -> str:

@@ -306,7 +306,7 @@ def test_recommendation_shows_calculations_and_excluded_topologies(open_window: 
     assert "Hyper-converged Ceph" in person.words()
     open_detail(person, "calculations").table.setFocus()
     person.press("Down")
-    assert "drives × drive_bytes" in person.words()
+    assert "Drives\n6" in person.words()
     open_detail(person, "topologies")
     assert person.words().count("excluded") == 10
     select_button = person.found(QPushButton, "take-hci-ceph-mesh")

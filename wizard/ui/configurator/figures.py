@@ -205,7 +205,7 @@ class PortsCard(Card):
     def show_design(self, design: Design) -> None:
         """Show the ports in the cluster that the hardware rows describe; in an extension, its new nodes."""
         _, site = shown_site(design)
-        lines = min(node_ports(site), key=lambda kind: kind.owned).networks
+        lines = next((kind.networks for kind in sorted(node_ports(site), key=lambda kind: kind.owned)), ())
         fallbacks = {net.name: _FALLBACK_LABELS.get(net.fallback or "") for net in site.networks}
         fallbacks[BMC_NETWORK] = Text("remote management")
         for number, labels in enumerate(self.rows):

@@ -20,6 +20,7 @@ from wizard.model.text import Text
 from wizard.persistence.home import PROJECT_FOLDER_SETTING
 from wizard.persistence.project_folders import PROJECT_SUFFIX, ProjectSummary, find_project_files, read_summary
 from wizard.ui.models.records import RecordColumn, RecordsModel
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.worker import Worker, WorkResult
 from wizard.ui.state.services import Services
 from wizard.ui.text import i18n
@@ -191,6 +192,7 @@ class ProjectList(QWidget):
         """Stop reading, before the window closes."""
         self._worker.shut_down()
 
+    @guard_exceptions
     def hideEvent(self, event: QHideEvent) -> None:
         """Stop reading when a project is shown, but not when the window is minimised."""
         if not event.spontaneous():

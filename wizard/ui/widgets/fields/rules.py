@@ -58,6 +58,7 @@ class RulesCard(Card):
         self.search_edit.setClearButtonEnabled(True)
         self.search_edit.textChanged.connect(self._on_filter_changed)
         self.changed_box = QCheckBox(tr("Changed only"))
+        self.changed_box.setAccessibleName(self.changed_box.text())
         self.changed_box.toggled.connect(self._on_filter_changed)
         row = QHBoxLayout()
         row.addWidget(self.search_edit, 1)
