@@ -35,11 +35,16 @@ def make_offer(topology: Topology, total: int, *, both_sites: bool = False, warn
     return with_total_price(JudgedTopology(topology, Verdict.FITS, (), sized), total)
 
 
-def rank_offers(*offers, budget=None, pinned=None, lost=False, then=()):
+def rank_offers(*offers, budget=None, pinned=None, lost=False, then=(), **pins):
     """Return the ranked offers, the recommendation and its reason; ``then`` overrides prices after ranking."""
     money = None if budget is None else Decimal(budget)
     answers = replace(
-        make_context(make_project()).answers, budget_net=money, pinned=pinned, survive_site_loss=lost, currency="EUR"
+        make_context(make_project()).answers,
+        budget_net=money,
+        pinned=pinned,
+        survive_site_loss=lost,
+        currency="EUR",
+        **pins,
     )
     ranked = ranking.rank_designs(offers, bundled_rulebook())
     ranked = tuple(map(with_total_price, ranked, then)) if then else ranked
@@ -139,6 +144,12 @@ CASES = [
         CEPH,
         "It meets every requirement but is 50.00 EUR over budget.",
     ),
+    (
+        TWO_OFFERS,
+        {"nodes_per_site": 4},
+        CEPH,
+        "The best match for the requirements and the design standard with the specified hardware.",
+    ),
 ]
 
 
@@ -167,7 +178,7 @@ def test_ranking_states_the_extra_cost_of_each_offer():
 
 def test_every_recommendation_text_has_a_test_case():
     covered = [sentence.replace("*", "a topology,") for *_, sentence in CASES]
-    ranking_prefixes = ("Closest match", "{amount:money}")
+    ranking_prefixes = ("Closest match", "{amount:number}")
     assert (
         uncovered_templates(
             (template for template in sentence_templates(ranking) if not template.startswith(ranking_prefixes)), covered

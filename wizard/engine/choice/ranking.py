@@ -25,6 +25,8 @@ def judge_topology(topology: Topology, design: Design, candidates: int) -> Judge
     return JudgedTopology(topology, Verdict.FITS, (), design, candidates=candidates)
 
 
+_PINS_BESIDES_TOPOLOGY = tuple(pin for pin in HARDWARE_PINS if pin != "topology")
+
 TotalPriceFunction = Callable[[Design], Decimal]
 """Returns the total price of a design."""
 
@@ -149,7 +151,7 @@ def _describe_first(first: JudgedTopology, judged: Sequence[JudgedTopology], ans
         return Text("It meets every requirement, has fewer warnings than the cheapest design and costs little more.")
     if _total_net(first) > min(map(_total_net, _equally_compliant(first, judged))):  # prices were edited manually
         return Text("It meets every requirement.")
-    if answers.has_pins(HARDWARE_PINS):
+    if answers.has_pins(_PINS_BESIDES_TOPOLOGY):
         return Text("The best match for the requirements and the design standard with the specified hardware.")
     if _missed_weight(first):
         return Text("The cheapest design that meets every requirement and comes closest to the design standard.")
