@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from fractions import Fraction
+from functools import lru_cache
 
 from wizard.engine.demand.context import Context
 from wizard.engine.network.layout import POINT_TO_POINT
 from wizard.engine.topologies.networks import production_network
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
+from wizard.model.rulebook import Rulebook
 from wizard.model.units import BITS_PER_BYTE, GB, ceil_exact
 
 BONDED_NETWORKS = ("production", "ceph", "replication", "storage")
@@ -56,5 +59,10 @@ def _ceph_traffic_gbps(shape: Shape, context: Context) -> int:
     demand, rules = context.demand, context.rules
     if not demand.expected_iops:
         return 0
-    operations = demand.expected_iops * (1 + demand.write_share * (shape.copies - 1)) / shape.survivors
+    return _traffic_gbps(demand.expected_iops, demand.write_share, shape.copies, shape.survivors, rules)
+
+
+@lru_cache(maxsize=1024)
+def _traffic_gbps(iops: int, write_share: Fraction, copies: int, survivors: int, rules: Rulebook) -> int:
+    operations = (write_share * (copies - 1) + 1) * iops / survivors
     return ceil_exact(operations * rules("network.operation_bytes") * BITS_PER_BYTE / GB / rules("network.link_share"))

@@ -112,7 +112,7 @@ def _array_pool_sets(
         )
         fitting = filter(request.accepts_drive, drives)
         return [
-            pool for drive in fitting for pool in raid_pools(request, drive, lambda size: floor_exact(size * share))
+            pool for drive in fitting for pool in raid_pools(request, drive, lambda size: floor_exact(share * size))
         ]
 
     media = demand_by_medium(context)

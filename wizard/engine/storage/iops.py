@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from fractions import Fraction
+from functools import lru_cache
 
 from wizard.engine.capacity import lvm
 from wizard.engine.compute.cores import osd_kind
@@ -11,7 +12,7 @@ from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.topologies.spec import Shape
 from wizard.model.catalogue import Drive
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import ceil_exact
+from wizard.model.units import ceil_exact, floor_exact
 
 CEPH_SECONDS_FORMULA = Formula(
     "(1 - writes) / (nodes * osds * min(read, threads * read_thread)) "
@@ -63,6 +64,13 @@ def local_seconds_per_io(drive: Drive, readers: int, writers: Fraction | int, co
         },
         planned="local.iops_share",
     )
+
+
+@lru_cache(maxsize=4096)
+def local_iops(read: int, write: int, readers: int, writers: Fraction | int, writes: Fraction, rules: Rulebook) -> int:
+    """Return the operations per second of one drive set: the inverse of :func:`local_seconds_per_io`."""
+    inputs = {"writes": writes, "readers": readers, "writers": writers, "read": read, "write": write}
+    return floor_exact(Fraction(1) / LOCAL_SECONDS_FORMULA(**inputs, planned=rules.number("local.iops_share")))
 
 
 def drive_sets_for_iops(seconds: BoundFormula | None, context: Context) -> int | None:

@@ -16,6 +16,7 @@ from wizard.engine.demand.limits import NO_LIMITS
 from wizard.engine.storage.iops import (
     ceph_seconds_per_io,
     drive_sets_for_iops,
+    local_iops,
     local_seconds_per_io,
     raid_effective_writers,
 )
@@ -182,10 +183,13 @@ def _raid_capacity(level: str, groups: int, drive: Drive, usable_of: Callable[[i
 
 def _meets_iops(drive: Drive, readers: int, writers: Fraction | int, context: Context) -> bool:
     """Return whether one set of drives delivers the required IOPS."""
-    return (
-        not context.demand.expected_iops
-        or drive_sets_for_iops(local_seconds_per_io(drive, readers, writers, context), context) == 1
-    )
+    demand = context.demand
+    if not demand.expected_iops:
+        return True
+    if drive.read_iops is None or drive.write_iops is None:
+        return drive_sets_for_iops(None, context) == 1
+    iops = local_iops(drive.read_iops, drive.write_iops, readers, writers, demand.write_share, context.rules)
+    return demand.expected_iops <= iops
 
 
 def raid_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int, range]]:
