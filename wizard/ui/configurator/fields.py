@@ -82,8 +82,9 @@ class StepperField(LineField):
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Step with the arrow keys, plus and minus."""
-        is_key = event.type() is QEvent.Type.KeyPress and isinstance(event, QKeyEvent)
-        if is_key and isinstance(event, QKeyEvent) and (direction := _STEP_KEYS.get(Qt.Key(event.key()))):
+        if not isinstance(event, QKeyEvent) or event.type() is not QEvent.Type.KeyPress:
+            return False
+        if direction := _STEP_KEYS.get(Qt.Key(event.key())):
             self.step(direction)
             return True
         return False
