@@ -14,6 +14,7 @@ from wizard.persistence.projects import plain_project, read_layout, read_project
 from wizard.persistence.recovery import read_recovery
 from wizard.persistence.sent_files import restore_sent_files
 from wizard.persistence.settings import read_settings
+from wizard.persistence.tender_history import read_answer_history
 
 RELEASES = Path(__file__).parents[1] / "data" / "releases"
 
@@ -27,11 +28,15 @@ def contains_stored_values(current, stored):
     return current == stored
 
 
-@pytest.mark.parametrize("release", ["0f5372f", "76cffc3"])
+@pytest.mark.parametrize("path", sorted(RELEASES.glob("*/*.rackwright")), ids=lambda path: "/".join(path.parts[-2:]))
+def test_projects_lose_no_value(path):
+    assert contains_stored_values(plain_project(read_project(path)), json.loads(path.read_bytes()))
+
+
+@pytest.mark.parametrize("release", ["0f5372f", "76cffc3", "029217c1"])
 def test_stored_files_open(release, monkeypatch):
     folder = RELEASES / release
-    stored, project = json.loads((folder / "sent.rackwright").read_bytes()), read_project(folder / "sent.rackwright")
-    assert contains_stored_values(plain_project(project), stored)
+    project = read_project(folder / "sent.rackwright")
     assert read_recovery(folder / "recovery.json").project.workload == project.workload
     catalogue = json.loads((folder / "catalogue.json").read_bytes())
     ids = {part["id"] for parts in catalogue.values() if isinstance(parts, list) for part in parts}
@@ -44,8 +49,15 @@ def test_a_layout_opens():
     assert len(read_layout(RELEASES / "76cffc3" / "layout.json").hosts) == 3
 
 
-def test_sent_files_are_restored(tmp_path):
-    path = RELEASES / "76cffc3" / "sent.rackwright"
+def test_saved_tender_answers_open(monkeypatch):
+    monkeypatch.setenv("RACKWRIGHT_CONFIG", str(RELEASES / "029217c1"))
+    manual, linked = (entry.answer for entry in read_answer_history())
+    assert (manual.status, linked.link.value) == ("fulfilled", 64 * 2**30)
+
+
+@pytest.mark.parametrize("release", ["76cffc3", "029217c1"])
+def test_sent_files_are_restored(release, tmp_path):
+    path = RELEASES / release / "sent.rackwright"
     (written,) = restore_sent_files(path, read_project(path).revisions[0], tmp_path)
     assert written.read_bytes() == next(path.parent.glob("sent-offers/*/*.csv")).read_bytes()
 
