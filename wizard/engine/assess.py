@@ -38,7 +38,7 @@ from wizard.engine.revisions.earlier_rules import inputs_of_last_revision
 from wizard.engine.revisions.sent import with_sent_hardware
 from wizard.model.assessment import Assessment, Assumption, BudgetRelaxation, Design
 from wizard.model.calculation import Calculation
-from wizard.model.catalogue import Catalogue
+from wizard.model.catalogue import Catalogue, PartsByKind
 from wizard.model.configuration import NO_HARDWARE
 from wizard.model.existing import ExistingAssessment
 from wizard.model.faults import InputFault
@@ -98,7 +98,7 @@ def assess(
     _validate_project(project, (catalogue.currency, prices.offer_currency))
     priced, unpriced = _at_selling_prices(project, catalogue, rules), unpriced_part_ids(project, catalogue, on)
     proposer = Proposer(priced, rules, on, prices, total, unpriced)
-    proposal, relaxation, unpriced_kinds = _propose(_with_possible_pins(project, catalogue), proposer, allow_unpriced)
+    proposal, relaxation, unpriced_parts = _propose(_with_possible_pins(project, catalogue), proposer, allow_unpriced)
     answers, sized, judged, recommended, recommendation, choice = proposal
     existing = None
     has_nodes = bool(project.existing.servers or (project.existing.configuration or NO_HARDWARE).clusters)
@@ -133,7 +133,8 @@ def assess(
         max_core_fill=standard_limits(answers, rules).cpu_fill,
         max_memory_fill=standard_limits(answers, rules).memory_fill,
         budget_relaxation=relaxation,
-        unpriced_kinds=unpriced_kinds,
+        unpriced_kinds=tuple(unpriced_parts),
+        unpriced_parts=unpriced_parts,
         configured=_fixed_design(project, sized, existing, context, prices),
         rules_changed=(*_describe_rule_overrides(rules), *_describe_retired_rules(project)),
         fingerprint=fingerprint(project, catalogue, rules),
@@ -204,11 +205,11 @@ def preview(
 
 def _propose(
     project: Project, proposer: Proposer, allow_unpriced: bool
-) -> tuple[Proposal, BudgetRelaxation | None, tuple[str, ...]]:
-    """Return the proposal, its relaxation for the budget, and the kinds of part that lack a price."""
+) -> tuple[Proposal, BudgetRelaxation | None, PartsByKind]:
+    """Return the proposal, its relaxation for the budget, and the parts that lack a price."""
     search = partial(_searched_parts, project, proposer.catalogue, proposer.rules, proposer.unpriced)
     proposer = replace(proposer, catalogue=search())
-    kinds: tuple[str, ...] = ()
+    kinds: PartsByKind = {}
     if proposer.unpriced:
         answers = resolve_answers(project, proposer.rules)
         proposer, kinds = restrict_to_priced_parts(proposer, answers, search)

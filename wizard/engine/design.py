@@ -186,9 +186,7 @@ def build_backup_only_design(configuration: Configuration, backup: BackupPlan | 
         text = Text("Separate networks are not included: specify the existing servers, which need ports for them.")
         figures = figures._replace(
             findings=(
-                context.seller_warning(
-                    "existing.free_pcie_slots", text, Text("Separate backup and management networks")
-                ),
+                context.omission("existing.free_pcie_slots", text, Text("Separate backup and management networks")),
             )
         )
     backup_design = build_backup_design(backup, context, ledger, backup_link_gbps({}, context)) if backup else None

@@ -8,9 +8,10 @@ from datetime import date
 
 from wizard.engine.choice.pin_validation import PART_PINS
 from wizard.engine.demand.answers import Answers
+from wizard.engine.omissions import has_omissions
 from wizard.engine.proposal import Proposal, Proposer
 from wizard.engine.revisions.positions import split_key
-from wizard.model.catalogue import Catalogue, Subscription
+from wizard.model.catalogue import Catalogue, PartsByKind, Subscription
 from wizard.model.project import Project
 from wizard.model.revisions import revision_with_kept_hardware
 
@@ -34,8 +35,8 @@ def unpriced_part_ids(project: Project, catalogue: Catalogue, on: date) -> froze
 
 def restrict_to_priced_parts(
     proposer: Proposer, answers: Answers, parts_with: Callable[[frozenset[str]], Catalogue]
-) -> tuple[Proposer, tuple[str, ...]]:
-    """Return the proposer to use, and the catalogue lists in which a complete design needs a further price.
+) -> tuple[Proposer, PartsByKind]:
+    """Return the proposer to use, and the parts for which a complete design needs a further price.
 
     Parameters
     ----------
@@ -48,7 +49,7 @@ def restrict_to_priced_parts(
     """
     priced = _shortcomings(proposer.propose(answers))
     if not any(priced):
-        return proposer, ()
+        return proposer, {}
 
     def propose_with(kinds: frozenset[str]) -> Proposal:
         return replace(proposer, catalogue=parts_with(kinds), unpriced=frozenset()).propose(answers)
@@ -62,27 +63,29 @@ def restrict_to_priced_parts(
         widened = frozenset(partly_priced)
         complete = propose_with(widened)
         if complete.best is None or _shortcomings(complete) >= priced:
-            return (proposer if complete.best else replace(proposer, catalogue=parts_with(widened))), ()
-        widened &= set(_fewest_unpriced_kinds(complete, replace(proposer, catalogue=parts_with(widened))))
+            return (proposer if complete.best else replace(proposer, catalogue=parts_with(widened))), {}
+        widened &= set(_fewest_unpriced_parts(complete, replace(proposer, catalogue=parts_with(widened))))
         for kind in sorted(widened):
             if _shortcomings(propose_with(widened - {kind})) <= _shortcomings(complete):
                 widened -= {kind}
     proposer = replace(proposer, catalogue=parts_with(widened))
-    return proposer, _fewest_unpriced_kinds(propose_with(widened), proposer)
+    return proposer, _fewest_unpriced_parts(propose_with(widened), proposer)
 
 
-def _fewest_unpriced_kinds(proposal: Proposal, proposer: Proposer) -> tuple[str, ...]:
-    """Return the unpriced kinds of the pinned topology, or else of the best one among those with the fewest."""
+def _fewest_unpriced_parts(proposal: Proposal, proposer: Proposer) -> PartsByKind:
+    """Return the unpriced parts of the pinned topology, or else of the best one among those with the fewest kinds."""
     pinned = [topology for topology in proposal.judged if topology.id is proposal.answers.pinned and topology.design]
     candidates = pinned or sorted(proposal.judged, key=lambda topology: topology.rank or 0)
-    return min((proposer.unpriced_kinds(one.design) for one in candidates if one.design), key=len, default=())
+    designs = [one.design for one in candidates if one.design]
+    complete = [design for design in designs if not has_omissions(design)] or designs
+    return min(map(proposer.unpriced_parts, complete), key=len, default={})
 
 
 def _shortcomings(proposal: Proposal) -> tuple[bool, bool, bool]:
-    """Return whether a proposal lacks a design, the pinned topology, and the backup server."""
-    backup = proposal.sized.backup
+    """Return whether a proposal lacks a design, the pinned topology, and something that was requested."""
+    design = proposal.best.design if proposal.best else None
     return (
         proposal.best is None,
         proposal.answers.pinned not in (None, proposal.recommended),
-        backup is not None and backup.server is None,
+        design is not None and has_omissions(design),
     )

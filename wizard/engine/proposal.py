@@ -26,6 +26,7 @@ from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.evaluate import evaluate
 from wizard.engine.fleet_sizing import has_site_failover, size_fleet
+from wizard.engine.omissions import block_omissions
 from wizard.engine.pinned_design import design_for_pins
 from wizard.engine.pricing import OfferPrices
 from wizard.engine.resolve import resolve_cluster
@@ -36,7 +37,7 @@ from wizard.engine.violations.capacity import capacity_violations
 from wizard.engine.witness_hint import append_witness_hint, size_with_witness
 from wizard.model.assessment import DemandSummary, Design, JudgedTopology
 from wizard.model.calculation import Calculation
-from wizard.model.catalogue import Catalogue
+from wizard.model.catalogue import Catalogue, PartsByKind
 from wizard.model.configuration import Configuration
 from wizard.model.judgement import Verdict
 from wizard.model.names import describe_missing_prices
@@ -89,14 +90,15 @@ def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
         backup = _plan_backup(cache)
         clusters = [size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS]
         judged = (*clusters, size_fleet(context, backup, has_failover=has_site_failover(clusters)))
+        pinned = design_for_pins(judged, cache, backup)
         return SizingResult(
             context,
             backup,
-            judged,
+            tuple(replace(one, design=one.design and block_omissions(one.design, backup, cache)) for one in judged),
             context.demand.summary,
             tuple(ledger.calculations),
             size_with_witness(context, backup),
-            design_for_pins(judged, cache, backup),
+            pinned and block_omissions(pinned, backup, cache),
         )
 
     return _SIZING_CACHE.get_or_compute((sizing_answers, catalogue_cache_for(catalogue, rules), on), compute)
@@ -178,11 +180,12 @@ class Proposer:
     unpriced: frozenset[str] = frozenset()
     """The parts that exclude a topology, because a binding offer cannot use their prices."""
 
-    def unpriced_kinds(self, design: Design) -> tuple[str, ...]:
-        """Return the catalogue lists from which a design takes unpriced parts."""
+    def unpriced_parts(self, design: Design) -> PartsByKind:
+        """Return the unpriced parts of a design by their catalogue list."""
         used = self.unpriced.intersection(line.part for line in design.bill)
         groups = self.catalogue.groups.items() if used else ()
-        return tuple(name for name, parts in groups if any(part.id in used for part in parts))
+        found = {name: tuple(part.full_name for part in parts if part.id in used) for name, parts in groups}
+        return {name: parts for name, parts in found.items() if parts}
 
     def allowing(self, kinds: Iterable[str]) -> Proposer:
         """Return a proposer that accepts the unpriced parts of these catalogue lists."""
@@ -191,9 +194,9 @@ class Proposer:
         )
 
     def _exclude_if_unpriced(self, topology: JudgedTopology, context: Context) -> JudgedTopology:
-        if topology.design is None or not (kinds := self.unpriced_kinds(topology.design)):
+        if topology.design is None or not (parts := self.unpriced_parts(topology.design)):
             return topology
-        reason = context.reason("choice.priced_parts", describe_missing_prices(kinds))
+        reason = context.reason("choice.priced_parts", describe_missing_prices(parts))
         return JudgedTopology(topology.id, Verdict.EXCLUDED, (reason,), None, candidates=topology.candidates)
 
     def propose(self, answers: Answers) -> Proposal:

@@ -26,7 +26,7 @@ from wizard.engine.fleet.sites import (
     site_backup,
     workload_key,
 )
-from wizard.engine.sizing import ClusterSearch, explain_missing_backup, size_cluster
+from wizard.engine.sizing import ClusterSearch, size_cluster
 from wizard.engine.tie_breaker import with_quorum_host
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.quorum import has_qdevice_vote
@@ -113,7 +113,7 @@ def evaluate_fleet(clusters: Sequence[ClusterConfiguration], backup: BackupPlan 
     if any(has_qdevice_vote(cluster) for cluster in clusters):
         configuration = with_quorum_host(configuration, context)
     configuration = with_offline_mirror(configuration, context)
-    return explain_missing_backup(evaluate(configuration, context), backup, context)
+    return evaluate(configuration, context)
 
 
 def site_search(

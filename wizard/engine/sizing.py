@@ -7,7 +7,6 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import NamedTuple
 
-from wizard.engine.backup.findings import backups_too_large_finding
 from wizard.engine.backup.plan import (
     BackupPlan,
     backup_configuration,
@@ -15,7 +14,6 @@ from wizard.engine.backup.plan import (
     with_ports_of,
     with_separate_networks,
 )
-from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.cheapest import SearchResult, find_cheapest_design
 from wizard.engine.choice.exclusion_reasons import no_design_reason, slow_restart_reason
 from wizard.engine.choice.pins import (
@@ -31,7 +29,6 @@ from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.choice.within_standard import has_avoidable_warning, search_closest_to_standard, topology_limits
 from wizard.engine.companion_products import with_offline_mirror
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
-from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import LOOSEST_LIMITS, Limits
 from wizard.engine.evaluate import evaluate
 from wizard.engine.recovery import meets_rto
@@ -68,7 +65,7 @@ def evaluate_proposal(cache: SearchCache, backup: BackupPlan | None, cluster: Cl
     if has_qdevice_vote(cluster):
         configuration = with_quorum_host(configuration, cache.context)
     configuration = with_offline_mirror(configuration, cache.context)
-    return explain_missing_backup(evaluate(configuration, cache.context, cache.placements), backup, cache.context)
+    return evaluate(configuration, cache.context, cache.placements)
 
 
 def size_cluster(
@@ -161,14 +158,6 @@ def _with_allowed_arrays(shapes: Sequence[Shape], cache: SearchCache) -> Iterato
         same_kind = (array.part for array in cache.arrays if array.part.protocol == part.protocol)
         for other in (other for other in same_kind if other.ports == part.ports):
             yield shape if other is part else replace(shape, array=other.id)
-
-
-def explain_missing_backup(design: Design, backup: BackupPlan | None, context: Context) -> Design:
-    """Return a proposed design; if the search found no backup server, its warning states why."""
-    if backup is None or backup.server is not None:
-        return design
-    others = (finding for finding in design.findings if finding.rule != "backup.copies")
-    return replace(design, findings=sort_by_severity((*others, backups_too_large_finding(backup, context))))
 
 
 def _excluded(topology: Topology, *reasons: Reason, candidates: int = 0) -> JudgedTopology:

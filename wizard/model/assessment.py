@@ -20,6 +20,7 @@ from wizard.model.bought import NodeSet as NodeSet
 from wizard.model.bought import PortSet as PortSet
 from wizard.model.bought import Power as Power
 from wizard.model.calculation import Calculation
+from wizard.model.catalogue import PartsByKind
 from wizard.model.design import Compute as Compute
 from wizard.model.design import Design as Design
 from wizard.model.design import Network as Network
@@ -150,6 +151,8 @@ class Assessment:
     """The designs of those topologies whose hardware the offer's edits reduce, as they would be sold."""
     unpriced_kinds: Annotated[tuple[str, ...], Field(exclude=True)] = ()
     """The catalogue lists in which a binding offer needs a further price before it can be designed as required."""
+    unpriced_parts: Annotated[PartsByKind, Field(exclude=True)] = field(default_factory=dict, hash=False)
+    """For each of those lists, the parts that would complete the design."""
     format: Literal["rackwright-assessment/1"] = field(default="rackwright-assessment/1")
 
     @property

@@ -526,6 +526,10 @@ class Subscription(Part):
     """Support response time, such as ``1 business day``."""
 
 
+PartsByKind = dict[str, tuple[str, ...]]
+"""Names of parts by their catalogue list."""
+
+
 class Catalogue(_FrozenModel):
     """A labelled list of parts. The bundled catalogue is indicative, which every output states."""
 

@@ -28,6 +28,8 @@ class Finding:
     """Whether it is a note for the seller, which no customer file shows."""
     exclusion: Annotated[Text | None, Field(exclude=True)] = None
     """What an offer lists as not included because of this finding."""
+    omits_request: Annotated[bool, Field(exclude=True)] = False
+    """Whether the hardware lacks something that the project asks for. In a proposal, that is a blocker."""
 
     @property
     def causes(self) -> tuple[Finding, ...]:

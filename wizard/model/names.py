@@ -10,7 +10,7 @@ from wizard.model.project import Topology
 from wizard.model.text import Text
 
 if TYPE_CHECKING:
-    from wizard.model.catalogue import Part
+    from wizard.model.catalogue import Part, PartsByKind
     from wizard.model.design import Design
 
 TOPOLOGY_LABELS: Mapping[str, Text] = {
@@ -250,9 +250,17 @@ def design_label(design: Design) -> Text:
     return TOPOLOGY_LABELS[design.topology]
 
 
-def describe_missing_prices(kinds: Iterable[str]) -> Text:
-    """Name the catalogue lists in which a binding offer needs a further price."""
+def describe_missing_prices(missing: PartsByKind) -> Text:
+    """Name the parts for which a binding offer needs a price."""
+    kinds = (
+        Text(
+            "{kind} ({parts})",
+            kind=PART_GROUP_LABELS[kind],
+            parts=join_texts((Text("{name:part}", name=name) for name in names), "; "),
+        )
+        for kind, names in missing.items()
+    )
     return Text(
-        "A binding offer uses only parts with a valid price of your own. Suitable ones are missing for: {kinds}.",
-        kinds=join_texts(PART_GROUP_LABELS[kind] for kind in kinds),
+        "A binding offer uses only parts with a valid price of your own. Price these or equivalent parts: {kinds}.",
+        kinds=join_texts(kinds),
     )

@@ -7,7 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.examples import example_count
 from tests.flow.prices.distributor_list import write_distributor_list
+from tests.layouts import LAYOUTS, project_of
 from wizard.cli import main
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.positions import change_position, change_terms
@@ -17,7 +19,7 @@ from wizard.flow.prices.lists import with_prices
 from wizard.flow.prices.readiness import check_readiness
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.sizing import Sizer
-from wizard.model.answers import with_answer
+from wizard.model.answers import with_answer, with_answers
 from wizard.model.catalogue import Price
 from wizard.model.commercial import EMPTY_PARTICULARS
 from wizard.model.faults import InputFault
@@ -80,13 +82,14 @@ def test_the_bundled_catalogue_gives_the_same_design_in_every_mode():
 
 
 @pytest.mark.parametrize(
-    ("kinds", "names"), [(("drives",), "Drives."), (("memory", "boot_devices"), "Memory modules, Boot devices.")]
+    ("kinds", "names"),
+    [(("drives",), r"Drives \(.*SATA"), (("memory", "boot_devices"), r"Memory modules \(.*DDR5.*Boot devices \(")],
 )
 def test_missing_kinds_are_named_instead_of_a_design(kinds, names):
     sizer = sizer_without(*kinds, "tape_drives", "arrays")
     assessment = sizer.size(BINDING, DAY)
     assert (assessment.chosen, assessment.unpriced_kinds) == (None, kinds)
-    with pytest.raises(InputFault, match=f"missing for: {names}"):
+    with pytest.raises(InputFault, match=f"equivalent parts: {names}"):
         make_offer(BINDING, assessment, on=DAY)
     lacking = check_readiness(BINDING, sizer, DAY, EMPTY_PARTICULARS).parts_lacking("price")
     groups = {name for name, parts in BUNDLED.groups.items() if any(part.id in lacking for part in parts)}
@@ -116,6 +119,51 @@ def test_the_backup_server_is_not_dropped_for_lack_of_a_price():
     sizer = sizer_without(*(part.id for part in BUNDLED.platforms if "backup" in part.roles))
     assessment = sizer.size(BINDING, DAY)
     assert (assessment.chosen, assessment.unpriced_kinds) == (None, ("platforms",))
+
+
+def sizer_pricing_only(design):
+    prices = {line.part: own_price(BUNDLED.parts[line.part]) for line in design.bill if line.part in BUNDLED.parts}
+    return Sizer(with_prices(BUNDLED, prices, "list"), bundled_rulebook())
+
+
+@pytest.mark.parametrize("seed", range(example_count(2)))
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_pricing_exactly_the_items_of_a_quote_keeps_its_hardware(layout, seed):
+    project = project_of(layout, seed)
+    quoted = Sizer(BUNDLED, bundled_rulebook()).size(project, DAY).chosen
+    binding = sizer_pricing_only(quoted).size(change_terms(project, mode="binding"), DAY).chosen
+    assert quoted.backup is not None
+    assert [(line.part, line.quantity) for line in binding.bill] == [(line.part, line.quantity) for line in quoted.bill]
+    assert not binding.blockers
+
+
+def test_removable_disks_without_a_price_are_named():
+    sizer = sizer_without(*(part.id for part in BUNDLED.drives if part.kind == "hdd"))
+    assessment = sizer.size(with_answer(BINDING, "backup.removable", True), DAY)
+    assert assessment.chosen is None
+    assert any("HDD" in name or "hard disk" in name for name in assessment.unpriced_parts["drives"])
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_removed", "named"),
+    [
+        ({}, lambda part: getattr(part, "product", "") == "pbs", "no backup server model"),
+        (
+            {"availability.ha": False},
+            lambda part: part.id.startswith("nic-10g") and part.id.endswith("-t"),
+            "10GBASE-T",
+        ),
+        ({"backup.tape": True}, lambda part: part in BUNDLED.tape_media, "matching cartridges"),
+        ({"backup.removable": True}, lambda part: getattr(part, "kind", "") == "hdd", "hard disks"),
+        ({"backup.offsite": "hosted"}, lambda part: part in BUNDLED.hosted_backups, "hosted backup storage"),
+    ],
+)
+def test_a_request_that_the_catalogue_cannot_build_blocks_sending(changes, is_removed, named):
+    lists = {name: tuple(part for part in parts if not is_removed(part)) for name, parts in BUNDLED.groups.items()}
+    project = with_answers(project_of("single"), {"backup": None, "preferences.standard": "economy", **changes})
+    offer = make_offer(project, Sizer(BUNDLED.replaced(lists), bundled_rulebook()).size(project, DAY), on=DAY)
+    with pytest.raises(InputFault, match=named):
+        freeze_revision(project, offer, ENGLISH)
 
 
 def test_a_pinned_part_and_a_price_entered_in_the_offer_are_kept():

@@ -126,9 +126,10 @@ def _check_offsite_copy(plan: BackupPlan, design: BackupDesign, context: Context
     yield from _check_offsite_link(copy, context)
     if context.answers.offsite == "hosted" and plan.hosted is None:
         text = Text(
-            "A copy at a provider requires Internet access and a catalogue price: a second server is planned instead."
+            "A copy at a provider needs Internet access and hosted backup storage in the catalogue. Add that, or "
+            "choose a second backup server for the off-site copy."
         )
-        yield context.seller_warning(
+        yield context.omission(
             "backup.offsite_copies", text, Text("Backup copy at a provider; a second server replaces it")
         )
     if copy.mode != "object":
@@ -211,10 +212,10 @@ def _sync_roles_finding(plan: BackupPlan, copy: OffsiteCopy, context: Context) -
 def _check_tape_available(plan: BackupPlan, context: Context) -> Iterator[Finding]:
     if context.answers.backup.tape and plan.media.tape is None:
         text = Text(
-            "Tape was requested, but this catalogue has no tape drive with matching cartridges and card, so none is "
-            "included."
+            "Tape was requested but is not included. It needs an external tape drive, matching cartridges and a SAS "
+            "adapter from the catalogue."
         )
-        yield context.seller_warning("tape.fill", text, Text("Backup to tape"))
+        yield context.omission("tape.fill", text, Text("Backup to tape"))
 
 
 def _check_tape_operation(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
@@ -255,9 +256,10 @@ def _check_removable_disks(plan: BackupPlan, design: BackupDesign, context: Cont
     requested, copy = context.answers.backup.removable, design.removable
     if requested and copy is None:
         text = Text(
-            "Removable disks were requested, but no server in this catalogue has bays for a set, so none are included."
+            "Removable disks were requested but are not included. They need hard disks from the catalogue, and a "
+            "backup server with free bays for a set."
         )
-        yield context.seller_warning("removable.filesystems", text, Text("Backup to removable disks"))
+        yield context.omission("removable.filesystems", text, Text("Backup to removable disks"))
     if copy is None:
         return
     text = Text(
@@ -276,7 +278,7 @@ def _check_object_store(design: BackupDesign, context: Context) -> Iterator[Find
         return
     if context.answers.air_gapped:
         text = Text("The machines have no Internet access, so they cannot reach a provider’s object store.")
-        yield context.finding(Level.WARNING, "s3.servers", text)
+        yield context.omission("s3.servers", text)
         return
     text = Text(
         "Object store: {stored:size} at the provider, who charges for storage, requests and retrieval; none of this "
@@ -334,14 +336,3 @@ def check_missing_backup(cluster: ResolvedCluster, context: Context) -> Iterator
         yield context.finding(
             level, "backup.copies", Text("No backup server is included: the VMs still need a backup.")
         )
-
-
-def backups_too_large_finding(plan: BackupPlan, context: Context) -> Finding:
-    """Return the warning that explains why the search found no backup server."""
-    text = Text(
-        "{stored:size} of backups is more than {n:catalogue server|catalogue servers} can store, so no backup "
-        "server is included.",
-        stored=plan.stored.typical_bytes,
-        n=context.rules("backup.servers_of_a_place"),
-    )
-    return context.seller_warning("backup.servers_of_a_place", text)

@@ -10,7 +10,13 @@ from wizard.engine.backup.datastore import datastore_of, datastore_usable_bytes
 from wizard.engine.backup.datastore_usage import estimate_stored_bytes
 from wizard.engine.backup.media import BackupMedia, RemovableChoice, TapeChoice, choose_backup_media
 from wizard.engine.backup.restore import required_restore_rate
-from wizard.engine.backup.server import BackupServer, cheapest_backup_server, closest_pinned_server, with_server_ports
+from wizard.engine.backup.server import (
+    BackupServer,
+    cheapest_backup_server,
+    closest_pinned_server,
+    lan_card_gbps,
+    with_server_ports,
+)
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
@@ -161,9 +167,21 @@ def with_ports_of(cluster: ClusterConfiguration, plan: BackupPlan | None, cache:
     if plan is None or plan.server is None or plan.remote or group.connections_to("backup"):
         return plan
     ports = group.connections_to("production")[0]
-    if ports.gbps < cache.context.rules("backup.gbps"):
-        return plan
-    return replace(plan, server=with_server_ports(plan.server, ports, cache))
+    is_fast = ports.gbps >= cache.context.rules("backup.gbps")
+    server = with_server_ports(plan.server, ports, cache) if is_fast else plan.server
+    own = server.machine.connections[0]
+    plan = replace(plan, server=server)
+    return (
+        plan
+        if (own.gbps, own.connector) == (ports.gbps, ports.connector)
+        else on_existing_switches(plan, cache.context)
+    )
+
+
+def on_existing_switches(plan: BackupPlan, context: Context) -> BackupPlan:
+    """Return a proposed plan for servers that share no new switches; it has no server if no card suits the others."""
+    is_possible = context.answers.backup.own_network or lan_card_gbps(context) is None
+    return plan if is_possible else replace(plan, server=None)
 
 
 def local_server_count(plan: BackupPlan | None) -> int:

@@ -24,6 +24,7 @@ from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.network.cabling import CablingPlanner
+from wizard.engine.network.switching import PortClass, cheapest_cable
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller, needs_controller
 from wizard.engine.storage.pools import zfs_data_drives
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, PortPin, Shape, StorageKind
@@ -57,7 +58,25 @@ class BackupServer:
 
 
 def backup_server_shape(context: Context) -> Shape:
-    """Return the shape of a backup server: one node with a bonded pair of ports."""
+    """Return the shape of a backup server: one node with a bonded pair of ports.
+
+    If no card suits the existing switches, it has the ports of new ones, which it can only share with the nodes.
+    """
+    shape = _shape_on_existing_switches(context)
+    needs_new_switches = context.answers.backup.own_network and context.answers.switch_gbps < shape.networks[0].gbps
+    if needs_new_switches or lan_card_gbps(context) is not None:
+        return replace(shape, networks=(_match_new_switch_ports(shape.networks[0], context),))
+    return shape
+
+
+def lan_card_gbps(context: Context) -> int | None:
+    """Return the speed of the card that a backup server needs for the existing switches, if the catalogue lacks it."""
+    shape, cache = _shape_on_existing_switches(context), SearchCache(context)
+    need = shape.networks[0]
+    return None if cache.wiring_for(shape).cheapest_cabling(need.links, need.links) else need.gbps
+
+
+def _shape_on_existing_switches(context: Context) -> Shape:
     rules = context.rules
     need = NetworkNeed(
         name="backup",
@@ -68,26 +87,23 @@ def backup_server_shape(context: Context) -> Shape:
         redundancy=Text("bond to the existing switches; active-backup unless they act as one LACP partner"),
         rationale=Text("Backups and restores of all VMs."),
     )
-    if context.answers.backup.own_network and context.answers.switch_gbps < need.gbps:
-        need = _match_new_switch_ports(need, context)
     return Shape(Topology.SINGLE_ZFS, 1, 1, 0, StorageKind.ZFS, 1, (need,))
 
 
 def _match_new_switch_ports(need: NetworkNeed, context: Context) -> NetworkNeed:
-    """Return ``need`` with the slowest sufficient port type that cards and a switch's main ports offer."""
+    """Return ``need`` with the slowest sufficient type of card that has a cable, if possible also a switch."""
     catalogue = context.catalogue
-    card_port_types = {
-        (card.ports.gbps, card.ports.connector) for card in catalogue.adapters if card.ports.gbps >= need.gbps
-    }
+    cards = (
+        PortClass(card.ports.gbps, card.ports.connector)
+        for card in catalogue.adapters
+        if card.ports.medium == "ethernet"
+    )
+    kinds = [kind for kind in cards if kind.gbps >= need.gbps and cheapest_cable(kind, catalogue) is not None]
     switches = sorted(
         (switch for switch in catalogue.switches if switch.role == "ethernet"), key=lambda switch: switch.cents
     )
-    main_ports = filter(None, (switch.main_ports for switch in switches))
-    best = min(
-        (ports for ports in main_ports if (ports.gbps, ports.connector) in card_port_types),
-        key=lambda ports: ports.gbps,
-        default=None,
-    )
+    main_ports = (PortClass(ports.gbps, ports.connector) for switch in switches if (ports := switch.main_ports))
+    best = min([kind for kind in main_ports if kind in kinds] or kinds, key=lambda kind: kind.gbps, default=None)
     return need if best is None else replace(need, gbps=best.gbps, connector=best.connector)
 
 

@@ -45,6 +45,11 @@ class Context:
         source = self.rules[rule_id].source
         return Finding(Level.WARNING, rule_id, text, source, seller_only=True, exclusion=exclusion)
 
+    def omission(self, rule_id: str, text: Text, exclusion: Text | None = None) -> Finding:
+        """Build a warning that something requested is missing; with an ``exclusion``, it is for the seller."""
+        finding = Finding(Level.WARNING, rule_id, text, self.rules[rule_id].source, omits_request=True)
+        return replace(finding, seller_only=exclusion is not None, exclusion=exclusion)
+
 
 def build_context(answers: Answers, catalogue: Catalogue, ledger: Ledger, on: date) -> Context:
     """Return the context of an assessment. Without guests, the pinned drive decides the storage medium."""

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from wizard.engine.backup.plan import BackupPlan, resolve_backup, separate_networks
 from wizard.engine.checks import sort_by_severity
-from wizard.engine.choice.search_cache import cheapest_subscription
+from wizard.engine.choice.search_cache import SearchCache, cheapest_subscription
 from wizard.engine.companion_products import with_offline_mirror
 from wizard.engine.demand.context import Context
 from wizard.engine.evaluate import evaluate
@@ -17,6 +17,7 @@ from wizard.engine.existing.inventory import server_of_group
 from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.existing.reinstallation import check_reinstallation
 from wizard.engine.existing.search import has_slots_for_cards
+from wizard.engine.omissions import block_omissions
 from wizard.engine.runway import runway_end_date, runway_months
 from wizard.engine.tie_breaker import with_quorum_host
 from wizard.engine.violations.cluster import hardware_violations
@@ -44,6 +45,7 @@ class ExtensionContext:
     """The owned QDevice host, and the backup servers that are owned or to be bought."""
     needs_subscriptions: bool
     """Whether subscriptions are bought for the retained servers."""
+    requested_backup: BackupPlan | None = None
 
 
 def build_extension(way: ExtensionKind, plans_by_site: dict[str, ExtensionPlan], inputs: ExtensionContext) -> Extension:
@@ -65,6 +67,7 @@ def build_extension(way: ExtensionKind, plans_by_site: dict[str, ExtensionPlan],
     kept, added = (tuple(_servers(plans_by_site, owned=owned)) for owned in (True, False))
     configuration = with_offline_mirror(configuration, context)
     design = with_inventory_findings(evaluate(configuration, context), plans, added, inputs)
+    design = block_omissions(design, inputs.requested_backup, SearchCache(context))
     months = [months for plan in plans if (months := runway_months(plan.cluster, plan.context)) is not None]
     months += (runway.months for runway in design.runway if runway.months is not None)
     return Extension.of(

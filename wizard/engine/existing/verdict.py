@@ -9,7 +9,7 @@ from decimal import Decimal
 from itertools import chain
 
 from wizard.engine.backup.expansion import expanded_backups
-from wizard.engine.backup.plan import BackupPlan, backup_configuration
+from wizard.engine.backup.plan import BackupPlan, backup_configuration, on_existing_switches
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
@@ -73,10 +73,13 @@ def assess_existing(
     existing, built = _without_retired(inputs.existing, inputs.hardware), inputs.existing.configuration
     full_context = replace(context, catalogue=parts)
     has_nodes = bool(inputs.existing.servers or (built and built.clusters))
-    shared = _shared_machines(built, backup if inputs.backup or not has_nodes else None, full_context)
+    requested_backup = backup if inputs.backup or not has_nodes else None
+    shared = _shared_machines(built, requested_backup, full_context)
     changes_level = built is None and inputs.subscription not in (None, existing.subscription)
     needs_subscriptions = changes_level or existing.needs_reinstallation
-    extension_context = ExtensionContext(existing, inputs.hardware, full_context, shared, needs_subscriptions)
+    extension_context = ExtensionContext(
+        existing, inputs.hardware, full_context, shared, needs_subscriptions, requested_backup
+    )
     if not has_nodes:
         answer = Text("Your servers are retained")
         because = Text("They have not been specified, so only the additions are sized.")
@@ -123,7 +126,9 @@ def _shared_machines(built: Configuration | None, new_backup: BackupPlan | None,
     """Return the machines outside the clusters: the owned ones with enough backup capacity, or a new backup."""
     shared = NO_HARDWARE if built is None else built.all_owned().changed(clusters=())
     if shared.backup is None:
-        return shared.changed(backup=backup_configuration(new_backup, context))
+        return shared.changed(
+            backup=backup_configuration(new_backup and on_existing_switches(new_backup, context), context)
+        )
     designs = (evaluate(Configuration(backup=backup), context) for backup in expanded_backups(shared.backup, context))
     cheapest = min(
         (design for design in designs if not design.blockers), key=lambda design: design.price.total_net, default=None

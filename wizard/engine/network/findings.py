@@ -124,10 +124,10 @@ def check_separate_networks(cluster: ResolvedCluster, context: Context) -> Itera
     for name in (name for name, wanted in requested.items() if wanted and cluster.shape.find_network(name) is None):
         if name == "backup" and (backup is None or backup.server is None):
             text = Text("The backup network is not included: it is planned only together with a backup server.")
-            yield context.finding(Level.WARNING, "backup.links", text)
+            yield context.omission("backup.links", text)
         else:
             text = Text(
                 "The separate network “{network}” is not included: the nodes have no ports for it.",
                 network=NETWORK_LABELS[name],
             )
-            yield context.finding(Level.WARNING, "existing.free_pcie_slots", text)
+            yield context.omission("existing.free_pcie_slots", text)

@@ -185,8 +185,8 @@ class OfferPartsPage(QWidget):
             summary = tr("Not ready for a binding offer: {n:number} of {all:part|parts}", n=open_count, all=count)
         self.summary.setText(summary)
         lines = [localise(text) for text in readiness.other_blockers[:_MAX_OTHER_BLOCKERS]]
-        if readiness.unpriced_kinds:
-            lines.insert(0, localise(describe_missing_prices(readiness.unpriced_kinds)))
+        if readiness.unpriced_parts:
+            lines.insert(0, localise(describe_missing_prices(readiness.unpriced_parts)))
         elif count and self._session.project.offer.mode == "indication" and not self._editor.catalogue.indicative:
             lines.insert(0, tr("A binding offer uses only parts with your prices, so it can differ from the quote."))
         self.details.setText("\n".join(lines))

@@ -1,0 +1,51 @@
+"""Block a proposal that lacks something the project asks for, because the catalogue cannot build it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.backup.server import cheapest_backup_server, lan_card_gbps
+from wizard.engine.checks import sort_by_severity
+from wizard.engine.choice.search_cache import SearchCache
+from wizard.model.assessment import Design, Finding, Level
+from wizard.model.text import Text
+
+
+def block_omissions(design: Design, backup: BackupPlan | None, cache: SearchCache) -> Design:
+    """Return a proposed design with a blocker for each request that it omits; the same object if there is none.
+
+    ``backup`` is the plan of the requested backup servers. Hardware that the user fixed or reduced gets only warnings,
+    since leaving something out was then a decision.
+    """
+    findings = tuple(
+        replace(finding, level=Level.BLOCKER, seller_only=False) if finding.omits_request else finding
+        for finding in design.findings
+    )
+    if backup is not None and design.backup is None:
+        others = (finding for finding in findings if finding.rule != "backup.copies")
+        findings = (*others, _missing_backup_server(backup, cache))
+    return design if findings == design.findings else replace(design, findings=sort_by_severity(findings))
+
+
+def has_omissions(design: Design) -> bool:
+    """Return whether a proposed design lacks something that was requested."""
+    return any(finding.omits_request for finding in design.blockers)
+
+
+def _missing_backup_server(plan: BackupPlan, cache: SearchCache) -> Finding:
+    context = cache.context
+    if not cache.backup_variants:
+        cause = Text("the catalogue has no backup server model with a fitting processor, memory and subscription")
+    elif (gbps := lan_card_gbps(context)) is not None:
+        cause = Text("the catalogue has no {gbps}GBASE-T card with a cable to the existing switches", gbps=gbps)
+    elif cheapest_backup_server(1, cache) is None:
+        cause = Text("the catalogue has no drives for its datastore and the metadata")
+    else:
+        cause = Text(
+            "{stored:size} of backups is more than {n:catalogue server|catalogue servers} can store",
+            stored=plan.stored.typical_bytes,
+            n=context.rules("backup.servers_of_a_place"),
+        )
+    text = Text("The backup server cannot be built: {cause}. Add the part, or turn backup off.", cause=cause)
+    return replace(context.omission("backup.servers_of_a_place", text), level=Level.BLOCKER)
