@@ -145,7 +145,7 @@ def _write_order(
 
 def _send_order(
     run: TaskRunner,
-    frozen: Project,
+    project: Project,
     offer: Offer,
     path: Path,
     directory: Path,
@@ -156,7 +156,7 @@ def _send_order(
 ) -> tuple[Project, tuple[Path, ...]]:
     from wizard.flow.export.sending import write_sent_offer
 
-    return write_sent_offer(frozen, offer, path, directory, language, order, progress, instead_of, run)
+    return write_sent_offer(project, offer, path, directory, language, order, progress, instead_of, run)
 
 
 def _write_pdf(run: TaskRunner, offer: Offer, language: Language, order: Order) -> bytes:

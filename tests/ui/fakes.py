@@ -16,6 +16,7 @@ from tests.documents import once, sample
 from wizard.documents.pdfium import exclusive_pdfium
 from wizard.flow.export.branding import BrandingService
 from wizard.flow.export.conflicts import SaveConflict
+from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.yearly_costs import calculate_yearly_costs
 from wizard.flow.offers import running_defaults
 from wizard.flow.ordering import Order
@@ -38,7 +39,7 @@ from wizard.persistence.rulebook import bundled_rulebook
 from wizard.persistence.sent_files import restore_sent_files
 from wizard.process import run_in_process
 from wizard.ui.files.dialogs import ConflictChoice, Dialogs, UnsavedChoice
-from wizard.ui.offering.send_dialog import SendSummary
+from wizard.ui.offering.send_dialog import ExportChoice, SendSummary
 from wizard.ui.state.services import Services
 
 
@@ -105,7 +106,7 @@ def write_order(
 
 
 def send_order(
-    frozen: Project,
+    project: Project,
     offer: Offer,
     path: Path,
     directory: Path,
@@ -114,6 +115,7 @@ def send_order(
     progress: Any = print,
     instead_of: str | None = None,
 ) -> tuple[Project, tuple[Path, ...]]:
+    frozen = freeze_revision(project, offer, language)
     write_project(frozen, path, instead_of)
     return frozen, write_order(offer, directory, language, order, progress)
 
@@ -218,6 +220,8 @@ class Answers(Dialogs):
     phrase: str | None = None
     figures: list[str] = field(default_factory=list)
     agrees: bool = True
+    names: dict[str, str] = field(default_factory=dict)
+    export_summary: SendSummary | None = None
     confirmed: list[tuple[str, tuple[str, ...]]] = field(default_factory=list)
     unreadable: tuple[str, ...] = ()
     told: tuple[str, ...] = ()
@@ -247,11 +251,16 @@ class Answers(Dialogs):
         self.confirmed.append((title, tuple(lines)))
         return self.agrees
 
-    def confirm_send(self, parent: Any, sending: SendSummary) -> Path | None:
-        folder = self.directory or sending.folder
-        effects = () if folder is None else tuple(sending.describe_effects(folder))
-        self.confirmed.append((sending.title, (*sending.lines, *effects)))
-        return folder if self.agrees else None
+    def ask_export(self, parent: Any, summary: SendSummary) -> ExportChoice | None:
+        """Save a draft, or send if that was the intention and nothing blocks it."""
+        self.export_summary = summary
+        names = {path: name for path, name in self.names.items() if path in summary.missing_names}
+        if not summary.is_send_intended:
+            folder = self.ask_folder(parent, "", summary.browse_from)
+            return folder and ExportChoice(folder, False, names)
+        folder = self.directory or summary.folder
+        is_possible = not summary.blockers and ("offer.vendor" in names or "offer.vendor" not in summary.missing_names)
+        return ExportChoice(folder, True, names) if folder and self.agrees and is_possible else None
 
     def show_about(self, parent: Any, lines: Sequence[str]) -> None:
         self.told = tuple(lines)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import argparse
 import sys
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from functools import partial
 from operator import attrgetter
@@ -18,7 +18,6 @@ if TYPE_CHECKING:
     from wizard.flow.ordering import Order
     from wizard.model.offer import Offer
     from wizard.model.project import Project
-    from wizard.model.text import Language
 
 
 def _add_quote_parser(commands: Any, add_common: AddCommonArguments) -> None:
@@ -137,8 +136,8 @@ def _add_output_arguments(quote: argparse.ArgumentParser) -> None:
 
 
 def _run_quote(options: argparse.Namespace) -> int:
-    from wizard.flow.export.preparing import build_full_offer
-    from wizard.flow.export.sending import write_sent_offer
+    from wizard.flow.export.preparing import build_full_offer, with_additions_of
+    from wizard.flow.export.sending import with_sent_files, write_sent_offer
     from wizard.flow.offer.missing_glyphs import check_glyphs
     from wizard.flow.offer.revision_labels import with_next_revision
     from wizard.flow.project.opening import open_project
@@ -162,24 +161,29 @@ def _run_quote(options: argparse.Namespace) -> int:
         assessment = sizer.size(project, options.on)
     if options.explore:
         assessment = sizer.explore(project, assessment)
-    offer = build_full_offer(
+    build = partial(
+        build_full_offer,
         project,
         assessment,
         sizer.size,
         on=options.on,
-        view=options.view,
         topology=options.topology,
         defaults=EMPTY_PARTICULARS if brand is None else brand.particulars(locale.code),
         brand_texts=() if brand is None else brand.words(locale.code),
         renew=options.send,
-        bill_only=not options.send and order.template is None and set(order.kinds) == {"csv"},
+    )
+    offer = build(
+        view=options.view, bill_only=not options.send and order.template is None and set(order.kinds) == {"csv"}
     )
     if options.send:
-        frozen = _freeze_for_sending(project, offer, options, locale)
+        _check_sending(project, offer, options)
+        internal = with_additions_of(build(view="internal", bill_only=True), offer)
         _, paths = write_sent_offer(
-            frozen, offer, options.project, options.out, locale, order, expected_version=version
+            project, internal, options.project, options.out, locale, order, expected_version=version
         )
     else:
+        order = with_sent_files(order, offer, project, options.project)
+        print_warnings(text.render(locale) for text in _export_warnings(offer, order, options))
         with report_kept_files(options.out, locale):
             paths = write_order(offer, options.out, locale, order)
     for path in paths:
@@ -189,6 +193,14 @@ def _run_quote(options: argparse.Namespace) -> int:
     if options.as_default:
         _save_defaults(order, project)
     return 0
+
+
+def _export_warnings(offer: Offer, order: Order, options: argparse.Namespace) -> Iterator[Text]:
+    """Yield the design's blockers, and a note on flags that have no effect on a sent revision."""
+    yield from (Text("Blocker: {text}", text=finding.text) for finding in offer.sized.blockers)
+    lacks_variants = options.explore and not offer.draft and offer.assessment.exploration is None
+    if lacks_variants or (order.sent_files and (order.brand or order.plain)):
+        yield Text("revision {label} is written as it was sent; --reprice starts the next one", label=offer.revision)
 
 
 def _save_defaults(order: Order, project: Project) -> None:
@@ -233,7 +245,7 @@ def _order_from_options(options: argparse.Namespace) -> Order:
 
 
 def _with_chapters(order: Order, project: Project, options: argparse.Namespace) -> Order:
-    """Return the order with its edition and chapters resolved."""
+    """Return the order with the chapters that the options add or omit."""
     from wizard.documents.offer.editions import CUSTOMISABLE_EDITIONS
     from wizard.flow.document_defaults import resolve_edition
     from wizard.model.faults import InputFault
@@ -244,8 +256,9 @@ def _with_chapters(order: Order, project: Project, options: argparse.Namespace) 
         raise InputFault(
             Text("chapters can be selected with --document {names}", names=", ".join(CUSTOMISABLE_EDITIONS))
         )
-    chapters = chapters.union(options.more).difference(options.fewer)
-    return replace(order, edition=edition, chapters=chapters)
+    if not (options.more or options.fewer):
+        return order
+    return replace(order, edition=edition, chapters=chapters.union(options.more).difference(options.fewer))
 
 
 def _read_passphrase(path: Path) -> str:
@@ -259,17 +272,10 @@ def _read_passphrase(path: Path) -> str:
     return phrase
 
 
-def _freeze_for_sending(project: Project, offer: Offer, options: argparse.Namespace, locale: Language) -> Project:
-    """Return the project with this offer frozen as a revision.
-
-    Raises
-    ------
-    InputFault
-        If it may not be sent, or there is no project file to store it in.
-    """
-    from wizard.flow.export.revisions import freeze_revision
+def _check_sending(project: Project, offer: Offer, options: argparse.Namespace) -> None:
+    """Raise InputFault if the offer may not be sent, or there is no project file to store it in."""
+    from wizard.flow.export.revisions import check_sendable
     from wizard.model.faults import InputFault
-    from wizard.model.text import Text
 
     if options.view != "customer":
         raise InputFault(Text("--send freezes a customer's offer, not the internal view"))
@@ -277,7 +283,7 @@ def _freeze_for_sending(project: Project, offer: Offer, options: argparse.Namesp
         raise InputFault(
             Text("--send writes to the project file: open the PDF in the wizard and save its project first")
         )
-    return freeze_revision(project, offer, locale)
+    check_sendable(project, offer)
 
 
 def _parse_layout_argument(name: str) -> str:

@@ -249,7 +249,8 @@ def _finding_line(finding: Finding, language: Language) -> str:
 
 
 def _topology_line(judged: JudgedTopology, currency: str, language: Language) -> str:
-    verdict = VERDICT_LABELS[judged.verdict].render(language)
+    is_closest = judged.design is not None and judged.design.missed_requirements
+    verdict = (Text("closest match") if is_closest else VERDICT_LABELS[judged.verdict]).render(language)
     if judged.design is None:
         reasons = " ".join(reason.text.render(language) for reason in judged.reasons)
         return f"{judged.id:<20} {verdict:<14} {reasons}"

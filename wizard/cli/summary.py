@@ -11,7 +11,7 @@ from textwrap import wrap
 
 from wizard.flow.configurator.notices import main_findings
 from wizard.flow.results import verdict
-from wizard.flow.results.outcome import budget_shortfall, offered_solution_name
+from wizard.flow.results.outcome import describe_misses, offered_solution_name
 from wizard.model.assessment import Assessment, Design, Finding, Level, NodeSet
 from wizard.model.cabling import BMC_NETWORK
 from wizard.model.licence_notes import separate_licence_note
@@ -103,6 +103,7 @@ def _remainder_lines(findings: Sequence[Finding], language: Language) -> list[st
 
 def _summary_rows(project: Project, assessment: Assessment, language: Language) -> Iterator[_LabelledText]:
     design, existing = assessment.chosen, assessment.existing
+    yield from ((Text("Not met:"), text) for text in describe_misses(project, assessment))
     if existing is not None:
         question = verdict.verdict_question(project)
         yield Text("Verdict:"), Text("{question} {answer}", question=question, answer=existing.answer)
@@ -242,6 +243,3 @@ def _describe_price(design: Design, assessment: Assessment, language: Language) 
         yield note
     if note := separate_licence_note(design, lambda amount: f"{language.estimate(amount)} {price.currency}"):
         yield note
-    if (missing := budget_shortfall(assessment)) is not None:
-        amount = Text("{net:estimate} {currency}", net=missing, currency=price.currency)
-        yield Text("The budget is exceeded by {amount}.", amount=amount)

@@ -56,16 +56,13 @@ def print_json(value: Any) -> None:
 
 @contextmanager
 def report_kept_files(folder: Path, language: Language, subfolders: Sequence[str] = ("",)) -> Iterator[None]:
-    """Report the files in ``subfolders`` that were kept as backups during the block because they were edited."""
-    from wizard.persistence.versions import BACKUP_SUFFIX
+    """Report the files in ``subfolders`` that were replaced during the block and kept as backups."""
+    from wizard.persistence.reproducible import watch_kept_files
 
-    def kept_files() -> set[Path]:
-        return {path for subfolder in subfolders for path in folder.glob(f"{subfolder}*{BACKUP_SUFFIX}")}
-
-    before = kept_files()
-    yield
-    message = Text("this file had been edited before it was regenerated; it has been kept").render(language)
-    print_warnings(f"{kept}: {message}" for kept in sorted(kept_files() - before))
+    with watch_kept_files(folder, subfolders) as kept:
+        yield
+    message = Text("the file of this name had other content; it has been kept").render(language)
+    print_warnings(f"{path}: {message}" for path in kept)
 
 
 def report_backup(path: Path, backup: Path | None, language: Language) -> None:

@@ -24,15 +24,15 @@ def offer_file_name(
     edition: Edition = "short",
     language: Language = ENGLISH,
     *,
-    sent: bool = False,
     partner_workbook: bool = False,
+    is_copy: bool = False,
     layout: str = "",
 ) -> str:
-    """Return the name of one file of an offer, such as ``AN-2026-001_Musterwerk_offer.pdf``.
+    """Return the name of one file of an offer, such as ``AN-2026-001_RevA_Musterwerk_offer.pdf``.
 
-    The internal view is marked in the name, so that it is not sent by mistake. A ``sent`` file includes its revision,
-    ``AN-2026-001_RevA_Musterwerk_offer.pdf``, so no later file has the same name. ``partner_workbook`` marks the
-    partner's own workbook, and ``layout`` names the column layout of a CSV file.
+    A draft and the internal view are marked in the name, so that they are not sent by mistake.
+    ``partner_workbook`` marks the partner's own workbook, ``layout`` names the column layout of a CSV file, and
+    ``is_copy`` tells a file of a sent revision from the one that was sent.
     """
     labels = [] if edition == "short" else [FILE_NAME_SUFFIXES[edition]]
     if offer.view == "internal":
@@ -45,10 +45,14 @@ def offer_file_name(
         labels.append(Text("own"))
     if layout:
         labels.append(Text("{name}", name=ascii_name(layout, 16) or "erp"))
+    if is_copy:
+        labels.append(Text("copy"))
     suffix = f"{'-'.join(ascii_name(label.render(language), 30) for label in labels)}.{extension}"
     # A self-assessment is not an offer, so it has no offer number.
-    number = "" if edition == "self-assessment" else safe_file_stem(offer.number, _MAX_PART_BYTES) or "AN"
-    prefix = "_".join(part for part in (number, f"Rev{offer.revision}" if sent else "") if part)
+    revision = f"Rev{offer.revision}" + (f"-{ascii_name(Text('draft').render(language), 10)}" if offer.draft else "")
+    prefix = (
+        "" if edition == "self-assessment" else f"{safe_file_stem(offer.number, _MAX_PART_BYTES) or 'AN'}_{revision}"
+    )
     customer = safe_file_stem(offer.project.customer.name, MAX_FILE_NAME_BYTES - len(f"{prefix}_{suffix}_".encode()))
     return "_".join(part for part in (prefix, customer, suffix) if part)
 

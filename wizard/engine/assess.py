@@ -31,6 +31,7 @@ from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.edits.reductions import with_sold_hardware
 from wizard.engine.evaluate import evaluate
 from wizard.engine.fingerprint import fingerprint
+from wizard.engine.first_limit import with_first_limit
 from wizard.engine.priced_parts import restrict_to_priced_parts, unpriced_part_ids
 from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
 from wizard.engine.proposal import Proposal, Proposer, SizingResult, size_one_topology
@@ -47,6 +48,7 @@ from wizard.model.names import describe_missing_prices
 from wizard.model.project import HARDWARE_PINS, Project
 from wizard.model.revisions import existing_as_sized, revision_with_kept_hardware
 from wizard.model.rulebook import RETIRED_RULES, Rulebook
+from wizard.model.sent_result import stored_assessment
 from wizard.model.text import Text
 
 if TYPE_CHECKING:
@@ -85,7 +87,7 @@ def assess(
     Returns
     -------
     Assessment
-        The same inputs always give the same assessment.
+        The same inputs always give the same assessment. An unchanged sent revision gives the one that it stores.
 
     Raises
     ------
@@ -93,6 +95,8 @@ def assess(
         If there is nothing to size, the budget is in a currency that no price has, a changed rule does not exist or is
         not of kind ``practice``, or the catalogue cannot meet a pin. The message begins with the field's path.
     """
+    if (sent := stored_assessment(project)) is not None:
+        return sent
     rules = rulebook.with_changes(project.rules)
     prices = OfferPrices(project.offer, catalogue.currency, catalogue)
     _validate_project(project, (catalogue.currency, prices.offer_currency))
@@ -150,7 +154,7 @@ def assess(
     else:
         assessment = with_sent_hardware(assessment, project, context, prices, resize)
     assessment = _with_retained_servers_checked(assessment, project, hardware, context)
-    assessment = _without_unused_subscription_level(assessment)
+    assessment = _without_unused_subscription_level(_with_first_limit_of_chosen(assessment, context))
     return replace(assessment, rule_sources=_collect_rule_sources(assessment, rules))
 
 
@@ -256,6 +260,13 @@ def _fixed_design(
     if sized.pinned is None or (existing and any(way.chosen for way in existing.ways)):
         return None
     return prices.reprice_design(sized.pinned)
+
+
+def _with_first_limit_of_chosen(assessment: Assessment, context: Context) -> Assessment:
+    chosen = assessment.chosen
+    if chosen is None or (limited := with_first_limit(chosen, context)) is chosen:
+        return assessment
+    return assessment.with_designs(lambda design: limited if design is chosen else design)
 
 
 def _without_unused_subscription_level(assessment: Assessment) -> Assessment:

@@ -36,7 +36,7 @@ from wizard.engine.power import estimate_power
 from wizard.engine.pricing import total_bill, total_licences
 from wizard.engine.recovery import compute_recovery, rto_violation
 from wizard.engine.resolve import resolve_cluster
-from wizard.engine.runway import resource_runways
+from wizard.engine.runway import backup_runway, resource_runways
 from wizard.engine.site_recovery import check_site_targets, missed_site_requirements, with_offsite_backup
 from wizard.engine.storage.figures import build_storage_figures, build_storage_system, drive_groups
 from wizard.engine.storage.performance import restore_write_rate
@@ -63,6 +63,7 @@ from wizard.model.backup import BackupDesign
 from wizard.model.cabling import CableRun
 from wizard.model.calculation import traced_input
 from wizard.model.configuration import BackupConfiguration, Configuration
+from wizard.model.runway import ResourceRunway
 from wizard.model.standard import Deviation
 from wizard.model.text import Text
 
@@ -115,6 +116,7 @@ def build_design(
         runs=runs,
         findings=findings,
         deviations=cluster_deviations(cluster, compute, runs, context),
+        runway=runway,
     )
     return replace(
         complete_design(configuration, figures, own_backup, backup_design, context, ledger),
@@ -123,7 +125,6 @@ def build_design(
         traffic=traffic,
         contention=contention,
         racks=shape.racks,
-        runway=runway,
     )
 
 
@@ -208,6 +209,7 @@ class ClusterFigures(NamedTuple):
     findings: tuple[Finding, ...]
     per_site: tuple[SiteDesign, ...] = ()
     deviations: tuple[Deviation, ...] = ()
+    runway: tuple[ResourceRunway, ...] = ()
 
 
 def complete_design(
@@ -232,6 +234,7 @@ def complete_design(
     own_nodes = () if figures.per_site else figures.nodes
     node_count = sum(node_set.count for node_set in own_nodes if node_set.role == "compute")
     recovery = with_offsite_backup(figures.recovery, backup_design, context, ledger)
+    runway = (*figures.runway, *([backup_runway(backup_design, context, ledger)] if backup_design else ()))
     findings = (
         *figures.findings,
         *check_site_targets(recovery, context),
@@ -270,6 +273,7 @@ def complete_design(
         topology=configuration.topology,
         configuration=configuration,
         assumed_cabling=runs.assumed,
+        runway=runway,
         licence_cost_net=licence_cost,
         separate_licences=() if answers.licences.in_offer else licences,
         deviations=in_rule_order((*figures.deviations, *project_deviations(configuration, backup_design, context))),

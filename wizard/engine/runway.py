@@ -16,6 +16,7 @@ from wizard.engine.demand.horizon import MONTHS_LEFT_FORMULA, project_demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.violations.capacity import capacity_violations
 from wizard.model.assessment import Compute, Storage
+from wizard.model.backup import BackupDesign
 from wizard.model.pools import with_pool_name
 from wizard.model.runway import ResourceRunway, resource_title
 from wizard.model.text import Text
@@ -58,6 +59,22 @@ def resource_runways(compute: Compute, storage: Storage, context: Context, ledge
             yield replace(
                 space, failures=failures, pools=tuple(replace(pool, failures=failures) for pool in space.pools)
             )
+
+
+def backup_runway(backup: BackupDesign, context: Context, ledger: Ledger) -> ResourceRunway:
+    """Return the runway of the backup servers at one location. The stored backups grow in proportion to the data."""
+    cache = backup.object_store.cache_bytes if backup.object_store else 0
+    inputs = {
+        "servers": (backup.side_by_side, "servers"),
+        "usable": (backup.usable_bytes, "bytes"),
+        "cache": (cache, "bytes"),
+    }
+    title = Text("Backup capacity per location")
+    room = ledger.record_figure("runway.backup_bytes", title, "servers * max(0, usable - cache)", "bytes", inputs)
+    stored = backup.stored.typical_bytes
+    return _with_end_date(
+        ResourceRunway("backup", 0, _today(stored, context), stored, room, None, None), context, ledger
+    )
 
 
 def _today(grown: int, context: Context) -> int:
@@ -126,23 +143,19 @@ def context_after_months(context: Context, months: int) -> Context:
     )
 
 
-def runway_months(cluster: ResolvedCluster, context: Context) -> int | None:
-    """Return the whole months for which every guest can be placed: -1 if not even today, None if no end is seen.
+def last_fitting_month(cluster: ResolvedCluster, context: Context, limit: int | None = None) -> int | None:
+    """Return the last month in which every guest can be placed: -1 if not even today, None if that holds to ``limit``.
 
-    This can be less than the totals of :func:`resource_runways` allow, since a guest cannot be split, or a month more,
-    since those are rounded. The earlier of the two is the one to promise.
+    This can be earlier than the totals of :func:`resource_runways` allow, since a guest cannot be split.
     """
 
-    def is_too_small(at: Context) -> bool:
-        return any(capacity_violations(cluster, at))
+    def is_too_small(months: int) -> bool:
+        return any(capacity_violations(cluster, context_after_months(context, months)))
 
-    horizon = context.answers.years * MONTHS_PER_YEAR
     if not context.answers.growth:
-        return -1 if is_too_small(context) else None
-    limit = max(horizon, _max_runway_months(context))
-    tried = range(horizon) if is_too_small(context) else range(horizon + 1, limit + 2)
-    months = tried.start - 1 + bisect_left(tried, True, key=lambda n: is_too_small(context_after_months(context, n)))
-    return None if months > limit else months
+        return -1 if any(capacity_violations(cluster, context)) else None
+    limit = _max_runway_months(context) if limit is None else limit
+    return bisect_left(range(limit), True, key=is_too_small) - 1 if is_too_small(limit) else None
 
 
 def _max_runway_months(context: Context) -> int:

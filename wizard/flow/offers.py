@@ -66,6 +66,7 @@ from wizard.model.offer import (
 from wizard.model.project import Project, Revision, Topology
 from wizard.model.revisions import is_unchanged_since_sent
 from wizard.model.selling import line_keys
+from wizard.model.sent_result import stored_offer
 from wizard.model.text import Text
 
 
@@ -96,7 +97,7 @@ def make_offer(
     project, assessment
         The requirements and their assessment.
     on
-        Date of a new offer. The unchanged last sent revision keeps its own hardware, prices, date and validity.
+        Date of a new offer. The unchanged last sent revision is returned as it was sent.
     view
         ``customer`` or ``internal``. The customer view contains no purchase prices, margins or price sources.
     topology
@@ -118,17 +119,19 @@ def make_offer(
     renew = renew and is_renewable(project, on)
 
     def build() -> Offer:
-        if is_unchanged_since_sent(project) and not renew:
+        stored = None if renew else stored_offer(project)
+        if stored is not None and topology in (None, stored.topology):
+            return _in_view(stored, view)
+        if is_unchanged_since_sent(project) and not renew and stored is None:
             sent, as_sent = project.revisions[-1], assessment
             if size is not None and assessment.priced_on != sent.date:
                 as_sent = replace(size(project, sent.date), exploration=assessment.exploration)
             if _has_sent_positions(project, as_sent, topology):
                 return _build_offer(project, as_sent, sent.date, view, topology, usual, words, sent)
         current = assessment
-        if renew and size is not None:
-            current = replace(
-                size(with_next_revision(project, "same-hardware"), on), exploration=assessment.exploration
-            )
+        if size is not None and (renew or stored is not None):
+            current = size(with_next_revision(project, "same-hardware"), on)
+            current = current if stored_offer(project) else replace(current, exploration=assessment.exploration)
         return _build_offer(project, current, on, view, topology, usual, words, None)
 
     # Cached, because every tab and view requests the offer again.
@@ -139,6 +142,16 @@ def make_offer(
 _OFFER_CACHE = EqualityCache[
     tuple[Project, Assessment, date, OfferView, Topology | None, Particulars, tuple[str, ...], bool, bool], Offer
 ](maxsize=16)
+
+
+def _in_view(stored: Offer, view: OfferView) -> Offer:
+    """Return a stored offer for the vendor, with the costing of its stored prices, or for the customer."""
+    project, sent = stored.project, stored.project.revisions[-1]
+    keys = frozenset(position.key for position in sent.positions)
+    lines = price_lines(project, stored.sized.bill, PricingContext(project.offer, ZERO, sent.date, keys))
+    if view == "customer":
+        return _to_customer_view(replace(stored, view=view), lines)
+    return replace(stored, view=view, costing=calculate_costing(lines, stored.total_net, stored.years, project.offer))
 
 
 def _has_sent_positions(project: Project, assessment: Assessment, topology: Topology | None) -> bool:
@@ -176,7 +189,7 @@ def _build_offer(
     offer = _with_totals(skeleton, lines, country, pricing)
     if sent is not None:
         offer = replace(offer, once_net=sent.once_net, per_year_net=sent.per_year_net, total_net=sent.total_net)
-        offer = replace(offer, revision=sent.label, currency=sent.currency)
+        offer = replace(offer, revision=sent.label, currency=sent.currency, draft=False)
     offer = made_by(offer, (sent.particulars if sent else None) or defaults)
     offer = replace(offer, number=offer.number or automatic_offer_number(offer))
     terms = project.offer.model_copy(update=dict(offer.particulars))

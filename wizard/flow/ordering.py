@@ -41,6 +41,8 @@ class Order:
     """None means the chapters that the partner chose for this edition."""
     columns: str | None = None
     """Name or file of a column layout for an extra export of the lines. Empty means none, None the saved one."""
+    sent_files: tuple[Path, ...] = ()
+    """The archived files of the offer's sent revision. Those that match are exported as they are."""
 
     def attaches(self, mode: OfferMode) -> bool:
         """Return whether the project is embedded in the PDF of an offer in this mode."""

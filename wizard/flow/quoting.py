@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Any
 
 from wizard.documents.bill_files import bill_csv, bill_json
 from wizard.documents.files import offer_file_name
 from wizard.documents.offer.branding import load_brand_style
 from wizard.documents.offer.document import offer_document, offer_source
-from wizard.documents.offer.editions import Edition
+from wizard.documents.offer.editions import OFFER_EDITIONS, Edition
 from wizard.documents.package_price import apply_package_price
 from wizard.documents.pdf.attachment import PROJECT_FILE_NAME, Attachment
 from wizard.documents.pdf.document import pdf
@@ -71,7 +72,7 @@ def write_order(
 def order_contents(
     offer: Offer, language: Language, order: Order, progress: Callable[[int], None] | None = None, *, sent: bool = False
 ) -> FileContents:
-    """Render all files requested by ``order``; with ``sent``, the file names include the revision.
+    """Return all files requested by ``order``; with ``sent``, they are named as a sent revision's, not as a draft's.
 
     Raises
     ------
@@ -80,21 +81,49 @@ def order_contents(
     InputFault
         If a customer would see the vendor's purchase prices.
     """
-    filled_template = None if order.template is None else _render_template(offer, order.template, language)
-    tender = not order.attaches(offer.mode)
-    contents = _render_files(
-        offer, language, order.kinds, progress, tender=tender, paper=_paper_for_order(order, offer), sent=sent
+    offer, paper = replace(offer, draft=False) if sent else offer, _paper_for_order(order, offer)
+    archived = {kind: path for kind in order.kinds if (path := _matching_sent_file(offer, kind, language, order))}
+    kinds, tender = [kind for kind in order.kinds if kind not in archived], not order.attaches(offer.mode)
+    rendered = iter(
+        _render_files(offer, language, kinds, progress, tender=tender, paper=paper, taken=order.sent_files).items()
     )
-    if filled_template is not None:
-        contents[offer_file_name(offer, "xlsx", language=language, sent=sent, partner_workbook=True)] = filled_template
+    contents = dict(
+        (archived[kind].name, read_bytes(archived[kind])) if kind in archived else next(rendered)
+        for kind in order.kinds
+    )
+    if order.template is not None:
+        name = _unused_name(order.sent_files, offer, "xlsx", "short", language, partner_workbook=True)
+        contents[name] = _render_template(offer, order.template, language)
     if columns := resolve_column_layout(order):
-        name = offer_file_name(offer, "csv", language=language, sent=sent, layout=Path(columns).stem)
+        name = _unused_name(order.sent_files, offer, "csv", "short", language, layout=Path(columns).stem)
         contents[name] = _render_lines_csv(offer, columns, language)
     return contents
 
 
+def _matching_sent_file(offer: Offer, kind: FileKind, language: Language, order: Order) -> Path | None:
+    """Return the archived file in this language, view and format, unless the order asks for another document."""
+    editions: Sequence[Edition] = ("short",)
+    if kind in ("pdf", "docx"):
+        if order.chapters is not None or order.certificate or order.attach is False:
+            return None
+        editions = OFFER_EDITIONS if order.edition is None else (order.edition,)
+    names = {offer_file_name(offer, kind, edition, language) for edition in editions}
+    return next((path for path in order.sent_files if path.name in names), None)
+
+
+def _unused_name(
+    taken: Sequence[Path], offer: Offer, kind: str, edition: Edition, language: Language, **labels: Any
+) -> str:
+    """Return the name of a rendered file. A sent revision's file that is not the sent one is marked as a copy."""
+    name = offer_file_name(offer, kind, edition, language, **labels)
+    is_copy = offer.sized.is_rebuilt or any(path.name == name for path in taken)
+    return offer_file_name(offer, kind, edition, language, is_copy=True, **labels) if is_copy else name
+
+
 def order_pdf(offer: Offer, language: Language, order: Order) -> bytes:
-    """Render the requested PDF unsigned, for a preview."""
+    """Return the requested PDF for a preview: the one that was sent, or else rendered unsigned."""
+    if (archived := _matching_sent_file(offer, "pdf", language, order)) is not None:
+        return read_bytes(archived)
     paper = _paper_for_order(replace(order, certificate=None), offer)
     return file_content(offer, "pdf", language, tender=not order.attaches(offer.mode), paper=paper)
 
@@ -143,7 +172,8 @@ def write_files(
 ) -> tuple[Path, ...]:
     """Write an offer in several file formats.
 
-    Existing files are replaced only after all new ones are completely written to disk.
+    Existing files are replaced only after all new ones are completely written to disk. One with other content is kept
+    under a new name that ends in ``.bak``.
 
     Parameters
     ----------
@@ -197,13 +227,13 @@ def _render_files(
     *,
     tender: bool,
     paper: Paper,
-    sent: bool = False,
+    taken: Sequence[Path] = (),
 ) -> FileContents:
     report = progress or (lambda percent: None)
     report(0)
     contents = {}
     for kind, on_progress in zip(kinds, _progress_callbacks(kinds, report), strict=True):
-        name = offer_file_name(offer, kind, paper.edition if kind in ("pdf", "docx") else "short", language, sent=sent)
+        name = _unused_name(taken, offer, kind, paper.edition if kind in ("pdf", "docx") else "short", language)
         contents[name] = file_content(offer, kind, language, tender=tender, paper=paper, tell=on_progress)
         on_progress(1.0)
     return contents

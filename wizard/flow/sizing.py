@@ -21,6 +21,7 @@ from wizard.model.faults import InputFault
 from wizard.model.names import short_part_name
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
+from wizard.model.sent_result import stored_offer
 from wizard.model.text import ENGLISH, Language, Text
 from wizard.persistence.catalogues import catalogue_of
 from wizard.persistence.home import missing_catalogue_path
@@ -93,6 +94,8 @@ class Sizer:
         """
         from wizard.engine.explore.exploration import explore_alternatives
 
+        if stored_offer(project) is not None:  # its variants are those that were sent, if any
+            return assessment
         on = assessment.priced_on
 
         def size(changed: Project) -> Assessment:

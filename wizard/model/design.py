@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import date
 from decimal import Decimal
 from typing import Annotated, Literal
 
@@ -18,7 +19,7 @@ from wizard.model.findings import Finding
 from wizard.model.judgement import Level
 from wizard.model.money import ZERO, Money
 from wizard.model.pools import Storage
-from wizard.model.runway import ResourceRunway
+from wizard.model.runway import ResourceRunway, first_limit
 from wizard.model.standard import Deviation
 from wizard.model.standby import Standby
 from wizard.model.text import Text
@@ -189,7 +190,7 @@ class Design:
     deviations: tuple[Deviation, ...] = ()
     """The rules of the project's design standard that the design does not meet."""
     runway: tuple[ResourceRunway, ...] = ()
-    """How long the totals of cores, memory and storage last; for a fleet, at the site that is full first."""
+    """How long cores, memory, storage and backup capacity last; for a fleet, at the site that is full first."""
     assumed_cabling: tuple[CableRun, ...] = ()
     """The cables that existing servers are assumed to have. They have no part and are numbered after ``cabling``."""
     backup_product: str = ""
@@ -202,6 +203,14 @@ class Design:
     """The replication to a standby site. Its nodes are in ``nodes`` and ``per_site``, but in no capacity figure."""
     missed_requirements: tuple[Text, ...] = ()
     """The stated requirements for the loss of a site that the design does not meet; each is also a warning."""
+    is_rebuilt: Annotated[bool, Field(exclude=True)] = False
+    """Whether this is a sent revision that stored no result, so that its hardware was evaluated again."""
+
+    @property
+    def lasts_until(self) -> date | None:
+        """The date of the first limit in ``runway``; None if there is none, or it is already exceeded."""
+        first = first_limit(self.runway)
+        return None if first is None else first.until
 
     @property
     def rooms(self) -> tuple[str, ...]:

@@ -99,6 +99,7 @@ def _design_views(design: Design) -> dict[str, Any]:
         "backup": design.backup,
         "power": design.power,
         "lasting": design.runway,
+        "lasts_until": design.lasts_until,
         "findings": design.findings,
         "calculations": design.calculations,
     }

@@ -39,6 +39,7 @@ class DesignSummary:
     """Share by which demand can grow before total cores, memory or storage run out."""
     pools: tuple[PoolSize, ...] = ()
     """The pools that ``usable_bytes`` is the total of."""
+    lasts_until: Annotated[date | None, Field(exclude=True)] = None
 
     @property
     def label(self) -> Text:

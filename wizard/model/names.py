@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from wizard.model.judgement import Level, Verdict
@@ -264,3 +265,9 @@ def describe_missing_prices(missing: PartsByKind) -> Text:
         "A binding offer uses only parts with a valid price of your own. Price these or equivalent parts: {kinds}.",
         kinds=join_texts(kinds),
     )
+
+
+def describe_budget_excess(total: Decimal, budget: Decimal, currency: str) -> Text:
+    """State by how much a total exceeds the budget."""
+    text = Text("The budget of {budget:estimate} {currency} is exceeded by {excess:estimate} {currency}.")
+    return text.filled(budget=budget, excess=total - budget, currency=currency)

@@ -321,6 +321,16 @@ class Offer:
     accepted: tuple[AcceptedWarning, ...] = ()
     comparison: OptionComparison | None = None
     """The offered design beside the project's options, if calculated."""
+    draft: bool = True
+    """Whether the offer has not been sent, so that its revision letter may still stand for other content."""
+
+    @property
+    def revision_label(self) -> Text:
+        """The revision as documents name it. A copy was rebuilt from the items of an older revision."""
+        if self.draft:
+            return Text("Rev. {revision}, draft", revision=self.revision)
+        text = Text("Rev. {revision}, copy") if self.sized.is_rebuilt else Text("Rev. {revision}")
+        return text.filled(revision=self.revision)
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -360,10 +370,8 @@ class Offer:
 
     @property
     def lasts_until(self) -> datetime.date | None:
-        """The date until which the capacity suffices, if it runs out and that was calculated."""
-        if self.extension is not None:
-            return self.extension.lasts_until
-        return None if self.expansion is None else self.expansion.until
+        """The date until which the capacity suffices, if it runs out."""
+        return self.sized.lasts_until
 
     @property
     def design(self) -> Design:

@@ -523,7 +523,9 @@ class Revision(SentOffer):
     promised: dict[Name, Annotated[str, Field(pattern=r"^\d{1,30}(/[1-9]\d{0,29})?$")]] = Field(
         default_factory=dict, max_length=100
     )
-    """The capacity, recovery and power figures of the offer as exact numbers, by their path in a design."""
+    """The capacity, recovery and power figures as exact numbers, by their path in a design; used without ``result``."""
+    result: Annotated[str, Field(repr=False)] = ""
+    """The complete evaluated offer, compressed. It has purchase prices, so no customer's file contains it."""
     indicative: bool | None = None
     """Whether the catalogue's prices were only indicative."""
     standard: DesignStandard | None = None

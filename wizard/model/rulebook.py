@@ -139,6 +139,10 @@ class Rulebook(Mapping[str, Rule]):
     def _apply_overrides(self, changes: Mapping[str, object]) -> Rulebook:
         if faults := [fault for id, value in changes.items() if (fault := self.override_error(id, value)) is not None]:
             raise InputFault(*faults)
+        return self.with_values(changes)
+
+    def with_values(self, changes: Mapping[str, object]) -> Rulebook:
+        """Return a rulebook with other values for rules of any kind, such as those of an earlier release."""
         changed = [
             replace(self._rules[id], value=parse_rule_value(value), changed_from=self._values[id])
             for id, value in changes.items()

@@ -9,6 +9,7 @@ from decimal import Decimal
 from typing import Literal
 
 from wizard.model.calculation import Calculation, with_provenance
+from wizard.model.runway import Resource
 from wizard.model.text import Text
 
 CostKey = Literal[
@@ -88,7 +89,7 @@ class YearlyCosts:
 class Runway:
     """The time until one resource runs out at the specified growth. ``months`` is None if it never does."""
 
-    key: Literal["cores", "memory", "storage"]
+    key: Resource
     text: Text
     needed: int
     """Amount needed at the end of the planning period."""

@@ -5,17 +5,19 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import date
+from math import inf
 from typing import Literal
 
 from wizard.model.calculation import rename_provenance
 from wizard.model.text import Text
 
-Resource = Literal["cores", "memory", "storage"]
+Resource = Literal["cores", "memory", "storage", "backup"]
 
 RESOURCE_LABELS: dict[Resource, Text] = {
     "cores": Text("Cores for VMs"),
     "memory": Text("Memory for VMs"),
     "storage": Text("Usable storage"),
+    "backup": Text("Backup capacity"),
 }
 
 
@@ -36,6 +38,8 @@ class ResourceRunway:
     """The medium, if this is one of several storage pools."""
     pools: tuple[ResourceRunway, ...] = ()
     """One record for each pool, if the VMs use both flash and hard disks."""
+    cause: Text | None = None
+    """What ends the runway before the total is used up, such as a VM that fits on no node."""
 
     def renamed(self, rename: Callable[[str], str]) -> ResourceRunway:
         """Return the runway with the calculation keys of its figures renamed."""
@@ -63,3 +67,13 @@ def months_until_full(runways: Iterable[ResourceRunway]) -> int | None:
     """Return the months until the first resource runs out: -1 if one is short today, None if none runs out."""
     months = (-1 if runway.short_today else runway.months for runway in runways)
     return min((number for number in months if number is not None), default=None)
+
+
+def first_limit(runways: Iterable[ResourceRunway]) -> ResourceRunway | None:
+    """Return the runway that ends first; among those already short, the one with the largest shortfall."""
+
+    def sort_key(runway: ResourceRunway) -> tuple[float, float]:
+        months = -1 if runway.short_today else inf if runway.months is None else runway.months
+        return months, runway.available / max(runway.today, 1)
+
+    return min(runways, key=sort_key, default=None)

@@ -34,6 +34,12 @@ MINUS = "−"
 _APOSTROPHE = re.compile(r"(?<=[a-z])'(?=[a-z ])")
 
 
+class StoredTemplate(str):
+    """A template from a stored result, with the translations that it had then, by language code."""
+
+    translations: Mapping[str, str]
+
+
 @dataclass(frozen=True)
 class Language:
     """A language for rendering: its code, translations, region and formatting conventions."""
@@ -50,7 +56,8 @@ class Language:
 
     def translate(self, template: str) -> str:
         """Return the template in this language, or in English if there is no translation."""
-        return self.messages.get(template) or _curl_apostrophes(template)
+        stored = template.translations.get(self.code) if isinstance(template, StoredTemplate) else None
+        return self.messages.get(template) or stored or _curl_apostrophes(template)
 
     def number(
         self, value: int | Decimal | Fraction, places: int = 2, *, fixed: bool = False, signed: bool = False

@@ -1,10 +1,10 @@
-"""Write documents that can be regenerated, preserving any that were edited since."""
+"""Write documents that can be regenerated, preserving the files that they replace."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
-from contextlib import suppress
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
@@ -17,11 +17,13 @@ _NS_PER_SECOND: Final = 10**9
 _MICROSECONDS_PER_SECOND: Final = 10**6
 
 
-def write_reproducible(contents: Mapping[Path, bytes], archive_folder: Path | None) -> None:
+def write_reproducible(
+    contents: Mapping[Path, bytes], archive_folder: Path | None, *, replace_unedited: bool = False
+) -> None:
     """Write several documents, all or none.
 
-    An existing file that was edited is first kept under a new name, in ``archive_folder`` or next to it. An unmodified
-    file is replaced.
+    An existing file with other content is first kept under a new name, in ``archive_folder`` or next to it. With
+    ``replace_unedited``, that happens only if it was edited after it had been written.
 
     Raises
     ------
@@ -30,7 +32,7 @@ def write_reproducible(contents: Mapping[Path, bytes], archive_folder: Path | No
     """
     for path, content in contents.items():
         try:
-            if path.is_file() and not _is_unmodified(path) and path.read_bytes() != content:
+            if path.is_file() and not (replace_unedited and _is_unmodified(path)) and path.read_bytes() != content:
                 back_up_version(path, BACKUP_SUFFIX, archive_folder)
         except OSError as error:
             raise SaveFault(path, describe_os_error(error)) from error
@@ -39,6 +41,18 @@ def write_reproducible(contents: Mapping[Path, bytes], archive_folder: Path | No
         with suppress(OSError):  # without the marker, the file is merely kept unnecessarily
             second = path.stat().st_mtime_ns // _NS_PER_SECOND
             os.utime(path, ns=(second * _NS_PER_SECOND, second * _NS_PER_SECOND + _mtime_marker(content)))
+
+
+@contextmanager
+def watch_kept_files(folder: Path, subfolders: Sequence[str] = ("",)) -> Iterator[list[Path]]:
+    """Return a list that, after the block, has the files that were kept in a folder or these subfolders meanwhile."""
+
+    def kept_files() -> set[Path]:
+        return {path for subfolder in subfolders for path in folder.glob(f"{subfolder}*{BACKUP_SUFFIX}")}
+
+    before, kept = kept_files(), list[Path]()
+    yield kept
+    kept += sorted(kept_files() - before)
 
 
 def _is_unmodified(path: Path) -> bool:

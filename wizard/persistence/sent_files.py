@@ -245,6 +245,16 @@ def restore_sent_files(path: Path, revision: Revision, directory: Path) -> tuple
     return tuple(targets)
 
 
+def archived_files(path: Path, revision: Revision) -> tuple[Path, ...]:
+    """Return those of a revision's archived files that are there and unchanged, given the project file."""
+    folder, found = revision_archive_folder(path, revision), []
+    for file in revision.files:
+        with suppress(FileFault):
+            _read_verified(folder / file.name, file)
+            found.append(folder / file.name)
+    return tuple(found)
+
+
 def _read_verified(path: Path, file: SentFile) -> bytes:
     content = read_bytes(path)
     if _digest(content) != file.sha256:

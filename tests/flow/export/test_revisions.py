@@ -13,10 +13,9 @@ from hypothesis import strategies as st
 
 from tests.documents import sample
 from tests.flow.offer.test_sendable import SELLING_PRICE_ASSESSMENT, binding_project_with
+from wizard.flow.export.answer_changes import _COMPARED_PER_FIELD, _IGNORED_FIELDS
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import (
-    _COMPARED_PER_FIELD,
-    _IGNORED_FIELDS,
     changes_since_last_revision,
     freeze_revision,
 )

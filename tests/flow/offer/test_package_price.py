@@ -14,8 +14,8 @@ from tests.purchases import with_purchase_prices
 from wizard.documents.package_price import apply_package_price
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.export.sending import with_sent_revision
 from wizard.flow.offer import positions
+from wizard.flow.offers import make_offer
 from wizard.flow.ordering import FILE_KINDS
 from wizard.flow.quoting import Paper, file_content
 from wizard.flow.sizing import Sizer
@@ -37,7 +37,7 @@ def build_sent_offer(name, *, package):
     project = positions.add_position(project, "Nights", unit_net=Decimal("2345.61"), kind="alternative", base="own-1")
     project = positions.change_terms(project, vendor="Haus", markup_percent=Decimal("17.31"), package_price=package)
     offer = build_full_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
-    return with_sent_revision(offer, freeze_revision(project, offer, ENGLISH))
+    return make_offer(freeze_revision(project, offer, ENGLISH), offer.assessment, on=DAY)
 
 
 def find_line_prices(offer, kind):

@@ -21,7 +21,6 @@ from tests.purchases import with_purchase_prices
 from wizard.documents.offer.document import offer_document
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.export.sending import with_sent_revision
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.lists import with_prices
@@ -221,7 +220,7 @@ def test_project_embedded_in_a_sent_pdf_is_identical():
         sizer = sizer_with_costs(tenths, COST_ONLY)
         project = positions.change_terms(PROJECT, number="AN-1", **pricing)
         offer = make_offer(project, sizer.size(project, DAY), on=DAY)
-        sent = with_sent_revision(offer, freeze_revision(project, offer, language("en"))).project
+        sent = make_offer(freeze_revision(project, offer, language("en")), offer.assessment, on=DAY).project
         (revision,) = sent.revisions
         return project_text(sent.model_copy(update={"revisions": (revision.model_copy(update={"fingerprint": ""}),)}))
 

@@ -23,6 +23,7 @@ _RESOURCE_LABELS: Mapping[str, Text] = {
     "cores": Text("Cores"),
     "memory": Text("Memory"),
     "storage": Text("Usable storage"),
+    "backup": Text("Backup capacity"),
 }
 RUNWAY_HEADINGS = (
     Text("Resource"),

@@ -32,7 +32,14 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import Level
 from wizard.model.design import Design
 from wizard.model.loads import used_share
-from wizard.model.names import LEVEL_LABELS, POOL_LABELS, SHORT_POSITION_KIND_LABELS, TOPOLOGY_LABELS, join_texts
+from wizard.model.names import (
+    LEVEL_LABELS,
+    POOL_LABELS,
+    SHORT_POSITION_KIND_LABELS,
+    TOPOLOGY_LABELS,
+    describe_budget_excess,
+    join_texts,
+)
 from wizard.model.offer import SPECIFIED_NOTICE, BillGroup, solution_title
 from wizard.model.pools import describe_pools, stated_pools
 from wizard.model.project import Topology
@@ -101,8 +108,17 @@ def missed_requirement_notes(source: DocumentSource) -> Iterable[NoteBlock]:
     """Yield a prominent note with the stated requirements that the design misses, unless they are blockers."""
     design = source.offer.design
     blockers = {str(finding.text) for finding in design.blockers}
-    if missed := [source.format_sentence(text) for text in design.missed_requirements if str(text) not in blockers]:
+    texts = (*design.missed_requirements, *_budget_excess(source))
+    if missed := [source.format_sentence(text) for text in texts if str(text) not in blockers]:
         yield NoteBlock("warning", source.formatter.render(Text("Requirement not met")), " ".join(missed))
+
+
+def _budget_excess(source: DocumentSource) -> Iterable[Text]:
+    """Yield by how much the offer exceeds the budget, if the document is the customer's own."""
+    offer, stated = source.offer, source.offer.project.budget
+    budget = stated.net if stated.currency == offer.currency else offer.assessment.budget_net
+    if source.is_self_assessment and budget is not None and offer.total_net > budget:
+        yield describe_budget_excess(offer.total_net, budget, offer.currency)
 
 
 def _explain_choice(source: DocumentSource) -> Iterable[str]:

@@ -13,6 +13,7 @@ from wizard.model.existing import has_ended
 from wizard.model.loads import growth_parameters, resource_loads
 from wizard.model.names import POOL_LABELS
 from wizard.model.running import Expansion, Runway
+from wizard.model.runway import first_limit
 from wizard.model.text import Text
 
 _EXTRA_YEARS = 2
@@ -47,6 +48,9 @@ def growth_chapter(source: DocumentSource) -> Iterable[Block]:
         yield _runway_table(source, source.offer.expansion)
     elif source.offer.design.retained_nodes:  # No next expansion is planned for existing servers.
         yield capacity_outlook_table(source.offer.design.runway, source)
+    if (first := first_limit(source.offer.design.runway)) is not None and first.cause is not None:
+        text = Text("This limit comes before the totals are used up. {cause}", cause=first.cause)
+        yield Paragraph(source.format_sentence(text), "small")
     if room_notes := [
         render(finding.text) for finding in source.offer.design.findings if finding.rule == "expansion.room_share"
     ]:

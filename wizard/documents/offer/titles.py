@@ -15,7 +15,7 @@ _SERVER_CHECK_TITLE = Text("Server check")
 
 def format_offer_number(source: DocumentSource) -> str:
     """Return the offer number with its revision."""
-    return f"{truncate_line(source.offer.number, 60)} Rev. {source.offer.revision}"
+    return f"{truncate_line(source.offer.number, 60)} {source.formatter.render(source.offer.revision_label)}"
 
 
 def format_contact(source: DocumentSource) -> str:

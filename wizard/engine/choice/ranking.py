@@ -26,6 +26,7 @@ def judge_topology(topology: Topology, design: Design, candidates: int) -> Judge
     return JudgedTopology(topology, Verdict.FITS, (), design, candidates=candidates)
 
 
+_CLOSEST_MATCH = Text("This design comes closest, but misses a requirement for the loss of a site.")
 _PINS_BESIDES_TOPOLOGY = tuple(pin for pin in HARDWARE_PINS if pin != "topology")
 
 TotalPriceFunction = Callable[[Design], Decimal]
@@ -149,17 +150,25 @@ def _describe_rank(
 
 def _describe_first(first: JudgedTopology, judged: Sequence[JudgedTopology], answers: Answers) -> Text:
     """Return why a design ranks first."""
+    if _design_of(first).missed_requirements:
+        return _CLOSEST_MATCH
     if _wins_near_tie(first, judged):
-        return Text("It meets every requirement, has fewer warnings than the cheapest design and costs little more.")
+        return Text(
+            "It meets every technical requirement, has fewer warnings than the cheapest design and costs little more."
+        )
     if _total_net(first) > min(map(_total_net, _equally_compliant(first, judged))):  # prices were edited manually
-        return Text("It meets every requirement.")
+        return Text("It meets every technical requirement.")
     if answers.has_pins(_PINS_BESIDES_TOPOLOGY):
         return Text("The best match for the requirements and the design standard with the specified hardware.")
     if _missed_weight(first):
-        return Text("The cheapest design that meets every requirement and comes closest to the design standard.")
+        return Text(
+            "The cheapest design that meets every technical requirement and comes closest to the design standard."
+        )
     if _design_of(first).deviations:
-        return Text("The cheapest design that meets every requirement and the remaining rules of the design standard.")
-    return Text("The cheapest design that meets every requirement and the design standard.")
+        return Text(
+            "The cheapest design that meets every technical requirement and the remaining rules of the design standard."
+        )
+    return Text("The cheapest design that meets every technical requirement and the design standard.")
 
 
 def recommend_topology(judged: tuple[JudgedTopology, ...], answers: Answers) -> tuple[Topology | None, Text]:
@@ -205,18 +214,22 @@ def _recommend_cheapest(sized: list[JudgedTopology], answers: Answers) -> tuple[
         )
     if first not in fitting:
         return first.id, _describe_over_budget(first, fitting, answers)
-    if first.design is not None and first.design.standby is not None:
+    if first.design is not None and first.design.standby is not None and not first.design.missed_requirements:
         text = Text("{method} is the cheapest way to meet the requirements for the loss of a site.")
         return first.id, text.filled(method=REPLICATION_LABELS[first.design.standby.method])
-    if len(sized) == 1:
-        return first.id, Text("The only topology that meets every requirement.")
+    if len(sized) == 1 and not _design_of(first).missed_requirements:
+        return first.id, Text("The only topology that meets every technical requirement.")
     return first.id, _describe_first(first, sized, answers)
 
 
 def _describe_over_budget(first: JudgedTopology, fitting: list[JudgedTopology], answers: Answers) -> Text:
     shortfall = {"missing": first.missing_net, "currency": answers.currency}
-    if fitting:
-        return Text("It meets every requirement but is {missing:estimate} {currency} over budget.", **shortfall)
+    if _design_of(first).missed_requirements and not _needs_manual_site_recovery(first, answers):
+        return Text("{why} It is {missing:estimate} {currency} over budget.", why=_CLOSEST_MATCH, **shortfall)
+    if fitting and not _design_of(first).missed_requirements:
+        return Text(
+            "It meets every technical requirement but is {missing:estimate} {currency} over budget.", **shortfall
+        )
     if _needs_manual_site_recovery(first, answers):
         return Text(
             "No topology survives the loss of a site automatically, and no design is within budget. This one comes "
@@ -225,7 +238,7 @@ def _describe_over_budget(first: JudgedTopology, fitting: list[JudgedTopology], 
             **shortfall,
         )
     return Text(
-        "No design is within budget. This one meets every requirement and is {missing:estimate} {currency} over "
-        "budget.",
+        "No design is within budget. This one meets every technical requirement and is {missing:estimate} "
+        "{currency} over budget.",
         **shortfall,
     )

@@ -111,6 +111,8 @@ class ClusterModel:
     @cached_property
     def pool_drives(self) -> list[dict[str, DriveGroups]]:
         """For each pool, the drives of the nodes or storage system that hold it; empty if no drive is known."""
+        if not self.design.storage.specified:
+            return []
         by_host = (
             {self.external_storage: self.design.drive_groups}
             if self.external_storage

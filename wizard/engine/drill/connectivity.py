@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence, Set
 from functools import lru_cache
 from itertools import combinations, product
 from typing import NamedTuple
@@ -55,11 +55,23 @@ class _NetworkGraph:
         self._relevant_keys = (
             frozenset(key for cable in self._cables for key in (cable.key, cable.start, cable.end)) - self._endpoints
         )
+        self._leaves = _leaf_cables(self._cables, self._endpoints)
+        self._leaf_starts = {cable.key: start for start, cables in self._leaves.items() for cable in cables}
+        self._relevant_keys -= self._leaf_starts.keys()
         self._cached_segments = lru_cache(maxsize=512)(self._find_segments)
 
     def segments(self, off: DeviceKeys) -> Mapping[str, DeviceKeys]:
         """Return the network segments that each device is connected to."""
-        return self._cached_segments(off & self._relevant_keys)
+        segments = self._cached_segments(off & self._relevant_keys)
+        # A machine's cable to a switch matters only to that machine, so the rest of the graph is reused.
+        changed = {
+            start: _EMPTY.union(
+                *(segments[end] for key, _, _, end in self._leaves[start] if key not in off and end not in off)
+            )
+            for start in map(self._leaf_starts.get, off)
+            if start is not None
+        }
+        return {**segments, **changed} if changed else segments
 
     def _find_segments(self, off: DeviceKeys) -> dict[str, DeviceKeys]:
         components: dict[str, set[str]] = {}
@@ -73,8 +85,19 @@ class _NetworkGraph:
             if start not in self._endpoints and end not in self._endpoints:
                 merged = components.get(start, {start}) | components.get(end, {end})
                 components.update(dict.fromkeys(merged, merged))
-        names = {via: min(component) for via, component in components.items()}
-        return {key: frozenset([self._name + names.get(via, via) for via in vias]) for key, vias in attachments.items()}
+        names = {via: self._name + min(component) for via, component in components.items()}
+        return {
+            key: frozenset([names.get(via) or self._name + via for via in vias]) for key, vias in attachments.items()
+        }
+
+
+def _leaf_cables(cables: Sequence[CableLink], endpoints: Set[str]) -> dict[str, list[CableLink]]:
+    """Return the cables of each machine that is connected only to switches."""
+    by_machine: dict[str, list[CableLink]] = {}
+    for cable in (cable for cable in cables if cable.start in endpoints and cable.key):
+        by_machine.setdefault(cable.start, []).append(cable)
+    others = {end for cable in cables if cable.end in endpoints or not cable.key for end in (cable.start, cable.end)}
+    return {machine: own for machine, own in by_machine.items() if machine not in others}
 
 
 def _customer_links(model: ClusterModel) -> list[CableLink]:
@@ -135,6 +158,8 @@ class ClusterNetworks:
         sides = pair_keys(f"{model.external_storage}/")
         ends = {end for cable in (*model.cables, *model.assumed_cables) for end in (cable.start, cable.end)}
         self._storage_targets = self._lan_switches if ends.isdisjoint(sides) else sides
+        # Storage that is assumed, not described, has no network of its own; it is reached over the VM network.
+        self._has_storage_cables = any(cable.network == "storage" for cable in (*model.cables, *model.assumed_cables))
 
     def connectivity(self, off: DeviceKeys) -> Connectivity:
         """Return the connectivity that remains while the given devices are down."""
@@ -166,9 +191,10 @@ class ClusterNetworks:
         members = best_partition(links, lambda partition: (count_votes(partition),))
         storage = data_partition = frozenset(running)
         if model.external_storage:
-            storage = (
-                _EMPTY if model.external_storage in off else _nodes_reaching(running, self._storage_targets, data, off)
+            reaching = _nodes_reaching(
+                running, self._storage_targets, data if self._has_storage_cables else production, off
             )
+            storage = _EMPTY if model.external_storage in off else reaching
         else:
             links = {node: data.get(node, _EMPTY) for node in running}
             data_partition = best_partition(

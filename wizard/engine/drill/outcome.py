@@ -159,7 +159,7 @@ class ClusterSimulator:
     def _next_failure_candidates(self, outcome: FailureOutcome) -> Iterator[tuple[DeviceKind, list[str]]]:
         model, nodes = self.model, self.representative_nodes(outcome)
         interchangeable = model.has_equal_nodes and self._all_nodes_have_ha_guests and not outcome.lost
-        yield "node", nodes if interchangeable else list(model.nodes)
+        yield "node", nodes if interchangeable else self.distinct_nodes(outcome)
         degraded_hosts = {model.drives[key].host for key in outcome.failed if key in model.drives}
         drives = {
             (
@@ -187,6 +187,32 @@ class ClusterSimulator:
 
     def representative_nodes(self, outcome: FailureOutcome) -> list[str]:
         """Return one surviving node of each equivalence class, plus all that have lost a drive or cable."""
+        model, classes = self.model, self._node_classes(outcome)
+        representatives = {
+            classes[node]: node
+            for domain in model.failure_domains
+            for node in sorted(domain, key=self.placement.guest_counts.__getitem__, reverse=True)[::-1]
+            if node not in outcome.off
+        }
+        chosen = set(representatives.values())
+        return [node for node in model.nodes if node in chosen]
+
+    def distinct_nodes(self, outcome: FailureOutcome) -> list[str]:
+        """Return one surviving node of each class for each set of guests that such a node runs after the failure."""
+        model, classes = self.model, self._node_classes(outcome)
+        if not (model.uses_ceph or model.external_storage):  # each node has its own replication partners
+            return list(model.nodes)
+        batches = {node: list(self.placement.batches_by_node.get(node, ())) for node in model.nodes}
+        for node, batch in outcome.failover.moved:
+            batches[node].append(batch)
+        distinct: dict[object, str] = {}
+        for node in (node for node in model.nodes if node not in outcome.off):
+            guests = tuple((*batch._replace(names=(), home=""), len(batch.names)) for batch in batches[node])
+            distinct.setdefault((classes[node], guests), node)
+        return list(distinct.values())
+
+    def _node_classes(self, outcome: FailureOutcome) -> dict[str, object]:
+        """Return a key for each node that is equal for nodes with the same place, role, hardware and cabling."""
         model = self.model
         degraded = {model.drives[key].host for key in outcome.failed if key in model.drives}
         peers: dict[str, list[str]] = {}
@@ -194,15 +220,13 @@ class ClusterSimulator:
             peers.setdefault(cable.start, []).append(cable.end)
             if cable.key in outcome.failed:
                 degraded |= {cable.start, cable.end}
-        representatives = {
-            node
+        return {
+            node: node
             if node in degraded
-            else (domain_index, node in model.monitor_nodes, model.hardware_classes[node], *peers.get(node, ())): node
+            else (domain_index, node in model.monitor_nodes, model.hardware_classes[node], *peers.get(node, ()))
             for domain_index, domain in enumerate(model.failure_domains)
-            for node in sorted(domain, key=self.placement.guest_counts.__getitem__, reverse=True)[::-1]
-            if node not in outcome.off
+            for node in domain
         }
-        return [node for node in model.nodes if node in representatives.values()]
 
 
 def _classify_state(

@@ -17,8 +17,8 @@ from wizard.engine.existing.inventory import server_of_group
 from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.existing.reinstallation import check_reinstallation
 from wizard.engine.existing.search import has_slots_for_cards
+from wizard.engine.first_limit import with_first_limit
 from wizard.engine.omissions import block_omissions
-from wizard.engine.runway import runway_end_date, runway_months
 from wizard.engine.tie_breaker import with_quorum_host
 from wizard.engine.violations.cluster import hardware_violations
 from wizard.engine.wiring import connect_cluster
@@ -68,14 +68,11 @@ def build_extension(way: ExtensionKind, plans_by_site: dict[str, ExtensionPlan],
     configuration = with_offline_mirror(configuration, context)
     design = with_inventory_findings(evaluate(configuration, context), plans, added, inputs)
     design = block_omissions(design, inputs.requested_backup, SearchCache(context))
-    months = [months for plan in plans if (months := runway_months(plan.cluster, plan.context)) is not None]
-    months += (runway.months for runway in design.runway if runway.months is not None)
     return Extension.of(
-        design,
+        with_first_limit(design, context),
         way=way,
         title=_extension_title(plans, configuration, inputs),
         work=_describe_work(plans, inputs.existing),
-        lasts_until=runway_end_date(context.growth_start, min(months, default=None)),
         kept=kept,
         added=added,
     )

@@ -25,9 +25,10 @@ from wizard.engine.existing.inventory import server_of_group
 from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.existing.rebuild import is_rebuild
 from wizard.engine.existing.search import ExtensionSearch
+from wizard.engine.first_limit import with_first_limit
 from wizard.engine.fleet.sites import build_site_context, guests_by_site, require_site
 from wizard.engine.licences.calculator import LicenceCalculator
-from wizard.engine.runway import runway_end_date, runway_months
+from wizard.engine.runway import last_fitting_month
 from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.capacity import capacity_violations
 from wizard.engine.violations.cluster import hardware_violations
@@ -39,6 +40,7 @@ from wizard.model.existing import ExistingAssessment, Extension, ResourceRunway,
 from wizard.model.hardware import Hardware
 from wizard.model.project import Existing, ExtensionKind, Server, Topology
 from wizard.model.rulebook import Rulebook
+from wizard.model.runway import first_limit
 from wizard.model.text import Text
 
 
@@ -238,7 +240,7 @@ def _best_unextended_plan(search: ExtensionSearch, extended: Topology | None) ->
     def months_left(plan: ExtensionPlan) -> int:
         if plan.needs_rebuild or any(hardware_violations(plan.cluster, plan.context)):
             return -1
-        months = runway_months(plan.cluster, plan.context)
+        months = last_fitting_month(plan.cluster, plan.context)
         return INFEASIBLE_CENTS if months is None else months
 
     def rank(runway: tuple[int, ExtensionPlan]) -> tuple[int, bool, int]:
@@ -259,10 +261,13 @@ def _build_assessment(
     plans = [site_plan for _, site_plan, _ in best if site_plan is not None]
     designs = [_evaluate_unextended(site_plan, inputs.shared) for site_plan in plans]
     lasting, calculations = ((), ()) if plan is None else _runway_before_extension(designs[plans.index(plan)])
-    months = min([months, *(runway.months for runway in lasting if runway.months is not None)])
-    until = runway_end_date(context.growth_start, None if months == INFEASIBLE_CENTS else months)
+    first = first_limit(lasting)
+    until = first.until if first and months >= 0 else None
     tried = tuple(search.topology_results())
     answer, because = verdict_texts(plan, months, until) if plan is not None else explain_no_topology(search, tried)
+    if sufficient and any(runway.needed > runway.available for runway in lasting if runway.resource == "backup"):
+        sufficient, because = False, Text("The backup server is full before the end of the planning period.")
+        answer = answer if until else Text("No, not as they are")
     shortfalls = [site_plan.shortfall for site_plan in plans]
     findings = (
         *(finding for design in designs for finding in design.findings if finding.level is Level.WARNING),
@@ -290,12 +295,12 @@ def _build_assessment(
 
 def _evaluate_unextended(plan: ExtensionPlan, shared: Configuration) -> Design:
     owned = shared if shared.backup is not None and shared.backup.servers.owned else shared.changed(backup=None)
-    return evaluate(owned.changed(clusters=(plan.hardware,)), plan.context)
+    return with_first_limit(evaluate(owned.changed(clusters=(plan.hardware,)), plan.context), plan.context)
 
 
 def _runway_before_extension(design: Design) -> tuple[tuple[ResourceRunway, ...], tuple[Calculation, ...]]:
     """Return a design's runway and its calculations, under keys that differ from those of the extended design."""
-    subjects = ("compute.", "storage.", "runway.")
+    subjects = ("compute.", "storage.", "runway.", "backup.")
 
     def rename(key: str) -> str:
         return f"existing.{key}" if key.startswith(subjects) else key

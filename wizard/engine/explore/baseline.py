@@ -71,16 +71,6 @@ class Baseline:
         months, life = months_until_full(design.runway), max(sized_years, self.rules.whole("choice.life_years"))
         return life if months is None else max(sized_years, min(life, months // MONTHS_PER_YEAR))
 
-    def date_after_years(self, years: int | None) -> date | None:
-        """Return the date ``years`` after that of the workload figures; 29 February may become 28 February."""
-        if years is None:
-            return None
-        start = self.answers.as_of or self.on
-        try:
-            return start.replace(year=start.year + years)
-        except ValueError:
-            return start.replace(year=start.year + years, day=start.day - 1)
-
 
 def is_closest_match(assessment: Assessment | None) -> bool:
     """Return whether the chosen design is of an excluded topology, offered only because none meets the requirements."""
@@ -104,6 +94,7 @@ def summarise_design(design: Design | None, total: TotalPriceFunction = design_n
         total_net=without_provenance(total(design)),  # without provenance: several designs share this calculation key
         spare=growth_headroom(design),
         pools=pool_sizes(design.storage),
+        lasts_until=design.lasts_until,
     )
 
 

@@ -72,7 +72,7 @@ def explore_alternatives(
     return Exploration(
         recommended=summary,
         lasts_years=runway,
-        lasts_until=baseline.date_after_years(runway),
+        lasts_until=None if design is None else design.lasts_until,
         variants=tuple(variant for variant in variants if variant is not None),
         relaxation=first_affordable_relaxation(relaxed, baseline),
         relaxations=relaxed,

@@ -141,6 +141,6 @@ def _build_variant(
         difference=baseline.difference(summary, f"exploration.variant.{kind}"),
         missing_net=baseline.budget_shortfall(summary.total_net),
         lasts_years=runway,
-        lasts_until=baseline.date_after_years(runway),
+        lasts_until=summary.lasts_until,
         asks=changes,
     )

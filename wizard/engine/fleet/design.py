@@ -64,7 +64,6 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
     return replace(
         design,
         calculations=(*design.calculations, *site_calculations),
-        runway=_shortest_runway([site.design for site in per_site]),
         standby=failover.standby,
     )
 
@@ -95,6 +94,7 @@ def _sum_sites(
         ),
         per_site=per_site,
         deviations=tuple(merge_site_deviations(per_site)),
+        runway=_shortest_runway(designs),
     )
 
 

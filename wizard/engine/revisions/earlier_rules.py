@@ -1,4 +1,4 @@
-"""The rules for revisions that were sent before the sizing counted memory overhead, so that they keep their figures."""
+"""The rules and assumptions of release 0.1.0, with which its revisions keep their figures."""
 
 from __future__ import annotations
 
@@ -27,10 +27,14 @@ def predates_memory_overhead(revision: Revision) -> bool:
     return "compute.memory_needed_bytes" not in revision.promised
 
 
-def without_memory_overhead(context: Context) -> Context:
-    """Return the context without memory overhead and the hardware checks that were introduced with it."""
-    ledger = Ledger(context.rules.with_changes(_EARLIER_RULES))
-    earlier = build_context(context.answers, context.catalogue, ledger, context.on)
+def earlier_context(context: Context, revision: Revision) -> Context:
+    """Return the context without memory overhead and the other checks that came after a revision of release 0.1.0."""
+    if revision.particulars is None:  # the first build, whose restart time omitted a failed HA master
+        ledger, answers = Ledger(context.rules.with_values({**_EARLIER_RULES, "recovery.master_s": 0})), context.answers
+    else:  # unknown switches limited backups and restores as if they were the slowest
+        ledger = Ledger(context.rules.with_values(_EARLIER_RULES))
+        answers = replace(context.answers, switch_gbps_stated=context.answers.switch_gbps)
+    earlier = build_context(answers, context.catalogue, ledger, context.on)
     # A plain zero, which does not refer to the assessment's calculation of the overhead.
     return replace(earlier, demand=replace(earlier.demand, memory_overhead_bytes=0))
 

@@ -57,7 +57,7 @@ from wizard.model.units import MONTHS_PER_YEAR
 _Part = TypeVar("_Part", bound=Part)
 
 
-class _UnknownHardwareError(Exception):
+class UnknownHardwareError(Exception):
     """The positions do not describe one cluster of known parts."""
 
 
@@ -83,25 +83,30 @@ def sold_parts(revision: Revision) -> list[tuple[str, str, int]]:
     ]
 
 
-class _Heading:
+class SoldParts:
     """The sold parts under one heading, in the order of the bill."""
 
-    def __init__(self, name: str, revision: Revision, catalogue: Catalogue) -> None:
+    def __init__(self, parts: Sequence[tuple[Part, int]]) -> None:
+        self.parts = parts
+
+    @classmethod
+    def of(cls, name: str, revision: Revision, catalogue: Catalogue) -> SoldParts:
+        """Return the parts of a revision's heading; raise UnknownHardwareError if the catalogue lacks one."""
         listed = [(part, quantity) for heading, part, quantity in sold_parts(revision) if heading == name and quantity]
         if any(part not in catalogue.parts for part, _ in listed):
-            raise _UnknownHardwareError
-        self._parts = [(catalogue.parts[part], quantity) for part, quantity in listed]
+            raise UnknownHardwareError
+        return cls([(catalogue.parts[part], quantity) for part, quantity in listed])
 
     def all(self, kind: type[_Part], machines: int = 1) -> list[dict[str, Any]]:
         """Return the parts of a kind as components of one machine; a remainder is spares."""
-        found = [(part, quantity) for part, quantity in self._parts if type(part) is kind]
+        found = [(part, quantity) for part, quantity in self.parts if type(part) is kind]
         return [{"part": part, "count": quantity // machines} for part, quantity in found if quantity >= machines]
 
     def one(self, kind: type[_Part], machines: int = 1) -> dict[str, Any] | None:
         """Return the only part of a kind, if there is one."""
         found = self.all(kind, machines)
         if len(found) > 1:
-            raise _UnknownHardwareError
+            raise UnknownHardwareError
         return found[0] if found else None
 
 
@@ -111,12 +116,12 @@ def configuration_from_positions(revision: Revision, context: Context) -> Config
         return None
     try:
         nodes, network, quorum, backup, keys = (
-            _Heading(name, revision, context.catalogue)
+            SoldParts.of(name, revision, context.catalogue)
             for name in ("nodes", "network", "quorum", "backup", "subscriptions")
         )
-        backup_hardware = _backup(backup, keys, context)
-        cluster = _cluster(Topology(revision.topology), nodes, keys, context)
-        cluster = _with_network(cluster, network, resolve_backup(backup_hardware, context), context)
+        backup_hardware = backup_from_parts(backup, keys, context)
+        cluster = cluster_from_parts(Topology(revision.topology), nodes, keys, context)
+        cluster = with_network_from_parts(cluster, network, resolve_backup(backup_hardware, context), context)
         if quorum.all(Platform):
             machine = _with_connections(_machines(quorum, keys, "pve"), tie_breaker_networks(context))
             cluster = cluster.changed(tie_breaker=machine)
@@ -128,23 +133,23 @@ def configuration_from_positions(revision: Revision, context: Context) -> Config
             "quorum_cable": host and quorum.one(Cable),
         }
         return Configuration.model_validate(fields)
-    except (_UnknownHardwareError, ValidationError):
+    except (UnknownHardwareError, ValidationError):
         return None
 
 
 def with_backup_from_positions(configuration: Configuration, revision: Revision, context: Context) -> Configuration:
     """Return a configuration with the backup hardware of a revision; unchanged if the positions do not describe it."""
     try:
-        backup, keys = (_Heading(name, revision, context.catalogue) for name in ("backup", "subscriptions"))
-        return configuration.changed(backup=_backup(backup, keys, context))
-    except (_UnknownHardwareError, ValidationError):
+        backup, keys = (SoldParts.of(name, revision, context.catalogue) for name in ("backup", "subscriptions"))
+        return configuration.changed(backup=backup_from_parts(backup, keys, context))
+    except (UnknownHardwareError, ValidationError):
         return configuration
 
 
-def _machines(heading: _Heading, keys: _Heading, product: str, *, with_cables: bool = True) -> NodeGroup:
+def _machines(heading: SoldParts, keys: SoldParts, product: str, *, with_cables: bool = True) -> NodeGroup:
     """Return the machines of a heading without their data drives and connections."""
     if (chassis := heading.one(Platform)) is None:
-        raise _UnknownHardwareError
+        raise UnknownHardwareError
     count = chassis["count"]
     cpus = heading.one(Cpu, count)
     sockets = cpus["count"] if cpus else 1
@@ -170,7 +175,8 @@ def _machines(heading: _Heading, keys: _Heading, product: str, *, with_cables: b
     return NodeGroup.model_validate(fields)
 
 
-def _cluster(topology: Topology, nodes: _Heading, keys: _Heading, context: Context) -> ClusterConfiguration:
+def cluster_from_parts(topology: Topology, nodes: SoldParts, keys: SoldParts, context: Context) -> ClusterConfiguration:
+    """Return the cluster that these parts make, without its network."""
     group = _machines(nodes, keys, "pve", with_cables=False)
     shape = SPEC_BY_TOPOLOGY[topology].build_shape(context, topology, group.count)
     group = group.changed(pools=tuple(_pools(nodes.all(Drive, group.count), shape.storage, context)))
@@ -229,13 +235,14 @@ def _layout(
         if drives.count % width == 0
     ]
     if not pools:
-        raise _UnknownHardwareError
+        raise UnknownHardwareError
     return max(pools, key=lambda pool: local_pool_size(storage, pool, context.rules).usable_bytes)
 
 
-def _with_network(
-    cluster: ClusterConfiguration, network: _Heading, backup: BackupPlan | None, context: Context
+def with_network_from_parts(
+    cluster: ClusterConfiguration, network: SoldParts, backup: BackupPlan | None, context: Context
 ) -> ClusterConfiguration:
+    """Return a cluster with its cards connected, and with these switches and cables."""
     shape = resolve_cluster(cluster, context).shape
     needs = (*shape.networks, *separate_networks(shape, backup, context))
     cluster = cluster.changed(groups=tuple(_with_connections(group, needs) for group in cluster.groups))
@@ -263,7 +270,10 @@ def _with_network(
 
 
 def _with_connections(group: NodeGroup, needs: Sequence[NetworkNeed]) -> NodeGroup:
-    """Give each network, most demanding first, the slowest free ports that suffice, or else the fastest."""
+    """Give each network, most demanding first, the slowest free ports that suffice, or else the fastest.
+
+    A card that would remain unused was sold for the VM network.
+    """
     free: Counter[Ports] = Counter()
     for card in group.cards:
         free[card.part.ports.model_copy(update={"count": 1})] += card.count * card.part.ports.count
@@ -278,15 +288,26 @@ def _with_connections(group: NodeGroup, needs: Sequence[NetworkNeed]) -> NodeGro
             kind = min(kinds, key=lambda kind: (kind.gbps < need.gbps, abs(kind.gbps - need.gbps)))
             free[kind] -= need.links
             connections[need.name] = connection_for(need.name, need.links, PortClass(kind.gbps, kind.connector))
+    used = {(connection.gbps, connection.connector) for connection in connections.values()}
+    spare = (kind for kind in free if kind.medium == "ethernet" and (kind.gbps, kind.connector) not in used)
+    if (unused := next(spare, None)) is not None and (ports := connections.get("production")) is not None:
+        connections["production"] = connection_for("production", ports.count, PortClass(unused.gbps, unused.connector))
     return group.changed(connections=tuple(connections[need.name] for need in needs if need.name in connections))
 
 
-def _backup(heading: _Heading, keys: _Heading, context: Context) -> BackupConfiguration | None:
+def backup_from_parts(
+    heading: SoldParts, keys: SoldParts, context: Context, *, is_fleet: bool = False
+) -> BackupConfiguration | None:
+    """Return the backup servers that these parts make, if they include any."""
     if not heading.all(Platform):
         return None
     servers, answers = _machines(heading, keys, "pbs"), context.answers
     hosted = [units | {"count": units["count"] // MONTHS_PER_YEAR} for units in heading.all(HostedBackup)]
-    locations = 1 if answers.offsite == "none" or hosted or servers.count == 1 else 2
+    has_second = (is_fleet and answers.survive_site_loss) or answers.offsite not in (
+        "none",
+        "many-to-one" if is_fleet else "",
+    )
+    locations = 2 if has_second and not hosted and servers.count > 1 else 1
     per_location = max(1, servers.count // locations)
     drives = heading.all(Drive, servers.count)
     removable = (
@@ -318,7 +339,7 @@ def _backup(heading: _Heading, keys: _Heading, context: Context) -> BackupConfig
 def _datastore(listed: Sequence[dict[str, Any]], context: Context) -> PoolLayout:
     """Return the largest datastore that uses every drive. Two metadata drives mean mirrors, three mean RAIDZ2."""
     if not listed:
-        raise _UnknownHardwareError
+        raise UnknownHardwareError
     drives, *special = map(Drives.model_validate, listed)
     fields = {"medium": "disk" if drives.part.kind == "hdd" else "flash", "drives": (drives,), "special": special}
     pools = [
@@ -327,5 +348,5 @@ def _datastore(listed: Sequence[dict[str, Any]], context: Context) -> PoolLayout
         if drives.count % width == 0 and (not special or (layout == "mirror") == (total_count(special) == 2))
     ]
     if not pools:
-        raise _UnknownHardwareError
+        raise UnknownHardwareError
     return max(pools, key=lambda pool: datastore_of(pool, context.rules).pool_bytes)

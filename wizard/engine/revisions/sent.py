@@ -1,4 +1,4 @@
-"""Evaluate a sent revision's hardware, at today's prices or exactly as it was sent."""
+"""Evaluate a sent revision's hardware: at today's prices, or as it was sent if the revision stores no result."""
 
 from __future__ import annotations
 
@@ -6,14 +6,18 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from datetime import timedelta
 
+from wizard.engine.bill import build_bill
+from wizard.engine.bill_item import BillItem
 from wizard.engine.companion_products import is_mirror_hardware
 from wizard.engine.demand.context import Context
 from wizard.engine.edits.reductions import apply_reductions, with_sold_hardware
 from wizard.engine.evaluate import evaluate
 from wizard.engine.licences.items import is_purchase_calculation
 from wizard.engine.pricing import OfferPrices, with_bill
-from wizard.engine.revisions.earlier_rules import predates_memory_overhead, without_memory_overhead
+from wizard.engine.revisions.earlier_rules import earlier_context, predates_memory_overhead
+from wizard.engine.revisions.fleet_positions import fleet_from_positions
 from wizard.engine.revisions.positions import (
     configuration_from_positions,
     sized_positions,
@@ -33,6 +37,7 @@ from wizard.model.promised import LICENCE_COST_PATH, differing_figures, with_pro
 from wizard.model.revisions import is_unchanged_since_sent
 from wizard.model.selling import NO_EDIT, line_keys, quantity_edits
 from wizard.model.text import Text
+from wizard.model.topology import Topology
 
 _RULE = "choice.parts_checked"
 
@@ -46,28 +51,84 @@ def with_sent_hardware(
 ) -> Assessment:
     """Return an assessment whose chosen design has the hardware of the project's last revision.
 
-    If the project is unchanged, the design also has the revision's prices and figures. A revision whose hardware cannot
-    be rebuilt keeps its positions until the project changes; then it is sized again.
+    If the project is unchanged, the design also has the revision's prices and figures. Otherwise it sells the same
+    items at today's prices, unless the user has changed quantities since.
     """
     revision, is_unchanged = project.revisions[-1], is_unchanged_since_sent(project)
     configuration = sent_configuration(revision, all_designs(assessment), context, resize)
     proposals, assessment = list(all_designs(assessment)), with_sold_hardware(assessment, context, prices)
+    is_sold_alike = quantity_edits(project.offer) == quantity_edits(revision.asked.offer)
     if configuration is None:
-        design = positions_only_design(revision, context) if is_unchanged else assessment.chosen
+        design = prices.reprice_design(positions_only_design(revision, context))
     else:
         if is_unchanged and predates_memory_overhead(revision):
-            context, proposals = without_memory_overhead(context), []
+            context, proposals = earlier_context(context, revision), []
         unedited = revision.unedited_configuration or configuration
         proposed = (design for design in proposals if design.configuration == unedited)
         design = next(proposed, None) or prices.reprice_design(evaluate(unedited, context))
-        is_sold_alike = quantity_edits(project.offer) == quantity_edits(revision.asked.offer)
         result = revision.configuration if revision.unedited_configuration and is_sold_alike else None
         design = apply_reductions(design, context, prices, result)
-    if design is not None and is_unchanged:
+    if is_unchanged:
         design = as_sent(design, revision, context)
-    if design is None or design is assessment.chosen:
+    else:
+        design = _with_sent_items(design, revision, context, prices) if is_sold_alike else design
+        design = _with_way_forward(_with_last_prices(design, revision, context), revision, context, is_sold_alike)
+    if design is assessment.chosen:
         return assessment
     return replace(assessment, configured=design, configured_by_revision=project.configuration is None)
+
+
+def _with_sent_items(design: Design, revision: Revision, context: Context, prices: OfferPrices) -> Design:
+    """Return a design that sells the items of a revision, even where this version would count them differently."""
+    today = dict(zip(line_keys(design.bill), design.bill, strict=True))
+    sent = tuple(_sent_bill(design.bill, revision))
+    if [(line.key, line.quantity) for line in sent] == [(key, line.quantity) for key, line in today.items()]:
+        return design
+
+    def at_todays_price(line: BillLine) -> BillLine:
+        if (current := today.get(line.key)) is None and line.part in context.catalogue.parts:
+            item = BillItem(line.group, context.catalogue.parts[line.part], 1, line.because, line.per)
+            listed = with_bill(design, build_bill([item], context), context.catalogue.currency)
+            current = prices.reprice_design(listed).bill[0]
+        current = current or replace(line, unit_net=ZERO, on_request=True, as_sent=False)
+        return replace(current, key=line.key, quantity=line.quantity, net=to_cents(line.quantity * current.unit_net))
+
+    return prices.reprice_design(with_bill(design, tuple(map(at_todays_price, sent)), design.price.currency))
+
+
+def _with_last_prices(design: Design, revision: Revision, context: Context) -> Design:
+    """Return a design in which a part that has left the catalogue has its sent price, marked as expired."""
+    positions = {position.key: position for position in sized_positions(revision) if position.kind != "lump-sum"}
+
+    def with_last_price(key: str, line: BillLine) -> BillLine:
+        sent = positions.get(key)
+        if not line.on_request or sent is None or not sent.unit_net or design.price.currency != revision.currency:
+            return line
+        unit_net = (sent.terms and sent.terms.list_net) or sent.unit_net
+        expiry = min(revision.valid_until, context.on - timedelta(days=1))
+        line = replace(line, price_date=revision.date, price_valid_until=expiry, price_stale=True, on_request=False)
+        return replace(line, unit_net=unit_net, net=to_cents(line.quantity * unit_net))
+
+    bill = tuple(map(with_last_price, line_keys(design.bill), design.bill))
+    return design if bill == design.bill else with_bill(design, bill, revision.currency)
+
+
+def _with_way_forward(design: Design, revision: Revision, context: Context, is_sold_alike: bool) -> Design:
+    """Return kept hardware with a blocker that names the remedy, if this version cannot offer it unchanged."""
+    if design.configuration == NO_HARDWARE:
+        cause = Text("Its hardware cannot be rebuilt from its items.")
+    elif not (design.blockers and is_sold_alike):
+        return design
+    elif predates_memory_overhead(revision):
+        cause = Text("This version checks more than the one that sent it, such as the memory overhead of each VM.")
+    else:
+        cause = Text("It does not meet today’s rules.")
+    text = Text(
+        "The hardware of revision {label} cannot be offered again. {cause} Choose “Size again” (--size-again).",
+        label=revision.label,
+        cause=cause,
+    )
+    return replace(design, findings=(context.finding(Level.BLOCKER, _RULE, text), *design.findings))
 
 
 def sent_configuration(
@@ -98,7 +159,8 @@ def _find_sold_configuration(
 
     if (design := next(filter(has_sold_parts, proposals), None)) is not None:
         return design.configuration
-    if (rebuilt := configuration_from_positions(revision, context)) is not None:
+    rebuild = fleet_from_positions if revision.topology == Topology.FLEET else configuration_from_positions
+    if (rebuilt := rebuild(revision, context)) is not None:
         return rebuilt
     ids = {part for _, part, _ in sold}
     lists = {
@@ -145,7 +207,8 @@ def positions_only_design(revision: Revision, context: Context) -> Design:
 
 
 def as_sent(design: Design, revision: Revision, context: Context) -> Design:
-    """Return a revision's design with its sent positions, prices and figures; the same object if nothing differs."""
+    """Return a revision's design with its sent positions, prices and figures."""
+    design = replace(design, is_rebuilt=True)
     if design.separate_licences and LICENCE_COST_PATH not in revision.promised:
         design = _without_licence_cost(design)
     bill = tuple(_sent_bill(design.bill, revision))

@@ -9,7 +9,7 @@ from datetime import datetime
 from getpass import getuser
 from pathlib import Path
 
-from wizard.flow.export.revisions import describe_project_changes
+from wizard.flow.export.answer_changes import describe_project_changes
 from wizard.flow.guided.steps import workload_totals
 from wizard.model.project import Project
 from wizard.model.text import Text

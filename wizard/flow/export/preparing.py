@@ -10,12 +10,13 @@ from wizard.flow.export.revisions import changes_since_last_revision
 from wizard.flow.offer.yearly_costs import with_expansion_costs
 from wizard.flow.offers import make_offer
 from wizard.flow.results.comparison import compare_options, has_comparison
-from wizard.flow.scenarios.expansion import plan_expansion
+from wizard.flow.scenarios.expansion import forecast_runway, plan_expansion
 from wizard.flow.scenarios.remedies import with_remedies
 from wizard.model.assessment import Assessment
 from wizard.model.commercial import EMPTY_PARTICULARS, Particulars
 from wizard.model.offer import EXTENSION_SOLUTION, Offer, OfferView, default_solution
 from wizard.model.project import Project, Topology
+from wizard.model.sent_result import stored_offer
 from wizard.model.units import months_between
 
 
@@ -53,7 +54,7 @@ def build_full_offer(
         size=size,
         renew=renew,
     )
-    if bill_only:
+    if bill_only or _is_stored(offer, project):
         return offer
     if offer.date != on:
         assessment = size(project, offer.date)
@@ -73,11 +74,23 @@ def complete_offer(offer: Offer, full_project: Project, size: Callable[[Project,
     size
         Assesses a project as of a date.
     """
+    if _is_stored(offer, full_project):
+        return offer
     assessment = size(full_project, offer.date)
     topology = (
         None if offer.topology in (EXTENSION_SOLUTION, default_solution(assessment)) else Topology(offer.topology)
     )
     return _add_changes_and_expansion(offer, full_project, assessment, size, topology)
+
+
+def _is_stored(offer: Offer, project: Project) -> bool:
+    return not offer.draft and stored_offer(project) is not None
+
+
+def with_additions_of(offer: Offer, completed: Offer) -> Offer:
+    """Return an offer with the changes, next expansion, remedies and options of the same offer in another view."""
+    names = ("changes", "changes_since", "comparison", "costs", "expansion", "remedies")
+    return replace(offer, **{name: getattr(completed, name) for name in names})
 
 
 def _add_changes_and_expansion(
@@ -87,8 +100,12 @@ def _add_changes_and_expansion(
     size: Callable[[Project, date], Assessment],
     topology: Topology | None,
 ) -> Offer:
-    if not any(line.as_sent for line in offer.sized.bill):  # remedies would mix today's prices with the sent ones
-        offer = with_remedies(offer, project, size)
+    if not offer.draft:  # the prices of extras, expansion and options were not stored, and today's do not belong here
+        forecast = (
+            forecast_runway(offer) if offer.sized.runway and not offer.sized.configuration.has_owned_nodes else None
+        )
+        return replace(offer, expansion=forecast, costs=None if forecast and forecast.first else offer.costs)
+    offer = with_remedies(offer, project, size)
     # In a tender, pricing an unrequested item would count as a variant bid.
     if offer.sized.topology and not offer.sized.configuration.has_owned_nodes and offer.mode != "tender":
         next_step = plan_expansion(project, offer, size)
@@ -99,7 +116,8 @@ def _add_changes_and_expansion(
     if has_comparison(project) and offer.mode != "tender" and not offer.self_assessment:
         comparison = compare_options(project, size, offer.date, offer)
         offer = replace(offer, comparison=comparison if len(comparison.columns) > 1 else None)
-    if not project.revisions or offer.revision == project.revisions[-1].label:
+    if not project.revisions:
         return offer
     changes = changes_since_last_revision(project, size, offer.date, topology, offer.view)
-    return replace(offer, changes=changes, changes_since=project.revisions[-1].label)
+    is_comparable = project.revisions[-1].currency == offer.currency
+    return replace(offer, changes=changes, changes_since=project.revisions[-1].label if is_comparable else "")

@@ -10,20 +10,17 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from datetime import date
 from decimal import Decimal
-from typing import Any
-
-from pydantic import BaseModel
 
 from wizard.engine.revisions.positions import sized_positions, split_key
-from wizard.flow.offer.customer_view import VENDOR_FIELDS
+from wizard.flow.export.answer_changes import answer_changes
 from wizard.flow.offer.remarks import group_remarks_by_reason
 from wizard.flow.offer.revision_labels import is_last_sent_offer, with_next_revision
 from wizard.flow.offer.sent_prices import sent_terms
 from wizard.flow.offers import make_offer
-from wizard.flow.project.answer_names import ANSWER_NAMES
 from wizard.flow.project.answers import validated_copy
+from wizard.flow.results.drill import offer_with_drill_results
 from wizard.model.assessment import Assessment, Design
-from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING, OfferTerms, SentPosition
+from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING, SentPosition
 from wizard.model.faults import InputFault
 from wizard.model.money import ZERO
 from wizard.model.names import POOL_LABELS, SOLUTION_LABELS, join_texts
@@ -37,22 +34,15 @@ from wizard.model.revisions import (
     revision_with_kept_hardware,
     without_revisions,
 )
+from wizard.model.sent_result import result_of
 from wizard.model.text import Language, Text
+from wizard.persistence import languages
 
 AssessFunction = Callable[[Project, date], Assessment]
 
 
-def freeze_revision(project: Project, offer: Offer, language: Language) -> Project:
-    """Return the project with this offer frozen as a revision.
-
-    Raises
-    ------
-    InputFault
-        If a blocker prevents sending, or the offer is unchanged since it was last sent.
-    """
-    if not offer.sendable:
-        blockers = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
-        raise InputFault(*(Text("offer: {reason}", reason=text) for text in blockers))
+def check_sendable(project: Project, offer: Offer) -> None:
+    """Raise InputFault if a blocker prevents sending, or the offer is unchanged since it was last sent."""
     if is_last_sent_offer(project, offer):
         raise InputFault(
             Text(
@@ -60,6 +50,20 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
                 "at today’s prices (--reprice), or size again (--size-again)"
             )
         )
+    if not offer.sendable:
+        blockers = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
+        raise InputFault(*(Text("offer: {reason}", reason=text) for text in blockers))
+
+
+def freeze_revision(project: Project, offer: Offer, language: Language) -> Project:
+    """Return the project with this offer frozen as a revision; only one in the internal view keeps its costing.
+
+    Raises
+    ------
+    InputFault
+        See :func:`check_sendable`.
+    """
+    check_sendable(project, offer)
     number = project.offer.number or offer.number
     project = project.model_copy(update={"offer": validated_copy(project.offer, number=number)})
     revision = Revision(
@@ -81,6 +85,7 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
         configuration=offer.sized.configuration,
         unedited_configuration=offer.sized.unedited,
         promised=promised_figures(offer.sized),
+        result=result_of(offer_with_drill_results(offer), [languages.language(code) for code in languages.LANGUAGES]),
         indicative=offer.assessment.catalogue_indicative,
         standard=offer.assessment.standard,
     )
@@ -113,7 +118,7 @@ def changes_since_last_revision(
     Parameters
     ----------
     project
-        The current project. Without a revision there are no changes.
+        The current project. Without a revision, or if that was in another currency, no changes are listed.
     assess
         Assesses a project as of a date; called once for each changed answer.
     on
@@ -132,18 +137,18 @@ def changes_since_last_revision(
         return ()
     last = project.revisions[-1]
     if last.currency != (project.offer.currency.code if project.offer.currency else assess(project, on).currency):
-        raise InputFault(Text("revisions: the last one was in another currency, so the amounts cannot be compared"))
+        return ()
     tracker, as_sent = _ChangeTracker(assess, on, last), project_as_sent(project, last)
     current = with_next_revision(as_sent, "same-hardware")
     sent_topology = None if last.topology == EXTENSION_SOLUTION else Topology(last.topology)
     changes = [tracker.advance(current, sent_topology, Text("catalogue prices"))]
-    pinned = None
+    pinned, part_names = None, {**_sent_part_names(last), **_part_names(assess(project, on).chosen)}
     if revision_with_kept_hardware(project) is None:
         current = current.model_copy(update={"next_revision": "size-again"})
         # A manually chosen topology stays in effect until the last step.
         pinned = None if sent_topology is default_solution(assess(current, on)) else sent_topology
         changes.append(tracker.advance(current, pinned, Text("sized again")))
-    for update, cause in _answer_changes(last.asked, without_revisions(project), view):
+    for update, cause in answer_changes(last.asked, without_revisions(project), view, part_names):
         current = current.model_copy(update=update)
         changes.append(tracker.advance(current, pinned, cause))
     if is_unchanged_since_sent(project):
@@ -163,6 +168,7 @@ class _ChangeTracker:
         self._total, self._solution = sent.total_net, sent.topology
         self._design: Design | None = None
         self._parts = {position.key: position.quantity for position in sized_positions(sent)}
+        self._names = _sent_part_names(sent)
 
     def advance(self, project: Project, topology: Topology | None, cause: Text) -> OfferChange | None:
         """Assess the next step and return its change, or None if the offer is unaffected."""
@@ -172,8 +178,9 @@ class _ChangeTracker:
             return None  # no design at this step; the next step absorbs the difference
         before, self._total = self._total, offer.total_net
         parts = {line.key: line.quantity for line in offer.lines if not line.own and not line.dropped}
+        self._names |= _part_names(offer.sized)
         effect = _describe_hardware_change(self._design, self._solution, offer) or _describe_part_changes(
-            self._parts, parts, offer
+            self._parts, parts, self._names
         )
         self._design, self._solution, self._parts = offer.sized, offer.topology, parts
         if before == offer.total_net and effect is None:
@@ -181,14 +188,23 @@ class _ChangeTracker:
         return OfferChange(cause, effect or Text("hardware unchanged"), offer.total_net - before)
 
 
-def _describe_part_changes(before: Mapping[str, Decimal], after: Mapping[str, Decimal], offer: Offer) -> Text | None:
+def _sent_part_names(revision: Revision) -> dict[str, Text]:
+    return {split_key(position.key)[1]: Text("{text}", text=position.text) for position in sized_positions(revision)}
+
+
+def _part_names(design: Design | None) -> dict[str, Text]:
+    return {line.part: line.text for line in (design.bill if design else ())}
+
+
+def _describe_part_changes(
+    before: Mapping[str, Decimal], after: Mapping[str, Decimal], names: Mapping[str, Text]
+) -> Text | None:
     """Name the hardware positions whose quantity differs, for a step that leaves the capacity as it is."""
-    names = {line.key: line.text for line in offer.lines}
     changes = [
         Text(
             "{n:+number} × {part}",
             n=after.get(key, ZERO) - before.get(key, ZERO),
-            part=names.get(key, split_key(key)[1]),
+            part=names.get(split_key(key)[1], split_key(key)[1]),
         )
         for key in {**before, **after}
         if before.get(key) != after.get(key)
@@ -235,58 +251,3 @@ def _capacity_totals(design: Design) -> dict[str, int]:
         "memory": sum(node_set.count * node_set.memory_bytes for node_set in nodes),
         "usable": design.storage.usable_bytes,
     }
-
-
-_COMPARED_PER_FIELD = ("workload", "licences", "availability", "existing", "backup", "budget", "preferences", "offer")
-_IGNORED_FIELDS = {"title", "format", "revisions", "next_revision"}
-
-
-def describe_project_changes(before: Project, after: Project) -> tuple[Text, ...]:
-    """Return a sentence for each answer that differs between two versions of a project."""
-    return tuple(cause for _, cause in _answer_changes(before, after, "internal"))
-
-
-def _answer_changes(before: Project, after: Project, view: OfferView) -> Iterator[tuple[dict[str, Any], Text]]:
-    """Yield a project update and a description for each changed answer.
-
-    In the customer view, vendor-only fields come last, combined under one description.
-    """
-    for name in Project.model_fields:
-        old, new = getattr(before, name), getattr(after, name)
-        if name in _IGNORED_FIELDS or old == new:
-            continue
-        if name not in _COMPARED_PER_FIELD or old is None or new is None:
-            yield {name: new}, _describe_change(name, old, new)
-            continue
-        section = old
-        differing = [field for field in type(new).model_fields if getattr(old, field) != getattr(new, field)]
-        hidden = [field for field in differing if view == "customer" and field in VENDOR_FIELDS]
-        for field in (field for field in differing if field not in hidden):
-            was, now = getattr(old, field), getattr(new, field)
-            section = section.model_copy(update={field: now})
-            yield (
-                {name: section},
-                _describe_change(f"{name}.{field}" if f"{name}.{field}" in ANSWER_NAMES else field, was, now),
-            )
-        if hidden:
-            yield {name: new}, Text("prices in this offer")
-
-
-def _describe_change(field: str, old: Any, new: Any) -> Text:
-    name = ANSWER_NAMES.get(field, Text("{field}", field=field.replace("_", " ")))
-    if any(isinstance(value, BaseModel | tuple | dict | OfferTerms) for value in (old, new)):
-        return Text("{name} changed", name=name)
-    percent = "percent" in field
-    return Text(
-        "{name} from {was} to {now}", name=name, was=_format_value(old, percent), now=_format_value(new, percent)
-    )
-
-
-def _format_value(value: Any, percent: bool) -> Text:
-    if value is None:
-        return Text("the default")
-    if isinstance(value, bool):
-        return Text("yes") if value else Text("no")
-    if isinstance(value, str | date):
-        return Text("{value}", value=value)
-    return Text("{value:number} %", value=value) if percent else Text("{value:number}", value=value)

@@ -7,19 +7,19 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from wizard.flow.offer.customer_view import customer_project
+from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.offers import make_offer
 from wizard.flow.ordering import Order
-from wizard.flow.project.answers import validated_copy
 from wizard.flow.quoting import order_contents
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.text import Language
-from wizard.persistence.sent_files import write_sent_revision
+from wizard.persistence.sent_files import archived_files, write_sent_revision
 from wizard.process import TaskRunner, run_in_process
 
 
 def write_sent_offer(
-    frozen: Project,
+    project: Project,
     offer: Offer,
     path: Path,
     directory: Path,
@@ -29,14 +29,14 @@ def write_sent_offer(
     expected_version: str | None = None,
     run: TaskRunner = run_in_process,
 ) -> tuple[Project, tuple[Path, ...]]:
-    """Write the requested files of an offer, and the project with its new revision.
+    """Freeze an offer as the project's next revision, and write the customer's files from what the revision stores.
 
     Parameters
     ----------
-    frozen
-        The project including the newly frozen revision.
+    project
+        The vendor's project.
     offer
-        The customer's offer.
+        Its complete offer in the internal view, with the additions of the customer's.
     path
         The project file.
     directory
@@ -57,16 +57,20 @@ def write_sent_offer(
     ------
     FileFault
         If the branding, the certificate or the partner's workbook template cannot be used.
+    InputFault
+        If the offer cannot be sent.
     SaveFault
         If writing fails or another user has saved the project in the meantime; nothing is changed.
     """
-    contents = run(partial(order_contents, with_sent_revision(offer, frozen), language, order, sent=True), progress)
+    frozen = freeze_revision(project, offer, language)
+    sent = make_offer(frozen, offer.assessment, on=offer.date, view="customer")
+    contents = run(partial(order_contents, sent, language, order), progress)
     saved, folder = write_sent_revision(frozen, contents, path, directory, expected_version)
     return saved, tuple(folder / name for name in contents)
 
 
-def with_sent_revision(offer: Offer, frozen: Project) -> Offer:
-    """Record the revision in the offer's embedded project, so reopening the PDF starts the next revision."""
-    sent = customer_project(frozen)
-    terms = validated_copy(offer.project.offer, number=sent.offer.number)
-    return replace(offer, project=validated_copy(offer.project, offer=terms, revisions=sent.revisions))
+def with_sent_files(order: Order, offer: Offer, project: Project, path: Path | None) -> Order:
+    """Return the order with the archived files, if the offer is the last revision of the project saved at ``path``."""
+    return (
+        order if offer.draft or path is None else replace(order, sent_files=archived_files(path, project.revisions[-1]))
+    )

@@ -197,7 +197,7 @@ def write_handover(plan: HandoverPlan, folder: Path, language: Language) -> tupl
             "{folder} contains the handover files for another offer. Choose an empty folder.", folder=str(folder)
         )
         raise InputFault(reason)
-    write_reproducible(files, None)
+    write_reproducible(files, None, replace_unedited=True)
     return tuple(files)
 
 

@@ -94,8 +94,8 @@ def _customer_revision(revision: Revision) -> Revision:
     fix_prices = derived or not terms.show_discounts
     prices = {sent.key: _sent_price_fields(sent) for sent in revision.positions if fix_prices}
     fixed = revision.asked.model_copy(update={"offer": _override_prices(terms, prices)})
-    # The sent files stay with the vendor.
-    return revision.model_copy(update={"asked": _without_vendor_data(fixed), "files": ()})
+    # The sent files and the evaluated result stay with the vendor.
+    return revision.model_copy(update={"asked": _without_vendor_data(fixed), "files": (), "result": ""})
 
 
 def _sent_price_fields(sent: SentPosition) -> dict[str, object]:

@@ -16,6 +16,8 @@ from wizard.model.offer import Costing, Offer, Remark, RemarkLevel
 from wizard.model.selling import SPARES_SUFFIX
 from wizard.model.text import Text
 
+VENDOR_MISSING = Text("Your company name is missing: enter it in the offer terms or in the branding.")
+
 
 @dataclass(frozen=True, slots=True)
 class OfferValidity:
@@ -51,7 +53,7 @@ def check_vendor_and_terms(
     if terms.self_assessment:
         return
     if not terms.vendor.strip():
-        yield Remark("blocker", Text("Your company name is missing: enter it in the offer terms or in the branding."))
+        yield Remark("blocker", VENDOR_MISSING)
     texts = [
         *brand_texts,
         *(f"{priced.line.text} {priced.line.note}" for priced in lines if priced.line.own or priced.line.edited),
@@ -99,7 +101,8 @@ def check_customer_prices(
         if not line.quoted:
             continue
         if line.price_stale:
-            yield Remark(level, Text("{position}: the price has expired.", position=line.position), line.key)
+            text = Text("The price has expired; update it in “Prices and parts”: {position}")
+            yield Remark(level, text.filled(position=line.position), line.key)
         if line.price_estimated and firm:
             yield Remark(
                 "blocker",

@@ -12,8 +12,10 @@ from wizard.model.assessment import Assessment, Design
 from wizard.model.offer import Offer, sizing_result_for
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
+from wizard.model.topology import Topology
 from wizard.persistence.rulebook import bundled_rulebook
 
+_MAX_MESH_CABLES = 200
 _DRILL_CACHE = EqualityCache[tuple[Rulebook, Design, Answers], FailureDrill](maxsize=2)
 
 
@@ -25,9 +27,15 @@ def build_drill(project: Project, design: Design) -> FailureDrill:
 
 
 def can_drill(design: Design) -> bool:
-    """Return whether a design has nodes and cabling; one that a script built may have no cabling."""
-    sites = (design, *(site.design for site in design.per_site))
-    return design.has_nodes and any(site.cabling or site.assumed_cabling for site in sites)
+    """Return whether a design has nodes and cabling; one that a script built may have no cabling.
+
+    A mesh of dozens of nodes cannot be built, and has too many cables to try.
+    """
+    cables = [
+        len(site.cabling) + len(site.assumed_cabling) for site in (design, *(site.design for site in design.per_site))
+    ]
+    is_mesh = design.topology is Topology.HCI_CEPH_MESH
+    return design.has_nodes and any(cables) and not (is_mesh and design.blockers and max(cables) > _MAX_MESH_CABLES)
 
 
 def with_drill_results(project: Project, assessment: Assessment, only: Design | None = None) -> Assessment:
@@ -37,10 +45,11 @@ def with_drill_results(project: Project, assessment: Assessment, only: Design | 
 
     def drilled(design: Design) -> Design:
         is_wanted = not any(design is other for other in unchosen) if only is None else design is only
-        if not is_wanted or not can_drill(design):
+        if not is_wanted or design.failures or not can_drill(design):
             return design
         drill = build_drill(project, design)
-        downtime = None if design.blockers else drill.downtime  # blocked hardware has no availability to state
+        # Blocked hardware has no availability to state, and an older revision did not store the one that it stated.
+        downtime = None if design.blockers or design.is_rebuilt else drill.downtime
         for calculations in (downtime.calculations if downtime else (), *(row.calculations for row in drill.scenarios)):
             used_rules.update(rule for calculation in calculations for rule in calculation.rules)
         return replace(design, failures=drill.scenarios, downtime=downtime)
@@ -57,6 +66,5 @@ def offer_with_drill_results(offer: Offer) -> Offer:
         return offer
     assessment = with_drill_results(offer.project, offer.assessment, design)
     design = sizing_result_for(assessment, offer.topology) or design
-    return replace(
-        offer, assessment=assessment, sized=replace(offer.sized, failures=design.failures, downtime=design.downtime)
-    )
+    sized = replace(offer.sized, failures=design.failures, downtime=design.downtime)
+    return replace(offer, assessment=assessment, sized=sized)

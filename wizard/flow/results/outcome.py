@@ -6,8 +6,10 @@ from collections.abc import Iterator
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
-from wizard.model.names import TOPOLOGY_LABELS, design_label
+from wizard.flow.offers import offered_total
+from wizard.model.names import TOPOLOGY_LABELS, describe_budget_excess, design_label
 from wizard.model.offer import SPECIFIED_NOTICE, default_solution, solution_title
+from wizard.model.project import Project
 from wizard.model.standard import STANDARD_LABELS
 from wizard.model.text import Text
 
@@ -67,3 +69,14 @@ def budget_shortfall(assessment: Assessment) -> Decimal | None:
     if design is None or budget is None or design.price.total_net <= budget:
         return None
     return design.price.total_net - budget
+
+
+def describe_misses(project: Project, assessment: Assessment) -> Iterator[Text]:
+    """Yield each requirement that the chosen design misses, and by how much its offer exceeds the budget."""
+    if (design := assessment.chosen) is None:
+        return
+    yield from design.missed_requirements
+    if (budget := assessment.budget_net) is not None and (
+        total := offered_total(project, assessment.priced_on, design)
+    ) > budget:
+        yield describe_budget_excess(total, budget, assessment.currency)

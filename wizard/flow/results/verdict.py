@@ -2,25 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from math import inf
 from typing import Final
 
 from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.project.answers import with_answer
 from wizard.model.assessment import Assessment, BillLine, Design, DesignPrice, Finding, Level
 from wizard.model.existing import Extension, Resource, ResourceRunway
-from wizard.model.loads import growth_parameters
 from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS
 from wizard.model.project import ExtensionKind, Project
+from wizard.model.runway import first_limit
 from wizard.model.text import Text
 
 RESOURCE_LABELS: Final[Mapping[Resource, Text]] = {
     "cores": Text("Cores"),
     "memory": Text("Memory"),
     "storage": Text("Storage"),
+    "backup": Text("Backup capacity"),
 }
 
 
@@ -34,6 +34,7 @@ class UpgradeOption:
     bill: tuple[BillLine, ...]
     lines: tuple[tuple[Text, Text], ...]
     chosen: bool
+    design: Design | None
 
 
 def verdict_question(project: Project) -> Text:
@@ -62,14 +63,10 @@ def verdict_summary(assessment: Assessment) -> Text | None:
 
 def describe_extension_runway(extension: Extension) -> Text:
     """Name an extension, and state until when it is sufficient in every respect."""
-    if extension.lasts_until is None:
+    if extension.lasts_until is None or (limit := first_limit(extension.lasting)) is None:
         return Text("Expanded: {title}.", title=extension.title)
-    text = Text("Expanded: {title}. Overall sufficient until {day:month}.")
-    limit = next((runway for runway in extension.lasting if runway.until == extension.lasts_until), None)
-    if limit is not None:
-        text = Text("Expanded: {title}. Overall sufficient until {day:month}; first limit: {resource}.")
-        return text.filled(title=extension.title, day=extension.lasts_until, resource=runway_label(limit))
-    return text.filled(title=extension.title, day=extension.lasts_until)
+    text = Text("Expanded: {title}. Overall sufficient until {day:month}; first limit: {resource}.")
+    return text.filled(title=extension.title, day=extension.lasts_until, resource=runway_label(limit))
 
 
 def failure_case_label(failures: int) -> Text:
@@ -89,16 +86,6 @@ def describe_runway_end(runway: ResourceRunway) -> Text:
 
 def _format_end_month(day: date | None) -> Text:
     return Text("no limit reached") if day is None else Text("{day:month}", day=day)
-
-
-def shortest_runway(runways: Iterable[ResourceRunway]) -> ResourceRunway | None:
-    """Return the runway that ends first; among those already short, the one with the largest shortfall."""
-
-    def sort_key(runway: ResourceRunway) -> tuple[float, float]:
-        months = -1 if runway.short_today else inf if runway.months is None else runway.months
-        return months, runway.available / max(runway.today, 1)
-
-    return min(runways, key=sort_key, default=None)
 
 
 def verdict_findings(assessment: Assessment) -> list[tuple[Text, list[Finding]]]:
@@ -144,17 +131,18 @@ def upgrade_options(assessment: Assessment) -> list[UpgradeOption]:
             extension.bill,
             _extension_rows(extension),
             extension.chosen and assessment.extension is not None,
+            extension.design,
         )
         for extension in extensions
     ]
     design = None if assessment.best is None else assessment.best.design
     if design is not None and options:
-        start = assessment.growth_start
-        _, years = growth_parameters(assessment)
-        end = Text("at least {day:month}", day=date(start.year + years, start.month, 1))
+        end = _format_end_month(design.lasts_until)
         lines = _comparison_rows(end, Text("starts afresh"), design, Text("All VMs migrate to new servers"))
         chosen = assessment.chosen is None or not assessment.chosen.keeps_servers
-        options.append(UpgradeOption(None, Text("Buy all new hardware"), design.price, design.bill, lines, chosen))
+        options.append(
+            UpgradeOption(None, Text("Buy all new hardware"), design.price, design.bill, lines, chosen, design)
+        )
     return options
 
 

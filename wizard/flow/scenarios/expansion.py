@@ -10,12 +10,12 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Literal
 
-from wizard.engine.runway import runway_end_date
+from wizard.engine.violations.capacity import describe_shortfall
 from wizard.flow.results.verdict import RESOURCE_LABELS
 from wizard.model.assessment import Assessment, Design
 from wizard.model.existing import ResourceRunway
 from wizard.model.loads import growth_parameters
-from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS
+from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS, join_texts
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.running import Expansion, ExpansionPart, Runway
@@ -25,35 +25,42 @@ from wizard.model.units import MONTHS_PER_YEAR
 from wizard.persistence.rulebook import bundled_rulebook
 
 
-def plan_expansion(project: Project, offer: Offer, size: Callable[[Project, date], Assessment]) -> Expansion:
-    """Return when cores, memory and storage run out, and the next expansion step.
-
-    The next step is the cheapest set of additional parts that carries the offered design to the first horizon at which
-    it would fall short. Sold parts are never replaced; if adding parts is not enough, the text explains why.
-    """
-    growth, years = growth_parameters(offer.assessment)
+def forecast_runway(offer: Offer) -> Expansion:
+    """Return when each resource runs out, without a next step."""
+    growth, _ = growth_parameters(offer.assessment)
     runways = tuple(_tightest_runways(offer.sized))
     first = min(
         (runway for runway in runways if runway.months is not None), key=lambda runway: runway.months or 0, default=None
     )
-    forecast = Expansion(Decimal(growth.numerator) * 100 / growth.denominator, runways, first, None, (), Text(""))
+    percent = Decimal(growth.numerator) * 100 / growth.denominator
+    forecast = Expansion(percent, runways, first, offer.lasts_until, (), Text(""))
     if offer.sized.blockers:
-        return replace(forecast, first=None, text=Text("No expansion is planned, as the hardware has blockers."))
+        text = Text("No expansion is planned, as the hardware has blockers.")
+        return replace(forecast, first=None, until=None, text=text)
     if not growth:
         return replace(forecast, text=Text("Without growth, the capacity does not run out."))
-    if first is None or first.months is None:
-        followed = bundled_rulebook().with_changes(project.rules).whole("existing.years_followed")
+    if first is None:
+        followed = bundled_rulebook().with_changes(offer.project.rules).whole("existing.years_followed")
         return replace(forecast, text=Text("The capacity is sufficient for at least {n:year|years}.", n=followed))
+    return forecast
+
+
+def plan_expansion(project: Project, offer: Offer, size: Callable[[Project, date], Assessment]) -> Expansion:
+    """Return when each resource runs out, and the next expansion step.
+
+    The next step is the cheapest set of additional parts that carries the offered design to the first horizon at which
+    it would fall short. Sold parts are never replaced; if adding parts is not enough, the text explains why.
+    """
+    forecast, (_, years) = forecast_runway(offer), growth_parameters(offer.assessment)
+    if (first := forecast.first) is None or first.months is None:
+        return forecast
     runner = ScenarioRunner(project.model_copy(update={"revisions": ()}), lambda changed: size(changed, offer.date))
     # If the cost comparison outlasts the capacity, size the step to the end of the comparison.
     nearest = max(first.months // MONTHS_PER_YEAR, years) + 1
-    forecast = replace(forecast, until=runway_end_date(offer.assessment.growth_start, first.months))
     shortfall: tuple[Text, ...] = ()
     for horizon in range(max(nearest, project.offer.costs.years), nearest - 1, -1):
         later = runner.run(_delivered(offer.sized, project, horizon)).assessment
         existing = later.existing if later else None
-        if existing is not None and existing.lasts_until is not None:
-            forecast = replace(forecast, until=existing.lasts_until)
         grown = existing.extension.design if existing and existing.extension else None
         if grown is not None and not grown.blockers:
             return replace(_expansion_step(forecast, grown, horizon, offer), short=shortfall)
@@ -61,7 +68,8 @@ def plan_expansion(project: Project, offer: Offer, size: Callable[[Project, date
             "Adding parts will not make it last {years:year|years} for less than new servers cost; a new design is not "
             "priced here. {why}"
         )
-        why = grown.blockers[0].text if grown else existing.because if existing else Text("")
+        missing = [amount for _, amount in describe_shortfall(existing.missing)] if existing else []
+        why = Text("By then, it would be short of {what}.", what=join_texts(missing)) if missing else Text("")
         shortfall = (template.filled(years=horizon, why=why),)
     return replace(forecast, text=shortfall[0])
 
@@ -93,14 +101,16 @@ def _tightest_runways(design: Design) -> Iterator[Runway]:
             if runway.resource == resource and pool.needed and pool.available
         ]
         if cases:
-            worst = max(cases, key=lambda runway: (Fraction(runway.needed, runway.available), runway.failures))
+            worst = next((runway for runway in cases if runway.cause), None) or max(
+                cases, key=lambda runway: (Fraction(runway.needed, runway.available), runway.failures)
+            )
             yield Runway(resource, _runway_title(worst), worst.needed, worst.available, worst.months)
 
 
 def _runway_title(runway: ResourceRunway) -> Text:
     if runway.medium:
         return Text("Usable storage ({pool})", pool=POOL_LABELS[runway.medium])
-    if runway.resource == "storage" or not runway.failures:
+    if runway.resource in ("storage", "backup") or not runway.failures:
         return RESOURCE_LABELS[runway.resource]
     return Text("Cores after a failure") if runway.resource == "cores" else Text("Memory after a failure")
 

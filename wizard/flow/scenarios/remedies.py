@@ -7,9 +7,12 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from itertools import islice
 
+from wizard.engine.edits.backup_additions import with_backup_additions
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offer.remedy_options import RemedyTrial, added_lines, remedy_option_lines, without_remedy_option
+from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES, RemedyRule
 from wizard.model.answers import AnswerChanges
@@ -21,6 +24,7 @@ from wizard.model.names import join_texts
 from wizard.model.offer import EXTENSION_SOLUTION, Offer, Solution, default_solution
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import Remedy
+from wizard.model.revisions import is_unchanged_since_sent
 from wizard.model.scenario import Comparison, ScenarioRunner
 from wizard.model.selling import line_keys
 from wizard.model.text import Text
@@ -46,11 +50,11 @@ def find_remedies(project: Project, solution: Solution, size: SizeFunction, on: 
     InputFault
         If the solution itself cannot be offered.
     """
+    if is_unchanged_since_sent(project):  # an extra would be part of the next revision
+        project = with_next_revision(project, "same-hardware")
     assessment = size(project, on)
     topology = None if solution in (EXTENSION_SOLUTION, default_solution(assessment)) else Topology(solution)
-    offer = make_offer(project, assessment, on=on, view="internal", topology=topology, renew=True)
-    if offer.is_specified:  # Other answers do not change fixed hardware.
-        return ()
+    offer = make_offer(project, assessment, on=on, view="internal", topology=topology)
     base_answers: AnswerChanges = (
         {} if topology is None else {"preferences.topology": topology, "existing.keep_nodes": None}
     )
@@ -78,7 +82,7 @@ def _try_remedy(
         return
     project = without_remedy_option(offer.project, remedy_rule.key)
     runner = ScenarioRunner(project, lambda changed: size(changed, offer.date), offer.sized)
-    for comparison in map(runner.run, remedy_rule.scenarios(offer, base_answers)):
+    for comparison in _comparisons(remedy_rule, offer, base_answers, runner):
         after = _binding_offer(comparison, offer.date)
         if after is None or not _is_comparable(offer, after):
             continue
@@ -88,6 +92,26 @@ def _try_remedy(
             mends = tuple(finding for finding in relevant if not resolved.isdisjoint(finding.causes))
             remedy = replace(_build_remedy(remedy_rule, offer, after), mends=mends)
             yield RemedyTrial(_at_option_price(remedy, offer), offer, after, comparison.project)
+
+
+def _comparisons(
+    rule: RemedyRule, offer: Offer, base_answers: AnswerChanges, runner: ScenarioRunner
+) -> Iterator[Comparison]:
+    """Yield the results of a remedy's scenarios.
+
+    A new search would also replace parts that have nothing to do with the remedy, unless it chose the offered hardware.
+    Other hardware therefore keeps its nodes, and gets only what the search adds to the backup.
+    """
+    offered = offer.sized.unedited or offer.sized.configuration
+    proposed = replace(offer.assessment, configured=None).chosen if offer.is_configured else offer.sized
+    if not offer.is_specified and proposed is not None and offered == (proposed.unedited or proposed.configuration):
+        yield from map(runner.run, rule.scenarios(offer, base_answers))
+        return
+    for scenario in rule.scenarios(offer, base_answers) if rule.concerns_backup_only else ():
+        searched = runner.run(replace(scenario, changes={**scenario.changes, "configuration": None})).design
+        additions = with_backup_additions(offered, searched.unedited or searched.configuration) if searched else ()
+        fixed = (runner.run(replace(scenario, changes={**scenario.changes, "configuration": one})) for one in additions)
+        yield from islice((comparison for comparison in fixed if comparison.design is not None), 1)
 
 
 def _binding_offer(comparison: Comparison, on: date) -> Offer | None:
@@ -112,6 +136,8 @@ def _is_comparable(before: Offer, after: Offer) -> bool:
     auto_sized = counted - {edit.key for edit in after.project.offer.edits if edit.quantity is not None}
     return (
         not after.at_cost
+        and {line.key for line in after.lines if line.on_request}
+        <= {line.key for line in before.lines if line.on_request}
         and before.design.keeps_servers == after.design.keeps_servers
         and all(key in auto_sized for key, quantity in new.items() if quantity > old.get(key, 0))
     )

@@ -37,6 +37,11 @@ class RemedyRule:
     for_advice: bool = False
     """Whether advice counts too, because the customer may already have what it asks for."""
 
+    @property
+    def concerns_backup_only(self) -> bool:
+        """Whether the remedy leaves the nodes as they are."""
+        return self.key in ("backup", "offsite", "offline", "history")
+
     def scenarios(self, offer: Offer, base: AnswerChanges) -> Iterator[Scenario]:
         """Yield the ways to apply this remedy to an offer, each on top of the changes in ``base``."""
         if self.max_sites is not None and len(offer.design.active_sites) > self.max_sites:

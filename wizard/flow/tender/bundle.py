@@ -151,7 +151,8 @@ def _render_bid(
     progress: Callable[[int], None],
 ) -> BidBundle:
     """Render the files of a bid."""
-    offer, locale = offer_with_drill_results(offer), regional(offer, language)
+    # A bid is submitted without becoming a sent revision; its stamp marks one that is not ready.
+    offer, locale = offer_with_drill_results(replace(offer, draft=False)), regional(offer, language)
     document, content = _render_offer_pdf(offer, locale, brand, lambda share: progress(40 + round(40 * share)))
     stem = f"{ascii_name(offer.number, 40) or 'bid'}_Rev{offer.revision}"
     pdf_name = f"{stem}_01_{_file_label('offer', language)}.pdf"

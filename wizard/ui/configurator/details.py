@@ -106,7 +106,7 @@ class TopologiesView(DetailView):
     def refresh_in_steps(self, assessment: Assessment, formatter: Formatter) -> WorkSteps:
         """List the topologies."""
         offered = assessment.recommended if assessment.offers_recommendation else None
-        yield from self.comparison.refresh_in_steps(assessment, offered, formatter)
+        yield from self.comparison.refresh_in_steps(assessment, offered, formatter, self.session.total_of)
 
     def _on_chosen(self, topology: Topology) -> None:
         project = with_answer(with_pins(self.session.project, {"topology": topology}), "existing.keep_nodes", None)

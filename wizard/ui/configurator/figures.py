@@ -14,13 +14,14 @@ from wizard.documents.drawings.capacity import capacity_alt_text, capacity_scene
 from wizard.documents.formatting import Formatter
 from wizard.flow.configurator.rows import shown_site
 from wizard.flow.results.changes import storage_figure_key
-from wizard.flow.results.verdict import RESOURCE_LABELS, runway_label, shortest_runway
+from wizard.flow.results.verdict import RESOURCE_LABELS, runway_label
 from wizard.model.assessment import Assessment, Design
 from wizard.model.cabling import BMC_NETWORK
 from wizard.model.loads import Load, growth_parameters, pool_loads, resource_loads, used_share
 from wizard.model.names import NETWORK_LABELS, POOL_LABELS, join_texts
 from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, Storage, describe_capacity, stated_pools, with_pool_name
 from wizard.model.ports import node_ports
+from wizard.model.runway import first_limit
 from wizard.model.text import Text
 from wizard.ui import theme
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -109,7 +110,7 @@ class LoadCard(Card):
         self.body.setSpacing(2)
         self.body.addLayout(self.header)
         self.body.addSpacing(4)
-        labels = {str(key): label for key, label in RESOURCE_LABELS.items()}
+        labels = {str(key): label for key, label in RESOURCE_LABELS.items() if key != "backup"}
         labels |= {storage_figure_key(medium): label for medium, label in POOL_LABELS.items()}
         self.buttons = {key: LoadButton(key, localise(label)) for key, label in labels.items()}
         self.runway = create_label("", "caption", wrap=True)
@@ -135,7 +136,7 @@ class LoadCard(Card):
         width = max(value.fontMetrics().horizontalAdvance(value.text()) for value in values) + _VALUE_MARGIN
         for value in values:
             value.setFixedWidth(width)
-        first = shortest_runway(pool for runway in design.runway for pool in runway.stated_pools)
+        first = first_limit(pool for runway in design.runway for pool in runway.stated_pools)
         text = ""
         if first is not None and first.until is not None and not design.blockers:
             text = tr("Enough until {day:month}. First to run out: {what}.", day=first.until, what=runway_label(first))

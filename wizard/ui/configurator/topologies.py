@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from decimal import Decimal
+
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
-from wizard.model.assessment import Assessment, JudgedTopology, Verdict
+from wizard.model.assessment import Assessment, Design, JudgedTopology, Verdict
 from wizard.model.licence_notes import separate_licence_note
 from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS
 from wizard.model.project import Topology
@@ -40,10 +43,14 @@ class TopologyComparison(QWidget):
         self._grid.setColumnStretch(1, 1)
         self._grid.setColumnMinimumWidth(0, 224)
         self._cache_key: tuple[object, ...] = ()
+        self._totals: dict[Topology, Decimal] = {}
 
-    def refresh_in_steps(self, assessment: Assessment, offered: Topology | None, formatter: Formatter) -> WorkSteps:
-        """Rebuild the rows in event-loop steps; ``offered`` is the topology of the offered design."""
-        key = (assessment, offered, formatter.language.code)
+    def refresh_in_steps(
+        self, assessment: Assessment, offered: Topology | None, formatter: Formatter, total: Callable[[Design], Decimal]
+    ) -> WorkSteps:
+        """Rebuild the rows in event-loop steps; ``total`` gives the price of a design's offer."""
+        self._totals = {judged.id: total(judged.design) for judged in assessment.topologies if judged.design}
+        key = (assessment, offered, formatter.language.code, self._totals)
         if key == self._cache_key:
             return
         self._cache_key = ()
@@ -78,6 +85,8 @@ class TopologyComparison(QWidget):
         name_column.addLayout(title_row)
         recommended = judged.id is assessment.recommended
         verdict = tr("recommended") if recommended else localise(VERDICT_LABELS[judged.verdict])
+        if judged.design is not None and judged.design.missed_requirements:
+            verdict = tr("closest match")
         verdict_label = create_label(verdict, "caption")
         verdict_label.setProperty("level", _VERDICT_LEVELS[judged.verdict])
         name_column.addWidget(verdict_label)
@@ -86,7 +95,7 @@ class TopologyComparison(QWidget):
         reasons_label = create_label(_format_reasons(judged, formatter), "quiet", wrap=True)
         self._grid.addWidget(reasons_label, row, 1, top)
         # Give screen readers the row as one sentence; they would skip a reason already read for another topology.
-        price = "" if judged.design is None else format_amount(judged.design.price.total_net, assessment)
+        price = "" if judged.design is None else format_amount(self._totals[judged.id], assessment)
         summary = ", ".join(part for part in (heading.text(), verdict, price) if part)
         reasons_label.setAccessibleName(f"{summary}: {reasons_label.text()}")
         for widget in (heading, verdict_label):
@@ -95,11 +104,7 @@ class TopologyComparison(QWidget):
             return
         price_column = QVBoxLayout()
         price_column.setSpacing(0)
-        price_column.addWidget(
-            create_label(format_amount(judged.design.price.total_net, assessment), "amount"),
-            0,
-            Qt.AlignmentFlag.AlignRight,
-        )
+        price_column.addWidget(create_label(price, "amount"), 0, Qt.AlignmentFlag.AlignRight)
         price_column.addLayout(self._build_select_link(judged, is_offered=is_offered))
         self._grid.addLayout(price_column, row, 2, top)
 

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QColorDialog, QFileDialog, QInputDialog, QLineEdit
 from wizard.persistence.log import write_log
 from wizard.persistence.project_folders import PROJECT_SUFFIX as PROJECT_SUFFIX
 from wizard.ui.help.bug_report import BugReportDialog, format_bug_report
-from wizard.ui.offering.send_dialog import SendDialog, SendSummary
+from wizard.ui.offering.send_dialog import ExportChoice, SendDialog, SendSummary
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import apply_style_sheet
 
@@ -130,11 +130,11 @@ class Dialogs:
         box.exec()
         return box.clickedButton() is yes
 
-    def confirm_send(self, parent: QWidget, summary: SendSummary) -> Path | None:
-        """Confirm freezing an offer; return the folder for its files, or None if cancelled."""
+    def ask_export(self, parent: QWidget, summary: SendSummary) -> ExportChoice | None:
+        """Ask whether to save a draft or to send the offer, and where; None if cancelled."""
         title = tr("Output folder")
         box = SendDialog(summary, lambda dialog: self.ask_folder(dialog, title, summary.browse_from), parent)
-        return box.folder if box.exec() else None
+        return box.choice if box.exec() else None
 
     def ask_colour(self, parent: QWidget, initial: str) -> str | None:
         """Ask for a colour; return it as hex, such as ``#0B6B63``."""

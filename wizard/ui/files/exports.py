@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import count
 from pathlib import Path
@@ -12,12 +12,16 @@ from PySide6.QtCore import QObject, QTemporaryDir, Signal
 from PySide6.QtWidgets import QWidget
 
 from wizard.documents.files import offer_file_name, safe_file_stem
+from wizard.flow.offer.revision_labels import is_renewable
 from wizard.flow.ordering import SELF_ASSESSMENT_ORDER, Order
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.results.outcome import offered_solution
+from wizard.model.answers import with_answers
+from wizard.model.revisions import is_unchanged_since_sent
 from wizard.model.text import Text
 from wizard.persistence.projects import project_version
 from wizard.persistence.pseudonyms import write_pseudonym_key
+from wizard.persistence.reproducible import watch_kept_files
 from wizard.persistence.versions import back_up_version
 from wizard.ui.files.dialogs import PROJECT_SUFFIX, Dialogs
 from wizard.ui.offering.send_dialog import SendSummary
@@ -54,7 +58,7 @@ class ExportController(QObject):
     """Carries the written files, or None once they no longer match the project."""
     progress_changed = Signal(int)
     copy_saved = Signal(str)
-    """Carries the instructions for a pseudonymised copy and its key file."""
+    """Carries a message on a copy: a pseudonymised project and its key file, or files kept before an export."""
     answers_saved = Signal(object)
     """Carries the path of the answers file for the partner, if it is not the project file."""
 
@@ -70,18 +74,23 @@ class ExportController(QObject):
         session.replaced.connect(self._on_replaced)
 
     def export(self) -> None:
-        """Ask for a folder and write the offer there, or the self-assessment report in plain mode."""
-        plain = self._session.plain
-        title = tr("Report folder") if plain else tr("Output folder")
-        if not self._ensure_offer_possible() or (folder := self._ask_folder(title)) is None:
+        """Write the offer as a draft or send it, as the user chooses; in plain mode, the self-assessment report."""
+        session = self._session
+        if not self._ensure_offer_possible():
             return
-        if plain:
-            self._start_export(folder, "customer", self._on_exported, SELF_ASSESSMENT_ORDER)
-        else:
-            self._start_export(folder, self._session.view, self._on_exported)
+        project = session.project
+        is_sent = is_unchanged_since_sent(project) and not is_renewable(project, session.services.today())
+        if not (session.plain or is_sent or session.view == "internal"):
+            self._ask_and_export(is_send_intended=False)
+        elif (folder := self._ask_folder(tr("Report folder") if session.plain else tr("Output folder"))) is not None:
+            self._start_export(
+                folder, *(("customer", SELF_ASSESSMENT_ORDER) if session.plain else (session.view, None))
+            )
 
     def print_offer(self) -> None:
         """Write the selected PDF and open it in the system viewer for printing."""
+        from wizard.flow.export.sending import with_sent_files
+
         if not self._ensure_offer_possible():
             return
         session, plain = self._session, self._session.plain
@@ -90,44 +99,56 @@ class ExportController(QObject):
         language = i18n.current_language() if plain else session.services.language(code)
         if self._print_dir is None:
             self._print_dir = QTemporaryDir()  # private to the user; deleted with the window
-        folder = Path(self._print_dir.path())
+        folder, project, saved_at = Path(self._print_dir.path()), session.project, session.path
 
         def write(offer: Offer, _: PercentCallback) -> Path:
             path = folder / offer_file_name(offer, "pdf", order.edition or "short", language)
-            path.write_bytes(session.services.write_pdf(offer, language, order))
+            path.write_bytes(
+                session.services.write_pdf(offer, language, with_sent_files(order, offer, project, saved_at))
+            )
             return path
 
         self._write_in_background("customer" if plain else session.view, order, write, self._dialogs.show_file)
 
     def send(self) -> None:
-        """Freeze the offer or renew an expired revision: confirm once, then write its files and the project."""
-        from wizard.flow.export.revisions import freeze_revision
+        """Offer to send the offer as the next revision, or to renew an expired one."""
+        if self._ensure_offer_possible():
+            self._ask_and_export(is_send_intended=True)
 
+    def _ask_and_export(self, *, is_send_intended: bool) -> None:
         session = self._session
-        if not self._ensure_offer_possible() or session.busy or not self._files.resolve_conflict():
-            return
-        if blocking := step_status.blocking_problems(session):
-            lines = tuple(localise(text) for text in blocking)
-            self._dialogs.show_errors(self._window, tr("The offer cannot be sent yet."), lines)
-            return
         try:
-            offer = self._build_offer_to_send(session.project)
-            language = session.services.language(session.project.customer.language)
-            frozen = freeze_revision(session.project, offer, language)
+            summary = self._build_send_summary(is_send_intended=is_send_intended)
         except session.services.faults as fault:
-            self._dialogs.show_errors(
-                self._window, tr("The offer cannot be sent yet."), error_lines(fault, i18n.current_language())
-            )
+            lines = error_lines(fault, i18n.current_language())
+            self._dialogs.show_errors(self._window, tr("An offer cannot be created yet."), lines)
             return
-        folder = self._dialogs.confirm_send(self._window, self._build_send_summary(offer, frozen))
-        order = None if folder is None else self._order_with_passphrase()
-        if folder is None or order is None:
+        if (choice := self._dialogs.ask_export(self._window, summary)) is None:
             return
-        path, base, send_order = self._project_file(folder), session.project, session.services.send_order
+        if choice.names:
+            session.apply_change(with_answers(session.project, choice.names), Text("Names for the offer"))
+        if not choice.send:
+            self._start_export(choice.folder, "customer")
+        elif self._files.resolve_conflict() and (order := self._order_with_passphrase()) is not None:
+            self._start_sending(choice.folder, order)
+
+    def _start_sending(self, folder: Path, order: Order) -> None:
+        from wizard.flow.export.preparing import with_additions_of
+
+        session, services = self._session, self._session.services
+        path, base, language = (
+            self._project_file(folder),
+            session.project,
+            services.language(session.project.customer.language),
+        )
         expected_version = session.version if path == session.path else ""
 
-        def write(full_offer: Offer, progress: PercentCallback) -> tuple[Project, WrittenFiles]:
-            return send_order(frozen, full_offer, path, folder, language, order, progress, expected_version)
+        def write(offer: Offer, progress: PercentCallback) -> tuple[Project, WrittenFiles]:
+            assessment = replace(services.size(base, offer.date), exploration=offer.assessment.exploration)
+            internal = with_additions_of(
+                services.make_offer(base, assessment, on=offer.date, view="internal", renew=True), offer
+            )
+            return services.send_order(base, internal, path, folder, language, order, progress, expected_version)
 
         self._write_in_background(
             "customer", order, write, lambda result: self._on_sent(path, base, *result), renew=True
@@ -143,39 +164,51 @@ class ExportController(QObject):
                 title, tr("Writing …"), lambda: export(path, revision, folder), self._on_exported, cancellable=False
             )
 
-    def _build_send_summary(self, offer: Offer, frozen: Project) -> SendSummary:
-        """Return the content of the confirmation shown before an offer is frozen."""
-        from wizard.flow.offer.remarks import group_remarks_by_reason
+    def _build_send_summary(self, *, is_send_intended: bool) -> SendSummary:
+        """Return the content of the export dialog, for the offer as it would be sent with its names entered."""
+        from wizard.flow.offer.remarks import VENDOR_MISSING, group_remarks_by_reason
 
-        revision, order = frozen.revisions[-1], self._session.order
-        title = tr("Freeze revision {label} of offer {number}?", label=revision.label, number=revision.number)
-        total = f"{i18n.current_language().money(revision.total_net)} {revision.currency}"
-        lines = [
-            tr(
-                "{money} net over {years:year|years}, valid until {day}.",
-                money=total,
-                years=revision.years,
-                day=i18n.format_date(revision.valid_until),
-            ),
-            *(localise(text) for text in group_remarks_by_reason(offer.remarks)),
-        ]
-        file_count = len(order.kinds) + (order.template is not None)
+        session, order = self._session, self._session.order
+        project, language = session.project, i18n.current_language()
+        offer = self._build_offer_to_send(project)
+        names = {"customer.name": tr("Customer")} if not project.customer.name.strip() else {}
+        if not offer.vendor.strip() and not offer.self_assessment:
+            names["offer.vendor"] = tr("Your company")
+        remarks = [remark for remark in offer.remarks if remark.text != VENDOR_MISSING]
+        blockers, notes = (
+            group_remarks_by_reason(one for one in remarks if one.level == level) for level in ("blocker", "note")
+        )
+        total = tr(
+            "{money} net over {years:year|years}, valid until {day}.",
+            money=f"{language.money(offer.total_net)} {offer.currency}",
+            years=offer.years,
+            day=i18n.format_date(offer.valid_until),
+        )
+        expired = project.revisions[-1].label if is_unchanged_since_sent(project) else None
 
         def describe_effects(folder: Path) -> list[str]:
             return [
-                tr("{n:file|files} will be written to {folder}.", n=file_count, folder=str(folder)),
+                tr("The offer’s content, number and date are then final. This cannot be undone."),
                 tr(
                     "The project will be saved as {path}, with copies of the files next to it.",
                     path=str(self._project_file(folder)),
                 ),
-                tr("The offer’s content, number and date are then final. This cannot be undone."),
                 tr("Nothing is emailed: you send the files to the customer yourself."),
                 *([tr("You will be asked for the signing passphrase first.")] if order.certificate else []),
             ]
 
-        path = self._session.path
-        proposed = self._last_folder or (None if path is None else path.parent)
-        return SendSummary(title, lines, proposed, describe_effects, self._remembered_folder())
+        return SendSummary(
+            title=tr("Export the offer"),
+            lines=[total, *map(localise, notes)],
+            blockers=[localise(text) for text in (*step_status.blocking_problems(session), *blockers)],
+            missing_names=names,
+            draft_action=tr("Export revision {label} as sent", label=expired) if expired else tr("Save as draft"),
+            send_action=tr("Send as revision {label}", label=offer.revision),
+            folder=self._last_folder or (None if session.path is None else session.path.parent),
+            describe_effects=describe_effects,
+            browse_from=self._remembered_folder(),
+            is_send_intended=is_send_intended,
+        )
 
     def _project_file(self, folder: Path) -> Path:
         """Return the project's path, or an unused one in ``folder`` if the project has none."""
@@ -287,17 +320,13 @@ class ExportController(QObject):
             assessment = services.size(project, services.today())
         return services.make_offer(project, assessment, on=services.today(), view="customer", renew=True)
 
-    def _start_export(
-        self,
-        folder: Path,
-        view: OfferView,
-        on_success: Callable[[WrittenFiles], None],
-        fixed_order: Order | None = None,
-    ) -> None:
+    def _start_export(self, folder: Path, view: OfferView, fixed_order: Order | None = None) -> None:
+        from wizard.flow.export.sending import with_sent_files
+
         order = self._order_with_passphrase() if fixed_order is None else fixed_order
         if order is None:
             return
-        services, project = self._session.services, self._session.project
+        services, project, saved_at = self._session.services, self._session.project, self._session.path
         # A report is in the user's language, an offer in the customer's.
         language = (
             i18n.current_language()
@@ -305,10 +334,14 @@ class ExportController(QObject):
             else services.language(project.customer.language)
         )
 
-        def write(offer: Offer, progress: PercentCallback) -> WrittenFiles:
-            return services.write_order(offer, folder, language, order, progress)
+        def write(offer: Offer, progress: PercentCallback) -> tuple[WrittenFiles, list[Path]]:
+            with watch_kept_files(folder) as kept:
+                paths = services.write_order(
+                    offer, folder, language, with_sent_files(order, offer, project, saved_at), progress
+                )
+            return paths, kept
 
-        self._write_in_background(view, order, write, on_success)
+        self._write_in_background(view, order, write, lambda result: self._on_exported(*result))
 
     def _write_in_background(
         self,
@@ -357,7 +390,12 @@ class ExportController(QObject):
         passphrase = self._dialogs.ask_passphrase(self._window, order.certificate.name)
         return None if passphrase is None else replace(order, passphrase=passphrase)
 
-    def _on_exported(self, paths: WrittenFiles) -> None:
+    def _on_exported(self, paths: WrittenFiles, kept: Sequence[Path] = ()) -> None:
+        if kept:
+            names = ", ".join(path.name for path in kept)
+            self.copy_saved.emit(
+                tr("Earlier files of the same name had other content and were kept: {names}", names=names)
+            )
         self._last_folder = paths[0].parent
         self._session.services.preferences.set(_FOLDER_SETTING, str(self._last_folder.absolute()))
         self.written_files = paths

@@ -67,7 +67,7 @@ class FilesTab(OfferTab):
         card.add(self._build_kind_checkboxes())
         card.add(self._build_chapters_section())
         card.add(self._build_advanced_section())
-        self.export_button = create_button(tr("Create files …"), "primary", name="export", hint=tr("Export (Ctrl+E)"))
+        self.export_button = create_button(tr("Export …"), "primary", name="export", hint=tr("Export (Ctrl+E)"))
         self.export_button.clicked.connect(self.export_requested)
         card.body.addWidget(self.export_button, 0, Qt.AlignmentFlag.AlignRight)
         card.add(self._build_progress_row())
@@ -266,7 +266,7 @@ class FilesTab(OfferTab):
         self.progress.setValue(0)
         self.progress_box.setVisible(bool(status))
         self.export_button.setEnabled(not status and bool(self.session.order.kinds))
-        self.export_button.setText(status or tr("Create files …"))
+        self.export_button.setText(status or tr("Export …"))
         self.revisions_card.show_busy(busy=bool(status))
 
     def show_saved_files(self, paths: tuple[Path, ...] | None) -> None:

@@ -24,7 +24,7 @@ class RemarkList(QWidget):
 
     def show_offer(self, offer: Offer, blocking: tuple[Text, ...]) -> None:
         """Show the offer's remarks and the ``blocking`` problems of earlier steps."""
-        cache_key = (offer.remarks, blocking)
+        cache_key = (offer.remarks, blocking, offer.draft)
         if cache_key == self._cache_key:
             return
         self._cache_key = cache_key
@@ -42,7 +42,7 @@ class RemarkList(QWidget):
             self._add_line(tr("For information:"), "label")
         for text in notes:
             self._add_line(f"• {localise(text)}")
-        if not blockers:
+        if not blockers and offer.draft:
             self._add_line(tr("✓ Ready to send."), level="good")
 
     def _add_line(self, text: str, role: str = "", level: str = "") -> None:

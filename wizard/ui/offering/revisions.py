@@ -1,4 +1,4 @@
-"""Freezing and revision history. Each revision keeps its files; the next lists its changes by cause."""
+"""Sending and revision history. Each revision keeps its files; the next lists its changes by cause."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class RevisionsCard(Card):
     def __init__(self, session: Session) -> None:
         super().__init__(
             tr("Revisions"),
-            tr("Freeze a revision when you send it: its number, date and files can no longer be changed after that."),
+            tr("A sent revision keeps its number, date, figures and files. Any change starts the next one."),
         )
         self._session = session
         self._compared_project: object = None
@@ -63,7 +63,7 @@ class RevisionsCard(Card):
         row = QHBoxLayout()
         self.state_label = create_label("", "caption", wrap=True)
         self.state_label.setObjectName("revision-state")
-        self.send_button = create_button(tr("Freeze …"), "primary", name="send")
+        self.send_button = create_button(tr("Send …"), "primary", name="send")
         self.send_button.clicked.connect(self.send_requested)
         self.order_details_button = create_button(tr("Order details …"), name="resolve-order-details")
         self.order_details_button.clicked.connect(session.offer_parts_requested)
@@ -169,7 +169,7 @@ class RevisionsCard(Card):
         self._request_changes(project, is_sent=is_last_sent_offer(project, self._offer))
 
     def _show_state(self, offer: Offer, renewal: Offer | None) -> None:
-        action = tr("Freeze revision {label} …", label=offer.revision)
+        action = tr("Send as revision {label} …", label=offer.revision)
         if renewal is not None:
             action = tr("Renew as revision {label} …", label=renewal.revision)
             state = tr("Revision {label} was valid until {day}.", label=offer.revision, day=offer.valid_until)
@@ -201,7 +201,8 @@ class RevisionsCard(Card):
     def _request_changes(self, project: Project, *, is_sent: bool) -> None:
         """Compute the changes on a worker thread, because each cause needs its own sizing run."""
         session = self._session
-        to_compare = None if is_sent or not project.revisions else project
+        is_comparable = project.revisions and self._offer and project.revisions[-1].currency == self._offer.currency
+        to_compare = project if is_comparable and not is_sent else None
         if to_compare == self._compared_project:
             return
         self._compared_project = to_compare

@@ -215,11 +215,14 @@ class TermsTab(OfferTab):
         offer = displayed.offer
         until = i18n.format_date(offer.valid_until)
         text = tr("Valid until {day}.", day=until)
-        if offer.validity_limited_by is not None:
-            limiting_line = next(
-                (line for line in offer.lines if offer.validity_limited_by in (line.part, line.key)), None
+        limit = offer.validity_limited_by
+        if expired := sum(line.priced and line.price_stale for line in offer.lines):
+            text = tr(
+                "Valid until {day}. {n:price has|prices have} already expired: update them in “Prices and parts”.",
+                day=until,
+                n=expired,
             )
-            position = "" if limiting_line is None else limiting_line.position
-            text = tr("Valid until {day}, when the price of item {n} expires.", day=until, n=position)
+        elif line := next((line for line in offer.lines if limit is not None and limit in (line.part, line.key)), None):
+            text = tr("Valid until {day}, when the price of {part} expires.", day=until, part=line.text)
         self.valid_until_label.setText(text)
         self.section_terms.show_offer(displayed)

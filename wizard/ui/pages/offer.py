@@ -214,14 +214,16 @@ class OfferPage(Page):
         if key == self._preview_key:
             return
         self._preview_key = key
-        services, project = session.services, session.assessed_project or session.project
+        services, project, saved_at = session.services, session.assessed_project or session.project, session.path
         if offer is None:
             self.preview.show_document(None)
             return
 
         def generate_pdf() -> bytes:
+            from wizard.flow.export.sending import with_sent_files
+
             complete_offer = services.complete_offer(offer, project)
-            return services.write_pdf(complete_offer, language, order)
+            return services.write_pdf(complete_offer, language, with_sent_files(order, offer, project, saved_at))
 
         self.preview.show_document(generate_pdf)
 

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 from wizard.documents.drawings.sketch import sketch_scene
 from wizard.documents.formatting import Formatter
 from wizard.documents.offer.plain_language import approximate_duration, describe_consequences, describe_design_plainly
-from wizard.flow.results.outcome import offered_solution
+from wizard.flow.results.outcome import describe_misses, offered_solution
 from wizard.model.assessment import Design
 from wizard.model.licence_notes import licence_note
 from wizard.model.text import Text
@@ -19,7 +19,7 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import CARD_GAP, Card, clear_layout, create_button, create_label
+from wizard.ui.widgets.base import CARD_GAP, Card, clear_layout, create_button, create_label, not_none
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.results.extension_cards import format_price_range
 from wizard.ui.widgets.results.placeholder import MissingResultCard, explain_missing_result
@@ -96,6 +96,10 @@ class PlainResultPage(ResultPage):
                 reason = tr("No design meets all of these requirements. Your partner can advise where to compromise.")
             self.placeholder.show_reason(reason)
             return
+        for miss in describe_misses(self.session.assessed_project or self.session.project, not_none(assessment)):
+            label = create_label(localise(miss), "label", wrap=True)
+            label.setProperty("level", "warning")
+            self._text_column.addWidget(label)
         self._text_column.addWidget(create_label(localise(describe_design_plainly(design)), "name", wrap=True))
         for consequence in (*describe_consequences(design), *_describe_site_data_loss(design)):
             self._text_column.addWidget(create_label(localise(consequence), wrap=True))
@@ -122,7 +126,7 @@ class PlainResultPage(ResultPage):
 
 
 def _describe_site_data_loss(design: Design) -> Iterator[Text]:
-    """Yield how much work the loss of a site costs, if that is known, and any requirement that the design misses."""
+    """Yield how much work the loss of a site costs, if that is known."""
     recovery = design.recovery
     if design.blockers:
         return
@@ -133,4 +137,3 @@ def _describe_site_data_loss(design: Design) -> Iterator[Text]:
         if recovery.site_rto_minutes is None:
             text = Text("If a site is lost, at most {time} of work is lost, and new servers must be bought first.")
         yield text.filled(time=approximate_duration(recovery.site_rpo_minutes))
-    yield from design.missed_requirements

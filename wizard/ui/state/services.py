@@ -50,11 +50,11 @@ class OrderWriter(Protocol):
 
 
 class OrderSender(Protocol):
-    """Writes a sent offer and the project that records it, atomically."""
+    """Freezes an offer, and writes its files and the project that records it, atomically."""
 
     def __call__(
         self,
-        frozen: Project,
+        project: Project,
         offer: Offer,
         path: Path,
         directory: Path,

@@ -33,7 +33,7 @@ from wizard.ui.text.i18n import tr
 
 if TYPE_CHECKING:
     from wizard.flow.inventory.machine_lists import MachineList
-    from wizard.model.assessment import Assessment
+    from wizard.model.assessment import Assessment, Design
     from wizard.model.offer import Offer, OfferView
     from wizard.model.stored_inventory import ImportNote, StoredInventory
 
@@ -336,6 +336,12 @@ class Session(Undoable[Project, str], QObject):
             solution = offered_solution(self.assessment)
             return None if solution is None else solution.price.total_net
         return None if offer is None else offer.total_net
+
+    def total_of(self, design: Design) -> Decimal:
+        """Return the net total that the offer would have with a design, with its own items and discounts."""
+        from wizard.flow.offers import offered_total
+
+        return offered_total(self.assessed_project or self.project, self.services.today(), design)
 
     def explain_total_difference(self) -> Text | None:
         """Explain why the offer total differs from the price that designs are compared by, if it does."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Final
 
 from PySide6.QtCore import Qt
@@ -61,6 +62,8 @@ class ExtensionCard(Card):
         self._choice, price, title = choice, choice.price, localise(choice.title)
         set_style_property(self, "chosen", choice.chosen)
         self.title.setText(title)
+        if choice.design is not None:
+            price = replace(price, total_net=self._session.total_of(choice.design))
         amount = format_amount(price.total_net, not_none(self._session.assessment))
         self.price.setText(format_price_range(price) if self._session.plain and price.total_net else amount)
         price_notes = tr("Over {n:year|years}, excl. VAT", n=price.years), localise(unpriced_items_note(choice.bill))

@@ -17,11 +17,11 @@ from wizard.flow.results.verdict import (
     describe_runway_end,
     failure_case_label,
     runway_label,
-    shortest_runway,
 )
 from wizard.model.assessment import Assessment
 from wizard.model.existing import ExistingAssessment, ResourceRunway
 from wizard.model.loads import growth_parameters
+from wizard.model.runway import first_limit
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
@@ -56,12 +56,14 @@ class RunwayTable(Card):
             header.setContentsMargins(0, 0, 5, 0)
             self._grid.addWidget(header, 0, column, _ALIGN_RIGHT)
         for row, (resource, name) in enumerate(RESOURCE_LABELS.items(), 1):
+            runways = [runway for runway in existing.lasting if runway.resource == resource]
+            if resource == "backup" and not runways:
+                continue
             self._grid.addWidget(create_separator(), 2 * row - 1, 0, 1, len(cases) + 1)
             self._grid.addWidget(create_label(localise(name)), 2 * row, 0)
-            runways = [runway for runway in existing.lasting if runway.resource == resource]
             for runway in runways:
                 date_button = self._create_date_button(
-                    runway, is_limiting=runway is shortest_runway(existing.lasting) and runway.needed > runway.available
+                    runway, is_limiting=runway is first_limit(existing.lasting) and runway.needed > runway.available
                 )
                 self._date_buttons[date_button] = assessment, existing, runway, formatter
                 self._grid.addWidget(date_button, 2 * row, cases.index(runway.failures) + 1, _ALIGN_RIGHT)
@@ -119,12 +121,12 @@ class RunwayChart(Card):
         self, assessment: Assessment, existing: ExistingAssessment, formatter: Formatter
     ) -> None:
         """Draw the chart of the shortest runway."""
-        shortest, extension = shortest_runway(existing.lasting), assessment.extension or existing.extension
+        shortest, extension = first_limit(existing.lasting), assessment.extension or existing.extension
         if shortest is None:
             return
-        shortest = shortest_runway(shortest.pools) or shortest
+        shortest = first_limit(shortest.pools) or shortest
         extended_runways = () if extension is None else extension.lasting
-        extended = shortest_runway(
+        extended = first_limit(
             runway
             for total in extended_runways
             for runway in (total, *total.pools)

@@ -1,0 +1,52 @@
+"""Complete a design's runway with the limits that its totals do not show; only offered designs are worth the time."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from wizard.engine.demand.context import Context
+from wizard.engine.edits.nodes import cluster_context
+from wizard.engine.resolve import resolve_cluster
+from wizard.engine.runway import context_after_months, last_fitting_month, runway_end_date
+from wizard.engine.violations.capacity import capacity_violations
+from wizard.model.assessment import Design, Reason
+from wizard.model.runway import Resource, ResourceRunway, months_until_full
+
+_RESOURCE_BY_RULE: dict[str, Resource] = {
+    "default.vcpus_per_core": "cores",
+    "host.threads": "cores",
+    "host.memory": "memory",
+    "placement.steps": "memory",
+}
+"""The resource that a violation concerns; every other violation concerns the storage."""
+
+
+def with_first_limit(design: Design, context: Context) -> Design:
+    """Return a design whose runway ends when a VM no longer fits or the drives are too slow, if that comes first."""
+    months = months_until_full(design.runway)
+    if not context.answers.growth or months == -1:
+        return design
+    cause, configuration = None, design.configuration
+    for index, hardware in enumerate(configuration.clusters):
+        local, backup = cluster_context(configuration, index, context)
+        cluster = resolve_cluster(hardware, local, backup)
+        if (last := last_fitting_month(cluster, local, months)) is not None and last >= 0:
+            months, cause = last, next(capacity_violations(cluster, context_after_months(local, last + 1)))
+    if cause is None or months is None:
+        return design
+    return replace(design, runway=_ended_early(design.runway, months, cause, context))
+
+
+def _ended_early(
+    runways: tuple[ResourceRunway, ...], months: int, cause: Reason, context: Context
+) -> tuple[ResourceRunway, ...]:
+    resource = _RESOURCE_BY_RULE.get(cause.rule, "storage")
+    worst = max(
+        (runway for runway in runways if runway.resource == resource), key=lambda one: one.failures, default=None
+    )
+
+    def ended(runway: ResourceRunway) -> ResourceRunway:
+        until = runway_end_date(context.growth_start, months)
+        return replace(runway, months=months, until=until, cause=cause.text, pools=tuple(map(ended, runway.pools)))
+
+    return tuple(ended(runway) if runway is worst else runway for runway in runways)

@@ -1,0 +1,306 @@
+"""Divide the positions of a fleet among its sites, for a revision that was sent without its configuration.
+
+The bill lists the sites in order, and a site adds a line only where no earlier one has the same part for the same
+purpose. So each site takes some of the next unused lines and shares earlier ones. The search tries the cheapest
+sufficient share first, as the sizing did, and succeeds only if no node part or switch is left over.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from itertools import combinations, product
+from typing import NamedTuple
+
+from pydantic import ValidationError
+
+from wizard.checkpoint import checkpoint
+from wizard.engine.backup.plan import BackupPlan, resolve_backup
+from wizard.engine.compute.chassis import chassis_limits
+from wizard.engine.demand.context import Context
+from wizard.engine.fleet.sites import build_site_context, guests_by_site, site_backup, workload_key
+from wizard.engine.resolve import resolve_cluster
+from wizard.engine.revisions.earlier_rules import earlier_context
+from wizard.engine.revisions.positions import (
+    SoldParts,
+    UnknownHardwareError,
+    backup_from_parts,
+    cluster_from_parts,
+    with_network_from_parts,
+)
+from wizard.engine.topologies import SPEC_BY_TOPOLOGY
+from wizard.engine.topologies.spec import Fabric
+from wizard.engine.violations.capacity import capacity_violations
+from wizard.engine.violations.cluster import violations
+from wizard.model.catalogue import (
+    Adapter,
+    Array,
+    ArrayDrive,
+    BootDevice,
+    Cable,
+    Controller,
+    Cpu,
+    Drive,
+    MemoryModule,
+    Part,
+    Platform,
+    QuorumHost,
+    Switch,
+)
+from wizard.model.configuration import ClusterConfiguration, Configuration, allows_node_count, storage_family
+from wizard.model.project import Revision, Topology
+
+_SLOTS: dict[type[Part], range] = {
+    Platform: range(1, 2),
+    Cpu: range(1, 2),
+    MemoryModule: range(1, 2),
+    Drive: range(4),
+    Controller: range(2),
+    BootDevice: range(2),
+    Adapter: range(1, 4),
+    Array: range(2),
+    ArrayDrive: range(3),
+    Switch: range(3),
+}
+"""The kinds of part in the order of the bill, with the numbers of lines that one site can have."""
+_PER_SITE = (Platform, Array, ArrayDrive, Switch)
+_MAX_TRIALS = 20_000
+"""Clusters that are checked before the search gives up."""
+
+
+class _Line(NamedTuple):
+    """A position: what is left of it, and how many each node or site takes once one has taken any."""
+
+    part: Part
+    left: int
+    each: int = 0
+
+
+_Share = tuple[tuple[int, int], ...]
+"""The indexes of some lines, each with its count per node or site."""
+
+
+class _Sites(NamedTuple):
+    """Sites with equal workloads, which were given the same cluster."""
+
+    names: list[str]
+    context: Context
+    backup: BackupPlan | None
+
+
+def fleet_from_positions(revision: Revision, context: Context) -> Configuration | None:
+    """Return the configuration of a sent fleet; None if a part is unknown or no division uses exactly its parts."""
+    with suppress(UnknownHardwareError, ValidationError):
+        nodes, network, quorum, backup, keys = (
+            SoldParts.of(name, revision, context.catalogue)
+            for name in ("nodes", "network", "quorum", "backup", "subscriptions")
+        )
+        backup_hardware = backup_from_parts(backup, keys, context, is_fleet=True)
+        sites = list(_equal_sites(earlier_context(context, revision), resolve_backup(backup_hardware, context)))
+        lines = tuple(
+            _Line(part, quantity) for part, quantity in (*nodes.parts, *network.parts) if type(part) in _SLOTS
+        )
+        cables = [(part, quantity) for part, quantity in network.parts if isinstance(part, Cable)]
+        if (clusters := _Division(sites, keys, cables).solve(lines)) is not None:
+            by_name = {name: one for equal, one in zip(sites, clusters, strict=True) for name in equal.names}
+            ordered = [
+                by_name[site.name].changed(site=site.name) for site in context.answers.sites if site.name in by_name
+            ]
+            host = quorum.one(QuorumHost)
+            fields = {"backup": backup_hardware, "quorum_host": host, "quorum_cable": host and quorum.one(Cable)}
+            return Configuration.model_validate({"clusters": ordered, **fields})
+    return None
+
+
+def _equal_sites(context: Context, backup: BackupPlan | None) -> Iterator[_Sites]:
+    found: dict[object, _Sites] = {}
+    for site, groups in guests_by_site(context.answers):
+        if groups and (key := workload_key(site, groups, context.answers)) not in found:
+            found[key] = _Sites([], build_site_context(site, groups, context), site_backup(site, backup, context))
+        if groups:
+            found[key].names.append(site.name)
+    return iter(found.values())
+
+
+class _Division:
+    """A depth-first search that gives each group of equal sites its share of the lines."""
+
+    def __init__(self, sites: Sequence[_Sites], keys: SoldParts, cables: Sequence[tuple[Part, int]]) -> None:
+        self._sites, self._keys, self._cables, self._trials = sites, keys, cables, 0
+
+    def solve(self, lines: tuple[_Line, ...]) -> list[ClusterConfiguration] | None:
+        """Return the cluster of each group of sites. Clusters that today's checks reject are the last resort."""
+        for is_strict in (True, False):
+            self._trials, chosen = 0, list[ClusterConfiguration]()
+            open_choices = [self._choices(self._sites[0], lines, is_strict)] if self._sites else []
+            while open_choices and self._trials < _MAX_TRIALS:
+                del chosen[len(open_choices) - 1 :]
+                if (choice := next(open_choices[-1], None)) is None:
+                    open_choices.pop()
+                    continue
+                chosen.append(choice[0])
+                if len(chosen) < len(self._sites):
+                    open_choices.append(self._choices(self._sites[len(chosen)], choice[1], is_strict))
+                elif not any(line.left for line in choice[1]):
+                    return chosen
+        return None
+
+    def _choices(
+        self, sites: _Sites, lines: tuple[_Line, ...], is_strict: bool
+    ) -> Iterator[tuple[ClusterConfiguration, tuple[_Line, ...]]]:
+        """Yield the clusters that these sites may have been sold, each with the lines that it leaves."""
+        is_last = sites is self._sites[-1]
+        for share in _node_shares(lines, sites, is_last):
+            nodes, rest = share[0][1], _after(lines, share, len(sites.names))
+            parts = SoldParts([(lines[index].part, _per_site(lines[index].part, each, nodes)) for index, each in share])
+            if (self._trials >= _MAX_TRIALS) or not _can_be_used_up(rest):
+                continue
+            for bare in self._clusters(parts, nodes, sites.context, is_strict):
+                for switches in _slot_shares(rest, Switch, len(sites.names), is_last):
+                    network = SoldParts([*((rest[index].part, each) for index, each in switches), *self._cables])
+                    if (cluster := self._connected(bare, network, sites, is_strict)) is not None:
+                        yield cluster, _after(rest, (*switches,), len(sites.names), nodes)
+
+    def _clusters(
+        self, parts: SoldParts, nodes: int, context: Context, is_strict: bool
+    ) -> Iterator[ClusterConfiguration]:
+        for topology in _possible_topologies(parts, nodes, context):
+            self._trials += 1
+            checkpoint()
+            with suppress(UnknownHardwareError, ValidationError):
+                cluster = cluster_from_parts(topology, parts, self._keys, context)
+                if not is_strict or not any(capacity_violations(resolve_cluster(cluster, context), context)):
+                    yield cluster
+
+    def _connected(
+        self, bare: ClusterConfiguration, network: SoldParts, sites: _Sites, is_strict: bool
+    ) -> ClusterConfiguration | None:
+        """Return a cluster with its network, if the cards, the switches and the sold cables make a complete one."""
+        self._trials += 1
+        try:
+            cluster = with_network_from_parts(bare, network, sites.backup, sites.context)
+        except ValidationError:
+            return None
+        resolved, sold = resolve_cluster(cluster, sites.context, sites.backup), Counter[str]()
+        for part, quantity in self._cables:
+            sold[part.id] += quantity
+        has_cables = all(cables.count * len(sites.names) <= sold[cables.part.id] for cables in cluster.cables)
+        is_complete = len(cluster.groups[0].connections) >= len(resolved.shape.networks)
+        has_switches = all(
+            need.fabric is not Fabric.PAIR
+            or resolved.network.stack_for(need.name)
+            or kind.gbps <= sites.context.answers.switch_gbps
+            for need, kind in resolved.network.ports
+        )
+        is_valid = not is_strict or (has_cables and has_switches and not any(violations(resolved, sites.context)))
+        return cluster if is_complete and is_valid else None
+
+
+def _per_site(part: Part, each: int, nodes: int) -> int:
+    return each if isinstance(part, _PER_SITE) else each * nodes
+
+
+def _after(lines: tuple[_Line, ...], share: _Share, sites: int, nodes: int = 0) -> tuple[_Line, ...]:
+    """Return the lines after some sites have taken a share; by default its first line gives the number of nodes."""
+    left = list(lines)
+    for index, each in share:
+        part = lines[index].part
+        left[index] = _Line(part, lines[index].left - sites * _per_site(part, each, nodes or share[0][1]), each)
+    return tuple(left)
+
+
+def _can_be_used_up(lines: Sequence[_Line]) -> bool:
+    """Return whether the remaining nodes are enough for the lines of which each node takes at most one."""
+    nodes = sum(line.left for line in lines if type(line.part) is Platform)
+    for kind in (Cpu, MemoryModule, Controller, BootDevice):
+        if sum(line.left // line.each if line.each else 1 for line in lines if type(line.part) is kind) > nodes:
+            return False
+    return True
+
+
+def _node_shares(lines: tuple[_Line, ...], sites: _Sites, is_last: bool) -> list[_Share]:
+    """Return the combinations of node parts that fit together and have the VMs' memory, cheapest first."""
+    shares, count, demand = [], len(sites.names), sites.context.demand
+    for chassis in _slot_shares(lines, Platform, count, is_last):
+        platform, nodes = lines[chassis[0][0]].part, chassis[0][1]
+        assert isinstance(platform, Platform)
+
+        def fits(part: Part, each: int, platform: Platform = platform, nodes: int = nodes) -> bool:
+            if isinstance(part, MemoryModule):
+                is_enough = nodes * each * part.size > demand.memory_bytes
+                return (
+                    part.type == platform.memory_type
+                    and each <= chassis_limits(platform, platform.sockets).memory_slots
+                    and is_enough
+                )
+            if isinstance(part, Cpu):
+                return part.family in platform.cpu_families and each <= platform.sockets
+            if isinstance(part, Adapter):
+                return each <= platform.pcie_slots + platform.ocp_slots
+            return each == 1 if isinstance(part, Controller | Array) else each <= 2 or not isinstance(part, BootDevice)
+
+        partial_shares = [chassis]
+        for kind in (kind for kind in _SLOTS if kind not in (Platform, Switch)):
+            options = [
+                option
+                for option in _slot_shares(lines, kind, count * (1 if kind in _PER_SITE else nodes), is_last)
+                if all(fits(lines[index].part, each) for index, each in option)
+            ]
+            extended = ((*share, *option) for share, option in product(partial_shares, options))
+            partial_shares = [share for share in extended if _follows_bill_order(lines, share)][:_MAX_TRIALS]
+        shares += partial_shares
+    return sorted(shares, key=lambda share: _rank(lines, share))
+
+
+def _rank(lines: Sequence[_Line], share: _Share) -> tuple[int, int]:
+    """Return the sort key of a share: taking more of the next unused lines comes first, then a lower price."""
+    cents = sum(_per_site(lines[index].part, each, share[0][1]) * lines[index].part.cents for index, each in share)
+    return -sum(not lines[index].each for index, _ in share), cents
+
+
+def _follows_bill_order(lines: Sequence[_Line], share: _Share) -> bool:
+    """Return whether the lines that a share uses for the first time are the next unused ones."""
+    new = [index for index, _ in share if not lines[index].each]
+    first = next((index for index, line in enumerate(lines) if not line.each), 0)
+    return new == list(range(first, first + len(new)))
+
+
+def _slot_shares(lines: Sequence[_Line], kind: type[Part], takers: int, is_last: bool) -> Iterator[_Share]:
+    """Yield what each of some nodes or sites can take of one kind of part; the last sites take all that is left."""
+    open_lines = [index for index, line in enumerate(lines) if type(line.part) is kind and line.left]
+    shared = [index for index in open_lines if lines[index].each]
+    unused = [index for index in open_lines if not lines[index].each]
+
+    def counts(line: _Line) -> list[int]:
+        possible = [line.each] if line.each else range(1, line.left // takers + 1)
+        is_whole = (lambda each: each * takers == line.left) if is_last else (lambda each: not line.left % each)
+        return [each for each in possible if each * takers <= line.left and is_whole(each)]
+
+    for size in _SLOTS[kind]:
+        for new in range(min(size, len(unused)) + 1) if not is_last or size == len(open_lines) else ():
+            for indexes in combinations(shared, size - new):
+                taken = (*indexes, *unused[:new])
+                for chosen in product(*(counts(lines[index]) for index in taken)):
+                    yield tuple(zip(taken, chosen, strict=True))
+
+
+def _possible_topologies(parts: SoldParts, nodes: int, context: Context) -> Iterator[Topology]:
+    """Yield the topologies that these parts can form, a mesh before switches, since it is cheaper."""
+    controller, drives = parts.one(Controller), sum(entry["count"] for entry in parts.all(Drive, nodes))
+    families = (
+        ("external",)
+        if not drives
+        else ("raid",)
+        if controller and controller["part"].mode == "raid"
+        else ("ceph", "zfs")
+    )
+    for family in families if not (drives and parts.all(Array)) else ():
+        for topology in sorted(SPEC_BY_TOPOLOGY, key=lambda topology: topology is not Topology.HCI_CEPH_MESH):
+            is_single_disk = drives == 1 and nodes == 1 and not parts.all(BootDevice)
+            if topology is Topology.STRETCH_CEPH or (topology is Topology.SINGLE_DISK) != is_single_disk:
+                continue
+            if storage_family(topology) == family and allows_node_count(topology, nodes):
+                allowed = SPEC_BY_TOPOLOGY[topology].node_counts(context)
+                if nodes in allowed:
+                    yield topology

@@ -1,0 +1,107 @@
+"""Describe the answers that differ between two versions of a project, with units and names."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import Any, Final
+
+from pydantic import BaseModel
+
+from wizard.flow.offer.customer_view import VENDOR_FIELDS
+from wizard.flow.project.answer_names import ANSWER_NAMES
+from wizard.model.names import OFFER_MODE_LABELS, OFFSITE_LABELS, TOPOLOGY_LABELS
+from wizard.model.offer import OfferView
+from wizard.model.pin_names import DRIVE_KIND_LABELS
+from wizard.model.project import Project
+from wizard.model.standard import STANDARD_LABELS
+from wizard.model.text import Text
+from wizard.persistence.catalogues import bundled_catalogue
+
+_COMPARED_PER_FIELD: Final = (
+    "workload",
+    "licences",
+    "availability",
+    "existing",
+    "backup",
+    "budget",
+    "preferences",
+    "offer",
+)
+_IGNORED_FIELDS: Final = {"title", "format", "revisions", "next_revision"}
+_PART_FIELDS: Final = ("platform", "cpu", "drive", "switch", "backup_platform", "backup_drive")
+_SIZE_FIELDS: Final = ("memory_per_node", "storage_used")
+_CHOICE_LABELS: Final[Mapping[str, Mapping[Any, Text]]] = {
+    "topology": TOPOLOGY_LABELS,
+    "standard": STANDARD_LABELS,
+    "drive_kind": DRIVE_KIND_LABELS,
+    "offsite": OFFSITE_LABELS,
+    "mode": OFFER_MODE_LABELS,
+    "subscription": {
+        level: Text("{name}", name=level.capitalize()) for level in ("community", "basic", "standard", "premium")
+    },
+    "way": {"parts": Text("more parts"), "nodes": Text("more servers"), "both": Text("more parts and servers")},
+}
+
+
+def describe_project_changes(before: Project, after: Project) -> tuple[Text, ...]:
+    """Return a sentence for each answer that differs between two versions of a project."""
+    return tuple(cause for _, cause in answer_changes(before, after, "internal", {}))
+
+
+def answer_changes(
+    before: Project, after: Project, view: OfferView, part_names: Mapping[str, Text]
+) -> Iterator[tuple[dict[str, Any], Text]]:
+    """Yield a project update and a description for each changed answer; ``part_names`` has the names by part id.
+
+    In the customer view, vendor-only fields come last, combined under one description.
+    """
+    for name in Project.model_fields:
+        old, new = getattr(before, name), getattr(after, name)
+        if name in _IGNORED_FIELDS or old == new:
+            continue
+        if name not in _COMPARED_PER_FIELD or old is None or new is None:
+            yield {name: new}, _describe_change(name, old, new, part_names)
+            continue
+        section = old
+        differing = [field for field in type(new).model_fields if getattr(old, field) != getattr(new, field)]
+        hidden = [field for field in differing if view == "customer" and field in VENDOR_FIELDS]
+        for field in (field for field in differing if field not in hidden):
+            was, now = getattr(old, field), getattr(new, field)
+            section = section.model_copy(update={field: now})
+            yield {name: section}, _describe_change(f"{name}.{field}", was, now, part_names)
+        if hidden:
+            yield {name: new}, Text("prices in this offer")
+
+
+def _describe_change(path: str, old: Any, new: Any, part_names: Mapping[str, Text]) -> Text:
+    field = path.rpartition(".")[2]
+    name = ANSWER_NAMES.get(path) or ANSWER_NAMES.get(field, Text("{field}", field=field.replace("_", " ")))
+    was, now = (_format_value(field, value, part_names) for value in (old, new))
+    if was is None or now is None:
+        return Text("{name} changed", name=name)
+    return Text("{name} from {was} to {now}", name=name, was=was, now=now)
+
+
+def _format_value(field: str, value: Any, part_names: Mapping[str, Text]) -> Text | None:
+    """Return a value as people read it; None if it has no short form."""
+    if value is None:
+        return Text("the default")
+    if isinstance(value, BaseModel | tuple | dict):
+        return None
+    if isinstance(value, bool):
+        return Text("yes") if value else Text("no")
+    if field in _PART_FIELDS:
+        part = bundled_catalogue().parts.get(value)
+        return part_names.get(value) or (None if part is None else Text("{name:part}", name=part.full_name))
+    if isinstance(value, str | date):
+        return _CHOICE_LABELS.get(field, {}).get(value) or Text("{value}", value=value)
+    return _number_template(field).filled(value=value)
+
+
+def _number_template(field: str) -> Text:
+    if field in _SIZE_FIELDS:
+        return Text("{value:size}")
+    if field.endswith("_gbps"):
+        return Text("{value:number} Gbit/s")
+    return Text("{value:number} %") if "percent" in field else Text("{value:number}")

@@ -1,0 +1,202 @@
+"""Store any value made of the model's records as compact text, and restore it exactly, also in later versions.
+
+The text is base64 of xz-compressed JSON: a list of nodes in which equal values occur once and refer to earlier ones by
+index. Records are stored by class and field name, so a field that a later version adds gets its default. Only classes
+of this package are ever created. Each message keeps its translations, since a later version may reword it.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+import lzma
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import fields, is_dataclass
+from datetime import date
+from decimal import Decimal
+from enum import Enum
+from fractions import Fraction
+from functools import cache
+from importlib import import_module
+from typing import Any, Final
+
+from pydantic import BaseModel
+
+from wizard.checkpoint import checkpoint, collection_postponed
+from wizard.model.calculation import TracedNumber, with_provenance, without_provenance
+from wizard.model.text import Language, StoredTemplate, Text
+from wizard.model.units import MB
+
+_PACKAGE: Final = "wizard.model."
+_MAX_JSON_BYTES: Final = 400 * MB
+_MAX_VALUES: Final = 10**9
+"""Limit on the values if every reference were written out; a few nested references could exceed any memory."""
+_NODES_PER_CHECKPOINT: Final = 1000
+_COLLECTIONS: Final[Mapping[str, Callable[[Any], Any]]] = {"tuple": tuple, "list": list, "frozenset": frozenset}
+_PARSED: Final[Mapping[str, Callable[[str], Any]]] = {
+    "Decimal": Decimal,
+    "Fraction": Fraction,
+    "date": date.fromisoformat,
+}
+
+
+class DamagedSnapshotError(ValueError):
+    """The text is not a snapshot that this version can restore."""
+
+
+def take_snapshot(value: object, languages: Sequence[Language] = ()) -> str:
+    """Return a value as text, with the translations of its messages into these languages."""
+    writer = _Writer(languages)
+    with collection_postponed():
+        writer.add(value)
+    content = json.dumps(writer.nodes, separators=(",", ":")).encode()
+    return base64.b64encode(lzma.compress(content, preset=3)).decode()
+
+
+def restore_snapshot(text: str) -> Any:
+    """Return the value of a snapshot.
+
+    Raises
+    ------
+    DamagedSnapshotError
+        If the text was changed, or names a class that this version lacks.
+
+    Examples
+    --------
+    >>> restore_snapshot(take_snapshot({"share": Fraction(1, 3), "net": (Decimal("1.50"), None)}))
+    {'share': Fraction(1, 3), 'net': (Decimal('1.50'), None)}
+    """
+    try:
+        content = lzma.LZMADecompressor().decompress(base64.b64decode(text), _MAX_JSON_BYTES)
+        with collection_postponed():
+            return _read_nodes(json.loads(content))
+    except (ArithmeticError, AttributeError, ImportError, LookupError, TypeError, ValueError, lzma.LZMAError) as error:
+        raise DamagedSnapshotError(str(error)) from error
+
+
+class _Writer:
+    """Collects the nodes. A node is a JSON scalar, or a tag followed by its distances back to other nodes."""
+
+    def __init__(self, languages: Sequence[Language]) -> None:
+        self.nodes: list[object] = []
+        self._languages = languages
+        self._by_content: dict[object, int] = {}
+        self._by_identity: dict[int, tuple[int, object]] = {}
+
+    def add(self, value: Any) -> int:
+        """Return the index of a value's node."""
+        if value is None or type(value) in (str, int, bool, float):
+            return self._node((type(value), value), value)
+        if (known := self._by_identity.get(id(value))) is None:
+            tag, members = self._describe(value)
+            indexes = tuple(map(self.add, members))
+            node = [tag, *(len(self.nodes) - index for index in indexes)]
+            # The value is kept, so that no temporary one can reuse its identity.
+            known = self._by_identity[id(value)] = self._node((tag, indexes), node), value
+        return known[0]
+
+    def _node(self, content: object, node: object) -> int:
+        index = self._by_content.setdefault(content, len(self.nodes))
+        if index == len(self.nodes):
+            self.nodes.append(node)
+            if not index % _NODES_PER_CHECKPOINT:
+                checkpoint()
+        return index
+
+    def _describe(self, value: Any) -> tuple[str, Iterable[object]]:
+        kind: Any = type(value)
+        if isinstance(value, Text):
+            return "Text", (self._template(value.template), *(item for pair in value.values for item in pair))
+        if isinstance(value, TracedNumber):
+            return "traced", (without_provenance(value), value.unit, value.key)
+        if kind in (Decimal, Fraction, date):
+            return kind.__name__, (str(value),)
+        if kind in (tuple, list, frozenset):
+            return kind.__name__, sorted(value, key=repr) if kind is frozenset else value
+        if kind is dict:
+            return "dict", (item for pair in value.items() for item in pair)
+        if isinstance(value, Enum):
+            return "enum", (_class_path(kind), value.value)
+        names = _field_names(kind)
+        return "record", (_record_head(kind), *(getattr(value, name) for name in names))
+
+    def _template(self, template: str) -> tuple[str, ...]:
+        translations = (
+            (language.code, language.translate(template)) for language in self._languages if language.messages
+        )
+        return (str(template), *(item for pair in translations for item in pair))
+
+
+def _class_path(kind: type) -> str:
+    if not kind.__module__.startswith(_PACKAGE):
+        raise TypeError(f"{kind.__module__}.{kind.__name__} is not a class of the model")
+    return f"{kind.__module__.removeprefix(_PACKAGE)}.{kind.__name__}"
+
+
+@cache
+def _field_names(kind: type) -> tuple[str, ...]:
+    if issubclass(kind, BaseModel):
+        return tuple(kind.model_fields)
+    return tuple(field.name for field in fields(kind)) if is_dataclass(kind) else getattr(kind, "_fields", ())
+
+
+@cache
+def _record_head(kind: type) -> str:
+    return " ".join((_class_path(kind), *_field_names(kind)))
+
+
+def _read_nodes(nodes: list[Any]) -> Any:
+    values: list[Any] = []
+    sizes: list[int] = []
+    for index, node in enumerate(nodes):
+        if not index % _NODES_PER_CHECKPOINT:
+            checkpoint()
+        tag, *distances = node if isinstance(node, list) else ("",)
+        sizes.append(1 + sum(sizes[-distance] for distance in distances))
+        if sizes[-1] > _MAX_VALUES:
+            raise ValueError("too many values")
+        values.append(_build(tag, [values[-distance] for distance in distances]) if tag else node)
+    return values[-1]
+
+
+def _build(tag: str, members: list[Any]) -> Any:
+    if tag == "record":
+        create, names = _record_builder(members[0])
+        return create(**{name: value for name, value in zip(names, members[1:], strict=True) if name})
+    if tag == "Text":
+        return Text.of(_stored_template(members[0]), **_pairs(members[1:]))
+    if tag == "traced":
+        return with_provenance(*members)
+    if tag == "enum":
+        return _model_class(members[0])(members[1])
+    if tag == "dict":
+        return _pairs(members)
+    return _PARSED[tag](*members) if tag in _PARSED else _COLLECTIONS[tag](members)
+
+
+def _pairs(members: Sequence[Any]) -> dict[Any, Any]:
+    return dict(zip(members[::2], members[1::2], strict=True))
+
+
+@cache
+def _stored_template(texts: tuple[str, ...]) -> StoredTemplate:
+    template = StoredTemplate(texts[0])
+    template.translations = _pairs(texts[1:])
+    return template
+
+
+@cache
+def _record_builder(head: str) -> tuple[Callable[..., Any], tuple[str, ...]]:
+    """Return a record's constructor and its stored field names; a name is empty if the class has no such field."""
+    path, *names = head.split()
+    kind = _model_class(path)
+    create = kind.model_construct if issubclass(kind, BaseModel) else kind
+    return create, tuple(name if name in _field_names(kind) else "" for name in names)
+
+
+def _model_class(path: str) -> type:
+    module, name = path.split(".")
+    kind: Any = getattr(import_module(_PACKAGE + module), name)
+    if not (issubclass(kind, Enum) or _field_names(kind)) or not kind.__module__.startswith(_PACKAGE):
+        raise TypeError(f"{path} is not a record of the model")
+    return kind  # type: ignore[no-any-return]
