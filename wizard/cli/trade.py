@@ -183,7 +183,8 @@ def _add_tender_parser(commands: Any, add_common: AddCommonArguments) -> None:
         help="answer a buyer's requirement list and write the bid",
         description="Size a project, answer a buyer's requirement list from the design, and write the bid: offer, "
         "price sheet, the buyer's file with the answers filled in (or an answer sheet), and a checklist. No files for "
-        "submission are written while an exclusion criterion is unresolved.",
+        "submission are written while an exclusion criterion is unresolved, or a manual answer was given for other "
+        "hardware.",
     )
     fields = ", ".join(get_args(RequirementField))
     tender.set_defaults(subject=attrgetter("project"))
@@ -200,8 +201,9 @@ def _add_tender_parser(commands: Any, add_common: AddCommonArguments) -> None:
     tender.add_argument(
         "--fit",
         action="store_true",
-        help="bid with the hardware proposed from the list's exclusion criteria; the project file is not changed",
+        help="bid with the hardware proposed from the list's exclusion criteria; it is not saved in the project file",
     )
+    _add_decision_arguments(tender)
     tender.add_argument(
         "--map",
         type=_parse_column_mapping,
@@ -214,8 +216,28 @@ def _add_tender_parser(commands: Any, add_common: AddCommonArguments) -> None:
     add_common(tender, default_language=None, branded=True)
 
 
+def _add_decision_arguments(tender: argparse.ArgumentParser) -> None:
+    tender.add_argument(
+        "--confirm",
+        action="append",
+        default=[],
+        metavar="NUMBER",
+        help="confirm that your answer to this requirement, or all, applies to the bid's hardware; "
+        "saved in the project file",
+    )
+    tender.add_argument(
+        "--scope",
+        type=parse_name_value,
+        action="append",
+        default=[],
+        metavar="NUMBER=SCOPE",
+        help="say whether a requirement's cores or memory are for each server or in total (each, total); "
+        "saved in the project file",
+    )
+
+
 def _run_tender(options: argparse.Namespace) -> int:
-    from wizard.cli.tender_design import fit_and_report
+    from wizard.cli.tender_design import prepare_project
     from wizard.flow.ordering import Order
     from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
@@ -228,7 +250,7 @@ def _run_tender(options: argparse.Namespace) -> int:
     service = TenderService(sizer.size)
     opened = service.open_with_overrides(options.requirements, dict(options.map))
     if opened.requirement_list is not None:
-        project = fit_and_report(project, opened.requirement_list, sizer, options, locale)
+        project = prepare_project(project, opened.requirement_list, sizer, options, locale)
     order = Order(brand=options.brand, plain=options.plain)
     bundle = service.build_bundle(project, opened, options.on, locale, order=order)
     with report_kept_files(options.out, locale):

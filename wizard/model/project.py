@@ -19,7 +19,7 @@ from wizard.model.servers import ServerDrives as ServerDrives
 from wizard.model.servers import ServerPorts as ServerPorts
 from wizard.model.standard import DesignStandard, StandardRule
 from wizard.model.stored_inventory import StoredInventory
-from wizard.model.tender import TenderAnswer
+from wizard.model.tender import MAX_ANSWERS, TenderAnswer
 from wizard.model.topology import Topology as Topology
 from wizard.model.units import CapacitySize, Exact
 from wizard.model.workload import Count as Count
@@ -449,7 +449,7 @@ class Project(InputModel):
     """Fields that the customer could not answer. Their values are assumptions and remain open questions."""
     offer: OfferTerms = OfferTerms()
     """Commercial terms of the offer."""
-    tender: tuple[TenderAnswer, ...] = Field(default=(), max_length=10_000)
+    tender: tuple[TenderAnswer, ...] = Field(default=(), max_length=MAX_ANSWERS)
     """The bidder's manual answers to a buyer's requirements."""
     handover: dict[str, Name] = Field(default_factory=dict)
     """Names, addresses and migration waves that override the proposals, by the keys that ``rackwright handover`` lists.

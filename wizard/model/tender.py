@@ -76,6 +76,13 @@ STATUS_SYNONYMS: Mapping[AnswerStatus, tuple[str, ...]] = {
 
 
 ComparisonOperator = Literal["at least", "more", "exactly", "at most", "less"]
+StatedScope = Literal["each", "total"]
+"""Whether an amount is that of each server or of all servers together."""
+
+
+MAX_ANSWERS = 10_000
+"""The most answers that a project can store."""
+MAX_REQUIREMENT_LENGTH = 10_000
 
 
 class FigureLink(BaseModel):
@@ -100,7 +107,7 @@ class TenderAnswer(BaseModel):
 
     row: Annotated[int, Field(ge=1)]
     """Row number in the buyer's list."""
-    requirement: Annotated[str, Field(max_length=10_000)]
+    requirement: Annotated[str, Field(max_length=MAX_REQUIREMENT_LENGTH)]
     """Text of the requirement when it was answered. The answer is ignored if the text has changed."""
     status: AnswerStatus | None = None
     """Whether the requirement is met. Default: the proposed status."""
@@ -112,6 +119,18 @@ class TenderAnswer(BaseModel):
     """Reference to the evidence. Default: the proposed reference."""
     link: FigureLink | None = None
     """The figure of the design that decides the answer; it takes precedence over ``status`` and ``value``."""
+    scope: StatedScope | None = None
+    """Whether cores or memory are required of ``each`` server or in ``total``, if the requirement does not say."""
+    hardware: Annotated[str, Field(pattern=r"^[0-9a-f]{16}$")] | None = None
+    """Set by the program: digest of the hardware that the answer, here or in the buyer's list, was given for.
+
+    With other hardware, the answer blocks the bid until it is confirmed.
+    """
+
+    @property
+    def has_statement(self) -> bool:
+        """Whether the bidder has entered a status or a text for the buyer."""
+        return any(entry is not None for entry in (self.status, self.comment, self.value, self.evidence))
 
 
 class EarlierAnswer(BaseModel):
@@ -254,6 +273,10 @@ class Answer:
     """The bidder's link that decided the status."""
     is_missed: bool = False
     """Whether the requirement was understood and the design misses it. Only the bidder is told."""
+    asks_scope: bool = False
+    """Whether the bidder has to say if an amount is per server or in total."""
+    is_unconfirmed: bool = False
+    """Whether the bidder gave the answer for other hardware. This blocks the bid, whatever the requirement's class."""
 
     @property
     def blocks(self) -> bool:

@@ -3,25 +3,29 @@
 from __future__ import annotations
 
 from pathlib import Path
+from random import Random
 
 import pytest
 
 from tests.flow.tender.test_tender import sizer_with_firm_prices
 from tests.flow.tender.test_wording import DAY, PROJECT
 from wizard.cli import main
+from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
+from wizard.flow.tender.advice_text import describe_fix
 from wizard.flow.tender.answers import answer_requirements, set_bidder_answer
 from wizard.flow.tender.bundle import build_bid_bundle
-from wizard.flow.tender.fitting import DesignAdvice, DesignFitter
+from wizard.flow.tender.fitting import DesignAdvice, DesignFitter, apply_fix
+from wizard.flow.tender.links import link_to
 from wizard.importers.tender.read import read_requirements
-from wizard.model.answers import with_answer
+from wizard.model.answers import with_answer, with_answers
 from wizard.model.offer import Offer
-from wizard.model.project import Project
+from wizard.model.project import Project, Topology
 from wizard.model.scenario import apply_scenario
 from wizard.model.text import ENGLISH
-from wizard.persistence.projects import write_project
+from wizard.persistence.projects import read_project, write_project
 
 pytestmark = pytest.mark.slow
 
@@ -126,3 +130,97 @@ def test_prescribed_hardware_with_firm_prices_can_be_submitted(tmp_path: Path) -
     proposal = DesignFitter(project, sizer, DAY).advise(read_requirements(path)).proposal
     assert proposal is not None
     assert build_bid_bundle(apply_scenario(project, proposal.scenario), path, sizer.size, DAY, ENGLISH).blockers == ()
+
+
+UNPINNED = with_answer(PROJECT, "preferences", {"nodes_per_site": 4, "new_switches": True})
+
+
+def met_rows(project: Project, path: Path) -> set[int]:
+    answers = answer_requirements(read_requirements(path), offer_of(project), project)
+    return {answer.requirement.row for answer in answers if answer.status == "fulfilled"}
+
+
+def fitted(project: Project, path: Path) -> Project:
+    proposal = advise(project, path).proposal
+    return project if proposal is None else apply_fix(project, proposal, read_requirements(path))
+
+
+def test_a_fit_keeps_the_ports_and_the_topology(tmp_path: Path) -> None:
+    texts = ("Base clock at least 2.8 GHz", "At least 3 TB RAM in total", "At least 4 x 25 GbE SFP28 per node")
+    path = write_list(tmp_path, *texts)
+    assert met_rows(UNPINNED, path) == {4}
+    project = fitted(UNPINNED, path)
+    assert met_rows(project, path) == {2, 3, 4}
+    assert offer_of(project).topology == offer_of(UNPINNED).topology
+
+
+def test_a_topology_that_cannot_be_kept_is_named(tmp_path: Path) -> None:
+    proposal = advise(UNPINNED, write_list(tmp_path, "Each server must have 24 cores")).proposal
+    assert proposal is not None
+    assert proposal.topology_changes == ((None, Topology.HCI_CEPH, Topology.CLUSTER_SHARED),)
+    assert "The topology changes from “Hyper-converged Ceph” to" in str(
+        describe_fix(proposal, bundled_sizer().catalogue.parts)
+    )
+
+
+def test_a_met_link_is_kept(tmp_path: Path) -> None:
+    path = write_list(tmp_path, "Each server must have 24 cores", "Software-defined storage")
+    (ceph,) = (proof for proof in collect_proofs(offer_of(UNPINNED)) if proof.subject == "storage type")
+    project = set_bidder_answer(UNPINNED, read_requirements(path).requirements[1], link=link_to(ceph, "at least", None))
+    assert met_rows(fitted(project, path), path) == {3}
+
+
+def test_nothing_is_bought_until_the_scope_is_decided(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    write_project(PROJECT, project := tmp_path / "project.rackwright")
+    path = write_list(tmp_path, "At least 1 TB RAM")
+
+    def bid(*flags: str) -> str:
+        main(["tender", str(project), "--requirements", str(path), "--out", str(tmp_path), "--fit", *flags])
+        return capsys.readouterr().err
+
+    told = bid()
+    assert "Does requirement 1 apply per server or in total?" in told
+    assert "Applied" not in told
+    assert "Applied from the list" in bid("--scope", "1=each")
+    assert "equirement 1" not in bid("--scope", "1=total")
+    assert met_rows(read_project(project), path) == {2}
+    assert read_project(project).preferences == PROJECT.preferences
+    assert "no requirement 7" in bid("--scope", "7=each")
+
+
+WORDINGS = {
+    "At least {} servers": (3, 4, 5),
+    "At most {} servers": (6, 7),
+    "{} processors per server": (1, 2),
+    "At least {} cores per server": (16, 32, 48),
+    "At most {} cores per server": (24, 32, 64),
+    "At least {} usable cores in total": (60, 150),
+    "Base clock at least {} GHz": (2, 3),
+    "At least {} GB RAM per server": (256, 512, 1024),
+    "At least {} TB usable capacity": (10, 40),
+    "At least {} SSDs per server": (2, 4, 8),
+    "At least {} x 25 GbE per server": (2, 4),
+    "Rack server, at most {} U": (1, 2),
+    "Power consumption at most {} kW": (3, 4),
+    "{} processors": ("AMD", "Intel"),
+    "{}": ("Ceph", "NVMe", "Thin provisioning", "N+1", "The failure of a drive must be tolerated"),
+}
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_fitting_never_turns_a_met_row_into_an_unmet_one(tmp_path: Path, seed: int) -> None:
+    random = Random(seed)
+    texts = [wording.format(random.choice(WORDINGS[wording])) for wording in random.sample(sorted(WORDINGS), 8)]
+    path = tmp_path / "list.csv"
+    rows = (f"{number};{text};{random.choice('AAB')};" for number, text in enumerate(texts, start=1))
+    path.write_text("\n".join(("Nr.;Anforderung;Art;Erfüllt", *rows)), encoding="utf-8")
+    project = with_answers(
+        random.choice((PROJECT, UNPINNED, with_answer(PROJECT, "preferences", {}))),
+        {"workload.groups.0.count": random.choice((20, 60)), "budget.net": random.choice((None, None, "120000.00"))},
+    )
+    met, topology, advice = met_rows(project, path), offer_of(project).topology, advise(project, path)
+    for fix in filter(None, (advice.proposal, *(missed.fix for missed in advice.missed.values()))):
+        changed = apply_fix(project, fix, read_requirements(path))
+        assert met_rows(changed, path) >= met
+        assert bool(fix.topology_changes) == (offer_of(changed).topology != topology)
+        assert fix.total_net == offer_of(changed).total_net

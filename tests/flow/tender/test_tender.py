@@ -240,7 +240,8 @@ def test_a_releasable_bid_is_written_for_upload(tmp_path):
     assert {len(row) for row in rows} == {5}
     checklist = paths[-1].read_text(encoding="utf-8-sig")
     to_do = [line[6:] for line in checklist.splitlines() if line.startswith("  [ ] ")]
-    assert to_do[:4] == [
+    assert to_do[:5] == [
+        "Prüfen Sie, ob Ihre Antworten für diese Hardware gelten: Anforderung 3.",
         "Anforderung 2: nicht beantwortet",
         "Anforderung 3: teilweise erfüllt",
         f"{names[2]}: Viele Portale nehmen diesen Dateityp nicht an",

@@ -41,7 +41,13 @@ PROJECT = Project.model_validate(
         },
     }
 )
-ROWS = [line.split(";") for line in Path(__file__).with_name("requirements.csv").read_text("utf-8").splitlines()[1:]]
+
+
+def read_rows(name: str) -> list[list[str]]:
+    return [line.split(";") for line in Path(__file__).with_name(name).read_text("utf-8").splitlines()[1:]]
+
+
+ROWS = read_rows("requirements.csv")
 
 
 @cache
@@ -67,7 +73,8 @@ def test_only_met_requirements_are_fulfilled_and_only_unmet_ones_missed(label: s
     ("text", "is_missed"),
     [
         ("At least 6 servers", True),
-        ("mind. 1 TB Arbeitsspeicher", True),
+        ("mind. 4 TB Arbeitsspeicher", True),
+        ("mind. 1 TB Arbeitsspeicher", False),
         ("At least 4 NVMe SSDs per server", True),
         ("2 x 100 GbE per node", True),
         ("At most 32 cores per server", True),

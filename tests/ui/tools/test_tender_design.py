@@ -12,9 +12,12 @@ from tests.flow.tender.test_fitting import EMPTY, PRESCRIBED, write_list
 from tests.flow.tender.test_wording import DAY, PROJECT
 from tests.ui import fakes
 from tests.ui.person import Person
-from tests.ui.tools.test_tender import cell_text, current_tool, open_requirement_list, wait_until_idle
+from tests.ui.tools.test_tender import cell_text, choose_status, current_tool, open_requirement_list, wait_until_idle
 from wizard.app import build_services
+from wizard.model.answers import with_answer
 from wizard.model.project import Project
+from wizard.model.tender import TenderAnswer
+from wizard.model.text import Text
 
 pytestmark = pytest.mark.slow
 
@@ -67,3 +70,58 @@ def test_a_missed_requirement_shows_its_fix(open_tool: Callable[[Project], Perso
     person.press("Ctrl+Z")
     wait_until_idle(person)
     assert cell_text(tool, 0, "status") == "not met"
+
+
+def test_manual_answers_are_confirmed_again_after_a_fix(open_tool: Callable[[Project], Person], tmp_path: Path) -> None:
+    rows = ("1;At least 6 servers;A;", "2;Redundant fans;A;", "3;Hot-swap drives;B;ja")
+    (tmp_path / "list.csv").write_text("\n".join(("Nr.;Anforderung;Art;Erfüllt", *rows)), encoding="utf-8")
+    tool = current_tool(person := open_tool(PROJECT))
+    choose_status(person, 1, "fulfilled")
+    wait_until_idle(person)
+    assert not tool.unconfirmed.isVisible()
+    person.click(tool.advisor.proposal.button)
+    wait_until_idle(person)
+    assert [cell_text(tool, row, "status") for row in (1, 2)] == ["fulfilled (to be confirmed)"] * 2
+    assert not tool.write_button.isEnabled()
+    tool.view.setCurrentIndex(tool.model.index(1, 0))
+    person.click(tool.actions_panel.confirm_button)
+    wait_until_idle(person)
+    assert "answered requirement 3." in tool.unconfirmed.label.text()
+    person.click(tool.unconfirmed.button)
+    wait_until_idle(person)
+    assert [cell_text(tool, row, "status") for row in range(3)] == ["fulfilled"] * 3
+
+
+def test_an_answer_without_hardware_notices_a_change_before_the_tool_opens(
+    open_tool: Callable[[Project], Person], tmp_path: Path
+) -> None:
+    write_list(tmp_path, "Redundant fans")
+    old = with_answer(PROJECT, "tender", (TenderAnswer(row=2, requirement="Redundant fans", status="fulfilled"),))
+    tool = current_tool(person := open_tool(old))
+    assert cell_text(tool, 0, "status") == "fulfilled"
+    tool.reject()
+    person.session.open(old, None)
+    person.wait()
+    person.session.apply_change(with_answer(old, "preferences.nodes_per_site", 5), Text("Nodes"))
+    person.wait()
+    person.press("Ctrl+Shift+T")
+    tool = open_requirement_list(person)
+    assert cell_text(tool, 0, "status") == "fulfilled (to be confirmed)"
+    person.press("Ctrl+Z")
+    wait_until_idle(person)
+    assert cell_text(tool, 0, "status") == "fulfilled"
+
+
+def test_the_bidder_decides_an_open_scope(open_tool: Callable[[Project], Person], tmp_path: Path) -> None:
+    write_list(tmp_path, "At least 1 TB RAM")
+    tool = current_tool(person := open_tool(PROJECT))
+    assert (cell_text(tool, 0, "status"), tool.advisor.proposal.button.isVisible()) == (
+        "per server or in total?",
+        False,
+    )
+    tool.view.setCurrentIndex(tool.model.index(0, 0))
+    for button, status in zip(tool.advisor.scope.buttons, ("not met", "fulfilled"), strict=True):
+        person.click(button)
+        wait_until_idle(person)
+        assert cell_text(tool, 0, "status") == status
+        assert tool.advisor.proposal.button.isVisible() == (status == "not met")

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from wizard.flow.tender.answers import requirement_name
-from wizard.flow.tender.fitting import DesignFix, MissedRequirement
+from wizard.flow.tender.fitting import DesignFix, MissedRequirement, TopologyChange
 from wizard.model.catalogue import Part
 from wizard.model.names import TOPOLOGY_LABELS, abbreviate_names, join_texts, short_part_name
 from wizard.model.pin_names import DRIVE_KIND_LABELS, PIN_PHRASES
 from wizard.model.project import NODE_PINS, Topology
+from wizard.model.tender import Answer
 from wizard.model.text import Text
 
 _PHRASES: Mapping[str, Text] = {
@@ -50,6 +51,21 @@ def _describe_change(name: str, value: object, parts: Mapping[str, Part]) -> Tex
     return Text("{name:part}", name=short_part_name(parts[str(value)]))
 
 
+def _describe_topology_change(change: TopologyChange) -> Text:
+    text = Text("The topology changes from “{before}” to “{after}”.")
+    if change.site is not None:
+        text = Text("At {site}, the topology changes from “{before}” to “{after}”.", site=change.site)
+    return text.filled(before=TOPOLOGY_LABELS[change.before], after=TOPOLOGY_LABELS[change.after])
+
+
+def describe_question(answer: Answer, *, with_figures: bool = True) -> Text:
+    """Return the question whether a requirement is per server or in total, with the design's figures."""
+    question = Text("Does requirement {name} apply per server or in total?", name=requirement_name(answer.requirement))
+    if answer.hint is None or not with_figures:
+        return question
+    return Text("{question} The design provides: {hint}.", question=question, hint=answer.hint)
+
+
 def describe_fix(fix: DesignFix, parts: Mapping[str, Part]) -> Text:
     """Return a fix's changes with its price, and the requirements that it leaves unmet."""
     by_name = {path.rpartition(".")[2]: value for path, value in fix.scenario.changes.items()}
@@ -62,6 +78,7 @@ def describe_fix(fix: DesignFix, parts: Mapping[str, Part]) -> Text:
         if fix.difference_net < 0:
             text = Text("{changes}. Saving: {amount:money} {currency} net.")
     text = text.filled(changes=changes, amount=amount, currency=fix.currency)
+    text = join_texts((text, *map(_describe_topology_change, fix.topology_changes)), " ")
     if fix.unmet:
         return Text("{fix} Still not met: requirement {names}.", fix=text, names=abbreviate_names(fix.unmet))
     return text

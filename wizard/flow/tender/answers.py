@@ -7,7 +7,7 @@ open, with the closest figures as a hint: an open answer takes a minute to fill 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from textwrap import shorten
 
@@ -16,6 +16,7 @@ from pydantic import ValidationError
 from wizard.checkpoint import with_checkpoints
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.tender.conditions import RequirementCondition
+from wizard.flow.tender.confirmation import design_digest, needs_hardware, recorded_hardware
 from wizard.flow.tender.links import answer_from_link
 from wizard.flow.tender.matching import misses_condition, proves_condition
 from wizard.flow.tender.rows import ParsedRow, parse_requirement_row
@@ -34,6 +35,7 @@ from wizard.model.tender import (
     RequirementClass,
     RequirementField,
     RequirementList,
+    StatedScope,
     TenderAnswer,
 )
 from wizard.model.text import Text
@@ -63,7 +65,8 @@ def answer_requirements(requirements: RequirementList, offer: Offer, project: Pr
 
     The bidder's answer applies only while the requirement's text is unchanged.
     """
-    return apply_bidder_answers(propose_answers(requirements, offer), project, collect_proofs(offer))
+    proposed = propose_answers(requirements, offer)
+    return apply_bidder_answers(proposed, project, collect_proofs(offer), design_digest(offer.design))
 
 
 def propose_answers(requirements: RequirementList, offer: Offer) -> tuple[Answer, ...]:
@@ -73,23 +76,34 @@ def propose_answers(requirements: RequirementList, offer: Offer) -> tuple[Answer
 
 
 def apply_bidder_answers(
-    proposed: Sequence[Answer], project: Project, proofs: Sequence[Proof] | None = None
+    proposed: Sequence[Answer], project: Project, proofs: Sequence[Proof] | None = None, hardware: str | None = None
 ) -> tuple[Answer, ...]:
     """Replace proposed answers with the bidder's own; linked ones are checked against ``proofs``.
 
-    For each field, the answer stored in the project takes precedence over the one written in the list.
+    For each field, the answer stored in the project takes precedence over the one written in the list. Answers that
+    were given for other hardware than the digest ``hardware`` are marked as unconfirmed.
     """
     by_row: dict[int, list[TenderAnswer]] = defaultdict(list)
     for stored in project.tender:
         by_row[stored.row].append(stored)
-    pairs = ((answer, answer.requirement.own_answer(by_row[answer.requirement.row])) for answer in proposed)
-    return tuple(answer_from_link(_merge_answer(answer, own), own, proofs) for answer, own in pairs)
+
+    def apply(answer: Answer) -> Answer:
+        requirement = answer.requirement
+        own = requirement.own_answer(by_row[requirement.row])
+        if own is not None and own.scope is not None and proofs is not None:
+            answer = propose_answer(requirement, proofs, own.scope)
+        answer = answer_from_link(_merge_answer(answer, own), own, proofs)
+        if hardware is None or not needs_hardware(requirement, own):
+            return answer
+        return replace(answer, is_unconfirmed=recorded_hardware(own, project) not in (None, hardware))
+
+    return tuple(map(apply, proposed))
 
 
 def _merge_answer(proposed: Answer, stored: TenderAnswer | None) -> Answer:
     """Merge an answer from the project, the list and the proposal, in that order of precedence."""
     written = proposed.requirement.written
-    if stored is None and written is None:
+    if not needs_hardware(proposed.requirement, stored):
         return proposed
     from_list: Mapping[RequirementField, str] = {} if written is None else written.words
     from_project = {field: text for field in _TEXT_FIELDS if (text := getattr(stored, field, None)) is not None}
@@ -109,6 +123,7 @@ def _merge_answer(proposed: Answer, stored: TenderAnswer | None) -> Answer:
         value=Text("{text}", text=texts["value"]) if "value" in texts else proposed.value,
         evidence=texts.get("evidence", ""),
         own=True,
+        asks_scope=proposed.asks_scope and status is None,
         kept=frozenset(from_list.keys() - from_project.keys() - ({"answer"} if status_changed else set())),
     )
 
@@ -117,8 +132,10 @@ def describe_answer_status(answer: Answer) -> Text:
     """Return an answer's status label; an answer that is neither yes nor no is quoted as written."""
     if answer.status is not None:
         return ANSWER_STATUS_LABELS[answer.status]
+    if not answer.own and answer.is_missed:
+        return Text("not met")
     if not answer.own:
-        return Text("not met") if answer.is_missed else Text("not answered")
+        return Text("per server or in total?") if answer.asks_scope else Text("not answered")
     written = answer.requirement.written
     if written is not None and "answer" in written.words:
         return Text("“{words}”", words=shorten(written.words["answer"], _MAX_ANSWER_LENGTH, placeholder=" …"))
@@ -135,18 +152,21 @@ def set_bidder_answer(project: Project, requirement: Requirement, **fields: str 
     """
     others = tuple(stored for stored in project.tender if stored.row != requirement.row)
     values = {name: value for name, value in fields.items() if value is not None}
-    if not values:
+    if not values or (values.keys() == {"hardware"} and requirement.written is None):
         return project.model_copy(update={"tender": others})
     answer = TenderAnswer.model_validate({"row": requirement.row, "requirement": requirement.full_text, **values})
     return project.model_copy(update={"tender": (*others, answer)})
 
 
 def change_bidder_answer(project: Project, requirement: Requirement, **changes: str | FigureLink | None) -> Project:
-    """Change some fields of the bidder's answer; None resets a field. A link and a manual status exclude each other."""
+    """Change some fields of the bidder's answer; None resets a field. A link and a manual status exclude each other.
+
+    Setting ``hardware`` to the current digest confirms the answer.
+    """
     stored = requirement.own_answer(project.tender)
     current: dict[str, str | FigureLink | None] = {}
     if stored is not None:
-        current = {name: getattr(stored, name) for name in ("status", "comment", "value", "evidence", "link")}
+        current = {name: getattr(stored, name) for name in TenderAnswer.model_fields.keys() - {"row", "requirement"}}
     if changes.get("link"):
         current |= {"status": None, "value": None}
     elif changes.get("status"):
@@ -159,16 +179,27 @@ def change_bidder_answer(project: Project, requirement: Requirement, **changes: 
         ) from error
 
 
-def propose_answer(requirement: Requirement, available: Sequence[Proof]) -> Answer:
+def confirm_answers(project: Project, requirements: Iterable[Requirement], hardware: str) -> Project:
+    """Record that the manual answers to some requirements apply to the hardware with this digest."""
+    for requirement in requirements:
+        project = change_bidder_answer(project, requirement, hardware=hardware)
+    return project
+
+
+def propose_answer(requirement: Requirement, available: Sequence[Proof], scope: StatedScope | None = None) -> Answer:
     """Return a fulfilled answer if the design proves the whole requirement, otherwise an open one with a hint."""
-    row = parse_requirement_row(requirement)
+    row = parse_requirement_row(requirement, scope)
     matches = [find_proof(condition, available, row) for condition in row.conditions]
     if None in matches or not matches:
-        is_missed = any(
-            proof is None and misses_condition([one for one in available if row.allows_proof(one)], condition)
-            for condition, proof in zip(row.conditions, matches, strict=True)
+        unproven = [condition for condition, proof in zip(row.conditions, matches, strict=True) if proof is None]
+        allowed = [proof for proof in available if row.allows_proof(proof)]
+        return Answer(
+            requirement,
+            None,
+            hint=_closest_figures(row, unproven, available),
+            is_missed=any(misses_condition(allowed, condition) for condition in unproven),
+            asks_scope=any(condition.has_open_scope for condition in unproven),
         )
-        return Answer(requirement, None, hint=_closest_figures(row, available), is_missed=is_missed)
     proofs = tuple(dict.fromkeys(proof for proof in matches if proof is not None))
     figures = (value for _, value in dict.fromkeys((proof.label, proof.value) for proof in proofs))
     return Answer(requirement, "fulfilled", _format_proofs(proofs), join_texts(figures), proofs=proofs)
@@ -190,13 +221,13 @@ def find_proof(condition: RequirementCondition, proofs: Sequence[Proof], row: Pa
     return next((proof for proof in proofs if proves_condition(proof, condition) and row.allows_proof(proof)), None)
 
 
-def _closest_figures(row: ParsedRow, proofs: Sequence[Proof]) -> Text | None:
+def _closest_figures(
+    row: ParsedRow, conditions: Sequence[RequirementCondition], proofs: Sequence[Proof]
+) -> Text | None:
     """Return the figures closest to a requirement: same subject and, if possible, same scope."""
-    unproven = [
-        (condition.subject, condition.scope)
-        for condition in row.conditions
-        if find_proof(condition, proofs, row) is None
-    ]
+    unproven = [(condition.subject, condition.scope) for condition in conditions]
+    unproven += [(condition.subject, "total") for condition in conditions if condition.has_open_scope]
+    unproven += [(condition.subject, "guests") for condition in conditions if "usable" in condition.kinds]
     # An unparsed sentence often mentions servers and guests regardless of its subject.
     subjects = [name for name, _ in unproven] or [name for name in row.subjects if name not in ("servers", "guests")]
     same_subject = [proof for proof in proofs if proof.subject in subjects]
@@ -206,6 +237,17 @@ def _closest_figures(row: ParsedRow, proofs: Sequence[Proof]) -> Text | None:
         if any(name == proof.subject and scope in proof.scopes for name, scope in unproven)
     ]
     return _format_proofs((same_scope or same_subject)[:_MAX_HINTS]) if same_subject else None
+
+
+def check_answers(answers: tuple[Answer, ...]) -> Iterator[Text]:
+    """Yield everything about the answers that blocks the bid."""
+    yield from check_exclusion_criteria(answers)
+    if names := [requirement_name(answer.requirement) for answer in answers if answer.is_unconfirmed]:
+        yield Text(
+            "The hardware has changed since you answered requirement {names}. Check each answer and confirm it, "
+            "either in the window or with --confirm NUMBER.",
+            names=", ".join(names),
+        )
 
 
 def check_exclusion_criteria(answers: tuple[Answer, ...]) -> Iterator[Text]:

@@ -1,7 +1,7 @@
 """Write a tender bid: offer, price sheet and the buyer's answered list, with portal-safe file names.
 
-Nothing is released while an exclusion criterion is open or the offer has blockers. The bidder's own terms are left out,
-because they would make the bid deviate from the tender.
+Nothing is released while an exclusion criterion is open, a manual answer is unconfirmed or the offer has blockers.
+The bidder's own terms are left out, because they would make the bid deviate from the tender.
 """
 
 from __future__ import annotations
@@ -33,15 +33,17 @@ from wizard.flow.results.drill import offer_with_drill_results
 from wizard.flow.tender.answers import (
     REQUIREMENT_CLASS_LABELS,
     answer_requirements,
-    check_exclusion_criteria,
+    check_answers,
     describe_answer_status,
+    requirement_name,
 )
+from wizard.flow.tender.confirmation import needs_hardware, recorded_hardware
 from wizard.flow.tender.sheet import fill_requirement_list, write_answer_sheet
 from wizard.importers.tender.read import read_requirements
 from wizard.model.assessment import Assessment
 from wizard.model.brand import Brand
 from wizard.model.commercial import EMPTY_PARTICULARS
-from wizard.model.names import join_texts
+from wizard.model.names import abbreviate_names, join_texts
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.tender import Answer, RequirementList
@@ -175,8 +177,11 @@ def _render_bid(
         BidFile(list_name, filled.content),
     )
     offer_blockers = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
-    blockers = (*offer_blockers, *check_exclusion_criteria(bid_answers), *check_other_sheets(requirement_list))
-    missing = tuple(_remaining_tasks(offer, requirement_list, bid_answers, filled, files, language))
+    blockers = (*offer_blockers, *check_answers(bid_answers), *check_other_sheets(requirement_list))
+    missing = (
+        *_check_unrecorded(requirement_list, bid),
+        *_remaining_tasks(offer, requirement_list, bid_answers, filled, files, language),
+    )
     return BidBundle(offer, bid_answers, files, blockers, missing)
 
 
@@ -189,6 +194,20 @@ def check_other_sheets(requirement_list: RequirementList) -> Iterator[Text]:
                 sheet=other.sheet,
                 n=len(other.requirements),
             )
+
+
+def _check_unrecorded(requirement_list: RequirementList, project: Project) -> Iterator[Text]:
+    """Yield a task for the manual answers whose hardware is unknown, so that a change would go unnoticed."""
+    pairs = ((requirement, requirement.own_answer(project.tender)) for requirement in requirement_list.requirements)
+    names = [
+        requirement_name(requirement)
+        for requirement, stored in pairs
+        if needs_hardware(requirement, stored) and recorded_hardware(stored, project) is None
+    ]
+    if names:
+        yield Text(
+            "Check that your answers apply to this hardware: requirement {names}.", names=abbreviate_names(names)
+        )
 
 
 def _render_offer_pdf(
@@ -249,9 +268,11 @@ def _remaining_tasks(
     """Yield the tasks that the bidder still has to complete."""
     for answer in bid_answers:
         unmet = answer.status in ("not", "partly") or (answer.status is None and "answer" not in answer.kept)
+        name = requirement_name(answer.requirement)
         if unmet and answer.requirement.klass in ("evaluated", "unknown"):
-            name = answer.requirement.id or str(answer.requirement.row)
             yield Text("Requirement {name}: {status}", name=name, status=describe_answer_status(answer))
+        if answer.is_missed and answer.status == "fulfilled":
+            yield Text("Requirement {name}: you answered “fulfilled”, but the design misses it.", name=name)
     yield from (Text("Buyer’s file, {text}", text=reason) for reason in filled.refused)
     if not requirement_list.is_fillable:
         yield Text("If the buyer requires their own form, copy the answers into it from the answer sheet.")

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from typing import cast, get_args
 
-from wizard.flow.tender.subjects import SUBJECT_RULES, SubjectRule
+from wizard.flow.tender.subjects import SUBJECT_RULES, SUMMED_SUBJECTS, SubjectRule
 from wizard.model.tender import Amount, AmountScope, ComparisonOperator
 
 UPPER_LIMITS = ("at most", "less")
@@ -17,6 +17,8 @@ _SHORTHAND_MEMORY_FACTOR = Fraction(2**30, 10**9)
 """Marks a size in GB, the only unit that stands for memory without the word."""
 _NEEDS_KIND = ("drives", "processors", "memory", "form", "storage type", "boot")
 """Subjects that require nothing unless they have an amount, a size or a kind."""
+_USABLE_SUBJECTS = ("capacity", "backup space")
+"""Subjects whose figures are always usable amounts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,6 +37,8 @@ class RequirementCondition:
     size: tuple[ComparisonOperator, Fraction] | None = None
     """Bytes of each drive."""
     has_stated_scope: bool = False
+    has_open_scope: bool = False
+    """Whether nothing says if the amount is per server or in total. ``scope`` is then the stricter reading."""
     is_certain: bool = True
     """False if the buyer may mean less, so that a design that fails this reading need not miss the requirement."""
 
@@ -59,6 +63,8 @@ class Clause:
     has_conflict: bool = False
     has_product: bool = False
     """Whether a multiplication sign joins the first two amounts."""
+    qualifiers: set[str] = field(default_factory=set, compare=False)
+    """They apply to the whole sentence, so a clause with nothing else equals an empty one."""
 
     def merged_with(self, other: Clause) -> Clause:
         """Return this clause merged with the next one."""
@@ -138,14 +144,29 @@ def _build_condition(clause: Clause, previous: tuple[RequirementCondition, ...])
     condition = RequirementCondition(
         rule.subject,
         scope=scope,
-        kinds=frozenset(clause.kinds - {"usable"}),
+        kinds=frozenset(clause.kinds - {"usable"} if rule.subject in _USABLE_SUBJECTS else clause.kinds),
         failures=clause.failures,
         has_stated_scope=is_stated,
     )
     measured = _with_amounts(condition, clause, rule, previous)
-    if measured is None or not _is_complete(measured):
+    if measured is None or not _is_complete(measured) or _may_be_of_one_device(measured, clause, previous):
         return None
-    return _with_default_kinds(_with_implied_machine(measured, clause, previous))
+    implied = _with_default_kinds(_with_implied_machine(measured, clause, previous))
+    if implied.subject not in SUMMED_SUBJECTS or implied.scope != "each" or implied.amount is None:
+        return implied
+    if clause.scopes == {"total"}:  # "Each server has 32 cores, and 2 TB RAM in total"
+        return replace(implied, is_certain=implied.is_certain and previous[-1].subject == "processors")
+    return replace(implied, has_open_scope=not is_stated and "servers" not in clause.words)
+
+
+def _may_be_of_one_device(
+    condition: RequirementCondition, clause: Clause, previous: Sequence[RequirementCondition]
+) -> bool:
+    """Return whether a capacity may be that of one drive or server, which the cluster's figure does not prove."""
+    if condition.subject not in ("capacity", "raw") or "total" in clause.scopes:
+        return False
+    is_of_drive = "drives" in clause.words or any(earlier.subject in ("drives", "boot") for earlier in previous)
+    return (is_of_drive and "usable" not in clause.kinds) or any(earlier.scope == "each" for earlier in previous)
 
 
 def _with_amounts(
@@ -170,7 +191,7 @@ def _with_amounts(
         is_valid = clause.asks_figure or rule.amount_optional
         return replace(condition, asks_figure=clause.asks_figure) if is_valid else None
     comparison, amount = amounts[0]
-    if len(amounts) > 1 or amount.unit not in rule.units:
+    if len(amounts) > 1 or amount.unit not in rule.units or (rule.subject == "failures" and clause.failures > 1):
         return None
     if rule.subject == "memory":
         amount = Amount("bytes", amount.number * clause.binary_factor)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 from typing import Final
@@ -109,8 +109,15 @@ def is_link_met(link: FigureLink, proof: Proof) -> bool:
     """Return whether the linked figure meets the link's condition."""
     if proof.amount is None or link.value is None:
         return proof.amount is None and link.value is None
-    amount = Amount(proof.amount.unit, Fraction(link.value))
-    return proves_condition(proof, RequirementCondition(proof.subject, amount, link.comparison, proof.scopes[0]))
+    return proves_condition(proof, link_condition(link, proof))
+
+
+def link_condition(link: FigureLink, proof: Proof) -> RequirementCondition:
+    """Return the condition that a link puts on its figure."""
+    amount = None if proof.amount is None or link.value is None else Amount(proof.amount.unit, Fraction(link.value))
+    condition = RequirementCondition(proof.subject, amount, link.comparison, proof.scopes[0])
+    condition = replace(condition, kinds=proof.kinds.intersection(link.kinds))
+    return condition if proof.speed is None else replace(condition, speed=("exactly", Fraction(proof.speed)))
 
 
 def answer_from_link(manual: Answer, stored: TenderAnswer | None, proofs: Sequence[Proof] | None) -> Answer:

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from fractions import Fraction
+from typing import get_args
 
 from wizard.flow.tender.conditions import UPPER_LIMITS, RequirementCondition
-from wizard.model.tender import AmountBound, ComparisonOperator, Proof
+from wizard.flow.tender.qualifiers import with_scope
+from wizard.model.tender import AmountBound, ComparisonOperator, Proof, StatedScope
 
 _LABEL_TOLERANCE = Fraction(101, 100)
 """A drive holds slightly more than its label says."""
@@ -80,6 +82,8 @@ def misses_condition(proofs: Sequence[Proof], condition: RequirementCondition) -
     """Return whether the figures show that a condition is not met, which is more than failing to prove it."""
     if not condition.is_certain:
         return False
+    if condition.has_open_scope:
+        return all(misses_condition(proofs, with_scope(condition, scope)) for scope in get_args(StatedScope))
     relevant = [proof for proof in proofs if proof.subject == condition.subject and condition.scope in proof.scopes]
     if not relevant:
         has_backup = any(proof.subject == "backup" for proof in proofs)

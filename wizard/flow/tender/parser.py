@@ -14,6 +14,7 @@ from functools import lru_cache
 from unicodedata import normalize
 
 from wizard.flow.tender.conditions import Clause, RequirementCondition, build_conditions
+from wizard.flow.tender.qualifiers import has_shared_parts
 from wizard.flow.tender.rewrites import rewrite_phrases
 from wizard.flow.tender.subjects import SOFTWARE_SUBJECTS, SUBJECT_RULES
 from wizard.flow.tender.vocabulary import LEXICON, UNIT_PATTERNS, WORD_PATTERNS
@@ -88,6 +89,8 @@ class ParsedSentence:
 
     conditions: tuple[RequirementCondition, ...]
     subjects: tuple[str, ...]
+    qualifiers: frozenset[str] = frozenset()
+    """Words that may restrict any of its amounts; see :mod:`.qualifiers`."""
 
 
 _STANDALONE_CONDITIONS = {
@@ -132,12 +135,22 @@ def _parse_cached(text: str) -> ParsedSentence:
     )
     if conditions is None or not (conditions or standalone) or not _is_unambiguous((*conditions, *standalone), clauses):
         return ParsedSentence((), subjects)
+    if has_shared_parts(conditions):
+        return ParsedSentence((), subjects)
     is_service = _WORK.search(normalised) and not _POSSIBILITY.search(normalised)
     if is_service and any(condition.subject in _CLUSTER_SUBJECTS for condition in conditions):
         return ParsedSentence((), subjects)
     if _CAPABILITY.search(normalised):
         conditions = tuple(replace(one, is_certain=False) if one.amount else one for one in conditions)
-    return ParsedSentence((*conditions, *standalone), subjects)
+    qualifiers = frozenset(qualifier for clause in clauses for qualifier in clause.qualifiers)
+    return ParsedSentence((*_with_open_scopes(conditions), *standalone), subjects, qualifiers)
+
+
+def _with_open_scopes(conditions: Sequence[RequirementCondition]) -> Sequence[RequirementCondition]:
+    """Return the conditions; none has an open scope if the sentence describes a server in other words."""
+    if any(one.subject == "servers" or (one.scope == "each" and not one.has_open_scope) for one in conditions):
+        return [replace(condition, has_open_scope=False) for condition in conditions]
+    return conditions
 
 
 def _is_unambiguous(conditions: Sequence[RequirementCondition], clauses: Iterable[Clause]) -> bool:
@@ -153,7 +166,7 @@ def _is_unambiguous(conditions: Sequence[RequirementCondition], clauses: Iterabl
     order = [condition.subject for condition in conditions]
     if any(first in ("backup", "tape") and _NODE_SUBJECTS.intersection(order[n:]) for n, first in enumerate(order)):
         return False  # "Backup with SSDs" is not about the nodes.
-    has_event = any("failed" in clause.scopes or "failures" in clause.words for clause in clauses)
+    has_event = any("failed" in clause.scopes or clause.words & {"failures", "spare"} for clause in clauses)
     has_event = has_event or any("guests" in clause.words and "automatic" in clause.kinds for clause in clauses)
     needs_event = any(
         condition.subject in ("loss", "restart") and condition is not _STANDALONE_CONDITIONS["!ha"]
@@ -203,7 +216,7 @@ def _apply_word(meaning: str, word: str, clauses: list[Clause], standalone: list
     if meaning in _STANDALONE_CONDITIONS:
         standalone.append(_STANDALONE_CONDITIONS[meaning])
         return
-    for token in re.split(r" (?=[+@])", meaning):
+    for token in re.split(r" (?=[+@~])", meaning):
         if token == "|":
             clauses.append(clause := Clause())
         elif token.startswith("="):
@@ -214,15 +227,13 @@ def _apply_word(meaning: str, word: str, clauses: list[Clause], standalone: list
         elif token.startswith("<"):
             clause.has_conflict |= not clause.amounts or any(earlier is not None for earlier, _ in clause.amounts[-1:])
             clause.amounts[-1:] = [(token[1:], amount) for _, amount in clause.amounts[-1:]]  # type: ignore[misc]
-        elif token.startswith("@"):
-            clause.scopes.add(token[1:])
-        elif token.startswith("+"):
-            clause.kinds.add(token[1:])
+        elif token.startswith(("@", "+", "~")):
+            {"@": clause.scopes, "+": clause.kinds, "~": clause.qualifiers}[token[0]].add(token[1:])
         elif token == "ask":
             clause.asks_figure = True
         elif token:
             clause.words.add(token)
-    if meaning in ("@failed", "failures"):
+    if meaning in ("@failed", "failures", "spare ~spare"):
         numbers = (int(piece) if piece.isdigit() else _NUMBER_WORDS.get(piece, 1) for piece in re.findall(r"\w+", word))
         clause.failures = max((number for number in numbers if number > 1), default=1)
 

@@ -126,11 +126,11 @@ FILLER_WORDS: tuple[tuple[str, str], ...] = (
     (
         "",
         r"(?<=das )angebot|nur|umfassen|"
-        r"soll(?:en|te|ten)?|als|aus|nach|per|mittels|durch|zum|zur|bestehen|vorhanden|verfügbar|verlangt|geeignet|"
+        r"soll(?:en|te|ten)?|als|aus|nach|mittels|durch|zum|zur|bestehen|vorhanden|verlangt|geeignet|"
         r"liefer[nt]|geliefert|lieferung|lieferumfang|mitzuliefern|mitgeliefert|inklusive|inkl\.|stück|"
         r"(?:ausgestattet|ausgerüstet|bestückt|konfiguriert|installiert|verbaut|eingebaut|gefordert|benötigt)"
         r"(?:e[rnsm]?)?|ausstattung|auszurüsten|bestücken|konfigurieren|installieren|verbauen|einzubauen|"
-        r"eingesetzt|einsetzen|einsatz|verwendet|verwenden|nutzen|genutzt|kommt|kommen|aufweisen|aufzuweisen|"
+        r"eingesetzt|einsetzen|einsatz|verwendet|verwenden|kommt|kommen|aufweisen|aufzuweisen|"
         r"bereitstellen|bereitstellung|gewährt|gewähren|ausgeführt|auszuführen|ausgelegt|auszulegen|basis|basierend|"
         r"basiert|basieren|unterstützung|möglichkeit|gespeichert|speichern|realisieren|realisiert|umzusetzen|"
         r"beinhaltet|beinhalten|erwartet|notwendig|zwingend|vorausgesetzt|erstellt|erstellen|erstellung|"
@@ -138,7 +138,7 @@ FILLER_WORDS: tuple[tuple[str, str], ...] = (
     ),
     (
         "",
-        r"should|will|can|as|from|via|through|using|uses?|used|based|supply|supplied|deliver(?:ed|y)?|equipped|fitted|"
+        r"should|will|can|as|from|via|through|using|uses?|based|supply|supplied|deliver(?:ed|y)?|equipped|fitted|"
         r"configured|installed|populated|proposed|quoted|comes?|covered|carry|carries|contains?|consisting|including|"
         r"having|possible|capable|suitable|there|ability|capability|featur(?:es?|ing)|requires?|needs?|mandatory|"
         r"expected|allows?|built|created?|creation|composed|made up|nos\.?",

@@ -9,8 +9,9 @@ from typing import Final
 
 from wizard.flow.tender.conditions import RequirementCondition
 from wizard.flow.tender.parser import parse_sentence
-from wizard.flow.tender.topics import names_processor, topic_chapters
-from wizard.model.tender import Proof, Requirement
+from wizard.flow.tender.qualifiers import apply_qualifiers, with_scope
+from wizard.flow.tender.topics import names_processor, topic_chapters, topic_qualifiers, topic_scope
+from wizard.model.tender import Proof, Requirement, StatedScope
 
 _OUTLINE_NUMBER: Final = re.compile(r"^(\d+(\.\d+)*[.)]?|[A-Z][.)]|[IVX]+[.)])\s+")
 _NEUTRAL_WORDS: Final = re.compile(
@@ -32,17 +33,23 @@ class ParsedRow:
     subjects: tuple[str, ...]
     topics: tuple[frozenset[str], ...] = ()
     """The chapters allowed by each of the row's topics."""
+    qualifiers: frozenset[str] = frozenset()
 
     def allows_proof(self, proof: Proof) -> bool:
         """Return whether a figure belongs to every topic of the row."""
         return all(proof.chapter in chapters for chapters in self.topics)
 
 
-def parse_requirement_row(requirement: Requirement) -> ParsedRow:
-    """Return the conditions of a requirement together with all its cells and headings."""
+def parse_requirement_row(requirement: Requirement, scope: StatedScope | None = None) -> ParsedRow:
+    """Return the conditions of a requirement together with all its cells and headings.
+
+    ``scope`` is the bidder's choice for amounts that may be per server or in total.
+    """
     values = _value_texts(requirement)
     row = _parse_with_values(requirement.text, values)
     labels = [cell.text for cell in requirement.cells if not cell.is_value]
+    headings = [_OUTLINE_NUMBER.sub("", heading) for heading in requirement.headings]
+    scope = scope or topic_scope((*headings, *labels, requirement.text))
     if (
         labels
         and not row.conditions
@@ -51,19 +58,24 @@ def parse_requirement_row(requirement: Requirement) -> ParsedRow:
         row, labels = named, labels[:-1]  # "Memory | 512 GB or higher"
     if any(map(names_processor, labels)):
         row = replace(row, conditions=tuple(map(_per_processor, row.conditions)))
-    for label in (*(_OUTLINE_NUMBER.sub("", heading) for heading in requirement.headings), *labels):
+    for label in (*headings, *labels):
         if (chapters := topic_chapters(label)) is not None:
-            row = replace(row, topics=(*row.topics, chapters))
-        elif (title := parse_sentence(label).conditions) and _subjects_of(title) <= _subjects_of(row.conditions):
-            row = replace(row, conditions=(*row.conditions, *title))
+            row = replace(row, topics=(*row.topics, chapters), qualifiers=row.qualifiers | topic_qualifiers(label))
+        elif (title := parse_sentence(label)).conditions and _subjects_of(title.conditions) <= _subjects_of(
+            row.conditions
+        ):
+            row = replace(
+                row, conditions=(*row.conditions, *title.conditions), qualifiers=row.qualifiers | title.qualifiers
+            )
         else:
             return replace(row, conditions=())
-    return row
+    scoped = [with_scope(condition, scope) for condition in row.conditions]
+    return replace(row, conditions=apply_qualifiers(scoped, row.qualifiers))
 
 
 def _per_processor(condition: RequirementCondition) -> RequirementCondition:
     if condition.subject == "cores" and not condition.has_stated_scope:
-        return replace(condition, subject="processor cores")
+        return replace(condition, subject="processor cores", has_open_scope=False)
     return condition
 
 
@@ -80,13 +92,13 @@ def _parse_with_values(text: str, values: Sequence[str]) -> ParsedRow:
     """Parse a feature and its values as one sentence; a value never weakens the text."""
     text_only = parse_sentence(text)
     if not values:
-        return ParsedRow(text_only.conditions, text_only.subjects)
+        return ParsedRow(text_only.conditions, text_only.subjects, (), text_only.qualifiers)
     combined = parse_sentence(f"{text}: {' '.join(values)}")
     chapters = topic_chapters(text)
     if not combined.conditions and len(values) == 1 and values[0].isdecimal():
         counted = parse_sentence(f"{values[0]} {text}")  # "Servers with 512 GB RAM | 8"
         if counted.conditions and counted.conditions[0].subject == "servers":
-            return ParsedRow(counted.conditions, counted.subjects)
+            return ParsedRow(counted.conditions, counted.subjects, (), counted.qualifiers)
     # "SSD | capacity 7.68 TB" is about one drive, not about the cluster.
     is_feature = chapters is None and all(condition.amount is None for condition in text_only.conditions)
     named = {*text_only.subjects, *(_IMPLIED_SUBJECTS.get(word) for word in re.findall(r"\w+", text.casefold()))}
@@ -94,7 +106,8 @@ def _parse_with_values(text: str, values: Sequence[str]) -> ParsedRow:
     if not combined.conditions or changes_subject:
         return ParsedRow((), combined.subjects)
     stated = (condition for condition in text_only.conditions if not condition.asks_figure)
-    return ParsedRow((*stated, *combined.conditions), combined.subjects, () if chapters is None else (chapters,))
+    topics = () if chapters is None else (chapters,)
+    return ParsedRow((*stated, *combined.conditions), combined.subjects, topics, combined.qualifiers)
 
 
 def _subjects_of(conditions: Sequence[RequirementCondition]) -> set[str]:

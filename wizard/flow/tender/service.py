@@ -17,6 +17,7 @@ from wizard.process import TaskRunner, run_in_process
 if TYPE_CHECKING:
     from wizard.flow.tender.bundle import BidBundle
     from wizard.model.assessment import Assessment
+    from wizard.model.commercial import Particulars
     from wizard.model.offer import Offer
     from wizard.model.project import Project
     from wizard.model.tender import Answer, EarlierAnswer, Proof, RequirementField, RequirementList
@@ -51,6 +52,8 @@ class BidDraft:
     proofs: tuple[Proof, ...]
     project: Project
     """The project that was sized."""
+    hardware: str
+    """Digest of the offered hardware."""
 
     def is_current(self, project: Project) -> bool:
         """Return whether a project differs from the sized one in nothing but its answers and offer number."""
@@ -155,16 +158,14 @@ class TenderService:
         from wizard.documents.proofs.collect import collect_proofs
         from wizard.flow.offer.positions import change_terms
         from wizard.flow.offers import make_offer
-        from wizard.flow.quoting import brand_of
         from wizard.flow.results.drill import offer_with_drill_results
         from wizard.flow.tender.answers import propose_answers
-        from wizard.model.commercial import EMPTY_PARTICULARS
+        from wizard.flow.tender.confirmation import design_digest
 
-        bid = change_terms(project, mode="tender")
-        brand = brand_of(DEFAULT_ORDER)
-        usual = EMPTY_PARTICULARS if brand is None else brand.particulars(project.customer.language)
+        bid, usual = change_terms(project, mode="tender"), usual_particulars(project.customer.language)
         offer = offer_with_drill_results(make_offer(bid, self._size(bid, on), on=on, usual=usual, size=self._size))
-        return BidDraft(offer, propose_answers(requirement_list, offer), collect_proofs(offer), project)
+        proposed = propose_answers(requirement_list, offer)
+        return BidDraft(offer, proposed, collect_proofs(offer), project, design_digest(offer.design))
 
     def refresh_answers(self, project: Project, draft: BidDraft) -> tuple[Answer, ...]:
         """Return the answers after the bidder has edited one; the draft of another design proves nothing."""
@@ -173,7 +174,7 @@ class TenderService:
 
         if not draft.is_current(project):
             return apply_bidder_answers([Answer(answer.requirement, None) for answer in draft.proposed], project)
-        return apply_bidder_answers(draft.proposed, project, draft.proofs)
+        return apply_bidder_answers(draft.proposed, project, draft.proofs, draft.hardware)
 
     def earlier_answers(self) -> tuple[EarlierAnswer, ...]:
         """Return the manual answers of earlier tenders, newest first."""
@@ -189,7 +190,9 @@ class TenderService:
 
         source = (project.customer.name or project.title or "–")[:200]
         answers = [
-            EarlierAnswer(answer=answer.model_copy(update={"evidence": None}), source=source)
+            EarlierAnswer(
+                answer=answer.model_copy(update=dict.fromkeys(("evidence", "scope", "hardware"))), source=source
+            )
             for answer in project.tender
             if answer.status or answer.link
         ]
@@ -232,6 +235,15 @@ class TenderService:
         from wizard.flow.tender.bundle import write_bid_bundle
 
         return write_bid_bundle(bundle, folder, language, draft=draft)
+
+
+def usual_particulars(language: str, order: Order = DEFAULT_ORDER) -> Particulars:
+    """Return the branding's vendor details and terms, whose warranty may answer a requirement."""
+    from wizard.flow.quoting import brand_of
+    from wizard.model.commercial import EMPTY_PARTICULARS
+
+    brand = brand_of(order)
+    return EMPTY_PARTICULARS if brand is None else brand.particulars(language)
 
 
 def _columns_by_name(columns: Mapping[RequirementField, str] | None) -> dict[str, str]:

@@ -54,6 +54,8 @@ SOFTWARE_SUBJECTS = (
     "thin provisioning",
 )
 """Features of the virtualisation software. Other products have most of them too."""
+SUMMED_SUBJECTS = ("cores", "threads", "memory")
+"""Subjects that buyers state either per server or for all servers together."""
 _ACCESS = ("web interface", "api", "command line", "directory", "two factors", "roles")
 
 SUBJECT_RULES = (
@@ -91,6 +93,7 @@ SUBJECT_RULES = (
     _rule("paths", may="servers san existing", units="count", scope="each"),
     _rule("ports", may="servers", units="count", scope="each"),
     _rule("failures", may="servers survive guests", units="count", bare=True),
+    _rule("failures", "spare", "failures survive guests", bare=True),
     _rule("quorum", may="servers", bare=True),
     _rule("restart", may="guests servers failures", units="seconds", bare=True),
     _rule("restart", "back", "guests failures", "seconds"),

@@ -6,16 +6,24 @@ This is an allow list: an unknown label may name another machine, such as a mana
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from typing import Final
 from unicodedata import normalize
+
+from wizard.model.tender import StatedScope
 
 _ALL_CHAPTERS: Final = "compute storage network failure backup running"
 _WITH_SOFTWARE: Final = f"{_ALL_CHAPTERS} software"
 _PROCESSOR: Final = r"cpus?|prozessor(en)?|processors?"
-_TOPICS: Final = {
+_SERVER: Final = (
     r"((virtualisierungs|virtuali[sz]ation|compute|cluster|hypervisor|proxmox|hci|rack) ?)?"
-    r"(servers?|servern|hosts?|nodes?|knoten)"
-    r"( ?(hardware|systeme?|systems|infrastruktur|virtualisierung))?": _ALL_CHAPTERS,
+    r"(servers?|servern|hosts?|nodes?|knoten)( ?(hardware|systeme?|systems|infrastruktur|virtualisierung))?"
+)
+_CLUSTER: Final = r"((virtualisierungs|virtuali[sz]ation|proxmox) ?)?cluster|gesamt ?(cluster|system|lösung|umgebung)"
+"""Unlike "solution" or "system", these topics are not used for a single server or a whole document."""
+_AVAILABILITY: Final = r"(hoch)?verfügbarkeit|(high )?availability|ha|ausfallsicherheit|resilience|failover"
+_TOPICS: Final = {
+    _SERVER: _ALL_CHAPTERS,
     r"((virtualisierungs|virtuali[sz]ation|gesamt|proxmox) ?)?"
     r"(platt?form|cluster|lösung|solution|system|umgebung|environment|infrastru(ktur|cture))": _WITH_SOFTWARE,
     r"hardware|bauform|formfaktor|form factor|gehäuse|chassis|lieferumfang|zubehör|accessories": _ALL_CHAPTERS,
@@ -26,7 +34,7 @@ _TOPICS: Final = {
     r"(arbeits|haupt)speicher": "compute",
     r"(daten|massen)?speicher(platz|kapazität)?|storage( capacity)?": "storage failure",
     r"netz(werk)?(anbindung)?|network(ing)?|connectivity|schnittstellen|ports|uplinks": "network storage",
-    r"(hoch)?verfügbarkeit|(high )?availability|ha|ausfallsicherheit|resilience|failover": "failure compute storage",
+    _AVAILABILITY: "failure compute storage",
     r"(backups?|(daten)?sicherungs?)( ?servers?)?|restore|wiederherstellung|data protection": "backup",
     r"sicherheit|security|betrieb|operations?": "failure backup running",
     r"energie|energy|strom|power|umwelt|kühlung|cooling|rack|support|services?|wartung|maintenance|lizenzen|"
@@ -51,14 +59,43 @@ def topic_chapters(label: str) -> frozenset[str] | None:
     >>> sorted(topic_chapters("Requirements for backup and power")), topic_chapters("Management server")
     (['backup', 'running'], None)
     """
-    words = _FILLER.sub(" ", re.sub(r"[\s\-–:.()]+", " ", normalize("NFC", label).casefold()))
     chapters: set[str] = set()
-    for phrase in filter(None, (" ".join(part.split()) for part in _SEPARATOR.split(words))):
+    for phrase in _phrases(label):
         allowed = next((names for pattern, names in _TOPICS.items() if re.fullmatch(pattern, phrase)), None)
         if allowed is None:
             return None
         chapters.update(allowed.split())
     return frozenset(chapters or _WITH_SOFTWARE.split())
+
+
+def _phrases(label: str) -> list[str]:
+    words = _FILLER.sub(" ", re.sub(r"[\s\-–:.()]+", " ", normalize("NFC", label).casefold()))
+    return list(filter(None, (" ".join(part.split()) for part in _SEPARATOR.split(words))))
+
+
+def _mentions(label: str, pattern: str) -> bool:
+    return any(re.fullmatch(pattern, phrase) for phrase in _phrases(label))
+
+
+def topic_scope(labels: Sequence[str]) -> StatedScope | None:
+    """Return whether amounts below some nested topics are per server or in total, if the innermost machine says so.
+
+    Examples
+    --------
+    >>> topic_scope(["Cluster", "Memory"]), topic_scope(["Cluster", "Nodes"]), topic_scope(["Cluster and nodes"])
+    ('total', 'each', None)
+    """
+    for label in reversed(labels):
+        is_total, is_each = _mentions(label, _CLUSTER), _mentions(label, f"{_SERVER}|{_PROCESSOR}")
+        if is_total or is_each:
+            return None if is_total and is_each else "total" if is_total else "each"
+    return None
+
+
+def topic_qualifiers(label: str) -> frozenset[str]:
+    """Return the qualifiers that a topic gives to the amounts below it; see :mod:`.qualifiers`."""
+    patterns = {"failure": _AVAILABILITY, "available": "vms?"}
+    return frozenset(qualifier for qualifier, pattern in patterns.items() if _mentions(label, pattern))
 
 
 def names_processor(label: str) -> bool:

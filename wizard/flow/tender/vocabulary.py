@@ -1,8 +1,8 @@
 """The German and English vocabulary of the requirement parser.
 
 A sentence with any other word is left to the bidder. A word's meaning is a subject (``cores``), a kind (``+ecc``), a
-scope (``@each``), a comparison (``=at least``), a clause boundary (``|``), or nothing (an empty string). Patterns are
-tried in order on case-folded text, in which ß is ss.
+scope (``@each``), a comparison (``=at least``), a qualifier of the whole sentence (``~available``), a clause boundary
+(``|``), or nothing (an empty string). Patterns are tried in order on case-folded text, in which ß is ss.
 """
 
 from __future__ import annotations
@@ -20,6 +20,7 @@ _SERVER_FAILURE = (
     r"(?:ausfalls?|verlusts?|failure|loss|outage) (?:eines|einer|von einem|von|zweier|of a|of an|of any|of) "
     r"?(?:one |two |three |\d |zwei |drei |beliebigen |einzelnen |single |any )*" + _SERVER
 )
+_USABLE = r"nutzbare?[nrsm]?|netto|usable|net"
 _GUESTS = (
     r"(?:virtuelle[nr]? (?:maschinen?|server[ns]?)|vms?|gästen?|gastsystemen?|virtual (?:machines?|servers?)|guests?)"
 )
@@ -39,7 +40,7 @@ WORD_PATTERNS: tuple[tuple[str, str], ...] = (
         r"(?:in the event of|after|during|despite) an? (?:server|host|node) (?:failure|outage)",
     ),
     ("failures", _SERVER_FAILURE),
-    ("failures", r"n ?\+ ?\d(?:[- ]redundan(?:z|cy))?"),
+    ("spare ~spare", r"n ?\+ ?\d(?:[- ]redundan(?:z|cy))?"),
     ("per processor", r"(?:je|pro|per|each|jede[r]?) (?:prozessor|cpu|processor|socket|sockel)"),
     (
         "@each",
@@ -58,7 +59,7 @@ WORD_PATTERNS: tuple[tuple[str, str], ...] = (
         r"gesamtsystems?|gesamtlösung|lösung|plattform|virtualisierungsplattform|clusters?|umgebung|solution|"
         r"platform|environment",
     ),
-    ("@guests", r"(?:für|for) (?:die |alle |the |all )?" + _GUESTS),
+    ("@guests ~available", r"(?:für|for) (?:die |alle |the |all )?" + _GUESTS),
     # Comparisons.
     ("+daily", r"(?:mindestens |at least )(?:ein ?mal )?(?:täglich|once a day|daily)"),
     (
@@ -198,7 +199,8 @@ WORD_PATTERNS: tuple[tuple[str, str], ...] = (
         r"speicherplatz(?:es)?|speicherkapazität|kapazität|speichervolumen|storage capacity|"
         r"storage space|capacity|storage|disk space|(?<=usable )space",
     ),
-    ("+usable", r"nutzbare?[nrsm]?|netto|usable|net"),
+    ("+usable", rf"(?:{_USABLE})(?= (?:capacity|storage|space|disk|backup|kapazität|speicher|sicherungs))"),
+    ("+usable ~available", _USABLE),
     ("drives +nvme", r"nvme[- ](?:ssds?|laufwerken?|drives|speicher)"),
     ("drives +ssd", r"ssds?(?:[- ](?:laufwerken?|speicher|drives?|disks?))?"),
     ("drives +flash", r"all-flash|flash-?(?:speicher|laufwerken?|storage)"),
@@ -277,12 +279,16 @@ WORD_PATTERNS: tuple[tuple[str, str], ...] = (
     ("", r"(?:für|for) (?:alle|all|every) (?:geräte|devices?)"),
     ("guests", _GUESTS),
     ("servers", _SERVER),
-    # Filler words.
+    # Qualifiers.
     (
-        "",
-        r"(?:für|for) (?:die |the )?(?:virtualisierung|virtualisation|virtualization)|teil des angebots|"
-        r"part of the offer",
+        "~available",
+        r"(?:für|for) (?:die |the )?(?:virtualisierung|virtuali[sz]ation)|available|verfügbar|"
+        r"zur verfügung(?: (?:zu )?stehen)?|nutzen|genutzt|used",
     ),
+    ("~remaining", r"verbleibende[rnsm]?|bleibt|bleiben|noch|remains?|remaining"),
+    ("~apiece", r"per|every"),
+    # Filler words.
+    ("", r"teil des angebots|part of the offer"),
     (
         "",
         r"die|der|das|des|dem|den|ein|eine[rnsm]?|es|aller?|allen|sämtliche[rn]?|diese[rn]?|sie|ist|sind|wird|"
@@ -290,22 +296,21 @@ WORD_PATTERNS: tuple[tuple[str, str], ...] = (
         r"müssen|kann|"
         r"können|haben|hat|verfügt über|verfügen über|besitzt|besitzen|bietet|bieten|beträgt|betragen|darf|dürfen|"
         r"verfügen|auszustatten|ausgestattet|dauern|dauert|erfolgen|unterstützen|unterstützt|ermöglichen|möglich|"
-        r"verbleibende[rnsm]?|"
         r"laufzeit|anbindung|umfasst|umfassen|besteht aus|"
         r"enthält|enthalten|zu|von|für|im|in|an|auf|über|bei|anzubieten|angeboten(?:e[rnsm]?)?|"
         r"bereitzustellen|"
         r"bereitgestellt|vorzusehen|vorgesehen|abzulegen|abgelegt|anzuschliessen|angeschlossen|anzubinden|angebunden|"
-        r"erhalten|bleibt|bleiben|sein|stehen|steht|zur verfügung(?: (?:zu )?stehen)?|einzusetzen|ausschliesslich|"
+        r"erhalten|sein|stehen|steht|einzusetzen|ausschliesslich|"
         r"erfolgt|"
-        r"betrieb|noch|"
+        r"betrieb|"
         r"erforderlich|gefordert|benötigt|systems?",
     ),
     (
         "",
-        r"the|an?|of|is|are|be|must|shall|has|have|had|to|for|on|by|all|every|its|provides?|offers?|offered|"
+        r"the|an?|of|is|are|be|must|shall|has|have|had|to|for|on|by|all|its|provides?|offers?|offered|"
         r"provided|"
-        r"consists? of|comprises?|includes?|included|available|remains?|required|needed|connected|takes?|taken|"
-        r"supported|supports|remaining|stored|only|"
+        r"consists? of|comprises?|includes?|included|required|needed|connected|takes?|taken|"
+        r"supported|supports|stored|only|"
         r"it|they|able",
     ),
     *FILLER_WORDS,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from decimal import Decimal
@@ -33,9 +33,10 @@ from wizard.ui.text.i18n import tr
 
 if TYPE_CHECKING:
     from wizard.flow.inventory.machine_lists import MachineList
-    from wizard.model.assessment import Assessment
+    from wizard.model.assessment import Assessment, Design
     from wizard.model.offer import Offer, OfferView
     from wizard.model.stored_inventory import ImportNote, StoredInventory
+    from wizard.model.tender import Requirement
 
 _PREVIEW_GUESTS: Final = 500
 """Number of guests from which a complete assessment takes long enough to show the chosen design first."""
@@ -157,6 +158,21 @@ class Session(Undoable[Project, str], QObject):
         if self.project.workload_date is None:
             today = self.services.today()
             self._history.rewrite(lambda project: project.with_workload_date(project.workload_date or today))
+            self._after_change()
+
+    def store_answer_hardware(self, hardware: str, requirements: Sequence[Requirement] = ()) -> None:
+        """Record the hardware of the manual tender answers that have none; undo does not remove it.
+
+        A project that is still its sent revision stays as it is.
+        """
+        from wizard.flow.tender.confirmation import record_hardware
+        from wizard.model.revisions import is_unchanged_since_sent
+
+        def record(project: Project) -> Project:
+            return project if is_unchanged_since_sent(project) else record_hardware(project, hardware, requirements)
+
+        if record(self.project) is not self.project:
+            self._history.rewrite(record)
             self._after_change()
 
     def freeze_revision(self, project: Project) -> None:
@@ -399,6 +415,7 @@ class Session(Undoable[Project, str], QObject):
     def _on_sized(self, result: WorkResult) -> None:
         if self._timer.isActive():
             return
+        before = offered_solution(self.assessment)
         self.assessed_project, self.assessment = result.value or (None, None)
         self.faults = () if result.fault is None else error_lines(result.fault, i18n.current_language(), exact=True)
         if result.stopped:
@@ -411,3 +428,12 @@ class Session(Undoable[Project, str], QObject):
         if result.bug_trace is not None and result.bug_trace != self._last_bug_trace:
             self._last_bug_trace = result.bug_trace
             self.bug_found.emit(result.bug_trace)
+        if before is not None and any(answer.hardware is None for answer in self.project.tender):
+            self._note_hardware_change(before)
+
+    def _note_hardware_change(self, before: Design) -> None:
+        """Answers from a release that stored no hardware were given for the design before its first change."""
+        from wizard.flow.tender.confirmation import design_digest
+
+        if (hardware := design_digest(before)) != design_digest(offered_solution(self.assessment)):
+            self.store_answer_hardware(hardware)

@@ -11,9 +11,11 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtGui import QGuiApplication, QKeySequence
 from PySide6.QtWidgets import QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
-from wizard.flow.tender.answers import check_exclusion_criteria
+from wizard.flow.tender.answers import check_answers, confirm_answers, requirement_name
+from wizard.flow.tender.confirmation import design_digest
 from wizard.flow.tender.service import BidDraft, OpenedRequirementList
 from wizard.flow.tender.suggestions import AnswerSuggester
+from wizard.model.names import abbreviate_names
 from wizard.model.tender import Answer, EarlierAnswer, RequirementField
 from wizard.model.text import Text
 from wizard.ui.files.dialogs import Dialogs
@@ -23,7 +25,7 @@ from wizard.ui.text.i18n import tr
 from wizard.ui.tools.column_mapping import ColumnMappingForm
 from wizard.ui.tools.tender_answers import TenderAnswersModel
 from wizard.ui.tools.tender_checklist import BidChecklist
-from wizard.ui.tools.tender_design import DesignAdvisor
+from wizard.ui.tools.tender_design import ActionRow, DesignAdvisor
 from wizard.ui.tools.tender_details import RequirementActions, summarise_list
 from wizard.ui.tools.tool import ToolDialog
 from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
@@ -92,6 +94,8 @@ class TenderTool(ToolDialog):
         self.add_section(self.invitation, 1)
         self.advisor = DesignAdvisor(session, self.create_job())
         self.add_section(self.advisor.proposal)
+        self.unconfirmed = ActionRow((tr("Confirm all …"), "confirm-answers", self._confirm_all))
+        self.add_section(self.unconfirmed)
         self.advisor.update(None)
         self.add_section(self._build_tabs())
         yield
@@ -180,7 +184,8 @@ class TenderTool(ToolDialog):
             full_height=False,
         )
         self.view.setObjectName("requirements")
-        self.advisor.selected.applied.connect(self.view.setFocus)
+        for row in (self.advisor.selected, self.advisor.scope, self.unconfirmed):
+            row.applied.connect(self.view.setFocus)
         self.advisor.proposal.applied.connect(self.open_button.setFocus)
         self.view.selectionModel().currentChanged.connect(self._show_requirement_text)
         self.requirement_label = create_label("", "quiet", wrap=True)
@@ -195,6 +200,7 @@ class TenderTool(ToolDialog):
             (self.view, 1),
             (self.requirement_label, 0),
             (self.advisor.selected, 0),
+            (self.advisor.scope, 0),
             (self.actions_panel, 0),
             (RejectedInputNotice(self.session, self.model.path), 0),
         ):
@@ -295,6 +301,7 @@ class TenderTool(ToolDialog):
         self.columns_fold.setVisible(has_columns or is_unclear)
         if is_unclear:
             self.columns_fold.button.setChecked(True)
+        self._record_hardware()
         self._on_project_changed()
 
     # --- answers ----------------------------------------------------------------------------------------------------
@@ -335,8 +342,22 @@ class TenderTool(ToolDialog):
         self._refresh()
 
     def _on_draft(self, draft: BidDraft) -> None:
-        self.draft = draft
+        earlier, self.draft = self.draft, draft
+        self._record_hardware(earlier)
         self._on_project_changed()
+
+    def _record_hardware(self, earlier: BidDraft | None = None) -> None:
+        """Tie manual answers without hardware, such as those written in the list, to the one they were shown with."""
+        if (draft := earlier or self.draft) is not None:
+            self.session.store_answer_hardware(draft.hardware, [answer.requirement for answer in draft.proposed])
+
+    def _confirm_all(self) -> None:
+        requirements = [answer.requirement for answer in self._current_answers() if answer.is_unconfirmed]
+        hardware = self.model.hardware
+        lines = [tr("Requirement {names}", names=", ".join(map(requirement_name, requirements))[:1000])]
+        if self.dialogs.confirm(self, tr("Are these answers true for the new hardware?"), lines, tr("Confirm")):
+            project = confirm_answers(self.session.project, requirements, hardware)
+            self.session.apply_change(project, Text("Confirm answers"))
 
     def _forget_answers(self) -> None:
         def on_forgotten(_: None) -> None:
@@ -374,11 +395,10 @@ class TenderTool(ToolDialog):
     def _refresh_steps(self) -> WorkSteps:
         """Update the list summary, the answers and the checklist, one per step."""
         answers = self._current_answers()
-        blockers = tuple(check_exclusion_criteria(answers))
-        bundle = (
-            self.bundle if self.bundle and tuple(check_exclusion_criteria(self.bundle.answers)) == blockers else None
-        )
+        blockers = tuple(check_answers(answers))
+        bundle = self.bundle if self.bundle and tuple(check_answers(self.bundle.answers)) == blockers else None
         all_blockers = bundle.blockers if bundle is not None else blockers
+        self.model.hardware = design_digest(None) if self.draft is None else self.draft.hardware
         self._show_list_summary(answers)
         for widget in (self.draft_button, self.write_button):
             widget.setEnabled(self.draft is not None and bool(answers) and not self._write_job.busy)
@@ -407,13 +427,21 @@ class TenderTool(ToolDialog):
         title, summary = summarise_list(opened, answers)
         self.file_label.setText(title)
         self.counts_label.setText(summary)
+        names = [requirement_name(answer.requirement) for answer in answers if answer.is_unconfirmed]
+        text = tr(
+            "The hardware has changed since you answered requirement {names}. Check and confirm each answer.",
+            names=abbreviate_names(names),
+        )
+        self.unconfirmed.show_text(text if names else "")
 
     def _show_requirement_text(self) -> None:
         answer = self.view.current_record()
         self.requirement_label.setVisible(isinstance(answer, Answer))
-        self.advisor.select_row(None if answer is None else answer.requirement.row)
+        self.advisor.select(None if answer is None else answer.requirement)
         suggestion = None if answer is None else self.model.suggester.suggest(answer)
-        self.actions_panel.show_answer(answer, suggestion, () if self.draft is None else self.draft.proofs)
+        self.actions_panel.show_answer(
+            answer, suggestion, () if self.draft is None else self.draft.proofs, self.model.hardware
+        )
         self.actions_panel.forget_button.setVisible(bool(self._history))
         if isinstance(answer, Answer):
             text = " ".join(answer.requirement.full_text.split())[:1000]

@@ -12,6 +12,7 @@ from wizard.flow.tender.answers import (
     change_bidder_answer,
     describe_answer_status,
 )
+from wizard.flow.tender.confirmation import design_digest
 from wizard.flow.tender.suggestions import AnswerSuggester
 from wizard.model.project import Project
 from wizard.model.tender import Answer
@@ -53,6 +54,8 @@ class TenderAnswersModel(EditableRecordsModel[Answer]):
     def __init__(self, session: Session, parent: QObject | None = None) -> None:
         super().__init__(session, "tender.answer", answer_columns(), parent)
         self.suggester = AnswerSuggester(session.project, ())
+        self.hardware = design_digest(None)
+        """Digest of the hardware that the shown answers were checked against; an edit is made for it."""
 
     def record_key(self, record: Answer) -> str:
         """Return the row of the buyer's list."""
@@ -65,7 +68,9 @@ class TenderAnswersModel(EditableRecordsModel[Answer]):
 
     def apply_edit(self, record: Answer, column: EditableColumn, value: Any) -> Project:
         """Return the project with a manual answer; an empty value restores the proposal."""
-        return change_bidder_answer(self.session.project, record.requirement, **{column.key: value})
+        return change_bidder_answer(
+            self.session.project, record.requirement, hardware=self.hardware, **{column.key: value}
+        )
 
     def is_editable(self, record: Answer, column: EditableColumn) -> bool:
         """Return whether a column belongs to the answer rather than the buyer's text; a link sets the figure."""
@@ -89,7 +94,9 @@ class TenderAnswersModel(EditableRecordsModel[Answer]):
 
     def text_colour_role(self, record: Answer, column: EditableColumn) -> str | None:
         """Return the colour role; red marks blockers, which text and a symbol also indicate."""
-        if record.blocks and column.key in ("klass", "status"):
+        if (record.blocks and column.key == "klass") or (
+            (record.blocks or record.is_unconfirmed) and column.key == "status"
+        ):
             return "red"
         if record.requirement.klass == "unknown" and column.key == "klass":
             return "red"
@@ -111,6 +118,8 @@ class TenderAnswersModel(EditableRecordsModel[Answer]):
                 return requirement.full_text
             case "status":
                 status = describe_answer_status(record)
+                if record.is_unconfirmed:
+                    return tr("{status} (to be confirmed)", status=status)
                 if record.link is not None:
                     return tr("{status} (linked)", status=status)
                 has_suggestion = self.suggester.suggest(record) is not None

@@ -2,55 +2,58 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QFrame, QHBoxLayout
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QPushButton
 
-from wizard.flow.tender.advice_text import describe_fix, describe_miss
-from wizard.flow.tender.fitting import DesignAdvice, DesignFitter, DesignFix
+from wizard.flow.tender.advice_text import describe_fix, describe_miss, describe_question
+from wizard.flow.tender.answers import change_bidder_answer, requirement_name
+from wizard.flow.tender.fitting import DesignAdvice, DesignFitter, DesignFix, MissedRequirement, apply_fix
+from wizard.flow.tender.service import usual_particulars
 from wizard.model.catalogue import Part
-from wizard.model.project import Project
-from wizard.model.scenario import apply_scenario
-from wizard.model.tender import RequirementList
+from wizard.model.names import abbreviate_names
+from wizard.model.tender import Requirement, RequirementList, StatedScope
+from wizard.model.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.tools.tool import BackgroundJob
 from wizard.ui.widgets.base import create_button, create_label
 
 
-class FixRow(QFrame):
-    """A sentence with a button that applies its fix; hidden while there is no sentence."""
+class ActionRow(QFrame):
+    """A sentence with the buttons that act on it; hidden while there is no sentence."""
 
     applied = Signal()
 
-    def __init__(self, session: Session, button_text: str, name: str) -> None:
+    def __init__(self, *buttons: tuple[str, str, Callable[[], None]]) -> None:
+        """Create the row with the text, name and action of each button."""
         super().__init__()
         self.setProperty("role", "notice")
         self.setProperty("level", "warning")
-        self._session = session
-        self._fix: DesignFix | None = None
         self.label = create_label("", wrap=True)
-        self.button = create_button(button_text, name=name)
-        self.button.clicked.connect(self._apply)
         row = QHBoxLayout(self)
         row.setContentsMargins(12, 8, 12, 8)
         row.addWidget(self.label, 1)
-        row.addWidget(self.button, 0, Qt.AlignmentFlag.AlignVCenter)
+        self.buttons = [create_button(text, name=name) for text, name, _ in buttons]
+        for button, (_, _, action) in zip(self.buttons, buttons, strict=True):
+            button.clicked.connect(self.applied)
+            button.clicked.connect(action)
+            row.addWidget(button, 0, Qt.AlignmentFlag.AlignVCenter)
         self.hide()
 
-    def show_fix(self, text: str, fix: DesignFix | None) -> None:
-        """Show a sentence, and the button if there is a fix."""
-        self._fix = fix
-        self.label.setText(text)
-        self.button.setAccessibleDescription(text)
-        self.button.setVisible(fix is not None)
-        self.setVisible(bool(text))
+    @property
+    def button(self) -> QPushButton:
+        """The first button."""
+        return self.buttons[0]
 
-    def _apply(self) -> None:
-        if (fix := self._fix) is not None:
-            self._session.apply_change(apply_scenario(self._session.project, fix.scenario), fix.scenario.title)
-            self.applied.emit()
+    def show_text(self, text: str, *, with_buttons: bool = True) -> None:
+        """Show a sentence, or hide the row if it is empty."""
+        self.label.setText(text)
+        for button in self.buttons:
+            button.setAccessibleDescription(text)
+            button.setVisible(with_buttons)
+        self.setVisible(bool(text))
 
 
 class DesignAdvisor:
@@ -58,21 +61,27 @@ class DesignAdvisor:
 
     def __init__(self, session: Session, job: BackgroundJob) -> None:
         self._session, self._job = session, job
-        self.proposal = FixRow(session, tr("Apply to design"), "apply-requirements")
-        self.selected = FixRow(session, tr("Apply fix"), "apply-fix")
+        self.proposal = ActionRow((tr("Apply to design"), "apply-requirements", self._apply_proposal))
+        self.selected = ActionRow((tr("Apply fix"), "apply-fix", self._apply_selected))
+        self.scope = ActionRow(
+            (tr("Per server"), "scope-each", lambda: self._choose_scope("each")),
+            (tr("In total"), "scope-total", lambda: self._choose_scope("total")),
+        )
         self._advice = DesignAdvice()
         self._parts: Mapping[str, Part] = {}
-        self._inputs: tuple[RequirementList | None, Project, set[int]] | None = None
-        self._row: int | None = None
+        self._list: RequirementList | None = None
+        self._inputs: tuple[object, ...] | None = None
+        self._requirement: Requirement | None = None
 
     def update(self, requirement_list: RequirementList | None) -> None:
         """Look for fixes in the background; outdated ones disappear at once."""
         project, services = self._session.project, self._session.services
-        answered = {answer.row for answer in project.tender if answer.status}
+        decisions = ((answer.row, answer.status, answer.link, answer.scope) for answer in project.tender)
+        answered = {(row, *decision) for row, *decision in decisions if any(decision)}
         inputs = requirement_list, project.model_copy(update={"tender": ()}), answered
         if self._inputs == inputs:
             return
-        self._inputs = inputs
+        self._inputs, self._list = inputs, requirement_list
         self._job.cancel()
         self._show((DesignAdvice(), {}))
         if requirement_list is None:
@@ -80,24 +89,58 @@ class DesignAdvisor:
 
         def advise() -> tuple[DesignAdvice, Mapping[str, Part]]:
             sizer = services.sizer()
-            return DesignFitter(project, sizer, services.today()).advise(requirement_list), sizer.catalogue.parts
+            fitter = DesignFitter(project, sizer, services.today(), usual_particulars(project.customer.language))
+            return fitter.advise(requirement_list), sizer.catalogue.parts
 
         self._job.run(
             tr("Checking the hardware against the list …"), tr("The bid cannot be created."), advise, self._show
         )
 
-    def select_row(self, row: int | None) -> None:
-        """Show the fix for a row of the buyer's list."""
-        self._row, missed = row, self._advice.missed.get(row or 0)
+    def select(self, requirement: Requirement | None) -> None:
+        """Show the fix for a requirement, and the question about its scope."""
+        self._requirement = requirement
+        missed = self._selected_miss()
         text = "" if missed is None else localise(describe_miss(missed, self._parts, with_figures=False))
-        self.selected.show_fix(text, None if missed is None else missed.fix)
+        self.selected.show_text(text, with_buttons=missed is not None and missed.fix is not None)
+        self.scope.show_text("" if requirement is None else self._scope_text(requirement))
+
+    def _selected_miss(self) -> MissedRequirement | None:
+        return None if self._requirement is None else self._advice.missed.get(self._requirement.row)
+
+    def _scope_text(self, requirement: Requirement) -> str:
+        stored = requirement.own_answer(self._session.project.tender)
+        if stored is not None and stored.scope is not None:
+            return tr("You chose: per server.") if stored.scope == "each" else tr("You chose: in total.")
+        asked = self._advice.questions.get(requirement.row)
+        return "" if asked is None else localise(describe_question(asked, with_figures=False))
+
+    def _choose_scope(self, scope: StatedScope) -> None:
+        if self._requirement is not None:
+            project = change_bidder_answer(self._session.project, self._requirement, scope=scope)
+            self._session.apply_change(project, Text("Per server or in total"))
+
+    def _apply_proposal(self) -> None:
+        self._apply(self._advice.proposal)
+
+    def _apply_selected(self) -> None:
+        if (missed := self._selected_miss()) is not None:
+            self._apply(missed.fix)
+
+    def _apply(self, fix: DesignFix | None) -> None:
+        if fix is not None and self._list is not None:
+            self._session.apply_change(apply_fix(self._session.project, fix, self._list), fix.scenario.title)
 
     def _show(self, result: tuple[DesignAdvice, Mapping[str, Part]]) -> None:
         self._advice, self._parts = result
         fix, text = self._advice.proposal, ""
         if fix is not None:
             text = tr("Proposed from the list: {fix}", fix=describe_fix(fix, self._parts))
-        elif self._parts and not self._session.project.can_be_sized:
+        elif self._parts and not self._advice.questions and not self._session.project.can_be_sized:
             text = tr("No hardware was recognised in this list. Enter VMs or choose hardware first.")
-        self.proposal.show_fix(text, fix)
-        self.select_row(self._row)
+        if names := [requirement_name(answer.requirement) for answer in self._advice.questions.values()]:
+            question = tr(
+                "Per server or in total? Select requirement {names} to decide.", names=abbreviate_names(names)
+            )
+            text = f"{text} {question}".strip()
+        self.proposal.show_text(text, with_buttons=fix is not None)
+        self.select(self._requirement)

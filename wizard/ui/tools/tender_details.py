@@ -61,19 +61,22 @@ class RequirementActions(QWidget):
         self._answer: Answer | None = None
         self._suggestion: Suggestion | None = None
         self._proofs: Sequence[Proof] = ()
+        self._hardware = ""
         self.link_label = create_label("", wrap=True)
         self.notice = Notice()
         self.notice.setObjectName("earlier-answer")
         self.use_button = create_button(tr("Use this answer"), name="use-earlier-answer")
+        self.confirm_button = create_button(tr("Confirm for this hardware"), name="confirm-answer")
         self.link_button = create_button(tr("Link to a figure …"), name="link-figure")
         self.unlink_button = create_button(tr("Remove link"), name="unlink-figure")
         self.forget_button = create_button(tr("Forget earlier tenders …"), "link", name="forget-answers")
         self.use_button.clicked.connect(self._use_suggestion)
+        self.confirm_button.clicked.connect(self._confirm)
         self.link_button.clicked.connect(self._edit_link)
         self.unlink_button.clicked.connect(self._remove_link)
         self.forget_button.clicked.connect(self.forget_requested)
         row = QHBoxLayout()
-        for button in (self.use_button, self.link_button, self.unlink_button):
+        for button in (self.use_button, self.confirm_button, self.link_button, self.unlink_button):
             row.addWidget(button)
         row.addStretch(1)
         row.addWidget(self.forget_button)
@@ -83,9 +86,12 @@ class RequirementActions(QWidget):
         column.addWidget(self.notice)
         column.addLayout(row)
 
-    def show_answer(self, answer: Answer | None, suggestion: Suggestion | None, proofs: Sequence[Proof]) -> None:
-        """Show the actions for an answer."""
-        self._answer, self._suggestion, self._proofs = answer, suggestion, proofs
+    def show_answer(
+        self, answer: Answer | None, suggestion: Suggestion | None, proofs: Sequence[Proof], hardware: str
+    ) -> None:
+        """Show the actions for an answer, which is given for the hardware with this digest."""
+        self._answer, self._suggestion, self._proofs, self._hardware = answer, suggestion, proofs, hardware
+        self.confirm_button.setVisible(answer is not None and answer.is_unconfirmed)
         self.setVisible(answer is not None)
         link = None if answer is None else answer.link
         is_checked = answer is not None and answer.status is not None
@@ -99,6 +105,10 @@ class RequirementActions(QWidget):
             heading, text = _describe_suggestion(suggestion)
             self.notice.set_message("warning" if suggestion.warnings else "advice", heading, text)
             self.use_button.setAccessibleDescription(self.notice.accessibleName())
+
+    def _confirm(self) -> None:
+        if self._answer is not None:
+            self._change(self._answer.requirement)
 
     def _edit_link(self) -> None:
         if self._answer is not None:
@@ -131,7 +141,7 @@ class RequirementActions(QWidget):
         session = self._tool.session
         name = Text("{column}, requirement {n}", column=Text("Answer"), n=(requirement.id or str(requirement.row))[:40])
         try:
-            project = change_bidder_answer(session.project, requirement, **changes)
+            project = change_bidder_answer(session.project, requirement, hardware=self._hardware, **changes)
         except INPUT_ERRORS as error:
             self._tool.dialogs.show_errors(self._tool, localise(name), (describe_input_error(error),))
             return

@@ -1,0 +1,77 @@
+"""Record the hardware that a manual answer was given for, so that it is confirmed again when the hardware changes.
+
+An answer that is written in the buyer's list gets an entry in the project that holds nothing but its hardware.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable
+from hashlib import sha256
+from typing import Final
+
+from pydantic import BaseModel
+
+from wizard.model.assessment import Design
+from wizard.model.configuration import NO_HARDWARE, Configuration
+from wizard.model.project import Project
+from wizard.model.tender import MAX_ANSWERS, MAX_REQUIREMENT_LENGTH, Requirement, TenderAnswer
+
+_DIGEST_LENGTH: Final = 16
+
+
+def hardware_digest(configuration: Configuration) -> str:
+    """Return a digest of hardware. Prices, the order of parts and fields that have their default do not affect it."""
+    return sha256(_canonical_text(configuration).encode()).hexdigest()[:_DIGEST_LENGTH]
+
+
+def design_digest(design: Design | None) -> str:
+    """Return the digest of a design's hardware, or that of no hardware."""
+    return hardware_digest(NO_HARDWARE if design is None else design.configuration)
+
+
+def _canonical_text(value: object) -> str:
+    if isinstance(value, BaseModel):
+        fields = sorted(type(value).model_fields.items())
+        stated = (
+            name for name, field in fields if getattr(value, name) != field.get_default(call_default_factory=True)
+        )
+        return "{" + ",".join(f"{name}:{_canonical_text(getattr(value, name))}" for name in stated) + "}"
+    if isinstance(value, tuple | frozenset):
+        return "[" + ",".join(sorted(map(_canonical_text, value))) + "]"
+    return json.dumps(str(value))
+
+
+def recorded_hardware(stored: TenderAnswer | None, project: Project) -> str | None:
+    """Return the digest of the hardware that an answer was given for, if it is known.
+
+    Releases before 0.3.0 stored none; the first revision that was sent with the answer then shows it.
+    """
+    if stored is None or stored.hardware is not None:
+        return None if stored is None else stored.hardware
+    sent = (revision.configuration for revision in project.revisions if stored in revision.asked.tender)
+    return next(map(hardware_digest, filter(None, sent)), None)
+
+
+def needs_hardware(requirement: Requirement, stored: TenderAnswer | None) -> bool:
+    """Return whether a requirement has a manual answer that no figure checks."""
+    return requirement.written is not None or (stored is not None and stored.has_statement)
+
+
+def record_hardware(project: Project, hardware: str, requirements: Iterable[Requirement] = ()) -> Project:
+    """Record the hardware of the manual answers that have none yet, including those written in ``requirements``."""
+    written = [requirement for requirement in requirements if requirement.written is not None]
+    entries = [requirement.own_answer(project.tender) for requirement in written]
+    added = (
+        TenderAnswer(row=requirement.row, requirement=requirement.full_text, hardware=hardware)
+        for requirement, entry in zip(written, entries, strict=True)
+        if entry is None and len(requirement.full_text) <= MAX_REQUIREMENT_LENGTH
+    )
+    stored = (
+        answer.model_copy(update={"hardware": hardware})
+        if (answer.has_statement or answer in entries) and recorded_hardware(answer, project) is None
+        else answer
+        for answer in project.tender
+    )
+    answers = (*stored, *added)[:MAX_ANSWERS]
+    return project if answers == project.tender else project.model_copy(update={"tender": answers})
