@@ -240,7 +240,7 @@ class RunningCosts(_FrozenModel):
 
     years: Annotated[int, Field(ge=1, le=10)] = 5
     """Number of years that the calculation covers."""
-    kwh_price: Annotated[Decimal, Field(ge=0, le=100, max_digits=8, decimal_places=4)] | None = None
+    kwh_price: Annotated[Decimal, Field(ge=0, le=100_000, max_digits=10, decimal_places=4)] | None = None
     """Electricity price per kWh. Default: see ``templates/offer/terms.toml``."""
     pue: Annotated[Decimal, Field(ge=1, le=5, max_digits=4, decimal_places=2)] | None = None
     """Power usage effectiveness: facility kWh per kWh of the machines. Cooling is counted only here.
@@ -346,7 +346,10 @@ class OfferTerms(Particulars, Pricing):
     reverse_charge: bool = False
     """Whether the recipient owes the VAT."""
     currency: OfferCurrency | None = None
-    """Currency and exchange rate of the offer. Default: the catalogue's currency."""
+    """Currency and exchange rate of the offer. Default: the catalogue's currency.
+
+    All amounts in ``offer`` are in this currency. The window converts them when it changes; editing the file does not.
+    """
     costs: RunningCosts = RunningCosts()
     """Parameters of the multi-year cost calculation."""
     groups: Annotated[tuple[GroupTerms, ...], Field(max_length=9)] = ()

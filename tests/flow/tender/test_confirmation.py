@@ -88,7 +88,7 @@ def test_the_digest_of_stored_hardware_never_changes() -> None:
 
 def test_an_answer_from_an_earlier_release_belongs_to_the_hardware_that_was_sent() -> None:
     project = change_terms(read_project(RELEASED), mode="tender")
-    changed = with_answer(project, "configuration", None)
+    changed = with_answer(with_answer(project, "configuration", None), "preferences.nodes_per_site", 7)
     assert (is_unconfirmed(project), is_unconfirmed(changed)) == (False, True)
     never_sent = changed.model_copy(update={"revisions": ()})
     assert not is_unconfirmed(never_sent)

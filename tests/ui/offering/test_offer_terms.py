@@ -20,6 +20,7 @@ from tests.ui.person import Person, wait_while
 from wizard.app import build_services
 from wizard.documents.signing import SigningCertificate
 from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.offer.positions import add_position, change_terms
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import bundled_sizer
@@ -135,6 +136,32 @@ def test_a_foreign_currency_needs_code_rate_and_date(person: Person) -> None:
     document = assert_totals_match_json(person)
     assert "CHF" in json.dumps(document)
     assert label_text(person, "offer-total-2").endswith("CHF")
+
+
+def test_entered_amounts_follow_the_currency_and_its_rate(person: Person) -> None:
+    session = person.session
+    session.apply_change(original := add_position(session.project, "Rack", unit_net="1234.56"), Text("Rack"))
+    click_tab(person, "terms")
+
+    def enter(name: str, text: str) -> Decimal | None:
+        person.found(QLineEdit, f"currency-{name}").setFocus()
+        person.press("Ctrl+A")
+        person.write(text)
+        person.wait()
+        return session.project.offer.positions[-1].unit_net
+
+    enter("code", "CHF")
+    enter("date", "20.11.2026")
+    assert enter("rate", "0.09345") == Decimal("115.37")
+    assert "1 entered amount was converted from EUR to CHF." in person.words()
+    session.undo()
+    assert session.project == original
+    session.redo()
+    session.apply_change(change_terms(session.project, valid_days=20), Text("Validity"))
+    assert enter("rate", "0.1869") == Decimal("230.74")
+    person.click(person.found(QPushButton, "keep-amounts"))
+    assert session.project.offer.positions[-1].unit_net == Decimal("115.37")
+    assert (enter("code", "EUR"), session.project.offer.currency) == (Decimal("617.28"), None)
 
 
 @pytest.mark.parametrize("width", [1024, 1366])

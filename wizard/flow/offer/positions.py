@@ -12,11 +12,13 @@ from typing import Any
 
 from pydantic import BaseModel, ValidationError
 
+from wizard.flow.offer.currency import change_currency
 from wizard.model.article import ACCESSORIES, Accessory
 from wizard.model.commercial import (
     KEPT_EDITABLE_FIELDS,
     KEPT_HEADING,
     GroupTerms,
+    OfferCurrency,
     OfferGroup,
     OfferTerms,
     OwnPosition,
@@ -220,12 +222,28 @@ def change_group(project: Project, group: OfferGroup, **changes: Any) -> Project
 def change_terms(project: Project, **changes: Any) -> Project:
     """Change the offer-wide terms: ``mode``, ``discount_percent``, ``margin_floor_percent`` and so on.
 
+    A new ``currency`` converts the amounts entered so far; see :func:`wizard.flow.offer.currency.change_currency`.
+
     Raises
     ------
     InputFault
         If a value is invalid.
     """
+    if "currency" in changes:
+        project = change_currency(project, parse_currency(changes.pop("currency")))
     return project.model_copy(update={"offer": _apply_changes(project.offer, changes, "offer")})
+
+
+def parse_currency(fields: OfferCurrency | Mapping[str, Any] | None) -> OfferCurrency | None:
+    """Validate the code, rate and date of an offer currency.
+
+    Raises
+    ------
+    InputFault
+        If a value is invalid.
+    """
+    terms: OfferTerms = _apply_changes(OfferTerms(), {"currency": fields}, "offer")
+    return terms.currency
 
 
 def replace_offer_lists(project: Project, **changes: Any) -> Project:

@@ -7,6 +7,7 @@ from dataclasses import replace
 from decimal import ROUND_HALF_UP, Decimal
 
 from wizard.engine.demand.ledger import build_calculation
+from wizard.flow.offer.currency import convert_kwh_price
 from wizard.flow.offer.kept_costs import kept_server_assumptions, kept_server_watts
 from wizard.model.calculation import Calculation, FormulaInputs, traced_input
 from wizard.model.commercial import RunningCosts
@@ -42,6 +43,8 @@ def calculate_yearly_costs(offer: Offer, costs: RunningCosts, defaults: Mapping[
         Values for unspecified settings (``running`` in the default offer terms).
     """
     price, pue, rise, life = _resolve_parameters(costs, defaults)
+    if costs.kwh_price is None:
+        price = convert_kwh_price(price, offer.exchange)
     existing_watts = kept_server_watts(offer)
     # Without kept servers, use the figure itself so that it stays linked to its calculation.
     watts = offer.sized.power.typical_watts + existing_watts if existing_watts else offer.sized.power.typical_watts

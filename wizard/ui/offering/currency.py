@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from itertools import pairwise
+from typing import Any, Final, NamedTuple
 
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.currency import change_currency, count_amounts, with_currency
+from wizard.flow.offer.positions import parse_currency
 from wizard.flow.offers import vat_countries
 from wizard.model.commercial import OfferCurrency
 from wizard.model.faults import InputFault
+from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
@@ -24,7 +28,7 @@ from wizard.ui.text.parsers import (
     UpperCaseCodec,
     describe_input_error,
 )
-from wizard.ui.widgets.base import set_style_property
+from wizard.ui.widgets.base import create_button, create_label, set_style_property
 from wizard.ui.widgets.fields.form import FormField, LineEdit
 from wizard.ui.widgets.fields.search import SearchComboBox
 
@@ -35,13 +39,24 @@ _SUBFIELDS: Final[tuple[tuple[str, Text, FieldCodec, int], ...]] = (
 )
 
 
+class _Conversion(NamedTuple):
+    before: Project
+    after: Project
+    drops_rate: bool
+    """Whether the catalogue's own currency was entered."""
+
+
 class CurrencyField(FormField):
-    """Currency code, exchange rate and rate date in one row. Incomplete input is kept, with an error message."""
+    """Currency code, exchange rate and rate date in one row. Incomplete input is kept, with an error message.
+
+    Entered amounts are converted. Every keystroke is applied, so each converts the project as it was before the first:
+    rounding at a half-typed rate leaves no trace.
+    """
 
     def __init__(self, session: Session) -> None:
         hint = Text(
             "For example CHF, 0.9345 and the date of the rate. The rate is the value of one unit of the catalogue "
-            "currency."
+            "currency. Prices that you have entered are converted."
         )
         super().__init__(session, "offer.currency", Text("Other currency"), hint)
         container = QWidget()
@@ -63,6 +78,16 @@ class CurrencyField(FormField):
         self.build_layout(self._controls["code"])
         row.insertWidget(0, self._controls["code"], 1)
         self._column.insertWidget(1, container)
+        self._conversion: _Conversion | None = None
+        self.notice = create_label("", wrap=True)
+        self.notice.setObjectName("currency-notice")
+        self.keep_button = create_button(tr("Keep the amounts as entered"), name="keep-amounts")
+        self.keep_button.clicked.connect(self._keep_amounts)
+        self._column.insertWidget(2, self.notice)
+        self._column.insertWidget(3, self.keep_button, 0, Qt.AlignmentFlag.AlignLeft)
+        for first, second in pairwise((*self._controls.values(), self.keep_button)):
+            QWidget.setTabOrder(first, second)
+        self._show_conversion()
 
     def _create_code_combo(self, edit: LineEdit) -> QWidget:
         """Create a combo box of nearby countries' currencies; any other code can be typed."""
@@ -85,19 +110,52 @@ class CurrencyField(FormField):
             message = message or (draft.message if draft else "")
             set_style_property(self._controls[name], "invalid", bool(draft and draft.message))
         self.show_error(message)
+        self._show_conversion()
+
+    def _origin(self) -> Project:
+        """Return the project before the current series of changes to this field."""
+        conversion, project = self._conversion, self.session.project
+        return conversion.before if conversion is not None and conversion.after is project else project
+
+    def _show_conversion(self) -> None:
+        """Say what was converted. If only the rate has changed, the amounts may be fixed in their currency."""
+        before, after = self._origin().offer, self.session.project.offer
+        old, new = (
+            terms.currency.code if terms.currency else self.session.services.currency() for terms in (before, after)
+        )
+        is_converted = before.model_copy(update={"currency": after.currency}) != after
+        text = Text("{n:entered amount was|entered amounts were} converted from {old} to {new}.", old=old, new=new)
+        if old == new:
+            text = Text("{n:entered amount was|entered amounts were} converted to the new rate.")
+        sentences = [localise(text.filled(n=count_amounts(before)))] if is_converted else []
+        if self._conversion and self._conversion.drops_rate and self._conversion.after is self.session.project:
+            sentences.append(tr("{code} is the catalogue’s currency and needs no rate.", code=new))
+        self.notice.setText(" ".join(sentences))
+        self.notice.setVisible(bool(sentences))
+        self.keep_button.setVisible(is_converted and old == new)
+
+    def _keep_amounts(self) -> None:
+        project = with_currency(self._origin(), self.session.project.offer.currency)
+        self._controls["rate"].setFocus()
+        self.session.apply_change(project, Text("Keep the amounts as entered"))
+        self.refresh()
 
     def _on_edited(self) -> None:
         texts = {name: self.edits[name].text() for name in self.edits}
         values, errors = self._parse_inputs(texts)
         if not errors and values is not None:
+            origin = self._origin()
             try:
-                project = change_terms(self.session.project, currency=values or None)
+                project = change_currency(origin, parse_currency(values or None), self.session.services.currency())
             except INPUT_ERRORS as error:
                 errors = {"code": describe_input_error(error)}
             else:
                 for name in texts:
                     self.session.drop_draft(f"{self.path}.{name}")
                 self.session.apply_change(project, self.name, self.path)
+                self._conversion = _Conversion(
+                    origin, self.session.project, bool(values) and not project.offer.currency
+                )
                 self.refresh()
                 return
         missing = tr("enter all three: code, rate and date")

@@ -14,6 +14,7 @@ from wizard.documents.drawings.costs import cumulative_cost_alt_text, cumulative
 from wizard.documents.drawings.scene import Scene, TextMeasurer
 from wizard.documents.formatting import Formatter
 from wizard.documents.offer.running_costs import running_cost_notes
+from wizard.flow.offer.currency import convert_kwh_price
 from wizard.flow.offers import running_defaults
 from wizard.model.commercial import CostItem
 from wizard.model.money import ZERO
@@ -173,6 +174,10 @@ class RunningCostsTab(OfferTab):
         """Compute the comparison in the background: the documents' record, which needs the next expansion."""
         self._formatter, offer = displayed.formatter, displayed.offer
         self.fields["kwh_price"].set_unit(_per_kwh_unit(offer.currency))
+        assumed = convert_kwh_price(Decimal(str(running_defaults()["kwh_price"])), offer.exchange)
+        self.fields["kwh_price"].set_placeholder(
+            tr("assumed: {value}", value=i18n.current_language().number(assumed, 4))
+        )
         if offer == self._requested_offer:
             return
         self._requested_offer = offer

@@ -265,11 +265,16 @@ class LineField(FormField):
         super().__init__(session, path, name, hint, accessor=accessor)
         self.entry = entry
         self.edit = LineEdit()
-        self.edit.setPlaceholderText(placeholder)
-        self._description_parts["empty"] = placeholder
         self.edit.textEdited.connect(self._on_edited)
         self.edit.editingFinished.connect(self._on_editing_finished)
         self.build_layout(self.create_control(), unit)
+        self.set_placeholder(placeholder)
+
+    def set_placeholder(self, placeholder: str) -> None:
+        """Change the text that is shown, and read out, while the field is empty."""
+        self.edit.setPlaceholderText(placeholder)
+        self._description_parts["empty"] = placeholder
+        self._update_accessible_description()
 
     def create_control(self) -> QWidget:
         """Return the widget to place below the label: the line edit or a widget that contains it."""
