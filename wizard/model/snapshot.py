@@ -67,7 +67,10 @@ def restore_snapshot(text: str) -> Any:
     {'share': Fraction(1, 3), 'net': (Decimal('1.50'), None)}
     """
     try:
-        content = lzma.LZMADecompressor().decompress(base64.b64decode(text), _MAX_JSON_BYTES)
+        decompressor = lzma.LZMADecompressor()
+        content = decompressor.decompress(base64.b64decode(text), _MAX_JSON_BYTES)
+        if not decompressor.eof:  # only then has the checksum been verified
+            raise ValueError("incomplete or too large")
         with collection_postponed():
             return _read_nodes(json.loads(content))
     except (ArithmeticError, AttributeError, ImportError, LookupError, TypeError, ValueError, lzma.LZMAError) as error:
