@@ -197,7 +197,12 @@ def _run_quote(options: argparse.Namespace) -> int:
 
 def _export_warnings(offer: Offer, order: Order, options: argparse.Namespace) -> Iterator[Text]:
     """Yield the design's blockers, and a note on flags that have no effect on a sent revision."""
-    yield from (Text("Blocker: {text}", text=finding.text) for finding in offer.sized.blockers)
+    from wizard.model.names import LEVEL_LABELS
+
+    yield from (
+        Text("{label}: {text}", label=LEVEL_LABELS[finding.level], text=finding.text)
+        for finding in offer.sized.blockers
+    )
     lacks_variants = options.explore and not offer.draft and offer.assessment.exploration is None
     if lacks_variants or (order.sent_files and (order.brand or order.plain)):
         yield Text("revision {label} is written as it was sent; --reprice starts the next one", label=offer.revision)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.edits.nodes import cluster_context
 from wizard.engine.resolve import resolve_cluster
 from wizard.engine.runway import context_after_months, last_fitting_month, runway_end_date
@@ -26,15 +27,24 @@ def with_first_limit(design: Design, context: Context) -> Design:
     months = months_until_full(design.runway)
     if not context.answers.growth or months == -1:
         return design
+    answers = replace(context.answers, budget_net=None, currency="", assumptions=())
+    key = (design.configuration, design.runway, answers, context.rules, context.on)
+    runway = _RUNWAY_CACHE.get_or_compute(key, lambda: _limited_runway(design, months, context))
+    return design if runway == design.runway else replace(design, runway=runway)
+
+
+_RUNWAY_CACHE = EqualityCache[tuple[object, ...], tuple[ResourceRunway, ...]](maxsize=16)
+"""Editing a name or a price must not place the guests again."""
+
+
+def _limited_runway(design: Design, months: int | None, context: Context) -> tuple[ResourceRunway, ...]:
     cause, configuration = None, design.configuration
     for index, hardware in enumerate(configuration.clusters):
         local, backup = cluster_context(configuration, index, context)
         cluster = resolve_cluster(hardware, local, backup)
         if (last := last_fitting_month(cluster, local, months)) is not None and last >= 0:
             months, cause = last, next(capacity_violations(cluster, context_after_months(local, last + 1)))
-    if cause is None or months is None:
-        return design
-    return replace(design, runway=_ended_early(design.runway, months, cause, context))
+    return design.runway if cause is None or months is None else _ended_early(design.runway, months, cause, context)
 
 
 def _ended_early(

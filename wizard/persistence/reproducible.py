@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
@@ -30,13 +30,17 @@ def write_reproducible(
     SaveFault
         If one could not be written; the old files are unchanged.
     """
-    for path, content in contents.items():
-        try:
-            if path.is_file() and not (replace_unedited and _is_unmodified(path)) and path.read_bytes() != content:
-                back_up_version(path, BACKUP_SUFFIX, archive_folder)
-        except OSError as error:
-            raise SaveFault(path, describe_os_error(error)) from error
-    write_files(contents)
+    with ExitStack() as undo:
+        for path, content in contents.items():
+            try:
+                if path.is_file() and not (replace_unedited and _is_unmodified(path)) and path.read_bytes() != content:
+                    earlier = set((archive_folder or path.parent).glob(f"*{BACKUP_SUFFIX}"))
+                    if (kept := back_up_version(path, BACKUP_SUFFIX, archive_folder)) and kept not in earlier:
+                        undo.callback(kept.unlink, missing_ok=True)
+            except OSError as error:
+                raise SaveFault(path, describe_os_error(error)) from error
+        write_files(contents)
+        undo.pop_all()
     for path, content in contents.items():
         with suppress(OSError):  # without the marker, the file is merely kept unnecessarily
             second = path.stat().st_mtime_ns // _NS_PER_SECOND

@@ -50,23 +50,14 @@ from wizard.model.catalogue import (
 )
 from wizard.model.configuration import ClusterConfiguration, Configuration, allows_node_count, storage_family
 from wizard.model.project import Revision, Topology
+from wizard.model.rulebook import Rulebook
 
-_SLOTS: dict[type[Part], range] = {
-    Platform: range(1, 2),
-    Cpu: range(1, 2),
-    MemoryModule: range(1, 2),
-    Drive: range(4),
-    Controller: range(2),
-    BootDevice: range(2),
-    Adapter: range(1, 4),
-    Array: range(2),
-    ArrayDrive: range(3),
-    Switch: range(3),
-}
-"""The kinds of part in the order of the bill, with the numbers of lines that one site can have."""
+_KINDS = (Platform, Cpu, MemoryModule, Drive, Controller, BootDevice, Adapter, Array, ArrayDrive, Switch)
+"""The kinds of part in the order of the bill."""
+_REQUIRED = (Platform, Cpu, MemoryModule, Adapter)
+_SEVERAL = (Drive, Adapter, ArrayDrive, Switch)
+"""The kinds of which one site can have several lines."""
 _PER_SITE = (Platform, Array, ArrayDrive, Switch)
-_MAX_TRIALS = 20_000
-"""Clusters that are checked before the search gives up."""
 
 
 class _Line(NamedTuple):
@@ -99,10 +90,12 @@ def fleet_from_positions(revision: Revision, context: Context) -> Configuration 
         backup_hardware = backup_from_parts(backup, keys, context, is_fleet=True)
         sites = list(_equal_sites(earlier_context(context, revision), resolve_backup(backup_hardware, context)))
         lines = tuple(
-            _Line(part, quantity) for part, quantity in (*nodes.parts, *network.parts) if type(part) in _SLOTS
+            _Line(part, quantity) for part, quantity in (*nodes.parts, *network.parts) if type(part) in _KINDS
         )
         cables = [(part, quantity) for part, quantity in network.parts if isinstance(part, Cable)]
-        if (clusters := _Division(sites, keys, cables).solve(lines)) is not None:
+        if (
+            clusters := _Division(sites, keys, cables, context.rules.whole("revision.trials")).solve(lines)
+        ) is not None:
             by_name = {name: one for equal, one in zip(sites, clusters, strict=True) for name in equal.names}
             ordered = [
                 by_name[site.name].changed(site=site.name) for site in context.answers.sites if site.name in by_name
@@ -126,7 +119,10 @@ def _equal_sites(context: Context, backup: BackupPlan | None) -> Iterator[_Sites
 class _Division:
     """A depth-first search that gives each group of equal sites its share of the lines."""
 
-    def __init__(self, sites: Sequence[_Sites], keys: SoldParts, cables: Sequence[tuple[Part, int]]) -> None:
+    def __init__(
+        self, sites: Sequence[_Sites], keys: SoldParts, cables: Sequence[tuple[Part, int]], max_trials: int
+    ) -> None:
+        self._max_trials = max_trials
         self._sites, self._keys, self._cables, self._trials = sites, keys, cables, 0
 
     def solve(self, lines: tuple[_Line, ...]) -> list[ClusterConfiguration] | None:
@@ -134,7 +130,7 @@ class _Division:
         for is_strict in (True, False):
             self._trials, chosen = 0, list[ClusterConfiguration]()
             open_choices = [self._choices(self._sites[0], lines, is_strict)] if self._sites else []
-            while open_choices and self._trials < _MAX_TRIALS:
+            while open_choices and self._trials < self._max_trials:
                 del chosen[len(open_choices) - 1 :]
                 if (choice := next(open_choices[-1], None)) is None:
                     open_choices.pop()
@@ -154,10 +150,10 @@ class _Division:
         for share in _node_shares(lines, sites, is_last):
             nodes, rest = share[0][1], _after(lines, share, len(sites.names))
             parts = SoldParts([(lines[index].part, _per_site(lines[index].part, each, nodes)) for index, each in share])
-            if (self._trials >= _MAX_TRIALS) or not _can_be_used_up(rest):
+            if (self._trials >= self._max_trials) or not _can_be_used_up(rest):
                 continue
             for bare in self._clusters(parts, nodes, sites.context, is_strict):
-                for switches in _slot_shares(rest, Switch, len(sites.names), is_last):
+                for switches in _slot_shares(rest, Switch, len(sites.names), is_last, sites.context.rules):
                     network = SoldParts([*((rest[index].part, each) for index, each in switches), *self._cables])
                     if (cluster := self._connected(bare, network, sites, is_strict)) is not None:
                         yield cluster, _after(rest, (*switches,), len(sites.names), nodes)
@@ -221,8 +217,8 @@ def _can_be_used_up(lines: Sequence[_Line]) -> bool:
 
 def _node_shares(lines: tuple[_Line, ...], sites: _Sites, is_last: bool) -> list[_Share]:
     """Return the combinations of node parts that fit together and have the VMs' memory, cheapest first."""
-    shares, count, demand = [], len(sites.names), sites.context.demand
-    for chassis in _slot_shares(lines, Platform, count, is_last):
+    shares, count, demand, rules = [], len(sites.names), sites.context.demand, sites.context.rules
+    for chassis in _slot_shares(lines, Platform, count, is_last, rules):
         platform, nodes = lines[chassis[0][0]].part, chassis[0][1]
         assert isinstance(platform, Platform)
 
@@ -241,14 +237,16 @@ def _node_shares(lines: tuple[_Line, ...], sites: _Sites, is_last: bool) -> list
             return each == 1 if isinstance(part, Controller | Array) else each <= 2 or not isinstance(part, BootDevice)
 
         partial_shares = [chassis]
-        for kind in (kind for kind in _SLOTS if kind not in (Platform, Switch)):
+        for kind in (kind for kind in _KINDS if kind not in (Platform, Switch)):
             options = [
                 option
-                for option in _slot_shares(lines, kind, count * (1 if kind in _PER_SITE else nodes), is_last)
+                for option in _slot_shares(lines, kind, count * (1 if kind in _PER_SITE else nodes), is_last, rules)
                 if all(fits(lines[index].part, each) for index, each in option)
             ]
             extended = ((*share, *option) for share, option in product(partial_shares, options))
-            partial_shares = [share for share in extended if _follows_bill_order(lines, share)][:_MAX_TRIALS]
+            partial_shares = [share for share in extended if _follows_bill_order(lines, share)][
+                : rules.whole("revision.trials")
+            ]
         shares += partial_shares
     return sorted(shares, key=lambda share: _rank(lines, share))
 
@@ -266,7 +264,9 @@ def _follows_bill_order(lines: Sequence[_Line], share: _Share) -> bool:
     return new == list(range(first, first + len(new)))
 
 
-def _slot_shares(lines: Sequence[_Line], kind: type[Part], takers: int, is_last: bool) -> Iterator[_Share]:
+def _slot_shares(
+    lines: Sequence[_Line], kind: type[Part], takers: int, is_last: bool, rules: Rulebook
+) -> Iterator[_Share]:
     """Yield what each of some nodes or sites can take of one kind of part; the last sites take all that is left."""
     open_lines = [index for index, line in enumerate(lines) if type(line.part) is kind and line.left]
     shared = [index for index in open_lines if lines[index].each]
@@ -277,7 +277,7 @@ def _slot_shares(lines: Sequence[_Line], kind: type[Part], takers: int, is_last:
         is_whole = (lambda each: each * takers == line.left) if is_last else (lambda each: not line.left % each)
         return [each for each in possible if each * takers <= line.left and is_whole(each)]
 
-    for size in _SLOTS[kind]:
+    for size in range(kind in _REQUIRED, 1 + (rules.whole("revision.lines_per_kind") if kind in _SEVERAL else 1)):
         for new in range(min(size, len(unused)) + 1) if not is_last or size == len(open_lines) else ():
             for indexes in combinations(shared, size - new):
                 taken = (*indexes, *unused[:new])
