@@ -274,6 +274,16 @@ def test_switching_to_german_keeps_answers_and_parses_decimal_commas(open_window
 
 
 @pytest.mark.slow
+def test_import_from_the_menu_on_the_start_page_opens_a_new_project(open_window: OpenWindow, tmp_path: Path) -> None:
+    person = open_window(answers=fakes.Answers(importing=[tmp_path / "rv.xlsx"]))
+    person.window.show_start()
+    person.press("Ctrl+I")
+    person.wait()
+    assert (person.window.at_start, person.window.view.step) == (False, StepId.WORKLOAD)
+    assert sum(group.count for group in person.session.project.workload.groups) == 10
+
+
+@pytest.mark.slow
 def test_an_inventory_is_imported_and_the_offer_exported(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(importing=[tmp_path / "rv.xlsx"], directory=tmp_path))
     person.fill("customer.name", "Muster")
