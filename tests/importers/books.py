@@ -6,7 +6,7 @@ import csv
 import io
 import struct
 import zipfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -23,13 +23,23 @@ def guest_row(name: str, cpus: Any = 2, memory: Any = 4096, provisioned: Any = 5
     return [name, "poweredOn", False, cpus, memory, provisioned, used]
 
 
-def write_workbook(path: Path, sheets: Mapping[str, Rows]) -> Path:
+def write_workbook(path: Path, sheets: Mapping[str, Rows], hidden: Collection[str] = ()) -> Path:
     """Write the sheets to a workbook without converting strings to numbers, formulas or URLs."""
     book = xlsxwriter.Workbook(
-        str(path), {"strings_to_numbers": False, "strings_to_formulas": False, "strings_to_urls": False}
+        str(path),
+        {
+            "strings_to_numbers": False,
+            "strings_to_formulas": False,
+            "strings_to_urls": False,
+            "default_date_format": "yyyy-mm-dd",
+        },
     )
     for name, rows in sheets.items():
         sheet = book.add_worksheet(name)
+        if name in hidden:
+            sheet.hide()
+        elif hidden:
+            sheet.activate()
         for number, row in enumerate(rows):
             sheet.write_row(number, 0, row)
     book.close()

@@ -427,7 +427,7 @@ def test_unknown_value_may_be_null_or_omitted(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_schemas_are_published() -> None:
-    assert SCHEMAS == ("project", "catalogue", "assessment", "layout", "import")
+    assert SCHEMAS == ("project", "catalogue", "assessment", "layout", "import", "import-questions")
     for name in SCHEMAS:
         published = schema(name)
         assert published["$schema"].startswith("https://json-schema.org/")

@@ -244,7 +244,7 @@ def _add_schema_parser(commands: Any, _add_common: AddCommonArguments) -> None:
         help="print the schema of a file format",
         description="Print the JSON Schema of a file format, or the Table Schema for bill-csv.",
     )
-    formats = ("project", "catalogue", "assessment", "layout", "import", "bill", "bill-csv")
+    formats = ("project", "catalogue", "assessment", "layout", "import", "import-questions", "bill", "bill-csv")
     schema.add_argument(
         "name", nargs="+", choices=formats, metavar="FORMAT", help=f"one or more of: {', '.join(formats)}"
     )

@@ -18,15 +18,11 @@ if TYPE_CHECKING:
     from wizard.model.understood import Question
 
 _MAX_RESERVE_PERCENT = 1000
-_IGNORE_FIELD = "ignore"
-"""The field of ``--map`` that leaves a column out."""
 
 
 def _question_with_hint(question: Question) -> Text:
     """Return a question together with the ``--map`` arguments that answer it."""
-    answers = ", ".join(
-        f'--map "{question.field_for(choice) or _IGNORE_FIELD}={choice.answer}"' for choice in question.choices
-    )
+    answers = ", ".join(f'--map "{question.map_argument(choice)}"' for choice in question.choices)
     return Text("{question} Specify it with {answers}", question=question.text, answers=answers)
 
 
@@ -34,20 +30,21 @@ def _column_mapping(pairs: list[tuple[str, str]]) -> dict[str, str]:
     """Convert the ``--map`` arguments to the importers' column mapping."""
     from wizard.importers.inventory.detected_columns import FIELD_LABELS
     from wizard.model.faults import InputFault
-    from wizard.model.understood import IGNORED_COLUMN, OPTION_FIELDS, SHEET_FIELDS, join_answers
+    from wizard.model.understood import IGNORE_ARGUMENT, IGNORED_COLUMN, OPTION_FIELDS, SHEET_FIELDS, join_answers
 
-    fields = (*FIELD_LABELS, _IGNORE_FIELD, *SHEET_FIELDS, *OPTION_FIELDS)
+    fields = (*FIELD_LABELS, IGNORE_ARGUMENT, *SHEET_FIELDS, *OPTION_FIELDS)
     if unknown := [name for name, _ in pairs if name not in fields]:
         known = ", ".join(fields)
         raise InputFault(
             Text("--map: {unknown} is not a valid field; choose from {known}", unknown=unknown[0][:40], known=known)
         )
-    return join_answers((IGNORED_COLUMN if name == _IGNORE_FIELD else name, answer) for name, answer in pairs)
+    return join_answers((IGNORED_COLUMN if name == IGNORE_ARGUMENT else name, answer) for name, answer in pairs)
 
 
 def _run_import(options: argparse.Namespace) -> int:
     from wizard.flow.inventory.importing import read_inventory
     from wizard.model.faults import FileFault
+    from wizard.model.inventory import ImportQuestions, list_questions
     from wizard.model.understood import OpenQuestions
 
     locale = language(options.language)
@@ -55,6 +52,8 @@ def _run_import(options: argparse.Namespace) -> int:
     try:
         inventory = read_inventory(options.files, locale, column_headings)
     except OpenQuestions as error:
+        if options.json:
+            print_json(ImportQuestions(questions=list_questions(error.tables, locale)).model_dump(mode="json"))
         raise FileFault(error.source, map(_question_with_hint, error.questions)) from None
     _write_and_show(inventory, options, locale)
     return 0
@@ -166,7 +165,12 @@ def _add_import_parser(commands: Any, _add_common: AddCommonArguments) -> None:
         help="date of the inventory, from which growth is counted (default: today)",
     )
     parser.add_argument("--memory-in-gib", action="store_true", help="read the memory column as GiB instead of MiB")
-    parser.add_argument("--json", action="store_true", help="print the totals and the audit as JSON")
+    parser.add_argument(
+        "--json",
+        action="store_true",
+        help="print the totals, the audit and the open questions as JSON; if a question stops the import, only the "
+        "questions, in the format rackwright-import-questions/1",
+    )
     parser.add_argument("--language", choices=LANGUAGES, default="en", help="output language (default: en)")
 
 

@@ -89,6 +89,8 @@ class Cluster:
     """Raw bytes of all OSDs; one value for each file that reports it."""
     pools: tuple[Pool, ...] = ()
     health: tuple[Health, ...] = ()
+    reported: tuple[str, ...] = ()
+    """The nodes whose ``pvereport`` was read; a report lists the guests of no other node."""
 
     def __add__(self, other: Cluster) -> Cluster:
         return Cluster(*(getattr(self, attribute.name) + getattr(other, attribute.name) for attribute in fields(self)))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Literal
 
 from pydantic import BaseModel, ConfigDict, Field, InstanceOf
@@ -11,7 +12,7 @@ from wizard.model.cluster import Cluster
 from wizard.model.measured import MeasuredUse
 from wizard.model.project import Hypervisor, Server
 from wizard.model.stored_inventory import Firmware, SourceHosts, VmObstacle
-from wizard.model.text import Text
+from wizard.model.text import Language, Text
 from wizard.model.understood import TableInterpretation
 from wizard.model.units import TIB, Exact
 
@@ -96,6 +97,48 @@ class AuditEntry(_FrozenModel):
     """``text`` before translation. Names of VMs and hosts appear only in values called ``name`` or ``names``."""
 
 
+class ImportAnswer(_FrozenModel):
+    """One answer to a question about an import."""
+
+    text: str
+    map: str
+    """The argument of ``--map`` that gives this answer."""
+
+
+class ImportQuestion(_FrozenModel):
+    """A question that a sheet or file leaves open."""
+
+    text: str
+    where: str
+    blocking: bool
+    """Whether the import needs the answer. If not, the audit has a warning about the doubt."""
+    answers: tuple[ImportAnswer, ...]
+
+
+class ImportQuestions(_FrozenModel):
+    """The output of an import that cannot continue without answers."""
+
+    format: Literal["rackwright-import-questions/1"] = "rackwright-import-questions/1"
+    questions: tuple[ImportQuestion, ...]
+
+
+def list_questions(tables: Iterable[TableInterpretation], language: Language) -> tuple[ImportQuestion, ...]:
+    """Return the open questions of some tables in a language."""
+    return tuple(
+        ImportQuestion(
+            text=question.text.render(language),
+            where=table.name,
+            blocking=question.is_blocking,
+            answers=tuple(
+                ImportAnswer(text=choice.text.render(language), map=question.map_argument(choice))
+                for choice in question.choices
+            ),
+        )
+        for table in tables
+        for question in table.questions
+    )
+
+
 class SourceFile(_FrozenModel):
     """An imported file."""
 
@@ -115,6 +158,8 @@ class Inventory(_FrozenModel):
     excluded: Excluded
     hosts: Hosts
     audit: tuple[AuditEntry, ...]
+    questions: tuple[ImportQuestion, ...] = ()
+    """The questions that the import has answered with the most likely reading."""
     servers: tuple[Server, ...] = ()
     """The hosts whose cores and memory are known, with identical ones grouped."""
     located_servers: SkipJsonSchema[tuple[SourceHosts, ...]] = Field(default=(), exclude=True)

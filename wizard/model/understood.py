@@ -19,17 +19,24 @@ HEADING_SEPARATOR: Final = " + "
 """Separates several answers for one field, such as disk columns that are summed."""
 IGNORED_COLUMN: Final = ""
 """The field of a column that is left out."""
+IGNORE_ARGUMENT: Final = "ignore"
+"""The name of that field on the command line."""
 VM_SHEET: Final = "vm_sheet"
 HOST_SHEET: Final = "host_sheet"
 IGNORED_SHEET: Final = "ignore_sheet"
-SHEET_FIELDS: Final = (VM_SHEET, HOST_SHEET, IGNORED_SHEET)
+EXTRA_DISK_SHEET: Final = "extra_disk_sheet"
+"""A sheet of disks that are added to those in the list of VMs."""
+DISK_SHEET: Final = "disk_sheet"
+"""A sheet of all disks of its VMs, which replace those in the list of VMs."""
+SHEET_FIELDS: Final = (VM_SHEET, HOST_SHEET, IGNORED_SHEET, EXTRA_DISK_SHEET, DISK_SHEET)
 """Fields whose answer is the name of a sheet or file instead of a heading."""
 OPTION_FIELDS: Final[Mapping[str, tuple[str, ...]]] = {
     "repeats": ("disks", "once", "separate"),
     "commas": ("disks", "number"),
+    "retired": ("exclude", "include"),
 }
-"""Fields whose answer is one of these words: how to read rows with the same name, and cells such as 100,700."""
-MULTI_COLUMN_FIELDS: Final = frozenset({"disk", "used", "networks", IGNORED_COLUMN})
+"""Fields whose answer is one of these words: for rows with the same name, cells such as 100,700, and retired VMs."""
+MULTI_COLUMN_FIELDS: Final = frozenset({"disk", "used", "networks", "os", IGNORED_COLUMN})
 """Fields that may span several columns of one table; a machine's disks are summed."""
 
 
@@ -80,6 +87,10 @@ class Question:
     def field_for(self, choice: Choice) -> str:
         """Return the field that a choice assigns."""
         return self.field if choice.field is None else choice.field
+
+    def map_argument(self, choice: Choice) -> str:
+        """Return the argument of ``--map`` that gives a choice."""
+        return f"{self.field_for(choice) or IGNORE_ARGUMENT}={choice.answer}"
 
 
 @dataclass(frozen=True, slots=True)

@@ -220,6 +220,12 @@ def _import_schema() -> dict[str, Any]:
     return Inventory.model_json_schema(mode="serialization", schema_generator=DescribedSchema)
 
 
+def _import_questions_schema() -> dict[str, Any]:
+    from wizard.model.inventory import ImportQuestions
+
+    return ImportQuestions.model_json_schema(mode="serialization", schema_generator=DescribedSchema)
+
+
 # Built lazily: reading a project needs none of the other schemas.
 _SCHEMAS: dict[str, Callable[[], dict[str, Any]]] = {
     "project": lambda: Project.model_json_schema(mode="validation", schema_generator=DescribedSchema),
@@ -227,12 +233,13 @@ _SCHEMAS: dict[str, Callable[[], dict[str, Any]]] = {
     "assessment": _assessment_schema,
     "layout": _layout_schema,
     "import": _import_schema,
+    "import-questions": _import_questions_schema,
 }
 SCHEMAS = tuple(_SCHEMAS)
 
 
 def schema(name: str) -> dict[str, Any]:
-    """Return the JSON Schema of ``project``, ``catalogue``, ``assessment``, ``layout`` or ``import``.
+    """Return the JSON Schema of one of ``SCHEMAS``, such as ``project``.
 
     Raises
     ------

@@ -12,6 +12,7 @@ from tests.importers.inventory.test_whole_file import TOTALS, notes, read, total
 from wizard.importers.inventory.os_names import is_legacy_os, is_windows_server
 from wizard.importers.inventory.read import import_files
 from wizard.importers.sniffing import sniff_kind
+from wizard.model.faults import FileFault
 from wizard.model.units import GIB
 
 QM_AND_PCT = """# qm list
@@ -27,6 +28,29 @@ REPORT = f"""
 
 # hostname
 pve1
+
+# pveversion --verbose
+proxmox-ve: 9.1.0 (running kernel: 6.17.2-1-pve)
+pve-manager: 9.1.4 (running version: 9.1.4/0123456789abcdef)
+
+# lscpu
+CPU(s):                 64
+On-line CPU(s) list:    0-63
+Model name:             Example Processor 16-Core
+BIOS Model name:        Example Processor 16-Core  Unknown CPU @ 3.0GHz
+Core(s) per socket:     16
+Socket(s):              2
+NUMA node0 CPU(s):      0-31
+
+# pvesh get /cluster/resources --type node --output-format=yaml
+---
+- id: node/pve1
+  level: ''
+  maxcpu: 64
+  maxmem: 270000000000
+  node: pve1
+  status: online
+  type: node
 
 ==== info about virtual guests ====
 
@@ -138,6 +162,67 @@ def test_pvereport_gives_the_cores_and_all_disks(tmp_path: Path) -> None:
     guest = inventory.guests[0]
     assert (guest.host, guest.firmware, guest.networks) == ("pve1", "uefi", ("vmbr0.20",))
     assert sniff_kind(tmp_path / "list.txt") == "inventory"
+
+
+def report_of_two_nodes(node: str) -> str:
+    """Return the report of one of two nodes; the second has no guests."""
+    second = "- id: node/pve2\n  maxcpu: 64\n  maxmem: 270000000000\n  node: pve2\n  status: online\n  type: node\n"
+    text = REPORT.replace("  type: node\n", f"  type: node\n{second}").replace("\npve1\n", f"\n{node}.example\n")
+    return text if node == "pve1" else f"{text.partition(QM_AND_PCT)[0]}# qm list\n\n# pct list\n"
+
+
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+def test_pvereport_gives_the_hardware_and_names_the_missing_reports(tmp_path: Path, newline: str) -> None:
+    path = tmp_path / "report.txt"
+    path.write_bytes(report_of_two_nodes("pve1").replace("\n", newline).encode())
+    inventory = import_files([path])
+    (server,) = inventory.servers
+    assert (server.count, server.cpu, server.sockets, server.cores) == (2, "Example Processor 16-Core", 2, 32)
+    assert (server.memory, inventory.cluster.statuses[0].version) == (256 * GIB, (9, 1, 4))
+    assert "are missing (pve2)" in notes(inventory, "warning")
+
+
+def test_pvereports_of_all_nodes_are_complete(tmp_path: Path) -> None:
+    inventory = read(tmp_path, {"a.txt": report_of_two_nodes("pve1"), "b.txt": report_of_two_nodes("pve2")})
+    assert (totals(inventory), notes(inventory, "warning"), inventory.hosts.count) == (TOTALS, "", 2)
+
+
+def test_incomplete_pvereport_says_what_it_lacks(tmp_path: Path) -> None:
+    assert "only the VMs of pve1" in notes(read(tmp_path, REPORT.replace("# pvesh", "# other")), "warning")
+    with pytest.raises(FileFault, match="ends before its list of VMs"):
+        read(tmp_path, REPORT.partition("==== info")[0])
+
+
+@pytest.mark.parametrize("with_resources", [True, False])
+def test_govc_provisioned_space_is_committed_plus_uncommitted(tmp_path: Path, with_resources: bool) -> None:
+    general = (
+        "Name:  {0}\n  Path:  /Europe/Ulm/vm/apps/{0}\n  Guest name:  Debian GNU/Linux 12 (64-bit)\n  Memory:  4096MB\n"
+        "  CPU:  2 vCPU(s)\n  Power state:  poweredOn\n  Boot time:  <nil>\n  Host:  <unavailable>\n"
+    )
+    resources = "  Storage uncommitted:  {1}\n  Storage committed:  {2}\n  Storage unshared:  {2}\n  Storage:  ds1\n"
+    block = general + resources * with_resources
+    inventory = read(tmp_path, block.format("web", "0B", "60.0GB") + block.format("db", "1.5TB", "512.0MB"))
+    sizes = [(guest.provisioned_bytes, guest.used_bytes) for guest in inventory.guests]
+    assert sizes == ([(60 * GIB, 60 * GIB), (1536.5 * GIB, GIB / 2)] if with_resources else [(None, None)] * 2)
+    guest = inventory.guests[0]
+    assert (guest.vcpus, guest.os, guest.site, guest.host) == (2, "Debian GNU/Linux 12 (64-bit)", "Ulm", None)
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells", "system"),
+    [
+        ("OS;Version", "Windows;Server 2019", "Windows Server 2019"),
+        ("OS Version;Owner;OS Name", "2022;IT;Windows Server", "Windows Server 2022"),
+        ("Betriebssystem;Edition;Version", "Windows (64-bit);Server;2016", "Windows (64-bit) Server 2016"),
+        ("OS Type;OS Version", "Windows;Windows Server 2019", "Windows Server 2019"),
+        ("OS Version", "Debian 12", "Debian 12"),
+        ("OS;Version", "Windows Server 2019;7", "Windows Server 2019"),
+        ("OS;Application;Version", "Debian;ERP;4", "Debian"),
+        ("OS;Version", "Debian;n/a", "Debian"),
+    ],
+)
+def test_operating_system_in_several_columns(tmp_path: Path, headings: str, cells: str, system: str) -> None:
+    assert read(tmp_path, f"Name;vCPU;RAM GB;Disk GB;{headings}\nweb;2;4;60;{cells}\n").guests[0].os == system
 
 
 def test_printed_resources_include_nodes_and_storage(tmp_path: Path) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import random
 from collections.abc import Mapping
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -89,6 +90,22 @@ def notes(inventory: Inventory, level: str) -> str:
         "Name;CPUs;Cores per Socket;RAM GB;Disk GB\nweb;1;2;4;60\ndb;2;3;32;540\n",
         "Name;CPUs;Cores per Socket;RAM GB;Disk GB\nweb;2;2;4;60\ndb;6;3;32;540\n",
         "Name;Total vCPUs;Cores per vCPU;RAM GB;Disk GB\nweb;2;2;4;60\ndb;6;3;32;540\n",
+        "Name;CPU count;CPU core count;RAM GB;Disk GB\nweb;2;1;4;60\ndb;2;3;32;540\n",
+        "Name;CPU count;CPU core count;RAM GB;Disk GB\nweb;2;2;4;60\ndb;6;6;32;540\n",
+        "Name;Number of Processors;Cores per Processor;RAM GB;Disk GB\nweb;2;1;4;60\ndb;2;3;32;540\n",
+        "Name;Sockel;Kerne pro Sockel;RAM GB;Disk GB\nweb;1;2;4;60\ndb;2;3;32;540\n",
+        "Name;Sockets;Cores;RAM GB;Disk GB\nweb;2;1;4;60\ndb;2;3;32;540\n",
+        "Name;CPUs;Kerne;RAM GB;Disk GB\nweb;1;2;4;60\ndb;1;6;32;540\n",
+        "Name;Processors;Logical processors;RAM GB;Disk GB\nweb;2;2;4;60\ndb;2;6;32;540\n",
+        "Name;Kerne;Soll-CPU;Lizenzierte Kerne;RAM GB;Disk GB\nweb;2;4;4;4;60\ndb;6;12;8;32;540\n",
+        # Names beside a column that a heading alone would suggest.
+        "AssetName;Domain;Cores;RAM GB;Disk GB\nweb;EXAMPLE;2;4;60\ndb;EXAMPLE;6;32;540\n",
+        "Objekt;System;Cores;RAM GB;Disk GB\nweb;Linux;2;4;60\ndb;Linux;6;32;540\n",
+        # Load beside a size, and states that are not those of the VM.
+        "Name;vCPU;RAM GB;Storage Total GB;Storage Utilization\nweb;2;4;60;0.4\ndb;6;32;540;0.5\n",
+        "Name;vCPU;RAM GB;Disk GB;Snapshot status;Role\nweb;2;4;60;deleted;Archived\ndb;6;32;540;;\n",
+        # A sheet of disks that agrees with the list.
+        {"a.csv": VMS, "b.csv": "VM;Drive;Size (GB)\nweb;C;60\ndb;C;40\ndb;D;499\n"},
         # Replicas.
         "Name;Kerne;RAM GB;Disk GB;Replikationsmodus\nweb;2;4;60;Replikat\nweb;2;4;60;Primär\ndb;6;32;540;Keine\n",
         # Tools' headings mixed with common ones, and units in their cells.
@@ -137,8 +154,20 @@ def test_unambiguous_list_gives_the_right_totals(tmp_path: Path, files: Files) -
 @pytest.mark.parametrize(
     ("files", "cause", "results"),
     [
-        ("Name;vCPU;RAM GB;Disk GB;Archiv (GB)\nweb;2;4;60;\ndb;6;32;40;500\n", "Archiv (GB)", [600, 500, 100]),
-        ("Name;NumCpu;MemoryGB;DiskGB;Data\nweb;2;4;60;\ndb;6;32;40;500 GB\n", "Data", [600, 500, 100]),
+        (
+            {"a.csv": VMS, "b.csv": "VM;Drive;Size (GB)\ndb;D;800\ndb;E;200\n"},
+            "“b.csv” has other sizes",
+            [1600, 1060, 600],
+        ),
+        (
+            {"a.csv": VMS.replace("Disk", "Boot disk"), "b.csv": "VM;Capacity (GB)\nweb;100\ndb;600\n"},
+            "“b.csv” has other sizes",
+            [1300, 700, 600],
+        ),
+        ("Name;vCPU;RAM GB;Disk GB;Status\nweb;2;4;60;Operational\ndb;6;32;540;Retired\n", "retired (db)", [60, 600]),
+        ("Name;vCPU;RAM GB;Disk GB;Zustand\nweb;2;4;60;an\ndb;6;32;540;7 - außer Betrieb\n", "(db)", [60, 600]),
+        ("Name;vCPU;RAM GB;Disk GB;Stillgelegt\nweb;2;4;60;x\ndb;6;32;540;\n", "retired (web)", [540, 600]),
+        ({"Ausgemustert.csv": "Name;vCPU;RAM GB;Disk GB\nalt;1;2;30\n", "b.csv": VMS}, "1 VM that may be", [600, 630]),
         ("Name;vCPU;RAM GB;C + D (GB)\nweb;2;4;60\ndb;6;32;540\n", "C + D (GB)", [600, 0]),
         ("Name;vCPU;RAM GB;VM_Prov\nweb;2;4;60\ndb;6;32;540\n", "VM_Prov", [600, 0]),
         ("VM,Powerstate,CPUs,Memory,Zugeteilt (GB)\nweb,on,2,4096,60\ndb,on,6,32768,540\n", "Zugeteilt", [600, 0]),
@@ -207,6 +236,8 @@ def test_number_with_a_comma_is_not_split_into_disks(tmp_path: Path, cell: str, 
         "Name;vCPU;RAM GB;Daten\nweb;2;4;60\ndb;6;32;540\n",
         "Name;Modell;Kerne;RAM GB;Disk GB\nweb;R340;2;4;60\ndb;R440;6;32;540\n",
         {"a.csv": VMS, "b.csv": "Name;Cores\nSQL Server;16\n"},
+        {"a.csv": VMS, "b.csv": "VM;Job;Full (GB)\nweb;daily;90\ndb;daily;900\n"},
+        "Group;vCPU;RAM GB;Disk GB\nApps;2;4;60\nApps;6;32;540\n",
     ],
 )
 def test_slight_doubt_is_a_warning_and_does_not_stop_the_import(tmp_path: Path, files: Files) -> None:
@@ -216,6 +247,115 @@ def test_slight_doubt_is_a_warning_and_does_not_stop_the_import(tmp_path: Path, 
     assert notes(machines.inventory, "warning")
     (question,) = machines.open_questions
     assert machines.reread(machines.choose_answer(question, question.choices[0])).is_certain
+
+
+@pytest.mark.parametrize(
+    ("text", "figure", "results"),
+    [
+        ("Name;vCPU;RAM GB;Disk GB;Archiv (GB)\nweb;2;4;60;\ndb;6;32;540;500\n", 3, [1100, 500, 600]),
+        ("Name;NumCpu;MemoryGB;DiskGB;Data\nweb;2;4;60;\ndb;6;32;540;500 GB\n", 3, [1100, 500, 600]),
+        ("Name;CPU count;CPU core count;RAM GB;Disk GB\nweb;1;2;4;60\ndb;3;2;32;540\n", 1, []),
+        ("Name;CPU count;CPU core count;RAM GB;Disk GB\nweb;2;1;4;60\ndb;3;2;32;540\n", 1, []),
+        ("Name;Sockets;Cores;RAM GB;Disk GB\nweb;1;2;4;60\ndb;2;6;32;540\n", 1, [8, 14]),
+        ("Name;CPUs;Kerne;RAM GB;Disk GB\nweb;1;2;4;60\ndb;2;3;32;540\n", 1, [8, 3, 5]),
+        ("Name;CPUs;Kerne;RAM GB;Disk GB\nweb;2;2;4;60\ndb;6;3;32;540\n", 1, [8, 22]),
+        ("Name;CPUs;Cores per CPU;RAM GB;Disk GB\nweb;2;1;4;60\ndb;6;3;32;540\n", 1, [8, 20]),
+        ("Name;CPUs;Cores per CPU;RAM GB;Disk GB\nweb;4;1;4;60\ndb;2;2;32;540\n", 1, [8, 6]),
+        ("Name;CPUs;SQL cores;RAM GB;Disk GB\nweb;2;4;4;60\ndb;6;8;32;540\n", 1, [8, 12]),
+    ],
+)
+def test_doubt_about_a_further_column_takes_the_likely_reading(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], text: str, figure: int, results: list[int]
+) -> None:
+    """``results`` are the vCPUs or GiB of disk after each answer; there are none if only one reading fits."""
+    machines = review(tmp_path, text)
+    assert machines.inventory is not None
+    assert (totals(machines.inventory), bool(notes(machines.inventory, "warning"))) == (TOTALS, bool(results))
+    answered = [
+        machines.reread(machines.choose_answer(question, choice))
+        for question in machines.open_questions
+        for choice in question.choices
+    ]
+    assert [(totals(result.inventory)[figure], result.is_certain) for result in answered] == [
+        (total, True) for total in results
+    ]
+    assert cli.main(["import", "--json", str(tmp_path / "list.txt")]) == 0
+    questions = json.loads(capsys.readouterr().out)["questions"]
+    assert [(question["blocking"], len(question["answers"])) for question in questions] == [
+        (False, len(results))
+    ] * bool(results)
+    for result, total in zip(answered, results, strict=True):
+        result.save_mapping()
+        assert totals(review(tmp_path, text).inventory)[figure] == total
+
+
+def test_every_further_size_column_gets_a_warning(tmp_path: Path) -> None:
+    headings = [f"{word} (GB)" for word in ("Archive", "Logs", "Mail", "Database", "Page file")]
+    inventory = read(tmp_path, f"Name;vCPU;RAM GB;Disk GB;{';'.join(headings)}\nweb;2;4;60;70;80;90;100;110\n")
+    assert all(heading in notes(inventory, "warning") for heading in headings)
+
+
+def test_question_about_repeated_names_offers_another_name_column(tmp_path: Path) -> None:
+    machines = review(tmp_path, "Objekt;System;vCPU;RAM GB;Disk GB\nweb;Linux;2;4;60\ndb;Linux;2;4;540\n")
+    (question,) = machines.open_questions
+    inventory = machines.reread(machines.choose_answer(question, question.choices[-1])).inventory
+    assert inventory is not None
+    assert [guest.name for guest in inventory.guests] == ["web", "db"]
+
+
+def test_json_output_has_the_question_that_stops_an_import(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    files = {"a.csv": VMS, "b.csv": "VM;Drive;Size (GB)\ndb;D;800\n"}
+    command = ["import", "--json", *map(str, write_files(tmp_path, files)), "--map", "disk=Size (GB)"]
+    assert cli.main(command) == 2
+    printed = capsys.readouterr()
+    output = json.loads(printed.out)
+    (question,) = output["questions"]
+    assert (output["format"], question["where"], question["blocking"]) == (
+        "rackwright-import-questions/1",
+        "b.csv",
+        True,
+    )
+    assert question["text"] in printed.err
+    assert cli.main([*command, "--map", question["answers"][0]["map"]]) == 0
+    assert json.loads(capsys.readouterr().out)["totals"]["provisioned_bytes"] == 1400 * GIB
+
+
+def rows_of(text: str) -> books.Rows:
+    return [line.split(";") for line in text.splitlines()]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("date_cell", [[], [date(2020, 1, 1)]], ids=["fast reader", "general reader"])
+def test_hidden_sheet_is_asked_about_and_every_sheet_is_named(tmp_path: Path, date_cell: list[date]) -> None:
+    header, *rows = rows_of(VMS)
+    sheets = {"Old": [header, ["gone", 8, 64, 2000, *date_cell], rows[0]], "Servers": [header, *rows]}
+    path = books.write_workbook(tmp_path / "a.xlsx", sheets, hidden={"Old"})
+    machines = read_machine_list("", lambda overrides: import_files([path], ENGLISH, overrides))
+    (question,) = machines.open_questions
+    assert (machines.inventory, "hidden sheet “Old” lists 1 VM (gone)" in str(question.text)) == (None, True)
+    left_out, included = (machines.reread(machines.choose_answer(question, choice)) for choice in question.choices)
+    assert left_out.inventory is not None
+    assert included.inventory is not None
+    assert (totals(left_out.inventory), included.inventory.totals.guests) == (TOTALS, 4)
+    assert "“Servers”: 2 VMs read\nleft out as you specified: Old" in notes(left_out.inventory, "info")
+    assert "hidden sheet “Old”: 2 VMs read" in notes(included.inventory, "info")
+    left_out.save_mapping()
+    assert totals(read_machine_list("", machines.read).inventory) == TOTALS
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("visible", [[["Summary"]], rows_of(VMS)], ids=["only list", "copy"])
+def test_hidden_sheet_without_other_vms_needs_no_answer(tmp_path: Path, visible: books.Rows) -> None:
+    path = books.write_workbook(tmp_path / "a.xlsx", {"Data": rows_of(VMS), "View": visible}, hidden={"Data"})
+    inventory = import_files([path])
+    assert totals(inventory) == TOTALS
+    assert any(entry.level == "warning" and entry.where.endswith("Data") for entry in inventory.audit)
+
+
+def test_retired_vm_is_named_and_does_not_count_as_a_repeat(tmp_path: Path) -> None:
+    text = "Name;vCPU;RAM GB;Disk GB;Status\nweb;2;4;60;Active\ndb;6;32;90;Decommissioned\ndb;6;32;540;Active\n"
+    inventory = read(tmp_path, text, {"retired": "exclude"})
+    assert (totals(inventory), "as you specified: 1 (db)" in notes(inventory, "info")) == (TOTALS, True)
 
 
 @pytest.mark.parametrize(
@@ -329,6 +469,17 @@ def test_mapping_loads_a_column_that_rvtools_workbooks_skip(tmp_path: Path) -> N
             " 0    ssd  3.49309   1.00000  3.5 TiB  1.0 TiB  1.0 TiB  2.5 TiB  28.6  1.00   33      up      osd.0\n",
             {},
             "ceph osd df tree -f json",
+        ),
+        (
+            json.dumps(
+                {
+                    "virtualMachines": [
+                        {key: {} for key in ("self", "config", "runtime", "guest", "summary")} | {"name": "a"}
+                    ]
+                }
+            ),
+            {},
+            "govc vm.info -r",
         ),
         ("uuid ( RO)           : 1a\n     name-label ( RW): web\n    power-state ( RO): running\n", {}, "xe vm-list"),
     ],

@@ -51,7 +51,8 @@ REQUIREMENT_VALUE_HEADINGS: Final = normalise_all(_VOCABULARY["requirement_value
 IGNORED_HEADINGS: Final = frozenset(normalise_all(_VOCABULARY["headings"]["other"]))
 """Headings that map to no field, even if they contain a known word."""
 DISK_HEADINGS: Final = frozenset(normalise_all(_VOCABULARY["headings"]["disks"]))
-CORE_HEADINGS: Final = frozenset(normalise_all(_VOCABULARY["headings"]["cores"]))
+OS_VERSION_HEADINGS: Final = frozenset(normalise_all(_VOCABULARY["headings"]["os_version"]))
+BARE_VERSION_HEADINGS: Final = frozenset(normalise_all(_VOCABULARY["headings"]["bare_version"]))
 HEADING_KEYWORDS: Final[Mapping[str, frozenset[str]]] = {
     field: frozenset(words) for field, words in _VOCABULARY["parts"].items()
 }
@@ -142,7 +143,12 @@ def heading_words(heading: str) -> set[str]:
     >>> sorted(heading_words("VHDSize (GB)"))
     ['gb', 'size', 'vhd', 'vhdsize']
     """
-    return set(_LETTERS.findall(f"{heading} {_CASE_CHANGE.sub(' ', heading)}".casefold()))
+    return {*_LETTERS.findall(heading.casefold()), *split_words(heading)}
+
+
+def split_words(heading: str) -> list[str]:
+    """Return the words of a heading in lower case, with camel case split into its parts."""
+    return _LETTERS.findall(_CASE_CHANGE.sub(" ", heading).casefold())
 
 
 def heading_variants(heading: str) -> list[tuple[str, str]]:

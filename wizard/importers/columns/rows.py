@@ -82,7 +82,7 @@ def split_machine_lists(table: RawTable) -> Iterator[RawTable]:
     for index, (_, cells) in enumerate(with_checkpoints(rows)):
         if _is_machine_header(cells) and not repeats_header(cells, [normalise_heading(text) for text in table.header]):
             yield replace(table, rows=rows[start:index])
-            start, table = index + 1, RawTable(table.name, tuple(map(str, cells)), ())
+            start, table = index + 1, replace(table, header=tuple(map(str, cells)), notes=())
     yield replace(table, rows=rows[start:])
 
 
@@ -95,7 +95,8 @@ def split_host_rows(table: RawTable) -> list[RawTable]:
         is_host = [kind in SHEET_KEYWORDS["host_types"] for kind in kinds]
         if any(is_host) and not SHEET_KEYWORDS["vms"].isdisjoint(kinds):
             vms = replace(table, rows=tuple(compress(table.rows, map(not_, is_host))))
-            return [vms, RawTable(f"{table.name} (hosts)", table.header, tuple(compress(table.rows, is_host)))]
+            hosts = replace(table, name=f"{table.name} (hosts)", rows=tuple(compress(table.rows, is_host)), notes=())
+            return [vms, hosts]
     return [table]
 
 

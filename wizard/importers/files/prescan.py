@@ -126,17 +126,27 @@ def _validate_entries(entries: list[zipfile.ZipInfo], main_part: str) -> None:
 
 def sheet_parts(archive: zipfile.ZipFile) -> dict[str, str]:
     """Map each sheet name to the archive part that holds the sheet."""
-    documents = []
-    for name in _SHEET_INDEX_PARTS:
-        with archive.open(name) as stream:
-            documents.append(stream.read(_CHUNK_BYTES))
-    sheets, links = ([_parse_attributes(tag) for tag in _SHEET_INDEX_TAG.findall(xml)] for xml in documents)
+    sheets, links = (_read_index(archive, name) for name in _SHEET_INDEX_PARTS)
     parts = {link.get(b"Id"): link[b"Target"].decode() for link in links if b"Target" in link}
     return {
         unescape(sheet[b"name"].decode()): "xl/" + parts[sheet[b"id"]].removeprefix("/xl/")
         for sheet in sheets
         if b"name" in sheet and sheet.get(b"id") in parts
     }
+
+
+def hidden_sheets(archive: zipfile.ZipFile) -> list[str]:
+    """Return the names of the hidden sheets."""
+    return [
+        unescape(sheet[b"name"].decode())
+        for sheet in _read_index(archive, _SHEET_INDEX_PARTS[0])
+        if b"name" in sheet and sheet.get(b"state", b"visible") != b"visible"
+    ]
+
+
+def _read_index(archive: zipfile.ZipFile, part: str) -> list[dict[bytes, bytes]]:
+    with archive.open(part) as stream:
+        return [_parse_attributes(tag) for tag in _SHEET_INDEX_TAG.findall(stream.read(_CHUNK_BYTES))]
 
 
 def _parse_attributes(tag: bytes) -> dict[bytes, bytes]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
 from wizard.importers.files.record_text import Row, records_to_rows
 
@@ -23,9 +23,41 @@ _DISK_KEY: Final = re.compile(r"(?:scsi|sata|ide|virtio|mp)\d+|rootfs")
 _DISK_SIZE: Final = re.compile(r"\bsize=([\d.]+)([KMGT]?)")
 _BRIDGE: Final = re.compile(r"\bbridge=([^,]+)")
 _VLAN_TAG: Final = re.compile(r"\btag=(\d+)")
-_HOST_NAME: Final = re.compile(r"^# hostname\n(\S+)", re.MULTILINE)
+_HOST_NAME: Final = re.compile(r"^# hostname\n([^\s.]+)", re.MULTILINE)
+_NODE_LIST: Final = "pvesh get /cluster/resources --type node"
+_YAML_ITEM: Final = re.compile(r"^- ", re.MULTILINE)
+_PROPERTY: Final = re.compile(r"^ *([^:\n]+): *(.*)$", re.MULTILINE)
 _FIRST_DISK, _ALL_DISKS = "BOOTDISK(GB)", "Disks Total (GB)"
 _Record = dict[str, str]
+
+
+class NodeReport(NamedTuple):
+    """What a ``pvereport`` says about hardware. It has every node of the cluster, but only its own in detail."""
+
+    node: str
+    nodes: list[_Record]
+    cpu: _Record
+    """The output of ``lscpu``."""
+    packages: _Record
+    """The versions of the installed packages."""
+
+
+def parse_report(text: str) -> NodeReport:
+    """Return the hardware sections of a ``pvereport``."""
+    text = text.replace("\r\n", "\n")
+    host, items = _HOST_NAME.search(text), _YAML_ITEM.split(_command_output(text, _NODE_LIST))[1:]
+    cpu, packages = (_parse_properties(_command_output(text, command)) for command in ("lscpu", "pveversion"))
+    return NodeReport(host[1] if host else "", list(map(_parse_properties, items)), cpu, packages)
+
+
+def _command_output(text: str, command: str) -> str:
+    """Return the lines between a command and the next command or section."""
+    output = text.partition(f"\n# {command}")[2].partition("\n")[2]
+    return output.partition("\n# ")[0].partition("\n==== ")[0]
+
+
+def _parse_properties(text: str) -> _Record:
+    return {key: value.strip().strip("'\"") for key, value in reversed(_PROPERTY.findall(text))}
 
 
 def parse_guest_lists(text: str, parse_table: Callable[[str], list[Row]]) -> list[Row]:
@@ -34,7 +66,7 @@ def parse_guest_lists(text: str, parse_table: Callable[[str], list[Row]]) -> lis
         return []
     text = text.replace("\r\n", "\n")
     lists, configs = _GUEST_LIST.findall(text), _CONFIG.findall(text)
-    if not lists or (len(lists) == 1 and not configs):
+    if not lists or (len(lists) == 1 and not configs and REPORT_MARKER not in text):
         return []
     guests = [record for listed in lists for record in _parse_list(parse_table(listed))]
     settings = {vmid: _parse_config(dict(_SETTING.findall(body))) for vmid, body in configs}

@@ -47,6 +47,7 @@ class RawTable:
     header: tuple[str, ...]
     rows: tuple[tuple[int, list[Cell]], ...]
     notes: tuple[Text, ...] = ()
+    is_hidden: bool = False
 
 
 @dataclass(frozen=True)
@@ -260,7 +261,9 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
     sheets: dict[str, tuple[list[list[Cell]], list[int]]] = {}
     rows: list[list[Cell]] = []
     hidden: list[int] = []
+    hidden_sheets: set[str] = set()
     for message in messages:
+        hidden_sheets.update(message.get("hidden_sheets", ()))
         names = tuple(message.get("sheets", names))
         if "sheet" in message:
             rows, hidden = sheets[message["sheet"]] = [], []
@@ -269,7 +272,8 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
         report_progress(message.get("done", 0))
     tables: dict[str, RawTable] = {}
     for name, (rows, hidden) in with_checkpoints(sheets.items()):
-        tables.setdefault(normalise_sheet_name(name), _note_hidden_rows(build_table(name, enumerate(rows, 1)), hidden))
+        table = replace(build_table(name, enumerate(rows, 1)), is_hidden=name in hidden_sheets)
+        tables.setdefault(normalise_sheet_name(name), _note_hidden_rows(table, hidden))
     unloaded = tuple(name for name in names if name not in sheets)
     return ImportSource(path.name, tables, names, hash_files((path,)), unloaded_sheets=unloaded)
 

@@ -4,9 +4,9 @@ A sheet name may be followed by a colon and the columns to skip: ``vinfo:3,27``.
 
 The reader is native code whose allocation failures cannot be caught and end the process. It therefore runs here, under
 a memory limit, so that the parent survives. The result is streamed as JSON lines on standard output: the names of all
-``sheets``, then for each requested one its name as ``sheet`` and, in batches, its ``rows`` and which of them are
-``hidden``. If a sheet is announced again, its earlier rows are discarded. Any line may report the fraction of the work
-that is ``done``. If the file is rejected, the last line gives the reason as ``refused``.
+``sheets`` and of the ``hidden_sheets``, then for each requested one its name as ``sheet`` and, in batches, its ``rows``
+and which of them are ``hidden``. If a sheet is announced again, its earlier rows are discarded. Any line may report the
+fraction of the work that is ``done``. If the file is rejected, the last line gives the reason as ``refused``.
 """
 
 from __future__ import annotations
@@ -126,7 +126,7 @@ def _read_xlsx(book: IO[bytes], wanted: SheetSelection, writer: _ResultWriter) -
         parts = prescan.sheet_parts(archive)
         selected = _select_sheets(parts, wanted)
         sent: set[str] = set()
-        writer.send(sheets=list(parts))
+        writer.send(sheets=list(parts), hidden_sheets=prescan.hidden_sheets(archive))
         with suppress(*xlsx_fast.FALLBACK_ERRORS):
             done, total_bytes = 0, sum(archive.getinfo(parts[name]).file_size for name in selected)
             reader = xlsx_fast.FastXlsxReader(archive)
@@ -152,7 +152,10 @@ def _read_with_calamine(book: IO[bytes], wanted: SheetSelection, writer: _Result
     try:
         workbook = python_calamine.CalamineWorkbook.from_filelike(book)
         names = workbook.sheet_names
-        writer.send(sheets=names)
+        visible = python_calamine.SheetVisibleEnum.Visible
+        writer.send(
+            sheets=names, hidden_sheets=[sheet.name for sheet in workbook.sheets_metadata if sheet.visible != visible]
+        )
         selected = _select_sheets(names, wanted)
         for index, name in enumerate(selected):
             sheet = workbook.get_sheet_by_name(name)

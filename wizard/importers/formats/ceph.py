@@ -12,6 +12,7 @@ from typing import Any, Literal
 
 from wizard.importers.columns.amounts import MAX_BYTES
 from wizard.importers.files.json_text import DAMAGED_JSON, extract_json
+from wizard.importers.files.proxmox_text import REPORT_MARKER
 from wizard.importers.files.tables import ImportSource
 from wizard.importers.formats import FormatMatch, InventoryFormat
 from wizard.importers.inventory.guests import sanitise_name
@@ -32,7 +33,7 @@ _DRIVE_KINDS: dict[str, Literal["flash", "disk"]] = {"ssd": "flash", "nvme": "fl
 
 def match_source(source: ImportSource) -> FormatMatch:
     """Recognise Ceph output by fields that only Ceph has."""
-    return FormatMatch.YES if _SIGNATURE.search(source.text) else FormatMatch.NO
+    return FormatMatch.YES if _SIGNATURE.search(source.text) and REPORT_MARKER not in source.text else FormatMatch.NO
 
 
 def read_source(source: ImportSource) -> InventoryPart:

@@ -10,8 +10,10 @@ from typing import Any
 from wizard.importers.columns.amounts import MAX_BYTES, SizeParser
 from wizard.importers.columns.cells import Number, parse_cell_number
 from wizard.importers.columns.headings import split_unit
+from wizard.importers.files.csvtext import parse_aligned_table
 from wizard.importers.files.json_text import extract_json
-from wizard.importers.files.tables import ImportSource, RawTable
+from wizard.importers.files.proxmox_text import REPORT_MARKER, NodeReport, parse_guest_lists, parse_report
+from wizard.importers.files.tables import ImportSource, RawTable, build_table
 from wizard.importers.formats import FormatMatch, InventoryFormat
 from wizard.importers.inventory.equipment import MAX_SOCKETS, MAX_THREADS, installed_memory
 from wizard.importers.inventory.guests import (
@@ -31,6 +33,7 @@ from wizard.importers.inventory.merging import (
     hashed_key,
 )
 from wizard.model.cluster import Cluster, Node, Status, Store
+from wizard.model.faults import FileFault
 from wizard.model.inventory import SourceFile
 from wizard.model.project import Server
 from wizard.model.text import Text
@@ -93,7 +96,9 @@ _FIRST_DISK_NOTE = Text("only the first disk of each VM is listed: add the other
 
 def match_source(source: ImportSource) -> FormatMatch:
     """Recognise the fields of the API or the headings of the command-line lists."""
-    if any(all(f'"{field}"' in source.text for field in signature) for signature in _SIGNATURES):
+    if REPORT_MARKER in source.text or any(
+        all(f'"{field}"' in source.text for field in signature) for signature in _SIGNATURES
+    ):
         return FormatMatch.YES
     return FormatMatch.YES if _find_profile(source) else FormatMatch.NO
 
@@ -110,6 +115,8 @@ def read_source(source: ImportSource) -> InventoryPart:
     FileFault
         If the JSON is damaged.
     """
+    if REPORT_MARKER in source.text:
+        return _read_report(source)
     if profile := _find_profile(source):
         return _read_tables(profile, source)
     audit, rows = ImportAudit(source.name), _parse_resources(source)
@@ -146,6 +153,36 @@ def _read_tables(profile: ToolProfile, source: ImportSource) -> InventoryPart:
         part = replace(part, notes=(*part.notes, AuditNote("warning", _FIRST_DISK_NOTE, source.name)))
     cluster = _parse_cluster(others, source.name)
     return replace(part, hosts=tuple(map(_node_to_host, cluster.nodes)) or part.hosts, cluster=cluster)
+
+
+def _read_report(source: ImportSource) -> InventoryPart:
+    """Read a ``pvereport``: the guests of one node, its processor, and the threads and memory of all nodes."""
+    report = parse_report(source.text)
+    table = build_table(source.name, enumerate(parse_guest_lists(source.text, parse_aligned_table), 1))
+    if not table.rows and "\n# qm list" not in source.text:
+        raise FileFault(source.name, [Text("the report ends before its list of VMs: save all output of pvereport")])
+    part = _read_tables(_CLI_LIST, replace(source, tables={source.name.casefold(): table}))
+    cluster = replace(_parse_cluster([*report.nodes, _report_status(report)], report.node), reported=(report.node,))
+    if cluster.nodes:
+        note = AuditNote("info", Text("the storage and Ceph sections are not read: enter the drives"), source.name)
+    else:
+        text = Text("the report lists no nodes; it has only the VMs of {names}", names=report.node or "–")
+        note = AuditNote("warning", text, source.name)
+    hosts = tuple(map(_node_to_host, cluster.nodes)) or None
+    return replace(part, hosts=hosts, cluster=cluster, notes=(*part.notes, note))
+
+
+def _report_status(report: NodeReport) -> dict[str, Any]:
+    """Return the report's own node in the form of ``/nodes/NAME/status``."""
+    sockets, per_socket = (_int_field(report.cpu, name) or 0 for name in ("Socket(s)", "Core(s) per socket"))
+    cpu = {"model": report.cpu.get("Model name"), "cpus": report.cpu.get("CPU(s)")}
+    return {
+        "cpuinfo": cpu | {"sockets": sockets, "cores": sockets * per_socket},
+        "memory": {
+            "total": next((node.get("maxmem") for node in report.nodes if node.get("node") == report.node), None)
+        },
+        "pveversion": report.packages.get("pve-manager"),
+    }
 
 
 def _table_records(table: RawTable) -> dict[int, dict[str, Any]]:

@@ -305,6 +305,17 @@ def _node_notes(servers: Sequence[Server], cluster: Cluster) -> Iterator[Text]:
         )
 
 
+def describe_missing_reports(cluster: Cluster, guest_hosts: Iterable[str | None]) -> Iterator[Text]:
+    """Name the nodes whose guests are in none of the files, if these include a ``pvereport``."""
+    if cluster.reported and (missing := {node.name for node in cluster.nodes} - {*cluster.reported, *guest_hosts}):
+        yield Text(
+            "a pvereport lists only the VMs of its own node; those of {n:other node|other nodes} are missing "
+            "({names}): import the reports of all nodes together",
+            n=len(missing),
+            names=_join_names(missing),
+        )
+
+
 def _storage_notes(servers: Sequence[Server], cluster: Cluster, storage_type: str) -> Iterator[Text]:
     if names := _join_names({osd.host for osd in cluster.osds} - {server.name for server in servers}):
         yield Text("the OSDs of {names} are counted only if the project has servers with these names", names=names)

@@ -12,10 +12,11 @@ from typing import Final
 from wizard.importers.columns.amounts import SizeParser, has_unit, infer_unit
 from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import (
-    CORE_HEADINGS,
+    BARE_VERSION_HEADINGS,
     GUEST_HEADINGS,
     HEADING_KEYWORDS,
     IGNORED_HEADINGS,
+    OS_VERSION_HEADINGS,
     heading_variants,
     heading_words,
     match_headings,
@@ -23,6 +24,7 @@ from wizard.importers.columns.headings import (
 )
 from wizard.importers.columns.rows import has_letter_header
 from wizard.importers.files.tables import Cell, RawTable
+from wizard.importers.inventory.cpu_columns import choose_cpu_column, interpret_cpu_columns
 from wizard.importers.inventory.detected_columns import (
     FIELD_LABELS,
     SAMPLE_ROWS,
@@ -31,7 +33,6 @@ from wizard.importers.inventory.detected_columns import (
     ColumnDetection,
     HeadingVocabulary,
     all_distinct,
-    parse_count,
 )
 from wizard.importers.inventory.disk_columns import assign_extra_disks, detect_disk_lists
 from wizard.importers.inventory.overrides import apply_overrides
@@ -52,7 +53,6 @@ _TOOL_FALLBACK_HEADINGS: Final = {
     if name not in ("count", "identity", "iops", "memory_used", "cpu_use", "memory_use")
 }
 """The headings of plain lists that mean the same in the export of any tool."""
-_CORE_TOTAL_WORDS: Final = frozenset({"total", "gesamt", "cores", "vcores", "kerne"})
 
 
 def detect_columns(
@@ -77,10 +77,10 @@ def detect_columns(
     if GUEST_HEADINGS in vocabularies:
         _assign_by_content(columns)
     assign_extra_disks(columns)
-    _flag_ambiguous_cores(columns)
     _assign_by_keyword(columns)
     _use_assigned_memory(columns)
     _assign_name_column(columns)
+    _replace_shared_names(columns)
     _interpret_values(columns, overrides)
     return columns
 
@@ -103,7 +103,8 @@ def complete_tool_columns(columns: ColumnDetection, overrides: Mapping[str, str]
 
 
 def _interpret_values(columns: ColumnDetection, overrides: Mapping[str, str]) -> None:
-    _check_core_multiplier(columns)
+    interpret_cpu_columns(columns)
+    _assign_os_version(columns)
     detect_disk_lists(columns, overrides.get("commas"))
     assign_units(columns)
 
@@ -181,43 +182,14 @@ def _smaller_column(columns: ColumnDetection, first: int, second: int) -> int | 
     return None if len(comparisons) != 1 else first if comparisons.pop() else second
 
 
-def _flag_ambiguous_cores(columns: ColumnDetection) -> None:
-    """Flag the vCPU column for review if both cores and processors are listed: cores may be per socket."""
-    header = [normalise_heading(text) for text in columns.table.header]
-    cores = [column for column, text in enumerate(header) if text in CORE_HEADINGS and columns.sample_cells(column)]
-    multi_socket = any(
-        (parse_count(cell) or 1) > 1
-        for column in columns.columns_for("sockets")
-        for cell in columns.sample_cells(column)
-    )
-    for column in columns.columns_for("vcpus"):
-        if not cores or columns.is_mapped_by_user("vcpus"):
-            continue
-        if column in cores and multi_socket:
-            columns.assign(column, "vcpus", Text("may be per socket"), ColumnCertainty.LIKELY)
-        elif header[column].startswith(("cpu", "pro")) and cores[0] not in columns.assignments:
-            columns.assign(column, "vcpus", Text("may be the socket count"), ColumnCertainty.LIKELY)
-
-
-def _check_core_multiplier(columns: ColumnDetection) -> None:
-    """Decide whether a column of cores multiplies the vCPUs, or only says how their total is divided."""
-    vcpus = next(iter(columns.columns_for("vcpus")), None)
-    for column in (*columns.columns_for("cores_per_vcpu"), *columns.columns_for("cores_per_socket")):
-        meaning = columns.assignments[column]
-        if vcpus is None or columns.is_mapped_by_user(meaning.field):
-            continue
-        if heading_words(columns.heading(vcpus)) & _CORE_TOTAL_WORDS or columns.columns_for("sockets"):
-            columns.assignments[column] = replace(meaning, field="cores_per_socket")
-        elif meaning.field == "cores_per_socket" and _counts_sockets(columns, vcpus, column):
-            columns.assign(column, "cores_per_vcpu", Text("exceeds the number of CPUs"), ColumnCertainty.LIKELY)
-
-
-def _counts_sockets(columns: ColumnDetection, vcpus: int, cores: int) -> bool:
-    """Whether most machines with several cores per socket have fewer CPUs than that, so that the CPUs are sockets."""
-    rows = (cells for _, cells in columns.table.rows[:SAMPLE_ROWS] if max(vcpus, cores) < len(cells))
-    pairs = [(parse_count(cells[vcpus]), parse_count(cells[cores])) for cells in rows]
-    fewer = [cpus < per_socket for cpus, per_socket in pairs if cpus and per_socket and per_socket > 1]
-    return 2 * sum(fewer) >= len(fewer) > 0
+def _assign_os_version(columns: ColumnDetection) -> None:
+    """Add the columns that continue the operating system, such as “Version” after “OS”."""
+    for column in columns.free_columns():
+        heading = normalise_heading(columns.heading(column))
+        if heading in OS_VERSION_HEADINGS or (
+            heading in BARE_VERSION_HEADINGS and column - 1 in columns.columns_for("os")
+        ):
+            columns.assign(column, "os", REASON_HEADING, ColumnCertainty.CERTAIN)
 
 
 def _use_assigned_memory(columns: ColumnDetection) -> None:
@@ -241,6 +213,8 @@ def _assign_by_keyword(columns: ColumnDetection) -> None:
             # A tool has many settings with such words, so there a size must also name its unit.
             and (not columns.tool_headings or (columns.has_size_unit(column) and columns.sample_cells(column)))
         ]
+        if name == "vcpus":
+            candidates = choose_cpu_column(columns, candidates)
         if len(candidates) > 1 and columns.columns_for("provisioned") and name == "disk":
             continue
         if len(candidates) > 1:
@@ -279,6 +253,41 @@ def _assign_name_column(columns: ColumnDetection) -> None:
         columns.assign(candidates[0], "name", Text("unique in every row"), ColumnCertainty.LIKELY)
     elif texts:
         _add_column_question(columns, "name", texts)
+
+
+def _replace_shared_names(columns: ColumnDetection) -> None:
+    """Prefer a column of distinct names to one whose values, such as a domain, are shared by different machines."""
+    current = columns.columns_for("name")
+    if not current or columns.is_mapped_by_user("name") or all_distinct(columns.sample_cells(current[0])):
+        return
+    keys = [*current, *columns.columns_for("site"), *columns.columns_for("cluster")]
+    figures = [*columns.columns_for("vcpus"), *columns.columns_for("memory")]
+    groups: dict[tuple[Cell, ...], list[tuple[Cell, ...]]] = {}
+    for row in columns.sample_rows(*keys, *figures):
+        if row[0] != "" and "" not in row[len(keys) :]:
+            groups.setdefault(row[: len(keys)], []).append(row[len(keys) :])
+    shared = sum(len(sizes) for sizes in groups.values() if len(set(sizes)) > 1)
+    if 2 * shared > sum(map(len, groups.values())) and (others := other_name_columns(columns)):
+        del columns.assignments[current[0]]
+        columns.assign(others[0], "name", Text("unique in every row"), ColumnCertainty.LIKELY)
+
+
+def other_name_columns(columns: ColumnDetection) -> list[int]:
+    """Return the unread columns with a different text in each row, those with the heading of a name first."""
+    filled = max((len(columns.sample_cells(column)) for column in columns.columns_for("name")), default=0)
+    candidates = [
+        column
+        for column in columns.free_columns()
+        if columns.heading(column)
+        and 2 * len(columns.sample_cells(column)) > filled
+        and all_distinct(columns.sample_cells(column))
+        and columns.accepts_field("name", column)
+        and not _has_keyword(columns.heading(column), "disk")
+    ]
+    headings = {column: columns.heading(column) for column in candidates}
+    return sorted(
+        candidates, key=lambda column: not (_is_name_heading(headings[column]) or "name" in headings[column].casefold())
+    )
 
 
 def _is_name_heading(heading: str) -> bool:

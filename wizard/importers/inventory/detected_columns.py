@@ -39,7 +39,7 @@ from wizard.model.units import GIB
 
 HeadingVocabulary = Mapping[str, Sequence[str]]
 SIZE_FIELDS: Final = frozenset(
-    {"memory", "disk", "used", "provisioned", "most_memory", "assigned_memory", "memory_used"}
+    {"memory", "disk", "used", "provisioned", "most_memory", "assigned_memory", "memory_used", "uncommitted"}
 )
 COUNT_FIELDS: Final = frozenset({"vcpus", "count", "sockets", "cores_per_socket", "cores_per_vcpu", "cores", "threads"})
 FIELD_LABELS: Final[Mapping[str, Text]] = {
@@ -104,6 +104,11 @@ class ColumnDetection:
         for cell in self.sample_cells(column):
             parts += split_disks(cell.strip("{}"), lists_disks=lists_disks) if isinstance(cell, str) else [cell]
         return unitless_numbers(parts)
+
+    def sample_rows(self, *columns: int) -> list[tuple[Cell, ...]]:
+        """Return the cells of some columns in the first rows."""
+        rows = self.table.rows[:SAMPLE_ROWS]
+        return [tuple(cells[column] if column < len(cells) else "" for column in columns) for _, cells in rows]
 
     def column_cells(self, column: int) -> list[Cell]:
         """Return all cells of a column; a boolean becomes text because it would equal 0 or 1."""

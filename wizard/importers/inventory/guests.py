@@ -14,7 +14,7 @@ from wizard.importers.columns.amounts import SizeParser, is_unknown
 from wizard.importers.columns.cells import Number, column_texts, map_distinct, normalise_heading, parse_bool
 from wizard.importers.columns.headings import POWER_STATES
 from wizard.importers.columns.rows import RunningTotals, is_total_label, is_total_row, repeats_header
-from wizard.importers.files.tables import Cell
+from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.inventory.detected_columns import (
     COUNT_FIELDS,
     SIZE_FIELDS,
@@ -23,6 +23,7 @@ from wizard.importers.inventory.detected_columns import (
     parse_firmware,
 )
 from wizard.importers.inventory.merging import ExclusionReason, ImportAudit, ImportedGuest
+from wizard.importers.inventory.os_names import is_bare_windows, join_os_version
 from wizard.importers.inventory.utilisation import parse_percent
 from wizard.model.inventory import Guest
 from wizard.model.progress import iter_with_progress
@@ -101,6 +102,15 @@ def note_excluded_rows(rows: Iterable[tuple[int, ExclusionReason | None]], sheet
             audit.add("info", sheet, text.filled(count=len(numbers)), numbers)
 
 
+def note_vm_count(table: RawTable, count: int, audit: ImportAudit, *, is_confirmed: bool = False) -> None:
+    """Name a sheet with the number of its VMs, unless it is the whole file; ``is_confirmed`` if the user chose it."""
+    if table.is_hidden:
+        text = Text("hidden sheet “{sheet}”: {n:VM|VMs} read", sheet=table.name, n=count)
+        audit.add("warning" if count and not is_confirmed else "info", table.name, text)
+    elif table.name != audit.file:
+        audit.add("info", table.name, Text("“{sheet}”: {n:VM|VMs} read", sheet=table.name, n=count))
+
+
 @lru_cache(maxsize=1024, typed=True)
 def parse_power_state(cell: Cell) -> PowerState | None:
     """Parse a cell as on, off or suspended."""
@@ -137,6 +147,11 @@ class MachineTable:
     def name(self) -> str:
         """The name of the sheet or file."""
         return self.columns.table.name
+
+    @property
+    def vm_count(self) -> int:
+        """The number of VMs that are sized."""
+        return sum(machine.count for machine in self.machines if machine.excluded is None)
 
 
 def read_machines(columns: ColumnDetection, audit: ImportAudit) -> MachineTable:
@@ -211,6 +226,9 @@ def _note_suspicious_rows(machine_table: MachineTable, audit: ImportAudit) -> No
         machine.row for machine in machines if 0 < (machine.amounts.get("memory") or 0) <= _MIN_PLAUSIBLE_MEMORY
     ]:
         text = Text("memory of {least:size} or less: check whether GB is meant", least=_MIN_PLAUSIBLE_MEMORY)
+        audit.add("warning", machine_table.name, text, rows)
+    if rows := [machine.row for machine in machines if is_bare_windows(machine.texts.get("os", ""))]:
+        text = Text("Windows without a version is not counted as Windows Server: mark the VMs that need its licences")
         audit.add("warning", machine_table.name, text, rows)
     last = {name: amount for name, amount in machines[-1].amounts.items() if amount} if len(machines) > 2 else {}
     if len(last) > 1 and all(
@@ -287,6 +305,8 @@ def _parse_rows(columns: ColumnDetection, parsers: Mapping[int, SizeParser]) -> 
             )
         elif name == "networks" and name in texts:
             texts[name] = list(map("\n".join, zip(texts[name], column_texts(cells), strict=True)))
+        elif name == "os" and name in texts:
+            texts[name] = list(map(join_os_version, texts[name], column_texts(cells)))
         elif name:
             texts[name] = column_texts(cells)
     amount_rows = zip(*amounts.values(), strict=True) if amounts else repeat(())

@@ -5,33 +5,37 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from wizard.importers.columns.cells import Number
 from wizard.importers.columns.headings import GUEST_HEADINGS, match_headings
 from wizard.importers.columns.rows import split_host_rows, split_machine_lists
 from wizard.importers.files.tables import ImportSource, RawTable
 from wizard.importers.inventory.column_detection import detect_columns
 from wizard.importers.inventory.detected_columns import FIELD_LABELS, ColumnDetection, summarise_detection
+from wizard.importers.inventory.disk_sheets import add_disk_sheet
 from wizard.importers.inventory.guests import (
-    MachineRow,
     MachineTable,
     expand_to_guests,
     note_excluded_rows,
+    note_vm_count,
     read_machines,
 )
 from wizard.importers.inventory.host_lists import detect_host_columns, read_host_list
 from wizard.importers.inventory.merging import ImportAudit, ImportedGuest, InventoryPart, join_first
 from wizard.importers.inventory.overrides import sheet_answer
 from wizard.importers.inventory.repeats import compare_sheets, drop_replicas, merge_repeated_rows
+from wizard.importers.inventory.retired import ask_about_sheets_set_aside, is_set_aside, settle_retired_vms
 from wizard.importers.inventory.sheet_kinds import SortedLists, sort_lists
-from wizard.importers.inventory.unread_columns import ask_about_unread_columns, has_unread_sizes, note_unread_columns
+from wizard.importers.inventory.unread_columns import ask_about_unread_columns, note_unread_columns, unread_size_columns
 from wizard.importers.inventory.utilisation import find_measured_days
 from wizard.model.faults import FileFault
 from wizard.model.inventory import SourceFile
 from wizard.model.progress import map_with_progress, progress_stage
 from wizard.model.text import Text
 from wizard.model.understood import (
+    DISK_SHEET,
+    EXTRA_DISK_SHEET,
     HOST_SHEET,
     IGNORED_SHEET,
+    VM_SHEET,
     ColumnCertainty,
     ColumnMeaning,
     OpenQuestions,
@@ -67,8 +71,8 @@ def find_lists(tables: Iterable[RawTable], source: ImportSource) -> list[ColumnD
             for part in split_host_rows(block)
             if part.rows
         )
-        is_host_sheet = sheet_answer(source.column_overrides, table.name) == HOST_SHEET
-        for number, columns in enumerate((columns for columns in detected if is_host_sheet or _is_list(columns)), 1):
+        is_chosen = sheet_answer(source.column_overrides, table.name) in (HOST_SHEET, DISK_SHEET, EXTRA_DISK_SHEET)
+        for number, columns in enumerate((columns for columns in detected if is_chosen or _is_list(columns)), 1):
             if number > 1 and columns.table.name == table.name:
                 columns.table = replace(columns.table, name=f"{table.name} ({number})")
             lists.append(columns)
@@ -77,7 +81,7 @@ def find_lists(tables: Iterable[RawTable], source: ImportSource) -> list[ColumnD
 
 def _is_list(columns: ColumnDetection) -> bool:
     has_figures = any(map(columns.may_have_field, _FIGURE_FIELDS))
-    return columns.may_have_field("name") and (has_figures or has_unread_sizes(columns))
+    return columns.may_have_field("name") and (has_figures or bool(unread_size_columns(columns)))
 
 
 def read_lists(source: ImportSource, lists: Sequence[ColumnDetection], origin: ListOrigin) -> InventoryPart:
@@ -93,13 +97,18 @@ def read_lists(source: ImportSource, lists: Sequence[ColumnDetection], origin: L
     audit, overrides = ImportAudit(source.name), source.column_overrides
     # Rows pasted into the table of VMs are VMs.
     kinds = SortedLists(list(lists)) if source.own_headings else sort_lists(lists, overrides, audit)
+    kinds.vms.sort(key=is_set_aside)  # of a VM that is listed twice, the first row counts
     with progress_stage(0, 0.7):
         sheets = map_with_progress(lambda columns: _read_sheet(columns, source, origin, audit), kinds.vms)
     _require_machines(source.name, kinds, sheets)
     combine_rows(sheets, overrides, audit)
-    _add_disk_lists(sheets, kinds.disks, audit)
+    for columns in kinds.disks:
+        add_disk_sheet([machine for sheet in sheets for machine in sheet.machines], columns, overrides, audit)
     for sheet in sheets:
+        is_confirmed = sheet_answer(overrides, sheet.name) == VM_SHEET
+        note_vm_count(sheet.columns.table, sheet.vm_count, audit, is_confirmed=is_confirmed)
         _review_sheet(sheet, audit)
+    ask_about_sheets_set_aside(sheets, overrides)
     host_lists = [detect_host_columns(columns.table, overrides) for columns in kinds.hosts]
     hosts = tuple(host for columns in host_lists for host in read_host_list(columns, audit))
     tables = (*map(_summarise_sheet, sheets), *map(summarise_detection, (*kinds.disks, *host_lists, *kinds.doubtful)))
@@ -141,6 +150,7 @@ def combine_rows(sheets: Sequence[MachineTable], overrides: Mapping[str, str], a
     """Leave one row for each VM, or add a question where that takes the user's answer."""
     drop_replicas(sheets, audit)
     for sheet in sheets:
+        settle_retired_vms(sheet, overrides.get("retired"), audit)
         merge_repeated_rows(sheet, overrides.get("repeats"), audit)
     compare_sheets(sheets, overrides, audit)
 
@@ -155,8 +165,7 @@ def _read_sheet(columns: ColumnDetection, source: ImportSource, origin: ListOrig
 
 
 def _summarise_sheet(sheet: MachineTable) -> TableInterpretation:
-    count = sum(machine.count for machine in sheet.machines if machine.excluded is None)
-    return summarise_detection(sheet.columns, sheet.sums, count)
+    return summarise_detection(sheet.columns, sheet.sums, sheet.vm_count)
 
 
 def _review_sheet(sheet: MachineTable, audit: ImportAudit) -> None:
@@ -171,8 +180,8 @@ def _review_sheet(sheet: MachineTable, audit: ImportAudit) -> None:
     for column in sorted(columns.disk_lists):
         text = Text("“{heading}”: several disks in one cell are added", heading=columns.heading(column))
         audit.add("info", sheet.name, text)
-    for column in columns.columns_for("cores_per_vcpu"):
-        audit.add("info", sheet.name, Text("the vCPUs are multiplied by “{heading}”", heading=columns.heading(column)))
+    for column in columns.columns_for("cores_per_vcpu" if columns.columns_for("vcpus") else "cores_per_socket"):
+        audit.add("info", sheet.name, Text("the CPUs are multiplied by “{heading}”", heading=columns.heading(column)))
     known = [name for name in (*_FIGURE_FIELDS, "provisioned") if any(row.amounts.get(name) for row in sheet.machines)]
     note_unread_columns(columns, audit, ask_about_unread_columns(columns, known, audit))
 
@@ -186,43 +195,12 @@ def _describe_guess(column: ColumnMeaning) -> Text:
     return text.filled(heading=column.heading, reason=column.reason or "")
 
 
-def sum_rows_by_vm(rows: Iterable[MachineRow], key: Callable[[MachineRow], str]) -> dict[str, dict[str, Number]]:
-    """Sum the figures of a sheet with several rows per VM, by ``key`` and field."""
-    sums: dict[str, dict[str, Number]] = {}
-    for row in rows:
-        vm_sums = sums.setdefault(key(row), {})
-        for name, amount in row.amounts.items():
-            if amount is not None:
-                vm_sums[name] = vm_sums.get(name, 0) + amount
-    return sums
-
-
-def _add_disk_lists(sheets: Sequence[MachineTable], lists: Sequence[ColumnDetection], audit: ImportAudit) -> None:
-    """Take the sizes that the VMs lack from the lists of their disks."""
-    machines = [machine for sheet in sheets for machine in sheet.machines]
-    for columns in lists:
-        sums = sum_rows_by_vm(read_machines(columns, audit).machines, lambda row: row.name.casefold())
-        filled = larger = 0
-        for machine in machines:
-            sizes = sums.get(machine.name.casefold(), {})
-            missing = {name: size for name, size in sizes.items() if not machine.amounts.get(name)}
-            machine.amounts |= missing
-            filled += bool(missing)
-            larger += sizes.get("disk", 0) > (machine.amounts.get("disk") or 0)
-        sheet = columns.table.name
-        audit.add("info", sheet, Text("read as the disks of the VMs; it completes {n:VM|VMs}", n=filled))
-        if larger:
-            text = Text("VMs with more disk space here than in the list of VMs, which is used: {count}", count=larger)
-            audit.add("warning", sheet, text)
-        if unknown := len(sums.keys() - {machine.name.casefold() for machine in machines}):
-            audit.add("warning", sheet, Text("names that match no VM, not counted: {count}", count=unknown))
-        note_unread_columns(columns, audit, ask_about_unread_columns(columns, ("vcpus", "memory"), audit))
-
-
 def _note_other_sheets(source: ImportSource, kinds: SortedLists, origin: ListOrigin, audit: ImportAudit) -> None:
     if kinds.storage:
         storage = join_first([columns.table.name for columns in kinds.storage])
         audit.add("info", "", Text("left out because they list datastores or arrays: {names}", names=storage))
+    if hidden := [columns.table.name for columns in (*kinds.hosts, *kinds.disks) if columns.table.is_hidden]:
+        audit.add("warning", "", Text("hidden sheets that are read: {sheets}", sheets=join_first(hidden)))
     lists = (*kinds.vms, *kinds.hosts, *kinds.disks, *kinds.storage, *kinds.doubtful)
     read = {*origin.other_sheets, *(columns.table.name for columns in lists)}
     unread = [table for table in source.tables.values() if table.name not in read and table.header]

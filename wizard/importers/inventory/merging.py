@@ -10,10 +10,10 @@ from fractions import Fraction
 from typing import Literal, NamedTuple
 
 from wizard.importers.columns.cells import FieldSheet, format_row_numbers
-from wizard.importers.inventory.cluster import merge_cluster
+from wizard.importers.inventory.cluster import describe_missing_reports, merge_cluster
 from wizard.importers.inventory.equipment import MAX_SOCKETS, MAX_THREADS, round_up_to_gib
 from wizard.model.cluster import Cluster
-from wizard.model.inventory import AuditEntry, Excluded, Guest, Hosts, Inventory, SourceFile, Totals
+from wizard.model.inventory import AuditEntry, Excluded, Guest, Hosts, Inventory, SourceFile, Totals, list_questions
 from wizard.model.measured import Sample, sum_samples
 from wizard.model.project import Existing, Server, ServerDrives, ServerPorts
 from wizard.model.stored_inventory import Location, SourceHosts
@@ -136,9 +136,11 @@ def merge_parts(parts: Sequence[InventoryPart], language: Language = ENGLISH) ->
     notes = [note for part in kept for note in part.notes] + notes
     cluster = sum((part.cluster for part in kept), Cluster())
     nodes, assumptions = merge_cluster(Existing(), cluster)
+    assumptions += describe_missing_reports(cluster, (imported.guest.host for imported in guests))
     notes += (AuditNote("warning", text, "Proxmox VE") for text in assumptions)
     exclusions = Counter(str(imported.excluded) for imported in guests if imported.excluded is not None)
     all_files = join_first([part.file.name for part in kept], 3)
+    tables = tuple(table for part in kept for table in part.tables)
     return Inventory(
         files=tuple(part.file for part in kept),
         totals=_guest_totals(sized, sum(part.rows for part in kept)),
@@ -149,7 +151,8 @@ def merge_parts(parts: Sequence[InventoryPart], language: Language = ENGLISH) ->
         cluster=cluster,
         audit=tuple(replace(note, where=note.where or all_files).as_entry(language) for note in notes),
         guests=tuple(imported.guest for imported in sized),
-        tables=tuple(table for part in kept for table in part.tables),
+        questions=list_questions(tables, language),
+        tables=tables,
     )
 
 

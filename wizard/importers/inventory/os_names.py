@@ -9,6 +9,7 @@ from functools import lru_cache
 from typing import Final
 
 from wizard.assets import AssetKind, asset_folder
+from wizard.importers.columns.amounts import is_unknown
 
 _PATTERNS: Final = tomllib.loads((asset_folder(AssetKind.RESOURCES) / "guest_systems.toml").read_text(encoding="utf-8"))
 _ROLE_PATTERNS: Final[Mapping[str, re.Pattern[str]]] = {
@@ -17,6 +18,8 @@ _ROLE_PATTERNS: Final[Mapping[str, re.Pattern[str]]] = {
 _OS_PATTERNS: Final[Mapping[str, re.Pattern[str]]] = {
     kind: re.compile("|".join(_PATTERNS[kind]), re.IGNORECASE) for kind in ("windows_server", "old")
 }
+_VERSION_NUMBER: Final = re.compile(r"(?<![\dx])(?!(?:32|64)\b)\d", re.IGNORECASE)
+"""A number other than that of “64-bit” or “x86”."""
 
 
 @lru_cache(maxsize=1024)
@@ -41,6 +44,26 @@ def is_legacy_os(system: str) -> bool:
     [True, False]
     """
     return "later" not in system and _OS_PATTERNS["old"].search(system) is not None
+
+
+@lru_cache(maxsize=1024)
+def is_bare_windows(system: str) -> bool:
+    """Whether an operating system is Windows, without a sign of a server or desktop edition."""
+    return system.casefold().removeprefix("microsoft ").removeprefix("ms ") in ("windows", "win")
+
+
+@lru_cache(maxsize=1024)
+def join_os_version(system: str, version: str) -> str:
+    """Join an operating system and a further column about it; one that already has a version is complete.
+
+    Examples
+    --------
+    >>> [join_os_version(*cells) for cells in (("Windows", "Server 2019"), ("Debian", "Debian 12"), ("SLES 15", "7"))]
+    ['Windows Server 2019', 'Debian 12', 'SLES 15']
+    """
+    if is_unknown(version) or _VERSION_NUMBER.search(system):
+        return system
+    return version if system.casefold() in version.casefold() else f"{system} {version}"
 
 
 def guess_role(name: str) -> str:

@@ -14,6 +14,7 @@ from wizard.checkpoint import collection_postponed
 from wizard.importers.columns.rows import locate_header
 from wizard.importers.files import csvtext, limits, prescan, tables
 from wizard.importers.files.json_text import extract_json
+from wizard.importers.files.proxmox_text import REPORT_MARKER
 from wizard.importers.files.record_text import parse_json_records
 from wizard.importers.files.tables import ANY_SHEET, ImportSource, RawTable
 from wizard.importers.files.xls_prescan import MAGIC
@@ -215,6 +216,8 @@ def file_kind(path: Path) -> str:
             raise FileFault(path.name, [Text("is empty")])
     if head.startswith(_WORKBOOK_SIGNATURES):
         return "workbook"
+    if REPORT_MARKER.encode() in head.replace(b"\0", b""):
+        return "text"
     return "text" if csvtext.looks_like_json_or_xml(head) and path.suffix.casefold() != ".csv" else "csv"
 
 

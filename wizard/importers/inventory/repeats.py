@@ -10,6 +10,7 @@ from typing import Final
 
 from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import CELL_KEYWORDS, normalise_all
+from wizard.importers.inventory.column_detection import other_name_columns
 from wizard.importers.inventory.guests import MachineRow, MachineTable
 from wizard.importers.inventory.merging import ImportAudit, InventoryPart, join_first
 from wizard.importers.inventory.overrides import sheet_answer
@@ -67,7 +68,9 @@ def merge_repeated_rows(sheet: MachineTable, answer: str | None, audit: ImportAu
     if answer is None and not (may_be_disks and _has_disk_labels(sheet, repeated)):
         is_grouped_list = bool(sheet.columns.columns_for("count"))
         if not is_grouped_list and (may_be_disks or 2 * len(repeated) > len(groups)):
-            sheet.columns.questions.append(_build_repeat_question(repeated))
+            # Rows that are few, or that differ in vCPUs or memory, are counted as VMs, with a warning.
+            is_blocking = 4 * len(repeated) > len(groups) and 2 * sum(map(_has_one_size, repeated)) > len(repeated)
+            sheet.columns.questions.append(_build_repeat_question(sheet, repeated, is_blocking=is_blocking))
         return
     for group in repeated:
         _merge_group(group, adds_disks=answer != "once")
@@ -83,10 +86,11 @@ def merge_repeated_rows(sheet: MachineTable, answer: str | None, audit: ImportAu
 
 def _is_one_machine(group: _Group) -> bool:
     """Whether the rows agree in everything but their disks, where they state it."""
-    return all(
-        len({value for machine in group if (value := machine.amounts.get(name) or machine.texts.get(name))}) <= 1
-        for name in ("vcpus", "memory", "host")
-    )
+    return _has_one_size(group) and len({machine.texts.get("host") for machine in group} - {None, ""}) <= 1
+
+
+def _has_one_size(group: _Group) -> bool:
+    return all(len({machine.amounts.get(name) for machine in group} - {None, 0}) <= 1 for name in ("vcpus", "memory"))
 
 
 def _has_different_disks(group: _Group) -> bool:
@@ -118,14 +122,17 @@ def _merge_group(group: _Group, *, adds_disks: bool) -> None:
         first.texts["networks"] = "\n".join(machine.texts["networks"] for machine in group)
 
 
-def _build_repeat_question(repeated: Sequence[_Group]) -> Question:
-    names = join_first([group[0].name for group in repeated], 3)
+def _build_repeat_question(sheet: MachineTable, repeated: Sequence[_Group], *, is_blocking: bool) -> Question:
+    names, columns = join_first([group[0].name for group in repeated], 3), sheet.columns
+    headings = [] if columns.is_mapped_by_user("name") else map(columns.heading, other_name_columns(columns)[:2])
     choices = (
         Choice("disks", Text("Disks of one VM: add them")),
         Choice("once", Text("The same VM: leave out the repeats")),
         Choice("separate", Text("Different VMs")),
+        *(Choice(heading, Text("The names are in “{heading}”", heading=heading), "name") for heading in headings),
     )
-    return Question("repeats", Text("several rows have the same name ({names}): what are they?", names=names), choices)
+    text = Text("several rows have the same name ({names}): what are they?", names=names)
+    return Question("repeats", text, choices, is_blocking)
 
 
 def compare_sheets(sheets: Sequence[MachineTable], overrides: Mapping[str, str], audit: ImportAudit) -> None:

@@ -14,7 +14,7 @@ from wizard.importers.inventory.disk_columns import sample_sizes
 from wizard.importers.inventory.merging import ImportAudit
 from wizard.importers.inventory.overrides import sheet_answer
 from wizard.model.text import Text
-from wizard.model.understood import HOST_SHEET, IGNORED_SHEET, VM_SHEET, Choice, Question
+from wizard.model.understood import DISK_SHEET, EXTRA_DISK_SHEET, HOST_SHEET, IGNORED_SHEET, VM_SHEET, Choice, Question
 from wizard.model.units import GIB
 
 _HOST_NAME: Final = re.compile(r"(?<![a-z])(esxi?|hv|hyper-?v|pve|proxmox|xen|kvm|v?host)(?![a-z])", re.IGNORECASE)
@@ -48,6 +48,8 @@ def sort_lists(lists: Sequence[ColumnDetection], overrides: Mapping[str, str], a
         others = [other for other in lists if other is not columns]
         if answer == HOST_SHEET:
             result.hosts.append(columns)
+        elif answer in (DISK_SHEET, EXTRA_DISK_SHEET):
+            result.disks.append(columns)
         elif answer == VM_SHEET or columns.has_fixed_layout:
             result.vms.append(columns)
         else:

@@ -30,6 +30,7 @@ _READABLE_COMMANDS: Final[Mapping[str, str]] = {
         "xe vm-list is-control-domain=false params=name-label,power-state,VCPUs-max,memory-static-max"
     ),
     "node status maxcpu maxmem": "pvesh get /cluster/resources --output-format json",
+    "self config runtime summary guest": "govc vm.info -r",
     "vmid name file guest os annotation": "Get-VM | Export-Csv vms.csv -NoTypeInformation (PowerCLI)",
 }
 """The command that gives a readable file, by the words that identify the printed output of a similar one."""
@@ -54,7 +55,7 @@ def suggest_command(source: ImportSource) -> Text | None:
     words = heading_words(" ".join(lines))
     for signature, command in _READABLE_COMMANDS.items():
         if words.issuperset(signature.split()):
-            return Text("this output lacks the figures for sizing: import the output of “{command}”", command=command)
+            return Text("this output cannot be used for sizing: import the output of “{command}”", command=command)
     return None
 
 

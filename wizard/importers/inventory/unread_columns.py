@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from typing import Final, Literal
 
 from wizard.importers.columns.amounts import unitless_numbers
-from wizard.importers.columns.cells import normalise_heading
+from wizard.importers.columns.cells import Number, normalise_heading
 from wizard.importers.columns.headings import (
     GUEST_HEADINGS,
     HEADING_KEYWORDS,
@@ -28,6 +28,7 @@ _UNUSED_FIELDS: Final = (IGNORED_COLUMN, "iops")
 _Likelihood = Literal["likely", "possible"] | None
 """How likely a column is to hold a needed figure; only a likely one stops the import."""
 _CHOICE_TEXTS: Final = {"vcpus": Text("vCPUs"), "memory": Text("Memory"), "disk": Text("Disk size")}
+_MAY_BE_RESOURCE: Final = Text("“{heading}” is not read, although it may contain resources of the VMs")
 
 
 def ask_about_unread_columns(columns: ColumnDetection, known_fields: Collection[str], audit: ImportAudit) -> list[int]:
@@ -43,15 +44,18 @@ def ask_about_unread_columns(columns: ColumnDetection, known_fields: Collection[
         heading = columns.heading(column)
         if heading in in_question:
             continue
+        if column in free and _has_several_threads(columns, column):
+            audit.add("warning", columns.table.name, _MAY_BE_RESOURCE.filled(heading=heading))
+            continue
         question = _build_question(columns, column, missing) if column in free else None
-        if question is None or (not question.is_blocking and optional_count == _MAX_OPTIONAL_QUESTIONS):
+        is_slight = question is not None and not question.is_blocking and not columns.has_size_unit(column)
+        if question is None or (is_slight and optional_count >= _MAX_OPTIONAL_QUESTIONS):
             left_out.append(column)
             continue
         columns.questions.append(question)
         if not question.is_blocking:
             optional_count += 1
-            text = Text("“{heading}” is not read, although it may contain resources of the VMs", heading=heading)
-            audit.add("warning", columns.table.name, text)
+            audit.add("warning", columns.table.name, _MAY_BE_RESOURCE.filled(heading=heading))
     return left_out
 
 
@@ -63,13 +67,16 @@ def note_unread_columns(columns: ColumnDetection, audit: ImportAudit, unread: Se
         audit.add("info", columns.table.name, Text("columns of numbers left out: {headings}", headings=headings))
 
 
-def has_unread_sizes(columns: ColumnDetection) -> bool:
-    """Whether a column with a unit of size is not read, although its heading does not rule it out."""
-    return any(
-        not _is_unrelated(columns, column) and columns.accepts_field("disk", column)
+def unread_size_columns(columns: ColumnDetection) -> list[int]:
+    """Return the columns with a unit of size that are not read, although their headings do not rule them out."""
+    return [
+        column
         for column in columns.free_columns()
-        if split_unit(columns.heading(column)).unit and columns.sample_cells(column)
-    )
+        if split_unit(columns.heading(column)).unit
+        and columns.sample_cells(column)
+        and not _is_unrelated(columns, column)
+        and columns.accepts_field("disk", column)
+    ]
 
 
 def unread_number_columns(columns: ColumnDetection) -> list[int]:
@@ -102,6 +109,13 @@ def _is_unrelated(columns: ColumnDetection, column: int) -> bool:
     return not columns.has_size_unit(column) and normalise_heading(heading) in IGNORED_HEADINGS
 
 
+def _has_several_threads(columns: ColumnDetection, column: int) -> bool:
+    """Whether a plain list gives its machines more than one thread per core, which would multiply their vCPUs."""
+    words = heading_words(columns.heading(column))
+    is_about_threads = words & HEADING_KEYWORDS["threads"] and words & HEADING_KEYWORDS["cores"]
+    return bool(is_about_threads) and not columns.tool_headings and max(columns.sample_numbers(column), default=0) > 1
+
+
 def _build_question(columns: ColumnDetection, column: int, missing: Sequence[str]) -> Question | None:
     """Return the question about an unread column, or None if it cannot hold a figure that is needed."""
     if _is_unrelated(columns, column) or _repeats_read_sizes(columns, column):
@@ -113,7 +127,8 @@ def _build_question(columns: ColumnDetection, column: int, missing: Sequence[str
     if choices:
         likelihood = _rate_as_missing_figure(columns, column, is_named=bool(named))
     else:
-        likelihood = _rate_as_further_disk(columns, column, is_named=bool(named)) if "disk" in fields else None
+        is_disk = "disk" in fields and _may_be_further_disk(columns, column, is_named=bool(named))
+        likelihood = "possible" if is_disk else None
     if likelihood is None:
         return None
     if "disk" in fields and "disk" not in missing:
@@ -137,14 +152,11 @@ def _rate_as_missing_figure(columns: ColumnDetection, column: int, *, is_named: 
     return "possible" if is_round and not columns.tool_headings else None
 
 
-def _rate_as_further_disk(columns: ColumnDetection, column: int, *, is_named: bool) -> _Likelihood:
+def _may_be_further_disk(columns: ColumnDetection, column: int, *, is_named: bool) -> bool:
     heading, has_unit = columns.heading(column), columns.has_size_unit(column)
     if columns.has_fixed_layout or not (has_unit or is_named) or "provisioned" in heading_words(heading):
-        return None
-    is_alternative = split_unit(heading).stem in GUEST_HEADINGS["disk"]
-    if columns.is_mapped_by_user("disk"):
-        return None if is_alternative else "possible"
-    return "likely" if has_unit and not is_alternative else "possible"
+        return False
+    return not (columns.is_mapped_by_user("disk") and split_unit(heading).stem in GUEST_HEADINGS["disk"])
 
 
 def _disk_choices(columns: ColumnDetection, heading: str) -> list[Choice]:
@@ -192,9 +204,14 @@ def _repeats_read_sizes(columns: ColumnDetection, column: int) -> bool:
 
 
 def _have_equal_sums(columns: ColumnDetection, first: Sequence[int], second: Sequence[int]) -> bool:
-    """Whether two sets of columns have the same sum in every row, within 3 % for rounding and decimal units."""
+    """Whether two sets of columns have about the same sum in every row."""
     sums = (
         [sum(sizes) for sizes in zip(*(sample_sizes(columns, column) for column in group), strict=True)]
         for group in (first, second)
     )
-    return bool(second) and all(abs(one - other) * 33 <= one for one, other in zip(*sums, strict=True))
+    return bool(second) and all(is_about_equal(one, other) for one, other in zip(*sums, strict=True))
+
+
+def is_about_equal(size: Number, other: Number) -> bool:
+    """Whether two sizes are within 3 %, which allows for rounding and decimal units."""
+    return abs(size - other) * 33 <= size

@@ -25,7 +25,13 @@ from wizard.importers.formats.rvtools.columns import (
 from wizard.importers.formats.rvtools.rows import VmRecord
 from wizard.importers.inventory.detected_columns import ColumnDetection
 from wizard.importers.inventory.equipment import PORT_COLUMNS
-from wizard.importers.inventory.guests import location_name, note_excluded_rows, sanitise_name, short_host_name
+from wizard.importers.inventory.guests import (
+    location_name,
+    note_excluded_rows,
+    note_vm_count,
+    sanitise_name,
+    short_host_name,
+)
 from wizard.importers.inventory.list_reading import note_further_vms
 from wizard.importers.inventory.merging import (
     ImportAudit,
@@ -140,6 +146,7 @@ def read_source(source: ImportSource) -> InventoryPart:
         records, unnamed = rows.read_vinfo_rows(vinfo, audit)
     note_excluded_rows(((record.row, record.excluded) for record in records), "vInfo", audit)
     sized = [record for record in records if record.excluded is None]
+    note_vm_count(source.tables["vinfo"], len(sized), audit)
     found_hosts = _read_other_sheets(sheets, records, sized, audit)
     checks.check_plausibility(sized, audit)
     columns.questions += checks.unit_questions(sized, columns)

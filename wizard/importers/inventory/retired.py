@@ -1,0 +1,93 @@
+"""Ask about VMs that may no longer exist: those marked as retired, and those on a hidden sheet."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Final
+
+from wizard.importers.columns.cells import normalise_heading, parse_bool
+from wizard.importers.columns.headings import (
+    CELL_KEYWORDS,
+    HEADING_KEYWORDS,
+    SHEET_KEYWORDS,
+    heading_words,
+    normalise_all,
+)
+from wizard.importers.inventory.detected_columns import ColumnDetection
+from wizard.importers.inventory.guests import MachineTable
+from wizard.importers.inventory.merging import ImportAudit, join_first
+from wizard.importers.inventory.overrides import sheet_answer
+from wizard.model.text import Text
+from wizard.model.understood import IGNORED_COLUMN, IGNORED_SHEET, REASON_USER_CHOICE, VM_SHEET, Choice, Question
+
+_RETIRED_STATES: Final = frozenset(normalise_all(CELL_KEYWORDS["retired"]))
+_LEAVE_OUT, _COUNT = Text("Leave out"), Text("Include")
+
+
+def settle_retired_vms(sheet: MachineTable, answer: str | None, audit: ImportAudit) -> None:
+    """Leave out the VMs that a column marks as retired unless the user counts them; without an answer, ask."""
+    rows = _find_retired_rows(sheet.columns)
+    retired = [machine for machine in sheet.machines if machine.row in rows and machine.excluded is None]
+    if not retired:
+        return
+    names, count = join_first([machine.name for machine in retired]), sum(machine.count for machine in retired)
+    if answer == "include":
+        text = Text("retired VMs, counted as you specified: {count} ({names})")
+    else:
+        text = Text("excluded: retired VMs, as you specified: {count} ({names})")
+        rows = {machine.row for machine in retired}
+        sheet.machines = [machine for machine in sheet.machines if machine.row not in rows]
+    if answer is None:
+        text = Text("{count:VM is|VMs are} marked as retired ({names}): leave out or include?")
+        choices = (Choice("exclude", _LEAVE_OUT), Choice("include", _COUNT))
+        sheet.columns.questions.append(Question("retired", text.filled(count=count, names=names), choices))
+    else:
+        audit.add("info", sheet.name, text.filled(count=count, names=names))
+
+
+def _find_retired_rows(columns: ColumnDetection) -> set[int]:
+    rows: set[int] = set()
+    for column, heading in enumerate(columns.table.header):
+        meaning, words = columns.assignments.get(column), heading_words(heading)
+        if meaning is not None and (meaning.field, meaning.reason) == (IGNORED_COLUMN, REASON_USER_CHOICE):
+            continue
+        is_flag = normalise_heading(heading) in _RETIRED_STATES
+        if is_flag or (words & HEADING_KEYWORDS["lifecycle"] and not words & HEADING_KEYWORDS["not"]):
+            cells = columns.column_cells(column)
+            marks = {
+                cell
+                for cell in set(cells)
+                if (parse_bool(cell) or cell in ("x", "X", 1) if is_flag else _is_retired_state(str(cell)))
+            }
+            if marks:
+                rows.update(row for (row, _), cell in zip(columns.table.rows, cells, strict=True) if cell in marks)
+    return rows
+
+
+def _is_retired_state(text: str) -> bool:
+    """Whether a cell is a state such as “Retired”, possibly with a code or a date."""
+    return normalise_heading(text).strip("0123456789") in _RETIRED_STATES
+
+
+def is_set_aside(columns: ColumnDetection) -> bool:
+    """Whether a sheet is hidden, or titled as a list of retired VMs."""
+    return columns.table.is_hidden or bool(heading_words(columns.table.name) & SHEET_KEYWORDS["retired"])
+
+
+def ask_about_sheets_set_aside(sheets: Sequence[MachineTable], overrides: Mapping[str, str]) -> None:
+    """Ask whether the VMs of such a sheet count, unless the file has no other list; its other questions can wait."""
+    if all(is_set_aside(sheet.columns) for sheet in sheets):
+        return
+    for sheet in sheets:
+        if not is_set_aside(sheet.columns) or sheet_answer(overrides, sheet.name):
+            continue
+        if not sheet.machines and not sheet.columns.questions:
+            continue
+        if sheet.columns.table.is_hidden:
+            text = Text("the hidden sheet “{sheet}” lists {count:VM|VMs} ({names}): leave out or include?")
+        else:
+            text = Text("“{sheet}” lists {count:VM|VMs} that may be retired ({names}): leave out or include?")
+        names = join_first([machine.name for machine in sheet.machines], 3) or "–"
+        text = text.filled(sheet=sheet.name, count=sheet.vm_count or sheet.rows, names=names)
+        choices = (Choice(sheet.name, _LEAVE_OUT, IGNORED_SHEET), Choice(sheet.name, _COUNT, VM_SHEET))
+        sheet.columns.questions[:] = [Question(IGNORED_SHEET, text, choices)]
