@@ -48,6 +48,7 @@ from wizard.model.project import HARDWARE_PINS, Project
 from wizard.model.revisions import existing_as_sized, revision_with_kept_hardware
 from wizard.model.rulebook import RETIRED_RULES, Rulebook
 from wizard.model.text import Text
+from wizard.model.vm_aliases import project_vm_aliases
 
 if TYPE_CHECKING:
     from wizard.model.hardware import Hardware
@@ -137,6 +138,7 @@ def assess(
         configured=_fixed_design(project, sized, existing, context, prices),
         rules_changed=(*_describe_rule_overrides(rules), *_describe_retired_rules(project)),
         fingerprint=fingerprint(project, catalogue, rules),
+        vm_aliases=project_vm_aliases(project),
     )
 
     def resize(sold_parts: Catalogue) -> Assessment:

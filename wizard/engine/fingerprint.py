@@ -12,6 +12,7 @@ from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import GuestGroup, Project
 from wizard.model.rulebook import Rulebook
+from wizard.model.vm_aliases import project_vm_aliases, with_vm_aliases
 
 _GROUP_JSON_CACHE = EqualityCache[tuple[GuestGroup, ...], bytes](maxsize=64)
 """JSON of the guest groups, cached in chunks so that a keystroke re-serialises only one chunk."""
@@ -23,7 +24,7 @@ def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
     Offer terms, purchase prices and imported VM names are left out, because guesses could be tested against the digest.
     """
     parts, values = catalogue_cache_for(catalogue, rules).fingerprint_texts
-    workload = project.workload
+    workload = with_vm_aliases(project.workload, project_vm_aliases(project))
     without_groups = project.model_copy(update={"workload": workload.model_copy(update={"groups": ()})})
     # User text cannot match this marker, because JSON escapes its quotation marks.
     before, marker, after = without_groups.model_dump_json(

@@ -150,6 +150,8 @@ class Assessment:
     """The designs of those topologies whose hardware the offer's edits reduce, as they would be sold."""
     unpriced_kinds: Annotated[tuple[str, ...], Field(exclude=True)] = ()
     """The catalogue lists in which a binding offer needs a further price before it can be designed as required."""
+    vm_aliases: Annotated[dict[str, str], Field(exclude=True)] = field(default_factory=dict, hash=False)
+    """The aliases that a customer's documents show for the imported VM names in the texts."""
     format: Literal["rackwright-assessment/1"] = field(default="rackwright-assessment/1")
 
     @property

@@ -338,7 +338,7 @@ class OfferTerms(Particulars, Pricing):
     show_budget: bool = False
     """Whether the offer mentions the customer's budget and any shortfall. A tender bid never does."""
     attach_vm_list: bool = False
-    """Whether the project inside the customer's PDF keeps ``inventory`` and the ``members`` of the groups."""
+    """Whether the customer's files name imported VMs, and the project inside the PDF keeps ``inventory``."""
     vat_percent: Percent | None = None
     """VAT rate in percent. Default: the standard rate of ``customer.country``."""
     package_price: bool = False

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from wizard.model.judgement import Level, Verdict
 from wizard.model.project import Topology
-from wizard.model.text import Text
+from wizard.model.text import Text, VmNames
 
 if TYPE_CHECKING:
     from wizard.model.catalogue import Part
@@ -216,13 +216,23 @@ def join_labels(labels: Mapping[str, Text], *keys: str) -> Text:
     return join_texts(labels.get(key, Text("{key}", key=key)) for key in keys)
 
 
+_MAX_NAMES_SHOWN = 2
+
+
 def abbreviate_names(names: Sequence[str]) -> Text:
     """Return the first two names and the number of remaining ones."""
-    max_shown = 2
-    shown = ", ".join(name or "?" for name in names[:max_shown])
-    if len(names) <= max_shown:
+    return _with_remainder(", ".join(name or "?" for name in names[:_MAX_NAMES_SHOWN]), len(names))
+
+
+def abbreviate_vm_names(names: Sequence[str]) -> Text:
+    """Return the first two names of VMs or their groups and the number of remaining ones."""
+    return _with_remainder(VmNames(tuple(names[:_MAX_NAMES_SHOWN])), len(names))
+
+
+def _with_remainder(shown: str | VmNames, total: int) -> Text:
+    if total <= _MAX_NAMES_SHOWN:
         return Text("{text}", text=shown)
-    return Text("{text} and {n} more", text=shown, n=len(names) - max_shown)
+    return Text("{text} and {n} more", text=shown, n=total - _MAX_NAMES_SHOWN)
 
 
 def customer_backup_label(product: str) -> Text:

@@ -42,6 +42,8 @@ class Language:
     messages: Mapping[str, str] = field(default_factory=dict)
     region: str = ""
     usage: LocaleFormats = field(default_factory=LocaleFormats)
+    vm_aliases: Mapping[str, str] = field(default_factory=dict)
+    """What to show instead of some :class:`VmNames`; set for a customer's documents."""
 
     @property
     def tag(self) -> str:
@@ -155,7 +157,7 @@ def _format_value(value: Any, spec: str, language: Language) -> str:
             return language.translate(value)
     if "|" in spec:
         return language.counted(value, spec.removeprefix("+"), signed=signed)
-    if isinstance(value, Text | Translations):
+    if isinstance(value, Text | Translations | VmNames):
         return value.render(language)
     if isinstance(value, date):
         return language.usage.day("{name} {year}", value) if spec == "month" else language.day(value)
@@ -171,6 +173,30 @@ class Translations:
     def render(self, language: Language) -> str:
         """Return the message in ``language``, or else the default."""
         return dict(self.texts).get(language.code, self.texts[0][1])
+
+
+@dataclass(frozen=True, slots=True)
+class VmNames:
+    """Names of VMs or their groups as a value of a text, so that a customer's documents can replace them.
+
+    Examples
+    --------
+    >>> VmNames(("erp", "erp 2", "web")).render(Language(vm_aliases={"erp": "VM #1"}))
+    'VM #1, VM #1 2, web'
+    """
+
+    names: tuple[str, ...]
+
+    def render(self, language: Language) -> str:
+        """Return the names, separated by commas."""
+        return ", ".join(_with_alias(name, language.vm_aliases) or "?" for name in self.names)
+
+
+def _with_alias(name: str, aliases: Mapping[str, str]) -> str:
+    group, _, number = name.rpartition(" ")  # the VMs of a group are numbered after it
+    if name not in aliases and group in aliases and number.isdecimal():
+        return f"{aliases[group]} {number}"
+    return aliases.get(name, name)
 
 
 @dataclass(frozen=True, init=False)

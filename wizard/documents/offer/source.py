@@ -43,13 +43,17 @@ class DocumentSource:
     """The selected chapters, or ``None`` for the edition's defaults."""
 
     def __post_init__(self) -> None:
-        # Every file with prices is written from a Source, so this guard covers them all.
+        # Every file with prices is written from a Source, so these guards cover them all.
         if self.offer.at_cost and self.offer.view == "customer":
             reason = Text(
                 "for some parts only the purchase price is known, which customers must not see; enter a markup or "
                 "margin in the offer or for the price list"
             )
             raise InputFault(Text("offer: {reason}", reason=reason))
+        aliases = self.offer.assessment.vm_aliases
+        if aliases and self.offer.view == "customer" and not self.offer.project.offer.attach_vm_list:
+            language = replace(self.formatter.language, vm_aliases=aliases)
+            object.__setattr__(self, "formatter", replace(self.formatter, language=language))
 
     def has_chapter(self, chapter: str) -> bool:
         """Return whether a chapter is selected."""

@@ -16,7 +16,7 @@ from wizard.engine.storage.rebuild import rebuild_time_reason
 from wizard.engine.topologies.restart import ha_restart_minutes
 from wizard.engine.topologies.spec import Shape
 from wizard.model.assessment import Reason
-from wizard.model.text import Text
+from wizard.model.text import Text, VmNames
 from wizard.model.units import ceil_exact, floor_exact
 
 
@@ -63,7 +63,7 @@ def no_design_reason(result: SearchResult, largest: Shape, search_cache: SearchC
             Text(
                 "After the planned failure, there is no capacity for {guest} ({memory:size}, {vcpus:vCPU|vCPUs}), "
                 "even with {nodes:node|nodes}.",
-                guest=result.unplaced.name,
+                guest=VmNames((result.unplaced.name,)),
                 memory=guest.memory_bytes,
                 vcpus=guest.vcpus,
                 nodes=result.nodes_tried,

@@ -21,7 +21,7 @@ from wizard.model.assessment import Compute
 from wizard.model.calculation import rename_provenance
 from wizard.model.names import short_part_name
 from wizard.model.node_group import NodeGroup
-from wizard.model.text import Text
+from wizard.model.text import Text, VmNames
 
 ALL_PLACED = Text("every guest placed")
 HA_PLACED = Text("every guest with HA placed")
@@ -108,7 +108,7 @@ def _after_failure_titles(*, planned: bool) -> _AfterFailureTitles:
 def _describe_placement(unplaced_guest: UnplacedGuest | None, shape: Shape, demand: Demand) -> Text:
     if unplaced_guest is None:
         return HA_PLACED if shape.failures and demand.non_ha_guests else ALL_PLACED
-    return Text("no capacity for {guest}", guest=unplaced_guest.name)
+    return Text("no capacity for {guest}", guest=VmNames((unplaced_guest.name,)))
 
 
 def _record_node_capacities(cluster: ResolvedCluster, ledger: Ledger) -> list[ComputeCapacity]:

@@ -10,8 +10,8 @@ from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Finding, Level
 from wizard.model.measured import total_measured_use
-from wizard.model.names import abbreviate_names
-from wizard.model.text import Text
+from wizard.model.names import abbreviate_vm_names
+from wizard.model.text import Text, VmNames
 
 
 def check_guest_mobility(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -32,7 +32,7 @@ def check_guest_mobility(cluster: ResolvedCluster, context: Context) -> Iterator
         text = Text(
             "Containers restart when migrated (up to {seconds} s to shut down): {names}.",
             seconds=context.rules("cluster.container_restart_s"),
-            names=abbreviate_names(containers),
+            names=abbreviate_vm_names(containers),
         )
         yield context.finding(Level.ADVICE, "cluster.container_restart_s", text)
     node_bound = [guest for guest in classes if not guest.migratable]
@@ -45,14 +45,14 @@ def check_guest_mobility(cluster: ResolvedCluster, context: Context) -> Iterator
     if without_ha := [name for guest in node_bound if not guest.ha for name in guest.names]:
         text = Text(
             "Tied to their node, with no live migration and no restart elsewhere if it fails: {names}.",
-            names=abbreviate_names(without_ha),
+            names=abbreviate_vm_names(without_ha),
         )
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
     if with_ha := [name for guest in node_bound if guest.ha for name in guest.names]:
         text = Text(
             "No live migration; HA restarts them only if every node has the same device, mapped under the same name: "
             "{names}.",
-            names=abbreviate_names(with_ha),
+            names=abbreviate_vm_names(with_ha),
         )
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
     yield from _check_anti_affinity(cluster, context)
@@ -75,7 +75,7 @@ def check_widest_guest(cluster: ResolvedCluster, context: Context) -> Iterator[F
             text = Text(
                 "{guest} has {n:vCPU|vCPUs}, but may run on a node with {cores:core|cores}: under load, it slows down "
                 "the host and the other VMs.",
-                guest=widest.name or "VM",
+                guest=VmNames((widest.name or "VM",)),
                 n=widest.vcpus,
                 cores=cores,
             )

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Finding, Level
 from wizard.model.project import ObstacleKind
-from wizard.model.text import Text
+from wizard.model.text import Text, VmNames
 
 _ADVICE, _WARNING = Level.ADVICE, Level.WARNING
 _OBSTACLE_MESSAGES: Mapping[ObstacleKind, tuple[Level, Text]] = {
@@ -73,7 +73,7 @@ def check_migration_obstacles(context: Context) -> Iterator[Finding]:
 def _format_guest_names(names: Sequence[str], context: Context) -> Text:
     """List the affected guests, truncated to the number that the rulebook allows."""
     limit = context.rules.whole("moving.named")
-    shown = ", ".join(name or "?" for name in names[:limit])
+    shown = VmNames(tuple(names[:limit]))
     if len(names) <= limit:
         return Text("{names}", names=shown)
     return Text("{names} and {n} more", names=shown, n=len(names) - limit)

@@ -31,7 +31,7 @@ from wizard.model.project import (
 from wizard.model.revisions import existing_as_sized, keeps_hardware_without_standard
 from wizard.model.rulebook import Rulebook
 from wizard.model.standard import DEFAULT_STANDARD, SUBSCRIPTION_LEVELS, DesignStandard, StandardRule
-from wizard.model.text import Text
+from wizard.model.text import Text, VmNames
 from wizard.model.units import percent_to_share
 
 
@@ -450,7 +450,7 @@ def _record_media_assumptions(groups: tuple[GuestGroup, ...], defaults: _Default
         text = Text(
             "Storage performance not specified for {names}: with {size:size} or more per VM, hard disks are assumed "
             "to be fast enough, as for files, archives and video.",
-            names=", ".join(dict.fromkeys(group.name or "–" for group in by_medium.assumed[:3])),
+            names=VmNames(tuple(dict.fromkeys(group.name or "–" for group in by_medium.assumed[:3]))),
             size=defaults.rules("storage.disk_from"),
         )
         defaults.record("workload.groups.storage", "disk", text)

@@ -13,7 +13,7 @@ from wizard.engine.drill.guests import DownReason
 from wizard.engine.drill.outcome import FailureOutcome
 from wizard.engine.drill.pool_state import placeable_copies, pool_states
 from wizard.model.failures import Answer, Device, DeviceKind, Failure, GuestCounts
-from wizard.model.names import abbreviate_names, join_texts, unchecked_backup_notice
+from wizard.model.names import abbreviate_vm_names, join_texts, unchecked_backup_notice
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_MINUTE, ceil_exact, percent_to_share
 
@@ -126,12 +126,12 @@ class FailureExplainer:
                 if cause == reason
                 for name in batch.names
             ]:
-                details.append(text.filled(n=len(names), names=abbreviate_names(names)))
+                details.append(text.filled(n=len(names), names=abbreviate_vm_names(names)))
         if names := [
             name for outcome in outcomes for batch in outcome.failover.needs_migration for name in batch.names
         ]:
             text = Text("Reserve capacity on one node for {names}: with all VMs spread evenly, no node has enough.")
-            details.append(text.filled(names=abbreviate_names(names)))
+            details.append(text.filled(names=abbreviate_vm_names(names)))
         return Answer(summary, join_sentences([*details, *self._describe_causes(), *self._describe_assumptions()]))
 
     def _describe_causes(self) -> Iterator[Text]:

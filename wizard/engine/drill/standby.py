@@ -17,7 +17,7 @@ from wizard.engine.fleet.sites import takes_over
 from wizard.engine.site_recovery import SITE_RTO_TITLE
 from wizard.model.assessment import Design
 from wizard.model.failures import Answer, Failure, GuestCounts, NodeGuests
-from wizard.model.names import abbreviate_names
+from wizard.model.names import abbreviate_vm_names
 from wizard.model.standby import MANUAL_FAILOVER_NOTICE, Standby
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_MINUTE
@@ -122,7 +122,7 @@ class StandbyFailover:
         details = [Text("{n:VM is|VMs are} started by hand at {site}.", n=started, site=site)]
         if down := failure.down_names:
             details.append(
-                Text("{n:VM is|VMs are} out of service: {names}.", n=len(down), names=abbreviate_names(down))
+                Text("{n:VM is|VMs are} out of service: {names}.", n=len(down), names=abbreviate_vm_names(down))
             )
         loss = Text("A VM that starts from its replica loses the changes since the last replication.")
         return replace(

@@ -15,7 +15,7 @@ from wizard.engine.storage.pool_capacity import pool_contexts
 from wizard.engine.topologies.requirements import unused_storage_reason
 from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.model.assessment import Finding, Level
-from wizard.model.names import abbreviate_names, short_part_name
+from wizard.model.names import abbreviate_vm_names, short_part_name
 from wizard.model.pools import with_pool_name
 from wizard.model.project import ExternalStorage
 from wizard.model.text import Text
@@ -89,7 +89,7 @@ def check_ceph_write_latency(cluster: ResolvedCluster, context: Context) -> Iter
             "write will be slower than on local drives. Test before deciding.",
             answers=max_writes,
             latency=latency,
-            names=abbreviate_names(list(dict.fromkeys(busy))),
+            names=abbreviate_vm_names(list(dict.fromkeys(busy))),
         )
         yield context.finding(Level.WARNING, "ceph.write_ms_nvme", text)
 
@@ -137,7 +137,7 @@ def check_open_medium(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
         text = Text(
             "Are hard disks fast enough for {names}? Size alone decides now: hard disks from {size:size} per VM, flash "
             "below. The answer changes the price.",
-            names=abbreviate_names([group.name or "–" for group in groups]),
+            names=abbreviate_vm_names([group.name or "–" for group in groups]),
             size=context.rules("storage.disk_from"),
         )
         yield context.finding(Level.WARNING, "storage.disk_from", text)

@@ -72,7 +72,7 @@ def _software(system: str) -> tuple[str, ...]:
 
 
 def vms_of_unique_size(inventory: StoredInventory, *, is_averaged: bool) -> set[str]:
-    """Return the VMs that give their name to their group. Offers print it, so no choice may single out others."""
+    """Return the VMs that give their name to their group; no import choice singles out others."""
     by_size: dict[tuple[object, ...], list[str]] = {}
     for vm in inventory.vms:
         disk = None if is_averaged else disk_size(vm, inventory.choices.storage)[0]

@@ -9,7 +9,6 @@ from typing import Final
 
 from wizard.flow.inventory.regrouping import with_inventory
 from wizard.flow.inventory.source_vms import MAX_NAME_LENGTH, as_import_note, as_source_vms
-from wizard.flow.offer.customer_view import without_vm_list
 from wizard.model.inventory import Inventory
 from wizard.model.project import Existing, Hypervisor, Project
 from wizard.model.stored_inventory import ImportNote, StoredInventory
@@ -107,7 +106,13 @@ def _with_groups_only(project: Project) -> Project:
     inventory = project.inventory or StoredInventory()
     text = Text("with more than {most:VM|VMs}, the project keeps only their groups", most=MAX_STORED_VMS)
     noted = inventory.model_copy(update={"choice_notes": (*inventory.choice_notes, as_import_note(text))})
-    return without_vm_list(project.model_copy(update={"inventory": noted}))
+    # A group that is named after its VM keeps it as a member, which marks the name as imported.
+    groups = tuple(
+        group.model_copy(update={"members": (group.name,) if group.name in group.members else ()})
+        for group in project.workload.groups
+    )
+    workload = project.workload.model_copy(update={"groups": groups})
+    return project.model_copy(update={"inventory": noted.without_names(), "workload": workload})
 
 
 def without_vms(project: Project, language: Language) -> Project:

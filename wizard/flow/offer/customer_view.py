@@ -17,6 +17,7 @@ from wizard.model.findings import Finding
 from wizard.model.offer import EXTENSION_SOLUTION, OfferLine, Remark, Solution
 from wizard.model.project import Project, Revision
 from wizard.model.text import Text
+from wizard.model.vm_aliases import imported_names, vm_aliases, with_vm_aliases
 
 _VENDOR_PRICE_FIELDS = {
     "purchase_net": None,
@@ -56,17 +57,22 @@ def _without_vendor_data(project: Project, lines: Sequence[PricedLine] = ()) -> 
     return project.model_copy(update={"offer": offer, "revisions": revisions, "handover": {}})
 
 
-def without_vm_list(project: Project) -> Project:
-    """Return the project and its revisions without the individual VMs of an import; its assumptions stay."""
-    changes: dict[str, object] = {}
+def without_vm_list(project: Project, known_names: Iterable[str] = ()) -> Project:
+    """Return the project and its revisions without the VMs of an import or their names; its assumptions stay.
+
+    ``known_names`` are further imported names: a revision does not keep the inventory.
+    """
+    imported = imported_names(project).union(known_names)
+    workload = with_vm_aliases(project.workload, vm_aliases(project.workload, imported))
+    changes: dict[str, object] = {} if workload is project.workload else {"workload": workload}
     if project.inventory is not None:
         changes["inventory"] = project.inventory.without_names() if project.uses_inventory else None
-    if any(group.members for group in project.workload.groups):
-        groups = tuple(group.model_copy(update={"members": ()}) for group in project.workload.groups)
-        changes["workload"] = project.workload.model_copy(update={"groups": groups})
+    if any(group.members for group in workload.groups):
+        groups = tuple(group.model_copy(update={"members": ()}) for group in workload.groups)
+        changes["workload"] = workload.model_copy(update={"groups": groups})
     if project.revisions:
         changes["revisions"] = tuple(
-            sent.model_copy(update={"asked": without_vm_list(sent.asked)}) for sent in project.revisions
+            sent.model_copy(update={"asked": without_vm_list(sent.asked, imported)}) for sent in project.revisions
         )
     return project.model_copy(update=changes) if changes else project
 

@@ -21,7 +21,7 @@ from wizard.model.text import Text
 from wizard.model.understood import IGNORED_COLUMN, IGNORED_SHEET, REASON_USER_CHOICE, VM_SHEET, Choice, Question
 
 _RETIRED_STATES: Final = frozenset(normalise_all(CELL_KEYWORDS["retired"]))
-_LEAVE_OUT, _COUNT = Text("Leave out"), Text("Include")
+_LEAVE_OUT, _COUNT = Text("Leave out"), Text("Count them")
 
 
 def settle_retired_vms(sheet: MachineTable, answer: str | None, audit: ImportAudit) -> None:
@@ -38,7 +38,7 @@ def settle_retired_vms(sheet: MachineTable, answer: str | None, audit: ImportAud
         rows = {machine.row for machine in retired}
         sheet.machines = [machine for machine in sheet.machines if machine.row not in rows]
     if answer is None:
-        text = Text("{count:VM is|VMs are} marked as retired ({names}): leave out or include?")
+        text = Text("{count:VM is|VMs are} marked as retired ({names}): leave out or count?")
         choices = (Choice("exclude", _LEAVE_OUT), Choice("include", _COUNT))
         sheet.columns.questions.append(Question("retired", text.filled(count=count, names=names), choices))
     else:
@@ -84,9 +84,9 @@ def ask_about_sheets_set_aside(sheets: Sequence[MachineTable], overrides: Mappin
         if not sheet.machines and not sheet.columns.questions:
             continue
         if sheet.columns.table.is_hidden:
-            text = Text("the hidden sheet “{sheet}” lists {count:VM|VMs} ({names}): leave out or include?")
+            text = Text("the hidden sheet “{sheet}” lists {count:VM|VMs} ({names}): leave out or count?")
         else:
-            text = Text("“{sheet}” lists {count:VM|VMs} that may be retired ({names}): leave out or include?")
+            text = Text("“{sheet}” lists {count:VM|VMs} that may be retired ({names}): leave out or count?")
         names = join_first([machine.name for machine in sheet.machines], 3) or "–"
         text = text.filled(sheet=sheet.name, count=sheet.vm_count or sheet.rows, names=names)
         choices = (Choice(sheet.name, _LEAVE_OUT, IGNORED_SHEET), Choice(sheet.name, _COUNT, VM_SHEET))

@@ -214,4 +214,4 @@ def _have_equal_sums(columns: ColumnDetection, first: Sequence[int], second: Seq
 
 def is_about_equal(size: Number, other: Number) -> bool:
     """Whether two sizes are within 3 %, which allows for rounding and decimal units."""
-    return abs(size - other) * 33 <= size
+    return 33 * (max(size, other) - min(size, other)) <= size

@@ -72,7 +72,9 @@ class TermsTab(OfferTab):
             session,
             "offer.attach_vm_list",
             Text("Attach the imported VM list"),
-            Text("The project inside the PDF then has the name and details of every imported VM."),
+            Text(
+                "The customer’s files then name the imported VMs, and the project inside the PDF has all their details."
+            ),
         )
         self.add_field(grid, vm_list, span=2)
         card.add(grid)

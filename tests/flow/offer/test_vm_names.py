@@ -1,0 +1,194 @@
+"""Imported VM names reach a customer's file only if the offer attaches the VM list."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from datetime import date
+
+import pytest
+
+from tests.flow.offer.test_leaks import extract_all_texts
+from tests.imported import draft_project
+from tests.importers.inventory.test_whole_file import read
+from wizard import cli
+from wizard.documents.line_layouts import bundled_layouts
+from wizard.documents.offer.editions import EDITIONS
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export.sending import with_sent_revision
+from wizard.flow.export.status import copy_for_new_customer
+from wizard.flow.inventory import importing
+from wizard.flow.inventory.regrouping import with_own_rows
+from wizard.flow.offer.customer_view import customer_project
+from wizard.flow.offers import make_offer
+from wizard.flow.ordering import FILE_KINDS, Order
+from wizard.flow.quoting import order_contents, project_attachment
+from wizard.flow.results.drill import with_drill_results
+from wizard.flow.sizing import bundled_sizer
+from wizard.flow.tender.bundle import build_bid_bundle
+from wizard.model.answers import with_answers
+from wizard.model.assessment import ASSESSMENT_ADAPTER
+from wizard.model.project import GuestGroup, Obstacle, Project, Site, SiteLink, Workload
+from wizard.model.revisions import is_unchanged_since_sent
+from wizard.model.text import ENGLISH
+from wizard.model.units import GIB
+from wizard.model.vm_aliases import project_vm_aliases
+from wizard.persistence.languages import language
+from wizard.persistence.projects import project_text, write_project
+
+DAY = date(2026, 12, 1)
+NAME = "quokka"
+TYPED_NAME = "Accounting"
+FILES = {
+    "vms.csv": """Name;Status;vCPU;RAM (GB);Disk (GB);OS
+quokka-db;on;40;128;900;Debian 12
+quokka-archive;on;4;16;12000;Debian 12
+quokka-old, east;on;2;4;60;Windows Server 2003
+quokka-dongle;on;2;6;60;Debian 12
+quokka-lab;on;2;10;60;Debian 12
+quokka-ledger;on;6;24;200;Debian 12
+quokka-web1;suspended;2;8;50;Debian 12
+quokka-web2;on;2;8;50;Debian 12
+quokka-web3;on;2;8;50;Debian 12
+""",
+    "hosts.csv": "Host;Model;Sockets;Cores;RAM (GB)\n"
+    + "".join(f"esx{number};PowerEdge R740;2;32;192\n" for number in range(3)),
+}
+EDITS = {
+    "quokka-db": {"iops": 20_000},
+    "quokka-dongle": {"migratable": False},
+    "quokka-lab": {"ha": False, "standby": False, "kind": "container", "vcpus_per_core": 2},
+    "quokka-ledger": {"name": TYPED_NAME},
+}
+VARIANTS = {
+    "existing servers": {"existing.keep_nodes": True},
+    "standby site": {
+        "existing.servers": None,
+        "sites": (Site(name="Ulm", role="data"), Site(name="Kiel", role="standby")),
+        "site_links": (SiteLink(between=("Ulm", "Kiel"), rtt_ms=10, gbps=1),),
+    },
+    "pins that are too small": {"preferences.memory_per_node": 128 * GIB, "preferences.topology": "hci-ceph"},
+}
+
+
+@pytest.fixture
+def project(tmp_path):
+    """Return an imported project in which warnings, assumptions and failures name single VMs."""
+    imported = with_own_rows(draft_project(read(tmp_path, FILES)), {"quokka-web3"}, ENGLISH)
+    groups = tuple(group.model_copy(update=EDITS.get(group.name, {})) for group in imported.workload.groups)
+    return with_answers(imported, {"workload.groups": groups, "offer.vendor": "Example IT"})
+
+
+def size(project, on=DAY):
+    return bundled_sizer().size(project, on)
+
+
+def full_offer(project, view="customer"):
+    """Return an offer whose failures were simulated with the real names."""
+    assessment = with_drill_results(project, size(project))
+    return build_full_offer(project, assessment, size, on=DAY, view=view)
+
+
+def sent(project):
+    return freeze_revision(project, make_offer(project, size(project), on=DAY, view="internal"), ENGLISH)
+
+
+def files_with(word, contents):
+    return {name for name, content in contents.items() if any(word in t for t in extract_all_texts(name, content))}
+
+
+def render(offer, code="en", **order):
+    defaults = {"kinds": FILE_KINDS, "edition": "complete", "plain": True, "columns": ""}
+    return order_contents(offer, language(code), Order(**defaults | order))
+
+
+@pytest.mark.slow
+def test_no_edition_or_format_has_a_name_after_a_sent_revision(project):
+    first = sent(project)
+    changed = with_answers(first, {"workload.groups": first.workload.groups[:-1], "workload.years": 4})
+    explored = bundled_sizer().explore(changed, size(changed))
+    offer = with_sent_revision(build_full_offer(changed, explored, size, on=DAY), sent(changed))
+    contents = render(offer, columns=next(iter(bundled_layouts())))
+    for edition in EDITIONS.keys() - {"complete"}:
+        contents |= render(offer, "de", kinds=("pdf", "docx"), edition=edition)
+    assert len(contents) == 2 * len(EDITIONS) + 4
+    assert files_with(NAME, contents) == set()
+    assert files_with(TYPED_NAME, contents) >= {name for name in contents if name.endswith(".pdf")}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("variant", VARIANTS)
+def test_findings_and_failures_have_no_name(project, variant):
+    assert files_with(NAME, render(full_offer(with_answers(project, VARIANTS[variant])))) == set()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("variant", VARIANTS)
+def test_every_text_of_an_assessment_marks_its_names(project, variant):
+    """This includes the texts of designs that no document prints today; only the window shows the lists of names."""
+    project = with_answers(project, VARIANTS[variant])
+    assessment = with_drill_results(project, size(project))
+
+    def dump(shown):
+        data = ASSESSMENT_ADAPTER.dump_json(assessment, context={"language": shown}).decode()
+        return re.sub(r'"(down|taken)_names":\[.*?\]', "", data)
+
+    assert NAME in dump(ENGLISH)
+    assert dump(replace(ENGLISH, vm_aliases=assessment.vm_aliases)).count(NAME) == 0
+
+
+@pytest.mark.slow
+def test_handover_of_a_sent_offer_keeps_the_names(project, tmp_path):
+    write_project(sent(project), tmp_path / "sent.rackwright")
+    assert cli.main(["handover", str(tmp_path / "sent.rackwright"), "--out", str(tmp_path / "out")]) == 0
+    contents = {path.name: path.read_bytes() for path in (tmp_path / "out").rglob("*") if path.is_file()}
+    assert files_with("quokka-old, east", contents)
+    assert files_with("VM #", contents) == set()
+
+
+@pytest.mark.slow
+def test_bid_has_no_name(project, tmp_path):
+    path = tmp_path / "requirements.txt"
+    path.write_text("- At least 2 servers\n- All VMs restart after a node failure\n", encoding="utf-8")
+    bundle = build_bid_bundle(project, path, size, DAY, ENGLISH)
+    assert files_with(NAME, {file.name: file.content for file in bundle.files}) == set()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("view", "attached"), [("internal", False), ("customer", True)])
+def test_internal_view_and_attached_list_keep_the_names(project, view, attached):
+    offer = full_offer(with_answers(project, {"offer.attach_vm_list": attached}), view)
+    contents = render(offer, kinds=("xlsx", "docx"))
+    assert (files_with("quokka-archive", contents), files_with("VM #", contents)) == (set(contents), set())
+
+
+@pytest.mark.slow
+def test_reopened_pdf_gives_the_same_offer_and_is_still_as_sent(project):
+    frozen = sent(project)
+    offer = with_sent_revision(make_offer(frozen, size(frozen), on=DAY), frozen)
+    reopened = Project.model_validate_json(project_attachment(offer, ENGLISH).content)
+    assert is_unchanged_since_sent(reopened)
+    assert customer_project(reopened) == reopened
+    draft = reopened.model_copy(update={"revisions": ()})
+    again = make_offer(draft, size(draft), on=DAY)
+    assert (again.total_net, again.sized.configuration) == (offer.total_net, offer.sized.configuration)
+    assert again.assessment.fingerprint == offer.assessment.fingerprint
+
+
+def test_copy_for_another_customer_has_no_name(project):
+    assert NAME not in project_text(copy_for_new_customer(project, ENGLISH))
+
+
+def test_import_that_keeps_only_groups_still_knows_its_names(tmp_path, monkeypatch):
+    monkeypatch.setattr(importing, "MAX_STORED_VMS", 2)
+    project = draft_project(read(tmp_path, FILES))
+    assert (project.inventory.vms, project.workload.groups[0].name) == ((), "quokka-db")
+    assert NAME not in project_text(customer_project(project))
+
+
+def test_without_an_inventory_only_the_names_in_obstacles_are_known_as_imported():
+    groups = tuple(GuestGroup(name=name, vcpus=1, memory=GIB, disk=GIB) for name in ("VM #1", "erp", "web"))
+    workload = Workload(groups=groups, obstacles=(Obstacle(kind="snapshot", guests=("mail", "erp")),))
+    project = Project(format="rackwright-project/1", workload=workload)
+    assert project_vm_aliases(project) == {"erp": "VM #2", "mail": "VM #3"}
