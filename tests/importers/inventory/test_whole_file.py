@@ -94,16 +94,16 @@ def notes(inventory: Inventory, level: str) -> str:
         "Name;CPU count;CPU core count;RAM GB;Disk GB\nweb;2;2;4;60\ndb;6;6;32;540\n",
         "Name;Number of Processors;Cores per Processor;RAM GB;Disk GB\nweb;2;1;4;60\ndb;2;3;32;540\n",
         "Name;Sockel;Kerne pro Sockel;RAM GB;Disk GB\nweb;1;2;4;60\ndb;2;3;32;540\n",
-        "Name;Sockets;Cores;RAM GB;Disk GB\nweb;2;1;4;60\ndb;2;3;32;540\n",
         "Name;CPUs;Kerne;RAM GB;Disk GB\nweb;1;2;4;60\ndb;1;6;32;540\n",
         "Name;Processors;Logical processors;RAM GB;Disk GB\nweb;2;2;4;60\ndb;2;6;32;540\n",
         "Name;Kerne;Soll-CPU;Lizenzierte Kerne;RAM GB;Disk GB\nweb;2;4;4;4;60\ndb;6;12;8;32;540\n",
+        "Name;Anzahl;CPU;CPU gesamt;RAM GB;Disk GB\nweb;2;4;8;18;300\n",
         # Names beside a column that a heading alone would suggest.
         "AssetName;Domain;Cores;RAM GB;Disk GB\nweb;EXAMPLE;2;4;60\ndb;EXAMPLE;6;32;540\n",
         "Objekt;System;Cores;RAM GB;Disk GB\nweb;Linux;2;4;60\ndb;Linux;6;32;540\n",
         # Load beside a size, and states that are not those of the VM.
         "Name;vCPU;RAM GB;Storage Total GB;Storage Utilization\nweb;2;4;60;0.4\ndb;6;32;540;0.5\n",
-        "Name;vCPU;RAM GB;Disk GB;Snapshot status;Role\nweb;2;4;60;deleted;Archived\ndb;6;32;540;;\n",
+        "Name;vCPU;RAM GB;Disk GB;Log status;Role\nweb;2;4;60;deleted;Archived\ndb;6;32;540;;\n",
         # A sheet of disks that agrees with the list.
         {"a.csv": VMS, "b.csv": "VM;Drive;Size (GB)\nweb;C;60\ndb;C;40\ndb;D;499\n"},
         # Replicas.
@@ -261,6 +261,8 @@ def test_slight_doubt_is_a_warning_and_does_not_stop_the_import(tmp_path: Path, 
         ("Name;CPUs;Kerne;RAM GB;Disk GB\nweb;2;2;4;60\ndb;6;3;32;540\n", 1, [8, 22]),
         ("Name;CPUs;Cores per CPU;RAM GB;Disk GB\nweb;2;1;4;60\ndb;6;3;32;540\n", 1, [8, 20]),
         ("Name;CPUs;Cores per CPU;RAM GB;Disk GB\nweb;4;1;4;60\ndb;2;2;32;540\n", 1, [8, 6]),
+        ("Name;CPU;Total cores;RAM GB;Disk GB\nweb;2;24;4;60\ndb;6;24;32;540\n", 1, [8, 48]),
+        ("Name;Sockets;Cores;RAM GB;Disk GB\nweb;2;1;4;60\ndb;2;3;32;540\n", 1, [8, 4]),
         ("Name;CPUs;SQL cores;RAM GB;Disk GB\nweb;2;4;4;60\ndb;6;8;32;540\n", 1, [8, 12]),
     ],
 )

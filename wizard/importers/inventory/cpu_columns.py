@@ -14,11 +14,11 @@ from wizard.model.understood import IGNORED_COLUMN, REASON_CELLS, REASON_HEADING
 
 _Reading = Literal["cpus", "cores", "product"]
 """The vCPUs are the figure of the CPU column, that of the core column, or the product of both."""
+_FIGURES: Final[tuple[Literal["cpus", "cores"], ...]] = ("cpus", "cores")
 _PER_CPU_FIELDS: Final = ("cores_per_vcpu", "cores_per_socket")
 _CMDB_CORE_HEADING: Final = "cpucorecount"
 """ServiceNow defines it as the cores per CPU, but some of its sources fill in the total."""
 _MAX_USUAL_SOCKETS: Final = 4
-_MAX_SOCKETS: Final = 16
 _PLAIN_WORDS: Final = frozenset[str]().union(
     *(HEADING_KEYWORDS[kind] for kind in ("vcpus", "cores", "counts", "per", "total", "virtual", "socket", "filler"))
 )
@@ -104,46 +104,59 @@ def _possible_readings(columns: ColumnDetection, cpus: int, cores: int, rows: Se
 
 
 def _fitting_readings(columns: ColumnDetection, cpus: int, cores: int, rows: Sequence[_Counts]) -> list[_Reading]:
-    """Rule out readings: a VM's total is a multiple both of its sockets and of its cores per socket."""
-    is_sockets, has_sockets = cpus in columns.columns_for("sockets"), bool(columns.columns_for("sockets"))
-    if not is_sockets and (has_sockets or _has_word(columns, cpus, "total", "cores")):
+    if cpus in columns.columns_for("sockets"):
+        if _is_per_cpu(columns, cores):
+            return ["product"]
+        if _has_word(columns, cores, "total"):
+            return ["cores"]
+        return ["cores", "product"] if _may_be_total(rows, "cores") else ["product", "cores"]
+    if columns.columns_for("sockets") or _has_word(columns, cpus, "total", "cores"):
         return ["cpus"]
-    if not is_sockets and cores not in columns.assignments and not _is_plain(columns, cores):
+    if cores not in columns.assignments and not _is_plain(columns, cores):
         return ["cpus", "product"] if _is_per_cpu(columns, cores) else ["cpus", "cores"]
-    cpus_may_be_total = not is_sockets and all(row.cpus % row.cores == 0 for row in rows)
+    looks_like_sockets = not _has_word(columns, cpus, "virtual") and all(row.cpus <= _MAX_USUAL_SOCKETS for row in rows)
     if _is_per_cpu(columns, cores):
-        return ["product"] if is_sockets else _readings_per_cpu(columns, cores, rows, cpus_may_be_total)
-    if not rows or all(row.cpus == row.cores for row in rows):
-        return ["cores", "product"] if is_sockets else ["cpus"]
-    if _has_word(columns, cores, "total") and all(row.cores >= row.cpus for row in rows):
-        return ["cores"]
-    if not is_sockets and (_has_word(columns, cpus, "virtual") or max(row.cpus for row in rows) > _MAX_SOCKETS):
-        return ["cpus"] if all(row.cores == 1 for row in rows) else ["cpus", "product", "cores"]
-    order: tuple[_Reading, ...] = ("cpus", "cores", "product")
-    if normalise_heading(columns.heading(cores)) == _CMDB_CORE_HEADING:
-        order = ("product", "cores", "cpus")
-    fits = {"cpus": cpus_may_be_total, "cores": all(row.cores % row.cpus == 0 for row in rows), "product": True}
-    readings = [reading for reading in order if fits[reading]]
-    # Where no heading speaks for the product, it is only what remains, and the figures may be inconsistent.
-    return readings if len(readings) > 1 or is_sockets or order[0] == "product" else ["product", "cpus", "cores"]
+        return _readings_per_cpu(columns, cores, rows, looks_like_sockets=looks_like_sockets)
+    if all(row.cpus == row.cores for row in rows):
+        return ["cpus"]
+    if _has_word(columns, cores, "total"):
+        if columns.columns_for("count"):  # the total of a row's VMs
+            return ["cpus"]
+        return ["cores"] if looks_like_sockets and _may_be_total(rows, "cores") else ["cpus", "cores"]
+    return _readings_of_bare_cores(columns, cores, rows, looks_like_sockets=looks_like_sockets)
+
+
+def _may_be_total(rows: Sequence[_Counts], figure: Literal["cpus", "cores"]) -> bool:
+    """Whether a figure is a multiple of the other in every row, as a total is of sockets and of cores per socket."""
+    return all(row.cpus % row.cores == 0 if figure == "cpus" else row.cores % row.cpus == 0 for row in rows)
 
 
 def _readings_per_cpu(
-    columns: ColumnDetection, cores: int, rows: Sequence[_Counts], cpus_may_be_total: bool
+    columns: ColumnDetection, cores: int, rows: Sequence[_Counts], *, looks_like_sockets: bool
 ) -> list[_Reading]:
     if cores in columns.columns_for("cores_per_vcpu"):
         return ["product"]
     if not _has_word(columns, cores, "socket"):
-        if not cpus_may_be_total:
+        if not _may_be_total(rows, "cpus"):
             return ["product"]
-        has_vcpus = any(_has_word(columns, column, "virtual") for column in columns.columns_for("vcpus"))
-        has_many = any(row.cpus > _MAX_USUAL_SOCKETS for row in rows)
-        return ["cpus", "product"] if has_vcpus or has_many else ["product", "cpus"]
+        return ["product", "cpus"] if looks_like_sockets else ["cpus", "product"]
     # Hypervisors list the total beside the cores per socket.
-    if cpus_may_be_total or columns.has_fixed_layout:
+    if _may_be_total(rows, "cpus") or columns.has_fixed_layout:
         return ["cpus"]
     fewer = [row.cpus < row.cores for row in rows if row.cores > 1]
     return ["product"] if 2 * sum(fewer) >= len(fewer) else ["cpus", "product"]
+
+
+def _readings_of_bare_cores(
+    columns: ColumnDetection, cores: int, rows: Sequence[_Counts], *, looks_like_sockets: bool
+) -> list[_Reading]:
+    """Return the readings for a heading that does not say whether the cores are those of one CPU or of all."""
+    totals: list[_Reading] = [figure for figure in _FIGURES if _may_be_total(rows, figure)]
+    if normalise_heading(columns.heading(cores)) == _CMDB_CORE_HEADING:
+        return ["product", *totals]
+    if totals:
+        return [*totals, "product"] if looks_like_sockets else ["cpus", *totals, "product"]
+    return ["product", "cpus", "cores"] if looks_like_sockets else ["cpus", "product", "cores"]
 
 
 def _apply_reading(columns: ColumnDetection, cpus: int, cores: int, reading: _Reading, *, is_certain: bool) -> None:

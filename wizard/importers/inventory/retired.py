@@ -12,6 +12,7 @@ from wizard.importers.columns.headings import (
     SHEET_KEYWORDS,
     heading_words,
     normalise_all,
+    split_words,
 )
 from wizard.importers.inventory.detected_columns import ColumnDetection
 from wizard.importers.inventory.guests import MachineTable
@@ -21,6 +22,7 @@ from wizard.model.text import Text
 from wizard.model.understood import IGNORED_COLUMN, IGNORED_SHEET, REASON_USER_CHOICE, VM_SHEET, Choice, Question
 
 _RETIRED_STATES: Final = frozenset(normalise_all(CELL_KEYWORDS["retired"]))
+_LIFECYCLE_WORDS: Final = HEADING_KEYWORDS["lifecycle"] | HEADING_KEYWORDS["lifecycle_of"]
 _LEAVE_OUT, _COUNT = Text("Leave out"), Text("Count them")
 
 
@@ -48,11 +50,11 @@ def settle_retired_vms(sheet: MachineTable, answer: str | None, audit: ImportAud
 def _find_retired_rows(columns: ColumnDetection) -> set[int]:
     rows: set[int] = set()
     for column, heading in enumerate(columns.table.header):
-        meaning, words = columns.assignments.get(column), heading_words(heading)
+        meaning, words = columns.assignments.get(column), set(split_words(heading))
         if meaning is not None and (meaning.field, meaning.reason) == (IGNORED_COLUMN, REASON_USER_CHOICE):
             continue
         is_flag = normalise_heading(heading) in _RETIRED_STATES
-        if is_flag or (words & HEADING_KEYWORDS["lifecycle"] and not words & HEADING_KEYWORDS["not"]):
+        if is_flag or (words & HEADING_KEYWORDS["lifecycle"] and words <= _LIFECYCLE_WORDS):
             cells = columns.column_cells(column)
             marks = {
                 cell
