@@ -30,7 +30,7 @@ from wizard.engine.deviations import subscription_level
 from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.edits.reductions import with_sold_hardware
 from wizard.engine.evaluate import evaluate
-from wizard.engine.fingerprint import fingerprint
+from wizard.engine.fingerprint import fingerprint, project_vm_aliases
 from wizard.engine.priced_parts import restrict_to_priced_parts, unpriced_part_ids
 from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
 from wizard.engine.proposal import Proposal, Proposer, SizingResult, size_one_topology
@@ -48,7 +48,6 @@ from wizard.model.project import HARDWARE_PINS, Project
 from wizard.model.revisions import existing_as_sized, revision_with_kept_hardware
 from wizard.model.rulebook import RETIRED_RULES, Rulebook
 from wizard.model.text import Text
-from wizard.model.vm_aliases import project_vm_aliases
 
 if TYPE_CHECKING:
     from wizard.model.hardware import Hardware

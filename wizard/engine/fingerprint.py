@@ -10,12 +10,21 @@ from wizard.checkpoint import batches_with_checkpoints
 from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.model.catalogue import Catalogue
-from wizard.model.project import GuestGroup, Project
+from wizard.model.project import GuestGroup, Project, Workload
 from wizard.model.rulebook import Rulebook
-from wizard.model.vm_aliases import project_vm_aliases, with_vm_aliases
+from wizard.model.stored_inventory import StoredInventory
+from wizard.model.vm_aliases import imported_names, vm_aliases, with_vm_aliases
 
 _GROUP_JSON_CACHE = EqualityCache[tuple[GuestGroup, ...], bytes](maxsize=64)
 """JSON of the guest groups, cached in chunks so that a keystroke re-serialises only one chunk."""
+_ALIAS_CACHE = EqualityCache[tuple[Workload, StoredInventory | None], dict[str, str]](maxsize=2)
+
+
+def project_vm_aliases(project: Project) -> dict[str, str]:
+    """Return the aliases of a project's imported VM names."""
+    return _ALIAS_CACHE.get_or_compute(
+        (project.workload, project.inventory), lambda: vm_aliases(project.workload, imported_names(project))
+    )
 
 
 def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:

@@ -32,11 +32,6 @@ def vm_aliases(workload: Workload, imported: Collection[str]) -> dict[str, str]:
     return {name: next(unused) for name in names if name and name in imported and not _ALIAS.fullmatch(name)}
 
 
-def project_vm_aliases(project: Project) -> dict[str, str]:
-    """Return the aliases for a project's workload."""
-    return vm_aliases(project.workload, imported_names(project))
-
-
 def with_vm_aliases(workload: Workload, aliases: Mapping[str, str]) -> Workload:
     """Return the workload with aliases in the names of its groups and in its obstacles."""
     if not aliases:

@@ -33,7 +33,7 @@ from wizard.model.project import GuestGroup, Obstacle, Project, Site, SiteLink, 
 from wizard.model.revisions import is_unchanged_since_sent
 from wizard.model.text import ENGLISH
 from wizard.model.units import GIB
-from wizard.model.vm_aliases import project_vm_aliases
+from wizard.model.vm_aliases import imported_names, vm_aliases
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text, write_project
 
@@ -191,4 +191,4 @@ def test_without_an_inventory_only_the_names_in_obstacles_are_known_as_imported(
     groups = tuple(GuestGroup(name=name, vcpus=1, memory=GIB, disk=GIB) for name in ("VM #1", "erp", "web"))
     workload = Workload(groups=groups, obstacles=(Obstacle(kind="snapshot", guests=("mail", "erp")),))
     project = Project(format="rackwright-project/1", workload=workload)
-    assert project_vm_aliases(project) == {"erp": "VM #2", "mail": "VM #3"}
+    assert vm_aliases(workload, imported_names(project)) == {"erp": "VM #2", "mail": "VM #3"}

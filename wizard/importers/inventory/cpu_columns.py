@@ -72,11 +72,12 @@ def _find_pair(columns: ColumnDetection) -> tuple[int, int] | None:
     free = [
         column
         for column in (() if columns.has_fixed_layout else columns.free_columns())
-        if not _has_word(columns, column, "unrelated", "threads")
+        if _has_word(columns, column, "vcpus", "cores")
+        and not _has_word(columns, column, "unrelated", "threads")
         and columns.sample_cells(column)
         and columns.accepts_field("vcpus", column)
     ]
-    plain = [column for column in free if _is_plain(columns, column) and _has_word(columns, column, "vcpus", "cores")]
+    plain = [column for column in free if _is_plain(columns, column)]
     cores = [column for name in _PER_CPU_FIELDS for column in columns.columns_for(name)]
     if vcpus is not None and _has_word(columns, vcpus, "cores") and not cores:
         processors = (column for column in plain if not _has_word(columns, column, "cores", "total"))
