@@ -30,7 +30,7 @@ from wizard.engine.deviations import subscription_level
 from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.edits.reductions import with_sold_hardware
 from wizard.engine.evaluate import evaluate
-from wizard.engine.fingerprint import fingerprint
+from wizard.engine.fingerprint import fingerprint, project_vm_aliases
 from wizard.engine.first_limit import with_first_limit
 from wizard.engine.priced_parts import restrict_to_priced_parts, unpriced_part_ids
 from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
@@ -142,6 +142,7 @@ def assess(
         configured=_fixed_design(project, sized, existing, context, prices),
         rules_changed=(*_describe_rule_overrides(rules), *_describe_retired_rules(project)),
         fingerprint=fingerprint(project, catalogue, rules),
+        vm_aliases=project_vm_aliases(project),
     )
 
     def resize(sold_parts: Catalogue) -> Assessment:
