@@ -16,6 +16,7 @@ from wizard.model.offer import Costing, Offer, Remark, RemarkLevel
 from wizard.model.selling import SPARES_SUFFIX
 from wizard.model.text import Text
 
+EXPIRED_PRICES = Text("{n:price has|prices have} expired. Enter current ones in “Prices and parts”.")
 VENDOR_MISSING = Text("Your company name is missing: enter it in the offer terms or in the branding.")
 
 
@@ -100,9 +101,8 @@ def check_customer_prices(
             yield Remark(level, message, line.key)
         if not line.quoted:
             continue
-        if line.price_stale:
-            text = Text("The price has expired; update it in “Prices and parts”: {position}")
-            yield Remark(level, text.filled(position=line.position), line.key)
+        if line.price_stale and firm:
+            yield Remark("blocker", Text("{position}: the price has expired.", position=line.position), line.key)
         if line.price_estimated and firm:
             yield Remark(
                 "blocker",
@@ -114,6 +114,8 @@ def check_customer_prices(
         if not line.unit_net:
             missing = Text("{position}: the price is missing.", position=line.position)
             yield Remark(level if terms.mode == "tender" or line.own else "note", missing, line.key)
+    if not firm and (expired := sum(priced.line.quoted and priced.line.price_stale for priced in lines)):
+        yield Remark("note", EXPIRED_PRICES.filled(n=expired))
     yield from check_orderability(terms.mode, [priced.line for priced in lines])
     shortened = validity.first_expiring is not None and validity.until < validity.requested
     if shortened and validity.first_expiring is not None and terms.mode == "tender" and terms.binding_until is not None:

@@ -192,7 +192,9 @@ class ExportController(QObject):
                 tr(
                     "The project will be saved as {path}, with copies of the files next to it.",
                     path=str(self._project_file(folder)),
-                ),
+                )
+                if session.path is not None or not names
+                else tr("The project will be saved in this folder, with copies of the files next to it."),
                 tr("Nothing is emailed: you send the files to the customer yourself."),
                 *([tr("You will be asked for the signing passphrase first.")] if order.certificate else []),
             ]

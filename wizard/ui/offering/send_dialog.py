@@ -77,6 +77,7 @@ class SendDialog(QDialog):
         column.addWidget(self.effects_label)
         column.addLayout(self._build_buttons())
         self._refresh()
+        self.resize(self.minimumWidth(), column.totalHeightForWidth(self.minimumWidth()))
         next(iter(self.name_fields.values()), self.draft_button).setFocus(Qt.FocusReason.OtherFocusReason)
 
     def _build_name_form(self) -> QFormLayout:

@@ -7,6 +7,7 @@ from operator import attrgetter
 
 from PySide6.QtWidgets import QWidget
 
+from wizard.flow.offer.remarks import EXPIRED_PRICES
 from wizard.flow.offers import offer_defaults
 from wizard.model.names import OFFER_MODE_LABELS
 from wizard.model.text import Text
@@ -17,7 +18,7 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.runtime.worker import run_and_wait
 from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import DateCodec, DecimalCodec, NumberCodec, TextCodec
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.text.vendor_labels import ADDRESS_LABEL, CONDITION_LABELS, CONTACT_LABELS, TAX_NUMBER_LABEL
@@ -219,11 +220,7 @@ class TermsTab(OfferTab):
         text = tr("Valid until {day}.", day=until)
         limit = offer.validity_limited_by
         if expired := sum(line.priced and line.price_stale for line in offer.lines):
-            text = tr(
-                "Valid until {day}. {n:price has|prices have} already expired: update them in “Prices and parts”.",
-                day=until,
-                n=expired,
-            )
+            text = f"{text} {localise(EXPIRED_PRICES.filled(n=expired))}"
         elif line := next((line for line in offer.lines if limit is not None and limit in (line.part, line.key)), None):
             text = tr("Valid until {day}, when the price of {part} expires.", day=until, part=line.text)
         self.valid_until_label.setText(text)
