@@ -13,6 +13,7 @@ from wizard.model.catalogue import Confidence
 from wizard.model.failures import DriveGroups
 from wizard.model.money import Money
 from wizard.model.text import Text
+from wizard.model.units import IntOrUnknown
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,10 +82,10 @@ class SitePower:
 class Power:
     """Power at the wall, heat output and rack height of everything in the bill."""
 
-    typical_watts: int
-    maximum_watts: int
-    heat_btu_per_hour: int
-    rack_units: int
+    typical_watts: IntOrUnknown
+    maximum_watts: IntOrUnknown
+    heat_btu_per_hour: IntOrUnknown
+    rack_units: IntOrUnknown
     sites: tuple[SitePower, ...] = ()
     """What each site supplies, if one cluster has machines at several. A fleet has this in its site designs."""
 

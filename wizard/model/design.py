@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Annotated, Literal
 
-from pydantic import Field
+from pydantic import Field, SerializerFunctionWrapHandler, field_serializer
 
 from wizard.model.backup import BackupDesign
 from wizard.model.bought import BillLine, DesignPrice, DriveSet, NodeSet, Power
@@ -24,22 +24,22 @@ from wizard.model.standard import Deviation
 from wizard.model.standby import Standby
 from wizard.model.text import Text
 from wizard.model.topology import Topology
-from wizard.model.units import Exact
+from wizard.model.units import Exact, IntOrUnknown
 
 
 @dataclass(frozen=True, slots=True)
 class Compute:
     """Cores and memory needed by and available to guests, before and after the planned failure."""
 
-    failures_tolerated: int
-    cores_needed: int
-    cores_available: int
-    cores_after_failure: int
-    memory_needed_bytes: int
-    memory_available_bytes: int
-    memory_after_failure_bytes: int
-    cores_needed_after_failure: int
-    memory_needed_after_failure_bytes: int
+    failures_tolerated: IntOrUnknown
+    cores_needed: IntOrUnknown
+    cores_available: IntOrUnknown
+    cores_after_failure: IntOrUnknown
+    memory_needed_bytes: IntOrUnknown
+    memory_available_bytes: IntOrUnknown
+    memory_after_failure_bytes: IntOrUnknown
+    cores_needed_after_failure: IntOrUnknown
+    memory_needed_after_failure_bytes: IntOrUnknown
     placement_after_failure: Text
 
     @property
@@ -205,6 +205,14 @@ class Design:
     """The stated requirements for the loss of a site that the design does not meet; each is also a warning."""
     is_rebuilt: Annotated[bool, Field(exclude=True)] = False
     """Whether this is a sent revision that stored no result, so that its hardware was evaluated again."""
+
+    @field_serializer("compute", "storage", "power", mode="wrap")
+    def _with_unknown_as_null(self, record: object, serialise: SerializerFunctionWrapHandler):  # type: ignore[no-untyped-def]
+        """Give null instead of 0 if no machine is known. A return type would replace the record's JSON schema."""
+        figures = serialise(record)
+        if self.nodes:
+            return figures
+        return {name: None if type(value) is int and not value else value for name, value in figures.items()}
 
     @property
     def lasts_until(self) -> date | None:

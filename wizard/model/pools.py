@@ -8,6 +8,7 @@ from typing import Literal
 
 from wizard.model.names import POOL_LABELS, join_texts
 from wizard.model.text import Text
+from wizard.model.units import IntOrUnknown
 
 PoolMedium = Literal["", "flash", "disk", "bulk", "existing"]
 UNSPECIFIED_STORAGE_NOTICE = Text("The storage of the existing servers is not specified; its capacity is unknown.")
@@ -18,13 +19,13 @@ class Storage:
     """Storage capacity from raw to usable. ``kind``: ceph-replicated, zfs, lvm-thin, single-disk, external."""
 
     kind: str
-    copies: int
+    copies: IntOrUnknown
     min_size: int | None
     layout: str
-    raw_bytes: int
-    nominal_bytes: int
-    usable_bytes: int
-    needed_bytes: int
+    raw_bytes: IntOrUnknown
+    nominal_bytes: IntOrUnknown
+    usable_bytes: IntOrUnknown
+    needed_bytes: IntOrUnknown
     limited_by: Text
     iops: int | None = None
     """Planned I/O operations per second, if the project requires IOPS and the drives are part of the design."""

@@ -223,6 +223,10 @@ Exact = Annotated[
 """A number stored as the exact fraction that was entered: 1.1 stays eleven tenths."""
 
 
+IntOrUnknown = Annotated[int, WithJsonSchema({"anyOf": [{"type": "integer"}, {"type": "null"}]})]
+"""A figure that JSON gives as null for a design whose hardware is unknown."""
+
+
 def months_between(start: date, end: date) -> int:
     """Return the number of calendar months from one date to another, ignoring the days."""
     return (end.year - start.year) * MONTHS_PER_YEAR + end.month - start.month

@@ -56,6 +56,8 @@ def prerequisite_blocks(source: DocumentSource) -> Iterator[Block]:
         yield _sites_table(source, sites)
     links = (*_link_facts(source), *_line_facts(source))
     yield FactList((*_room_facts(source, by_site=len(sites) > 1), *_equipment_facts(source), *links))
+    if not (offer.design.nodes or offer.design.keeps_servers):
+        yield Paragraph(render(Text("Space, power and ports are unknown, as the items do not determine the hardware.")))
     for finding in offer.design.findings:
         if finding.rule == "mirror.storage":
             yield Paragraph(source.format_sentence(finding.text))

@@ -104,7 +104,8 @@ def _add_changes_and_expansion(
         forecast = (
             forecast_runway(offer) if offer.sized.runway and not offer.sized.configuration.has_owned_nodes else None
         )
-        return replace(offer, expansion=forecast, costs=None if forecast and forecast.first else offer.costs)
+        are_costs_known = bool(offer.sized.nodes) and not (forecast and forecast.first)
+        return replace(offer, expansion=forecast, costs=offer.costs if are_costs_known else None)
     offer = with_remedies(offer, project, size)
     # In a tender, pricing an unrequested item would count as a variant bid.
     if offer.sized.topology and not offer.sized.configuration.has_owned_nodes and offer.mode != "tender":
