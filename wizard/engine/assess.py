@@ -155,7 +155,7 @@ def assess(
     else:
         assessment = with_sent_hardware(assessment, project, context, prices, resize)
     assessment = _with_retained_servers_checked(assessment, project, hardware, context)
-    assessment = _without_unused_subscription_level(_with_first_limit_of_chosen(assessment, context))
+    assessment = _without_unused_subscription_level(_with_first_limits(assessment, context))
     return replace(assessment, rule_sources=_collect_rule_sources(assessment, rules))
 
 
@@ -263,11 +263,17 @@ def _fixed_design(
     return prices.reprice_design(sized.pinned)
 
 
-def _with_first_limit_of_chosen(assessment: Assessment, context: Context) -> Assessment:
-    chosen = assessment.chosen
-    if chosen is None or (limited := with_first_limit(chosen, context)) is chosen:
+def _with_first_limits(assessment: Assessment, context: Context) -> Assessment:
+    """Complete the runway of the chosen design, and of the new hardware that extensions are compared with."""
+    assessment = _with_first_limit_of(assessment.chosen, assessment, context)
+    replacement = assessment.best.design if assessment.existing and assessment.best else None
+    return assessment if replacement is assessment.chosen else _with_first_limit_of(replacement, assessment, context)
+
+
+def _with_first_limit_of(shown: Design | None, assessment: Assessment, context: Context) -> Assessment:
+    if shown is None or (limited := with_first_limit(shown, context)) is shown:
         return assessment
-    return assessment.with_designs(lambda design: limited if design is chosen else design)
+    return assessment.with_designs(lambda design: limited if design is shown else design)
 
 
 def _without_unused_subscription_level(assessment: Assessment) -> Assessment:

@@ -132,6 +132,8 @@ def make_offer(
         if size is not None and (renew or stored is not None):
             current = size(with_next_revision(project, "same-hardware"), on)
             current = current if stored_offer(project) else replace(current, exploration=assessment.exploration)
+        if size is not None and topology is not None:
+            current = _with_all_limits(current, topology, project, size)
         return _build_offer(project, current, on, view, topology, usual, words, None)
 
     # Cached, because every tab and view requests the offer again.
@@ -142,6 +144,18 @@ def make_offer(
 _OFFER_CACHE = EqualityCache[
     tuple[Project, Assessment, date, OfferView, Topology | None, Particulars, tuple[str, ...], bool, bool], Offer
 ](maxsize=16)
+
+
+def _with_all_limits(
+    assessment: Assessment, topology: Topology, project: Project, size: Callable[[Project, date], Assessment]
+) -> Assessment:
+    """Return the assessment with the complete runway of a topology's design; it has that only for the chosen one."""
+    design = sizing_result_for(assessment, topology)
+    if design is None or design is assessment.chosen or design.lasts_until is None:
+        return assessment
+    hardware = {"configuration": design.unedited or design.configuration, "revisions": (), "next_revision": None}
+    fixed = size(project.model_copy(update=hardware), assessment.priced_on).chosen or design
+    return assessment.with_designs(lambda one: replace(one, runway=fixed.runway) if one is design else one)
 
 
 def _in_view(stored: Offer, view: OfferView) -> Offer:

@@ -93,7 +93,8 @@ def _runway_row(source: DocumentSource, runway: Runway) -> Row:
     def format_value(value: int) -> str:
         return formatter.number(value) if runway.key == "cores" else formatter.size(value)
 
-    links = (None, *map(source.link_to, (runway.needed, runway.available, runway.months)))
+    basis = runway.available if runway.months is None else runway.months
+    links = (None, *map(source.link_to, (runway.needed, runway.available, basis)))
     return Row(
         (render(runway.text), format_value(runway.needed), format_value(runway.available), duration), links=links
     )
