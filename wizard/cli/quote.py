@@ -36,7 +36,7 @@ def _add_quote_parser(commands: Any, add_common: AddCommonArguments) -> None:
     revision_group.add_argument(
         "--send",
         action="store_true",
-        help="freeze the offer as a sent revision in the project file, or renew an expired one",
+        help="store the offer as a sent revision in the project file, or renew an expired one",
     )
     next_group = quote.add_mutually_exclusive_group()
     for flag, kind, text in (
@@ -283,7 +283,7 @@ def _check_sending(project: Project, offer: Offer, options: argparse.Namespace) 
     from wizard.model.faults import InputFault
 
     if options.view != "customer":
-        raise InputFault(Text("--send freezes a customer's offer, not the internal view"))
+        raise InputFault(Text("--send is for a customer's offer, not the internal view"))
     if options.project.suffix.casefold() == ".pdf":
         raise InputFault(
             Text("--send writes to the project file: open the PDF in the wizard and save its project first")

@@ -103,13 +103,13 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     ),
     (
         "blocker",
-        f"{POSITION}: the price has expired.",
+        f"The price has expired; update it in “Prices and parts”: {POSITION}",
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY - timedelta(days=1))),
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY)),
     ),
     (
         "note",
-        f"{POSITION}: the price has expired.",
+        f"The price has expired; update it in “Prices and parts”: {POSITION}",
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY - timedelta(days=1)), mode="indication"),
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY), mode="indication"),
     ),
@@ -236,7 +236,8 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     ),
     (
         "blocker",
-        "A reason is missing from the costing: open the internal view to see which one and enter it.",
+        "The costing blocks sending; the internal view (--view internal) shows why. Change the prices, or enter a "
+        "reason under Costing (offer.margin_reason).",
         lambda: build_single_part_offer(binding_project_with(markup_percent=0), SELLING_PRICE_ASSESSMENT, "customer"),
         lambda: build_single_part_offer(binding_project_with(markup_percent=1), SELLING_PRICE_ASSESSMENT, "customer"),
     ),

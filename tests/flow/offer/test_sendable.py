@@ -107,9 +107,9 @@ def test_custom_terms_do_not_block() -> None:
 def test_a_part_at_or_below_its_purchase_price_needs_a_reason(terms: dict[str, object]) -> None:
     underpriced = binding_project_with(**terms)
     assert "sold at or below its purchase price" in blocker_text(build_single_part_offer(underpriced))
-    assert "A reason is missing from the costing" in blocker_text(
-        build_single_part_offer(underpriced, view="customer")
-    ), "in words that a customer may see"
+    assert "The costing blocks sending" in blocker_text(build_single_part_offer(underpriced, view="customer")), (
+        "in words that a customer may see"
+    )
     assert blocker_text(build_single_part_offer(positions.change_terms(underpriced, margin_reason="Zielkunde"))) == ""
 
 

@@ -243,7 +243,10 @@ def redact_cost_blockers(remarks: Iterable[Remark], *, at_cost: bool) -> Iterato
     elif any(remark.level == "blocker" for remark in remarks):
         yield Remark(
             "blocker",
-            Text("A reason is missing from the costing: open the internal view to see which one and enter it."),
+            Text(
+                "The costing blocks sending; the internal view (--view internal) shows why. Change the prices, or "
+                "enter a reason under Costing (offer.margin_reason)."
+            ),
         )
 
 
