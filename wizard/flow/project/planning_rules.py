@@ -26,7 +26,7 @@ _AREAS: Final[Mapping[tuple[str, ...], Text]] = {
     ("existing", "expansion"): Text("Expansion"),
     ("windows", "sql", "licence"): Text("Licences"),
     ("services", "moving"): Text("Services"),
-    ("choice", "budget", "meeting"): Text("Recommendation"),
+    ("choice", "budget", "meeting", "revision"): Text("Recommendation"),
 }
 """The area for the first part of a rule's id, in display order."""
 _AREA_LABELS: Final = {prefix: label for prefixes, label in _AREAS.items() for prefix in prefixes}
