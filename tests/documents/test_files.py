@@ -16,20 +16,23 @@ GERMAN = language("de")
 
 
 def test_number_and_customer_are_in_the_name() -> None:
-    assert offer_file_name(sample.offer("Müller & Söhne"), "pdf") == "AN-2026-001_Mueller-Soehne_offer.pdf"
-    assert offer_file_name(sample.offer("Müller", view="internal"), "xlsx") == "AN-2026-001_Mueller_internal.xlsx"
+    assert offer_file_name(sample.offer("Müller & Söhne"), "pdf") == "AN-2026-001_RevA-draft_Mueller-Soehne_offer.pdf"
+    assert (
+        offer_file_name(sample.offer("Müller", view="internal"), "xlsx")
+        == "AN-2026-001_RevA-draft_Mueller_internal.xlsx"
+    )
 
 
 @pytest.mark.parametrize(
     ("edition", "view", "own", "name"),
     [
-        ("short", "customer", False, "AN-2026-001_Muster_Angebot.pdf"),
-        ("complete", "customer", False, "AN-2026-001_Muster_Angebot-komplett.pdf"),
-        ("offer", "customer", False, "AN-2026-001_Muster_Angebot-Technik.pdf"),
-        ("annex", "customer", False, "AN-2026-001_Muster_Anhang.pdf"),
-        ("annex", "internal", False, "AN-2026-001_Muster_Anhang-intern.pdf"),
-        ("short", "internal", False, "AN-2026-001_Muster_intern.pdf"),
-        ("short", "customer", True, "AN-2026-001_Muster_Angebot-eigene-Mappe.pdf"),
+        ("short", "customer", False, "AN-2026-001_RevA-Entwurf_Muster_Angebot.pdf"),
+        ("complete", "customer", False, "AN-2026-001_RevA-Entwurf_Muster_Angebot-komplett.pdf"),
+        ("offer", "customer", False, "AN-2026-001_RevA-Entwurf_Muster_Angebot-Technik.pdf"),
+        ("annex", "customer", False, "AN-2026-001_RevA-Entwurf_Muster_Anhang.pdf"),
+        ("annex", "internal", False, "AN-2026-001_RevA-Entwurf_Muster_Anhang-intern.pdf"),
+        ("short", "internal", False, "AN-2026-001_RevA-Entwurf_Muster_intern.pdf"),
+        ("short", "customer", True, "AN-2026-001_RevA-Entwurf_Muster_Angebot-eigene-Mappe.pdf"),
         ("self-assessment", "customer", False, "Muster_Selbsteinschaetzung.pdf"),
     ],
 )
@@ -39,8 +42,9 @@ def test_german_files_have_german_names(edition: Edition, view: str, own: bool, 
 
 
 def test_sent_file_name_includes_the_revision() -> None:
-    offer = replace(sample.offer("Muster"), revision="B")
-    assert offer_file_name(offer, "pdf", language=GERMAN, sent=True) == "AN-2026-001_RevB_Muster_Angebot.pdf"
+    offer = replace(sample.offer("Muster"), revision="B", draft=False)
+    assert offer_file_name(offer, "pdf", language=GERMAN) == "AN-2026-001_RevB_Muster_Angebot.pdf"
+    assert offer_file_name(offer, "pdf", language=GERMAN, is_copy=True) == "AN-2026-001_RevB_Muster_Angebot-Kopie.pdf"
 
 
 @pytest.mark.parametrize(
@@ -57,13 +61,13 @@ def test_sent_file_name_includes_the_revision() -> None:
     ],
 )
 def test_names_of_any_script_stay_readable(customer: str, readable: str) -> None:
-    assert offer_file_name(sample.offer(customer), "pdf") == f"AN-2026-001_{readable}_offer.pdf"
+    assert offer_file_name(sample.offer(customer), "pdf") == f"AN-2026-001_RevA-draft_{readable}_offer.pdf"
 
 
 def test_long_name_is_truncated_at_a_character_boundary() -> None:
     name = offer_file_name(sample.offer("云" * 300), "pdf")
-    # 100 bytes less "AN-2026-001_" (12) and "_offer.pdf" (10) leaves 78: 26 three-byte characters.
-    assert name == f"AN-2026-001_{'云' * 26}_offer.pdf"
+    # 100 bytes less "AN-2026-001_RevA-draft_" (23) and "_offer.pdf" (10) leaves 67: 22 three-byte characters.
+    assert name == f"AN-2026-001_RevA-draft_{'云' * 22}_offer.pdf"
 
 
 @pytest.mark.parametrize("name", [*sample.HOSTILE.values(), "", "../../etc/passwd", "CON", "a" * 300, "\ud800x"])
@@ -74,11 +78,9 @@ def test_hostile_names_give_safe_file_names(name: str) -> None:
 @pytest.mark.slow
 @given(st.text(max_size=300), st.text(max_size=300))
 def test_any_number_and_customer_give_a_safe_file_name(number: str, customer: str) -> None:
-    assert_safe_file_name(
-        offer_file_name(
-            replace(_OFFER, number=number, project=_project_for_customer(customer)), "xlsx", language=GERMAN, sent=True
-        )
-    )
+    offer = replace(_OFFER, number=number, project=_project_for_customer(customer))
+    assert_safe_file_name(offer_file_name(offer, "xlsx", language=GERMAN))
+    assert_safe_file_name(offer_file_name(replace(offer, draft=False), "xlsx", language=GERMAN, is_copy=True))
 
 
 def assert_safe_file_name(name: str) -> None:

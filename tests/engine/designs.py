@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import cache
 from typing import Any
 
@@ -10,6 +11,7 @@ from tests.engine.conftest import make_context, make_project, without_standard
 from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.fleet_sizing import size_fleet
+from wizard.engine.omissions import block_omissions
 from wizard.engine.sizing import size_topology
 from wizard.model.assessment import Design, JudgedTopology
 from wizard.model.catalogue import Catalogue
@@ -49,8 +51,10 @@ def judge_with_catalogue(catalogue: Catalogue, topology: Topology, project: Proj
     backup = plan_backup(cache)
     if topology is Topology.FLEET:
         has_stretch = size_topology(SPECS_BY_TOPOLOGY[Topology.STRETCH_CEPH], cache, backup).design is not None
-        return size_fleet(cache.context, backup, has_failover=has_stretch)
-    return size_topology(SPECS_BY_TOPOLOGY[topology], cache, backup)
+        result = size_fleet(cache.context, backup, has_failover=has_stretch)
+    else:
+        result = size_topology(SPECS_BY_TOPOLOGY[topology], cache, backup)
+    return replace(result, design=result.design and block_omissions(result.design, backup, cache))
 
 
 def _require_design(result: JudgedTopology) -> Design:

@@ -18,6 +18,7 @@ from tests.engine.test_properties import EXISTING_STORAGE, RULES, SMALL_CATALOGU
 from tests.examples import example_count
 from wizard.engine.assess import assess
 from wizard.engine.evaluate import evaluate
+from wizard.engine.first_limit import with_first_limit
 from wizard.model.assessment import ASSESSMENT_ADAPTER, Level
 from wizard.model.configuration import Configuration, map_components
 from wizard.model.faults import InputFault
@@ -317,7 +318,8 @@ def test_proposed_designs_survive_saving_and_changes_of_ownership(situation, gue
             project_text(project.model_copy(update={"configuration": design.configuration}))
         )
         assert saved.configuration == design.configuration
-        assert evaluate(saved.configuration, context) == design
+        evaluated = evaluate(saved.configuration, context)
+        assert (with_first_limit(evaluated, context) if design is assessment.chosen else evaluated) == design
         assert billed_quantities(design) == bought_quantities(design.configuration)
 
         partly = map_components(design.configuration, lambda component: component.changed(owned=draw.random() < 0.5))
@@ -326,7 +328,7 @@ def test_proposed_designs_survive_saving_and_changes_of_ownership(situation, gue
                 design.compute,
                 design.storage,
                 design.backup,
-                design.runway,
+                evaluated.runway,
             )
             assert {f for f in owned.findings if f.level is not Level.ADVICE} == {
                 f for f in design.findings if f.level is not Level.ADVICE

@@ -27,7 +27,7 @@ from wizard.model.assessment import Design, Level
 from wizard.model.project import Topology
 from wizard.persistence.catalogues import bundled_catalogue
 
-ADVICE, WARNING = Level.ADVICE, Level.WARNING
+ADVICE, WARNING, BLOCKER = Level.ADVICE, Level.WARNING, Level.BLOCKER
 SITES = [{"name": "Wien"}, {"name": "Graz"}, {"name": "Linz", "role": "witness"}]
 
 
@@ -595,8 +595,9 @@ FINDING_PAIRS = [
     ),
     # One backup is kept and nothing changes: 17 PiB compressed 1.7 : 1 are 10 PiB, written as TiB
     (
-        WARNING,
-        "10,240 TiB of backups is more than 8 catalogue servers can store, so no backup server is included.",
+        BLOCKER,
+        "The backup server cannot be built: 10,240 TiB of backups is more than 8 catalogue servers can store. Add the "
+        "part, or turn backup off.",
         (
             "cluster-shared",
             {
@@ -930,9 +931,9 @@ CATALOGUE_CASES = [
         ("hci-ceph", {"preferences": {"platform": "sr645-v3"}}),
     ),
     (
-        WARNING,
-        "Tape was requested, but this catalogue has no tape drive with matching cartridges and card, so none is "
-        "included.",
+        BLOCKER,
+        "Tape was requested but is not included. It needs an external tape drive, matching cartridges and a SAS "
+        "adapter from the catalogue.",
         keep_only("tape_drives"),
         TAPE,
     ),

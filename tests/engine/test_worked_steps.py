@@ -95,8 +95,15 @@ STEPS = {
 }
 """Expected intermediate results for each worked design."""
 
-TESTED_ELSEWHERE = ("price.", "power.sites.", "storage.", "backup.usable_bytes", "backup.special_needed_bytes")
-"""Prices are checked against the sum of the parts, and drive capacity in the capacity tests."""
+TESTED_ELSEWHERE = (
+    "price.",
+    "power.sites.",
+    "storage.",
+    "backup.usable_bytes",
+    "backup.special_needed_bytes",
+    "runway.backup_bytes",
+)
+"""Prices are checked against the sum of the parts, drive capacity in the capacity tests, and limits in their own."""
 
 
 @pytest.mark.parametrize("name", STEPS)

@@ -41,7 +41,7 @@ def test_an_open_file_leaves_all_files_as_they_were(tmp_path, lock, locked):
     assert refusal.value.source.endswith(locked)
     assert folder_contents(tmp_path) == {"offer.pdf": b"old", "offer.xlsx": b"old"}
     lock(locked, 0)
-    write_reproducible(new, None)
+    write_reproducible(new, None, replace_unedited=True)
     assert folder_contents(tmp_path) == {path.name: b"new" for path in new}, (
         "a restored file is not taken for an edited one"
     )

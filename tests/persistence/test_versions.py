@@ -16,7 +16,7 @@ import pytest
 from wizard.persistence.faults import FileFault, OtherVersionFault, SaveFault
 from wizard.persistence.files import write_file
 from wizard.persistence.projects import read_project
-from wizard.persistence.reproducible import write_reproducible
+from wizard.persistence.reproducible import watch_kept_files, write_reproducible
 from wizard.persistence.versions import back_up_version, file_version
 
 _BLOCKED_WRITER_SCRIPT = """
@@ -136,11 +136,19 @@ def test_newer_format_is_reported(tmp_path: Path) -> None:
 def test_edited_document_is_backed_up_before_replacement(tmp_path: Path) -> None:
     book, upload = tmp_path / "offer.xlsx", tmp_path / "upload" / "list.csv"
     for content in (b"one", b"two"):
-        write_reproducible({book: content, upload: content}, tmp_path)
+        write_reproducible({book: content, upload: content}, tmp_path, replace_unedited=True)
     assert list(tmp_path.glob("*.bak")) == [], "nobody had touched them"
     upload.write_bytes(b"two, with my answers")
-    write_reproducible({book: b"three", upload: b"three"}, tmp_path)
+    write_reproducible({book: b"three", upload: b"three"}, tmp_path, replace_unedited=True)
     (backup,) = tmp_path.glob("*.bak")
     assert backup.read_bytes() == b"two, with my answers"
     assert [file.name for file in upload.parent.iterdir()] == ["list.csv"], "nothing else is uploaded"
     assert (book.read_bytes(), upload.read_bytes()) == (b"three", b"three")
+
+
+def test_document_with_other_content_is_kept_even_if_nobody_edited_it(tmp_path: Path) -> None:
+    offer = tmp_path / "offer.pdf"
+    for content, expected in ((b"one", []), (b"one", []), (b"two", [b"one"]), (b"three", [b"two"])):
+        with watch_kept_files(tmp_path) as kept:
+            write_reproducible({offer: content}, tmp_path)
+        assert ([path.read_bytes() for path in kept], offer.read_bytes()) == (expected, content)

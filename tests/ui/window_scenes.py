@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 from unittest.mock import patch
@@ -184,12 +185,18 @@ def _fault_lines() -> tuple[str, ...]:
     raise AssertionError
 
 
-def _freeze_dialogs(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
-    """Show the confirmation dialog for freezing an offer."""
-    title = tr("Freeze revision {label} of offer {number}?", label="A", number="AN-1")
+def _export_dialogs(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+    """Show the choice between a draft and sending: ready, with missing names, and blocked."""
     warning = tr("The offer’s content, number and date are then final. This cannot be undone.")
-    for name, folder in (("freeze", Path("/offers/2026")), ("freeze-where", None)):
-        box = SendDialog(SendSummary(title, [], folder, lambda _: [warning]), lambda _: None, window)
+    actions = tr("Save as draft"), tr("Send as revision {label}", label="A")
+    ready = SendSummary(tr("Export the offer"), [], [], {}, *actions, Path("/offers/2026"), lambda _: [warning])
+    names = {"customer.name": tr("Customer"), "offer.vendor": tr("Your company")}
+    for name, summary in (
+        ("export", ready),
+        ("export-names", replace(ready, folder=None, missing_names=names)),
+        ("export-blocked", replace(ready, blockers=[tr("No topology meets every requirement.")])),
+    ):
+        box = SendDialog(summary, lambda _: None, window)
         box.show()
         yield f"box-{name}", box
         box.close()
@@ -210,7 +217,7 @@ def _message_boxes(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     for name, box in zip(("unsaved", "faults"), opened, strict=True):
         yield f"box-{name}", box
         box.close()
-    yield from _freeze_dialogs(window)
+    yield from _export_dialogs(window)
     report = BugReportDialog(_TRACEBACK, window)
     report.show()
     yield "box-report", report

@@ -344,8 +344,9 @@ BACKUP_PAIRS = [
         BASELINE,
     ),
     (
-        WARNING,
-        "Removable disks were requested, but no server in this catalogue has bays for a set, so none are included.",
+        Level.BLOCKER,
+        "Removable disks were requested but are not included. They need hard disks from the catalogue, and a backup "
+        "server with free bays for a set.",
         ("cluster-shared", static_data_project(40, removable=True)),
         ("cluster-shared", static_data_project(1, removable=True)),
         ("cluster-shared", static_data_project(40)),
@@ -372,7 +373,7 @@ BACKUP_PAIRS = [
         ("hci-ceph", {**backup_project(s3=True), "air_gapped": True}),
     ),
     (
-        WARNING,
+        Level.BLOCKER,
         "The machines have no Internet access, so they cannot reach a provider’s object store.",
         ("hci-ceph", {**backup_project(s3=True), "air_gapped": True}),
         OBJECT_STORE,

@@ -1,6 +1,7 @@
 """Backup: worked examples, off-site copies, other media and each part of the 3-2-1 rule."""
 
 import dataclasses
+from fnmatch import fnmatchcase
 from fractions import Fraction
 
 import pytest
@@ -273,12 +274,18 @@ def test_a_tape_job_writes_with_one_drive(guests, drives, catalogue, rules):
     assert ("Each job writes to one drive" in str(findings_for_rule(design, "tape.window_hours"))) == (drives > 1)
 
 
-def test_tape_without_catalogue_parts_is_a_warning(catalogue, rules):
+def test_tape_without_catalogue_parts_is_a_blocker(catalogue, rules):
     bare = Catalogue.model_validate({**catalogue.model_dump(), "tape_drives": ()})
     design = design_with_backup(bare, rules, tape=True)
     assert design.backup.tape is None
-    assert findings_for_rule(design, "tape.fill")[0][0] is Level.WARNING
+    assert findings_for_rule(design, "tape.fill")[0][0] is Level.BLOCKER
     assert "tape" not in design.backup.copy_rule.media
+
+
+def test_fixed_hardware_without_the_requested_tape_gets_only_a_warning(catalogue, rules):
+    hardware = assess(make_project(backup={"wanted": True}), catalogue, rules, DAY).chosen.configuration
+    design = assess(make_project(backup={"tape": True}, configuration=hardware), catalogue, rules, DAY).chosen
+    assert (findings_for_rule(design, "tape.fill")[0][0], design.blockers) == (Level.WARNING, ())
 
 
 def test_removable_disks_rotate_in_free_bays(catalogue, rules):
@@ -302,7 +309,7 @@ def test_removable_set_exceeding_the_bays_is_not_billed(catalogue, rules):
         keep={"daily": 14, "weekly": 8, "monthly": 12},
     )
     assert design.backup.removable is None
-    assert findings_for_rule(design, "removable.filesystems")[0][0] is Level.WARNING
+    assert findings_for_rule(design, "removable.filesystems")[0][0] is Level.BLOCKER
 
 
 def test_an_object_store_needs_a_cache_and_is_not_immutable(catalogue, rules):
@@ -511,7 +518,10 @@ def test_oversized_backup_is_reported_and_not_billed(catalogue, rules):
     )
     design = assess(project, catalogue, rules, DAY).judged(Topology.CLUSTER_SHARED).design
     assert design.backup is None
-    assert any("no backup server is included" in str(finding.text) for finding in design.findings)
+    (blocker,) = design.blockers
+    assert fnmatchcase(
+        str(blocker.text), "The backup server cannot be built: * of backups is more than 8 catalogue servers can store*"
+    )
 
 
 def test_copy_over_a_slow_link_does_not_count(catalogue, rules):

@@ -24,13 +24,16 @@ def with_total_price(judged: JudgedTopology, total: int) -> JudgedTopology:
     return replace(judged, design=replace(judged.design, price=replace(judged.design.price, total_net=Decimal(total))))
 
 
-def make_offer(topology: Topology, total: int, *, both_sites: bool = False, warnings=0, cause="none") -> JudgedTopology:
+def make_offer(
+    topology: Topology, total: int, *, both_sites: bool = False, warnings=0, cause="none", misses=False
+) -> JudgedTopology:
     sized = design_for("hci-ceph")
     sized = replace(
         sized,
         recovery=replace(sized.recovery, site_loss_survived=both_sites),
         findings=(Finding(Level.WARNING, "rule", Text("Warning"), "source"),) * warnings,
         deviations=() if cause == "none" else (Deviation("nodes", Text("Deviation"), cause),),
+        missed_requirements=(Text("Too much data is lost with a site."),) * misses,
     )
     return with_total_price(JudgedTopology(topology, Verdict.FITS, (), sized), total)
 
@@ -54,7 +57,7 @@ def rank_offers(*offers, budget=None, pinned=None, lost=False, then=(), **pins):
 
 
 TWO_OFFERS = (make_offer(MESH, 200), make_offer(CEPH, 100))
-WITHIN_STANDARD = "The cheapest design that meets every requirement and the design standard."
+WITHIN_STANDARD = "The cheapest design that meets every technical requirement and the design standard."
 
 CASES = [
     (TWO_OFFERS, {}, CEPH, WITHIN_STANDARD),
@@ -64,13 +67,13 @@ CASES = [
         (make_offer(MESH, 100, warnings=1), make_offer(CEPH, 103)),
         {},
         CEPH,
-        "It meets every requirement, has fewer warnings than the cheapest design and costs little more.",
+        "It meets every technical requirement, has fewer warnings than the cheapest design and costs little more.",
     ),
     (
         (make_offer(MESH, 100, warnings=2), make_offer(CEPH, 103, warnings=1), make_offer(SAN, 106)),
         {},
         SAN,
-        "It meets every requirement, has fewer warnings than the cheapest design and costs little more.",
+        "It meets every technical requirement, has fewer warnings than the cheapest design and costs little more.",
     ),
     ((make_offer(MESH, 1000, warnings=1), make_offer(CEPH, 1031)), {}, MESH, WITHIN_STANDARD),
     ((make_offer(MESH, 100, warnings=1), make_offer(CEPH, 101, cause=None)), {}, MESH, WITHIN_STANDARD),
@@ -79,20 +82,20 @@ CASES = [
         (make_offer(MESH, 100, cause="waived"), make_offer(CEPH, 200)),
         {},
         MESH,
-        "The cheapest design that meets every requirement and the remaining rules of the design standard.",
+        "The cheapest design that meets every technical requirement and the remaining rules of the design standard.",
     ),
     (
         (make_offer(MESH, 100, cause=None), make_offer(CEPH, 200, cause=None)),
         {},
         MESH,
-        "The cheapest design that meets every requirement and comes closest to the design standard.",
+        "The cheapest design that meets every technical requirement and comes closest to the design standard.",
     ),
     # --- budgets and pins
     (
         TWO_OFFERS,
         {"budget": "99.99"},
         CEPH,
-        "No design is within budget. This one meets every requirement and is 1 EUR over budget.",
+        "No design is within budget. This one meets every technical requirement and is 1 EUR over budget.",
     ),
     (TWO_OFFERS, {"pinned": MESH}, MESH, "This topology is specified in the project."),
     (
@@ -134,15 +137,27 @@ CASES = [
         (make_offer(CEPH, 100, both_sites=True),),
         {"lost": True},
         CEPH,
-        "The only topology that meets every requirement.",
+        "The only topology that meets every technical requirement.",
+    ),
+    (
+        (make_offer(CEPH, 100, both_sites=True, misses=True),),
+        {"lost": True},
+        CEPH,
+        "This design comes closest, but misses a requirement for the loss of a site.",
+    ),
+    (
+        (make_offer(CEPH, 100, both_sites=True, misses=True),),
+        {"lost": True, "budget": "60"},
+        CEPH,
+        "This design comes closest, but misses a requirement for the loss of a site. It is 40 EUR over budget.",
     ),
     # --- prices set manually after the ranking make the first offer the most expensive
-    (TWO_OFFERS, {"then": (200, 300)}, CEPH, "It meets every requirement."),
+    (TWO_OFFERS, {"then": (200, 300)}, CEPH, "It meets every technical requirement."),
     (
         TWO_OFFERS,
         {"then": (200, 300), "budget": "250"},
         CEPH,
-        "It meets every requirement but is 50 EUR over budget.",
+        "It meets every technical requirement but is 50 EUR over budget.",
     ),
     (
         TWO_OFFERS,
@@ -168,7 +183,7 @@ def test_ranking_states_the_extra_cost_of_each_offer():
     judged, _, _ = rank_offers(*offers, make_offer(Topology.TWO_NODE_SHARED, 80, cause=None))
     assert [(offer.rank, str(offer.ranking)) for offer in judged] == [
         (3, "100 EUR more than the first choice."),
-        (1, "It meets every requirement, has fewer warnings than the cheapest design and costs little more."),
+        (1, "It meets every technical requirement, has fewer warnings than the cheapest design and costs little more."),
         (2, "1 EUR less, but with more warnings."),
         (4, "20 EUR less, but outside the design standard: Cluster size."),
     ]

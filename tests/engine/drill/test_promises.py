@@ -1,5 +1,6 @@
 """The drill confirms every failure that a design, an offer or a bid promises."""
 
+import json
 import random
 from itertools import combinations
 
@@ -9,15 +10,17 @@ from tests.engine.conftest import DAY, group, make_project
 from tests.engine.designs import design_for, topology_result
 from tests.engine.drill.test_drill import CASES, STRETCH, with_node_count
 from tests.examples import example_count
+from wizard import cli
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.documents.offer.glance import missed_requirement_notes
 from wizard.documents.proofs.hardware import tolerated_failures
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.flow.offers import make_offer
-from wizard.flow.results.drill import build_drill
+from wizard.flow.results.drill import build_drill, offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.text import ENGLISH
+from wizard.persistence.projects import write_project
 from wizard.persistence.rulebook import bundled_rulebook
 
 MAX_COMBINATIONS = 25
@@ -94,6 +97,41 @@ def test_the_drill_confirms_every_promised_failure(name):
             check_promises(rng, make_project(**parts), design)
             checked += 1
     assert checked
+
+
+def servers_without_storage(rng):
+    """Return a project that keeps servers of which only cores, memory and perhaps the ports are known."""
+    server = {"count": rng.randint(3, 6), "cores": rng.choice([32, 48]), "memory": f"{rng.choice([256, 512])} GiB"}
+    server |= rng.choice([{}, {"ports": [{"count": 4, "gbps": 10}]}])
+    workload = {"groups": [group(count=rng.randint(5, 60))], "years": 0}
+    return make_project(workload=workload, existing={"servers": [server], "keep_nodes": True})
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(example_count(6)))
+def test_the_drill_confirms_page_one_for_existing_servers_without_described_storage(seed):
+    rng = random.Random(seed)
+    project = servers_without_storage(rng)
+    offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY)
+    design = offer_with_drill_results(offer).sized
+    assert (design.keeps_servers, design.storage.specified, design.compute.failures_tolerated) == (True, False, 1)
+    check_promises(rng, project, design)
+    node = next(failure for failure in design.failures if failure.what == "node")
+    assert 0 < node.seconds <= design.recovery.rto_minutes * 60
+
+
+@pytest.mark.slow
+def test_drives_of_a_configuration_without_specified_storage_are_not_drilled(tmp_path, capsys):
+    project = make_project(availability={"ha": False})
+    configuration = bundled_sizer().size(project, DAY).chosen.configuration
+    (cluster,) = configuration.clusters
+    assert cluster.groups[0].pools
+    configuration = configuration.changed(clusters=(cluster.changed(storage_specified=False),))
+    write_project(project.model_copy(update={"configuration": configuration}), tmp_path / "p.json")
+    assert cli.main(["size", str(tmp_path / "p.json"), "--json", "--on", str(DAY)]) == 0
+    design = json.loads(capsys.readouterr().out)["chosen"]
+    failures = {failure["what"] for failure in design["failures"]}
+    assert (design["storage"]["specified"], "node" in failures, "drive" in failures) == (False, True, False)
 
 
 @pytest.mark.slow

@@ -169,7 +169,7 @@ def test_pair_expands_to_a_cluster_or_explains_why_not():
     assert "from 2 to" in str(unrestricted.remarks[0])
     text = " ".join(map(str, (limited.text, *limited.short)))
     assert "Adding parts will not make it last" in text
-    assert "they are short of" in text
+    assert "By then, it would be short of" in text
 
 
 @pytest.mark.parametrize(("growth", "euros", "modules"), [(0, 1500, 6), (1, 1552, 4), (1, 1553, 6)])

@@ -14,6 +14,7 @@ from wizard.engine.explore.exploration import explore_alternatives
 from wizard.engine.explore.sensitivity import scale_guest_counts, scale_retention, scale_vcpus
 from wizard.model.exploration import Exploration
 from wizard.model.project import GuestGroup, Keep, Topology
+from wizard.model.units import months_between
 from wizard.persistence.catalogues import bundled_catalogue
 
 GROWING = {
@@ -114,11 +115,14 @@ def test_rpo_relaxation_states_the_actual_data_loss(catalogue, rules):
     assert dict(loss.text.values)["minutes"] == design.recovery.rpo_minutes < 60
 
 
-def test_growth_variant_reports_its_runway(growing):
-    _, assessment, exploration = growing
+def test_growth_variant_reports_its_runway(growing, catalogue, rules):
+    project, assessment, exploration = growing
     grown = variant_of_kind(exploration, "growth")
     assert grown.lasts_years >= 5
-    assert grown.lasts_until == date(DAY.year + grown.lasts_years, DAY.month, DAY.day)
+    assert months_between(DAY, grown.lasts_until) // 12 == grown.lasts_years
+    taken = project.model_copy(update=dict(grown.asks))
+    assert grown.lasts_until == assess(taken, catalogue, rules, DAY).chosen.lasts_until
+    assert exploration.lasts_until == assessment.chosen.lasts_until
     assert 3 <= exploration.lasts_years <= grown.lasts_years
     assert Fraction(11, 10) ** (exploration.lasts_years - 3) <= 1 + growth_headroom(assessment.best.design)
     assert f"due {grown.lasts_years - exploration.lasts_years} year" in str(grown.gained[0])

@@ -6,7 +6,6 @@ The minimal catalogue is fast to size, so every step runs a full assessment.
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date
 from decimal import Decimal
 from fnmatch import fnmatchcase
 from fractions import Fraction
@@ -164,7 +163,7 @@ def test_economy_makes_a_design_possible():
     )
 
 
-def test_runway_years_and_date():
+def test_runway_years():
     """Whole years count; servers are replaced after ten."""
     baseline = make_baseline(make_project())
 
@@ -174,7 +173,6 @@ def test_runway_years_and_date():
 
     assert [runway(months) for months in (59, 60, 71, 72)] == [4, 5, 5, 6]
     assert (runway(200), runway(None), runway(200, sized=12), runway(None, today=2)) == (10, 10, 12, None)
-    assert (baseline.date_after_years(5), baseline.date_after_years(None)) == (date(2031, 11, 22), None)
 
 
 def test_difference_from_the_recommended_design():

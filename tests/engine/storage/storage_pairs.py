@@ -164,8 +164,9 @@ STORAGE_PAIRS = [
         ("hci-ceph", {"backup": {"wanted": True, "offsite": "one-way"}}),
     ),
     (
-        WARNING,
-        "A copy at a provider requires Internet access and a catalogue price: a second server is planned instead.",
+        Level.BLOCKER,
+        "A copy at a provider needs Internet access and hosted backup storage in the catalogue. Add that, or choose a "
+        "second backup server for the off-site copy.",
         ("hci-ceph", {**HOSTED, "air_gapped": True}),
         ("hci-ceph", HOSTED),
     ),

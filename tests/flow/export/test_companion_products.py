@@ -94,7 +94,7 @@ def test_revision_sent_without_these_items_keeps_its_total(name, has_configurati
     sold = [line.key for line in offer.lines if not line.on_request]
     data = freeze_revision(provided, offer, ENGLISH).model_dump(mode="json")
     data["revisions"][0]["positions"] = [item for item in data["revisions"][0]["positions"] if item["key"] in sold]
-    del data["own_mirror_host"], data["revisions"][0]["asked"]["own_mirror_host"]
+    del data["own_mirror_host"], data["revisions"][0]["asked"]["own_mirror_host"], data["revisions"][0]["result"]
     if not has_configuration:
         del data["revisions"][0]["configuration"]
     sent = Project.model_validate(data)

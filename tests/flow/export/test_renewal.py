@@ -42,7 +42,8 @@ def test_unchanged_revision_is_the_same_offer_on_any_day(sent, on, state):
 
 def test_recorded_validity_applies_even_if_it_would_be_calculated_differently(sent):
     until = DAY + timedelta(2)
-    project = sent.model_copy(update={"revisions": (sent.revisions[0].model_copy(update={"valid_until": until}),)})
+    older = sent.revisions[0].model_copy(update={"valid_until": until, "result": ""})
+    project = sent.model_copy(update={"revisions": (older,)})
     offer = make_offer(project, SIZER.size(project, PRICES_EXPIRED), on=PRICES_EXPIRED)
     assert (offer.date, offer.valid_until) == (DAY, until)
 

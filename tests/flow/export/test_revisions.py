@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from fnmatch import fnmatchcase
 from fractions import Fraction
 from pathlib import Path
 from typing import get_args
@@ -24,9 +25,11 @@ from wizard.flow.offer.position_numbers import assign_position_numbers
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answer_names import ANSWER_NAMES
 from wizard.flow.sizing import bundled_sizer
+from wizard.model.answers import with_answers
 from wizard.model.faults import InputFault
 from wizard.model.project import Project, Topology
 from wizard.model.text import ENGLISH
+from wizard.model.units import GIB
 from wizard.persistence.projects import read_project, write_project
 
 DAY = date(2026, 11, 22)
@@ -176,3 +179,23 @@ def test_every_answer_has_a_label_for_the_change_list(part: str) -> None:
 
 def test_every_project_section_has_a_label_for_the_change_list() -> None:
     assert Project.model_fields.keys() - {*_COMPARED_PER_FIELD, *_IGNORED_FIELDS} <= ANSWER_NAMES.keys()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("path", "before", "after", "change"),
+    [
+        ("preferences.memory_per_node", 256 * GIB, 384 * GIB, "from 256 GiB to 384 GiB"),
+        ("preferences.drive", "ssd-nvme-ri-1.92tb", "ssd-nvme-ri-3.84tb", "from *1.92TB* to *3.84TB*"),
+        ("preferences.vm_gbps", 10, 25, "from 10 Gbit/s to 25 Gbit/s"),
+        ("preferences.topology", None, "hci-ceph", "from the default to Hyper-converged Ceph"),
+        ("workload.growth_percent_per_year", 0, 40, "from 0 % to 40 %"),
+    ],
+)
+def test_changes_name_units_and_parts(path, before, after, change):
+    project = with_answers(PROJECT, {path: before})
+    project = with_answers(freeze_revision(project, build_internal_offer(project), ENGLISH), {path: after})
+    changes = changes_since_last_revision(project, SIZER.size, DAY, view="customer")
+    assert fnmatchcase(str(changes[-1].cause).replace("\xa0", " "), f"* {change}")
+    text = " ".join(f"{one.cause} {one.effect}" for one in changes)
+    assert [id for id in SIZER.catalogue.parts if id in text] == []

@@ -66,8 +66,13 @@ def as_older_release(project):
     """Return a project whose revision has only what earlier releases stored."""
     (revision,) = project.revisions
     positions = tuple(position.model_copy(update={"terms": None}) for position in revision.positions)
-    older = {"configuration": None, "promised": {}, "indicative": None, "positions": positions}
+    older = {"configuration": None, "promised": {}, "indicative": None, "positions": positions, "result": ""}
     return project.model_copy(update={"revisions": (revision.model_copy(update=older),)})
+
+
+def without_result(project):
+    """Return a project whose revision has only what release 0.2.0 stored."""
+    return project.model_copy(update={"revisions": (project.revisions[0].model_copy(update={"result": ""}),)})
 
 
 def handover_of(project, sizer):
@@ -149,12 +154,16 @@ def test_extension_sent_by_an_earlier_release_gets_no_reinstallation_until_it_is
     assert all(reinstallation_signs(offer_of(with_next_revision(project, "size-again"))))
 
 
-def test_part_that_left_the_catalogue_stays_in_the_sent_offer_and_is_on_request_in_the_next():
+def test_part_that_left_the_catalogue_stays_in_the_sent_offer_and_has_an_expired_price_in_the_next():
     project = sent_project("small-company-ha")
     cpu = project.revisions[0].configuration.clusters[0].groups[0].cpus.part.id
     assert positions_of(offer_of(project, without_parts(cpu))) == positions_of(offer_of(project))
-    repriced = offer_of(with_next_revision(project, "same-hardware"), without_parts(cpu))
-    assert (repriced.revision, {line.part for line in repriced.lines if line.on_request}) == ("B", {cpu})
+    next_revision = with_next_revision(project, "same-hardware")
+    repriced = offer_of(next_revision, without_parts(cpu))
+    assert (repriced.revision, positions_of(repriced)) == ("B", sent_positions_of(project))
+    expired = [{line.part for line in offer.lines if line.price_stale} for offer in (repriced, offer_of(next_revision))]
+    assert expired[0] - expired[1] == {cpu}
+    assert not any(line.on_request for line in repriced.lines)
     assert find_sold_offer(as_older_release(project), without_parts(cpu), LATER).offer.design.nodes[0].cpu == cpu
 
 
@@ -176,14 +185,15 @@ def test_older_revision_that_cannot_be_rebuilt_keeps_its_positions_and_says_so()
 @pytest.mark.parametrize("name", ["server-check", "small-company-ha"])
 def test_sent_proposal_keeps_its_title_and_is_not_compared_at_later_prices(name):
     project = sent_project(name)
-    offer = offer_of(project, changed_prices(1))
+    assert offer_document(offer_of(project, changed_prices(1)), ENGLISH) == offer_document(offer_of(project), ENGLISH)
+    offer = offer_of(without_result(project), changed_prices(1))
     assert offer.is_configured
     assert offer.title == offer_of(project).title
     assert not re.search("specified configuration|For comparison|Full replacement", str(offer_document(offer, ENGLISH)))
 
 
 def test_later_rules_do_not_change_the_promised_figures():
-    project = sent_project("small-company-ha")
+    project = without_result(sent_project("small-company-ha"))
     stricter = Sizer(SIZER.catalogue, SIZER.rulebook.with_changes({"zfs.fill_limit": 0.1, "lvm.fill_limit": 0.1}))
     before, after = offer_of(project).design, offer_of(project, stricter).design
     assert (after.storage.usable_bytes, after.blockers) == (before.storage.usable_bytes, ())

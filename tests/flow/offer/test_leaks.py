@@ -4,7 +4,9 @@ Every file is unpacked: PDF streams are decompressed, text is extracted and atta
 is read, including properties, defined names and hidden sheets. The vendor's files serve as a positive control.
 """
 
+import base64
 import io
+import lzma
 import re
 import zipfile
 from datetime import date
@@ -19,22 +21,27 @@ import pytest
 
 from tests.flow.prices.distributor_list import SERVER_PARTS, write_distributor_list
 from tests.server_quotes import quote
-from wizard.flow.export.preparing import build_full_offer, complete_offer
+from wizard import cli
+from wizard.flow.export.preparing import build_full_offer, complete_offer, with_additions_of
 from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export.sending import write_sent_offer
+from wizard.flow.export.status import copy_for_new_customer
 from wizard.flow.offer import positions
 from wizard.flow.offer.configured_server import recognise, with_configured_server
+from wizard.flow.offer.customer_view import requirements_only
 from wizard.flow.offers import make_offer
-from wizard.flow.ordering import FILE_KINDS
+from wizard.flow.ordering import FILE_KINDS, Order
 from wizard.flow.prices.edits import apply_markup, confirm_subscription_prices
 from wizard.flow.prices.lists import import_price_list, with_prices
-from wizard.flow.quoting import write_files
+from wizard.flow.project.pseudonyms import pseudonymise_project
+from wizard.flow.quoting import order_contents, write_files
 from wizard.flow.sizing import Sizer
 from wizard.flow.tender.bundle import build_bid_bundle
 from wizard.model.faults import InputFault
 from wizard.model.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.languages import language
-from wizard.persistence.projects import read_project
+from wizard.persistence.projects import project_text, read_project, write_project
 from wizard.persistence.rulebook import bundled_rulebook
 
 pytestmark = pytest.mark.slow
@@ -159,10 +166,86 @@ def test_customer_files_contain_no_vendor_secrets(tmp_path, code):
         assert leaked == set(), path.name
 
 
+def send(project, sizer, folder, kinds=FILE_KINDS, code="en"):
+    """Send a project as the command does; return it as saved, and the content of the sent files by name."""
+    assessment, order = sizer.size(project, DAY), Order(kinds, "complete", plain=True, columns="odoo")
+    internal = make_offer(project, assessment, on=DAY, view="internal")
+    internal = with_additions_of(internal, build_full_offer(project, assessment, sizer.size, on=DAY))
+    folder.mkdir(exist_ok=True)
+    saved, paths = write_sent_offer(project, internal, folder / "p.rackwright", folder, language(code), order)
+    return saved, {path.name: path.read_bytes() for path in paths}
+
+
+@pytest.fixture(scope="module")
+def sent(tmp_path_factory):
+    """Return the project after two revisions, and the files of both."""
+    folder, sizer = tmp_path_factory.mktemp("sent"), sizer_with_secrets()
+    project, first = send(project_with_secrets(), sizer, folder)
+    project, second = send(positions.change_terms(project, discount_percent=D(2)), sizer, folder, code="de")
+    return project, first | second
+
+
+def files_with_results(project, contents):
+    """Return the files that contain a stored result, whether or not its field is named."""
+    marks = ['"result"', *(revision.result[100:160] for revision in project.revisions)]
+    texts = {name: extract_all_texts(name, content) for name, content in contents.items()}
+    return {name for name in contents if any(mark in text for mark in marks for text in texts[name])}
+
+
+def assert_safe_for_the_customer(project, contents):
+    assert contents
+    assert files_with_results(project, contents) == set()
+    leaks = {name: find_secrets(extract_all_texts(name, content)) for name, content in contents.items()}
+    assert leaks == {name: set() for name in contents}
+
+
+def test_stored_result_has_secrets_and_is_detected_in_the_vendors_project(sent):
+    project, _ = sent
+    for revision in project.revisions:
+        unpacked = lzma.decompress(base64.b64decode(revision.result)).decode()
+        assert find_secrets([unpacked]) >= {"611.83", "SecretDistributor"}
+    assert files_with_results(project, {"project": project_text(project).encode()})
+
+
+def test_sent_files_contain_no_result(sent):
+    project, contents = sent
+    assert len(contents) == 2 * (len(FILE_KINDS) + 1)
+    assert_safe_for_the_customer(project, contents)
+
+
+@pytest.mark.parametrize("terms", [{}, {"package_price": True}, {"attach_vm_list": True}], ids=str)
+def test_files_rendered_after_sending_contain_no_result(sent, terms):
+    sizer, project = sizer_with_secrets(), positions.change_terms(sent[0], **terms)
+    offer = build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY)
+    assert offer.draft == bool(terms)
+    for edition in ("short", "self-assessment"):
+        order = Order(FILE_KINDS if edition == "short" else ("pdf",), edition, plain=True, columns="")
+        assert_safe_for_the_customer(project, order_contents(offer, ENGLISH, order))
+
+
+def test_bid_and_handover_of_a_sent_project_contain_no_result(sent, tmp_path):
+    project, sizer, requirements = sent[0], sizer_with_secrets(), tmp_path / "list.txt"
+    requirements.write_text("- At least 2 servers\n", encoding="utf-8")
+    bundle = build_bid_bundle(project, requirements, sizer.size, DAY, ENGLISH)
+    assert_safe_for_the_customer(project, {file.name: file.content for file in bundle.files})
+    write_project(project, tmp_path / "p.rackwright")
+    assert cli.main(["handover", str(tmp_path / "p.rackwright"), "--out", str(tmp_path / "handover")]) == 0
+    paths = (path for path in (tmp_path / "handover").rglob("*") if path.is_file())
+    assert_safe_for_the_customer(project, {str(path): path.read_bytes() for path in paths})
+
+
+def test_copies_of_a_sent_project_contain_no_result(sent):
+    project, _ = sent
+    shared = {"pseudonymised": pseudonymise_project(project)[0], "answers": requirements_only(project)}
+    assert_safe_for_the_customer(project, {name: project_text(copy).encode() for name, copy in shared.items()})
+    # The vendor's own copy keeps the entered prices, but nothing of the previous customer's offer.
+    copy = project_text(copy_for_new_customer(project, ENGLISH)).encode()
+    assert files_with_results(project, {"copy": copy}) == set()
+
+
 def test_project_with_a_sent_revision_leaks_no_secrets(tmp_path):
-    sizer, project = sizer_with_secrets(), project_with_secrets()
-    offer = make_offer(project, sizer.size(project, DAY), on=DAY, view="internal")
-    project = positions.change_terms(freeze_revision(project, offer, ENGLISH), discount_percent=D(1))
+    sizer = sizer_with_secrets()
+    project = positions.change_terms(send(project_with_secrets(), sizer, tmp_path, ("csv",))[0], discount_percent=D(1))
     offer = build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY)
     assert offer.changes_since == "A"
     assert sum(change.net for change in offer.changes) == offer.total_net - project.revisions[0].total_net
@@ -258,9 +341,7 @@ def test_cost_of_a_configured_server_stays_with_the_vendor(tmp_path, state):
     project = positions.change_terms(read_project(Path("templates/examples/small-company-ha.json")), vendor="Haus & Co")
     project = with_configured_server(project, server, sizer, DAY)
     if state == "sent":
-        project = freeze_revision(
-            project, make_offer(project, sizer.size(project, DAY), on=DAY, view="internal"), ENGLISH
-        )
+        project, _ = send(project, sizer, tmp_path / "sent", ("csv",))
     elif state == "without markup":
         project = positions.change_edit(project, project.offer.edits[0].key, markup_percent=None)
     offer = build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY, view="customer")

@@ -61,7 +61,8 @@ def test_a_sent_offer_keeps_its_licence_cost_when_prices_change(in_offer):
 def test_an_offer_sent_without_a_licence_cost_gets_none():
     project = sent(windows_project())
     promised = {path: value for path, value in project.revisions[0].promised.items() if path != "licence_cost_net"}
-    older = project.model_copy(update={"revisions": (project.revisions[0].model_copy(update={"promised": promised}),)})
+    revision = project.revisions[0].model_copy(update={"promised": promised, "result": ""})
+    older = project.model_copy(update={"revisions": (revision,)})
     assert licence_note(offer_of(older).sized, str) is None
 
 

@@ -17,13 +17,14 @@ from functools import cache
 import pytest
 
 from tests.engine.conftest import group, make_project
+from tests.flow.offer.test_leaks import send
 from tests.purchases import with_purchase_prices
 from wizard.documents.offer.document import offer_document
 from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.lists import with_prices
+from wizard.flow.project.opening import open_project
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import Sizer
 from wizard.flow.tender.bundle import build_bid_bundle
@@ -215,13 +216,18 @@ def test_offer_mentions_the_budget_only_if_enabled():
     assert "Budget" not in over_budget_document(PROJECT, sizer, show_budget=True, mode="tender")
 
 
-def test_project_embedded_in_a_sent_pdf_is_identical():
-    def embedded_project(tenths, **pricing):
-        sizer = sizer_with_costs(tenths, COST_ONLY)
-        project = positions.change_terms(PROJECT, number="AN-1", **pricing)
-        offer = make_offer(project, sizer.size(project, DAY), on=DAY)
-        sent = make_offer(freeze_revision(project, offer, language("en")), offer.assessment, on=DAY).project
-        (revision,) = sent.revisions
-        return project_text(sent.model_copy(update={"revisions": (revision.model_copy(update={"fingerprint": ""}),)}))
+@pytest.mark.slow
+def test_sent_files_are_identical_for_both_price_lists(tmp_path, monkeypatch):
+    monkeypatch.setattr("wizard.engine.assess.fingerprint", lambda *_: "0" * 64)
 
-    assert embedded_project(8, markup_percent=D(25)) == embedded_project(4, margin_percent=D(60))
+    def sent_files(tenths, **pricing):
+        project = positions.change_terms(PROJECT, number="AN-1", **pricing)
+        saved, contents = send(project, sizer_with_costs(tenths, COST_ONLY), tmp_path / str(tenths))
+        return saved.revisions[0].result, contents
+
+    high_result, high_cost = sent_files(8, markup_percent=D(25))
+    low_result, low_cost = sent_files(4, margin_percent=D(60))
+    assert high_result != low_result
+    assert [name for name in high_cost | low_cost if high_cost[name] != low_cost[name]] == []
+    (revision,) = open_project(next((tmp_path / "8").glob("*.pdf"))).revisions
+    assert (revision.label, revision.result) == ("A", "")

@@ -14,9 +14,8 @@ from tests.importers.inventory.test_whole_file import read
 from wizard import cli
 from wizard.documents.line_layouts import bundled_layouts
 from wizard.documents.offer.editions import EDITIONS
-from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.export.preparing import build_full_offer, with_additions_of
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.export.sending import with_sent_revision
 from wizard.flow.export.status import copy_for_new_customer
 from wizard.flow.inventory import importing
 from wizard.flow.inventory.regrouping import with_own_rows
@@ -108,7 +107,11 @@ def test_no_edition_or_format_has_a_name_after_a_sent_revision(project):
     first = sent(project)
     changed = with_answers(first, {"workload.groups": first.workload.groups[:-1], "workload.years": 4})
     explored = bundled_sizer().explore(changed, size(changed))
-    offer = with_sent_revision(build_full_offer(changed, explored, size, on=DAY), sent(changed))
+    internal = make_offer(changed, explored, on=DAY, view="internal")
+    internal = with_additions_of(internal, build_full_offer(changed, explored, size, on=DAY))
+    offer = make_offer(freeze_revision(changed, internal, ENGLISH), explored, on=DAY)
+    assert (offer.revision, offer.draft, offer.changes_since) == ("B", False, "A")
+    assert offer.assessment.exploration is not None
     contents = render(offer, columns=next(iter(bundled_layouts())))
     for edition in EDITIONS.keys() - {"complete"}:
         contents |= render(offer, "de", kinds=("pdf", "docx"), edition=edition)
@@ -166,7 +169,7 @@ def test_internal_view_and_attached_list_keep_the_names(project, view, attached)
 @pytest.mark.slow
 def test_reopened_pdf_gives_the_same_offer_and_is_still_as_sent(project):
     frozen = sent(project)
-    offer = with_sent_revision(make_offer(frozen, size(frozen), on=DAY), frozen)
+    offer = make_offer(frozen, size(frozen), on=DAY)
     reopened = Project.model_validate_json(project_attachment(offer, ENGLISH).content)
     assert is_unchanged_since_sent(reopened)
     assert customer_project(reopened) == reopened

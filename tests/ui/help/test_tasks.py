@@ -45,7 +45,7 @@ def test_your_first_offer(newcomer: Person, tmp_path: Path) -> None:
     assert [group.name for group in newcomer.session.project.workload.groups] == ["files", "mail"]
     newcomer.go(StepId.RECOMMENDATION)
     newcomer.wait()
-    assert "The cheapest design that meets every requirement and the design standard." in newcomer.words()
+    assert "The cheapest design that meets every technical requirement and the design standard." in newcomer.words()
     newcomer.go(StepId.OFFER)
     click_tab(newcomer, "terms")
     newcomer.fill("offer.vendor", "Example Systems")

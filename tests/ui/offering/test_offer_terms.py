@@ -257,10 +257,10 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     person.click(person.found(QPushButton, "send"))
     person.wait()
     assert not person.answers.shown_faults
-    ((title, lines),) = person.answers.confirmed
-    assert "revision A" in title
-    assert any("net over" in line for line in lines)
-    directory = person.answers.directory or Path()
+    summary, directory = person.answers.export_summary, person.answers.directory or Path()
+    assert (summary.send_action, summary.blockers) == ("Send as revision A", [])
+    assert any("net over" in line for line in summary.lines)
+    lines = summary.describe_effects(directory)
     sent_files = {path.name: path.read_bytes() for path in directory.glob("*_RevA_*")}
     assert {name.partition(".")[2] for name in sent_files} == {"pdf", "xlsx"}
     assert any(str(directory) in line for line in lines), "where the files go is said before"

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 from threading import Event
 
 import pytest
 from PySide6.QtCore import QPoint, QPointF, Qt
 from PySide6.QtGui import QHelpEvent, QImage, QWheelEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QPushButton, QToolTip, QWidget
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QToolTip, QWidget
 
 from tests.ui.at_configurator import blocker_texts, configurator, open_cost_drivers, open_detail, wait_for_prices
 from tests.ui.person import Person
@@ -264,3 +265,17 @@ def test_an_infeasible_pin_shows_the_reason(open_window: OpenWindow) -> None:
     person.wait()
     assert configurator(person).title.text().startswith("Hyper-converged Ceph, full mesh")
     assert not blocker_texts(person)
+
+
+def test_offered_topology_has_the_price_of_the_discounted_offer(open_window: OpenWindow) -> None:
+    person = open_recommendation(open_window, "small-company-ha")
+    session = person.session
+    session.apply_change(with_answer(session.project, "offer.discount_percent", Decimal(8)), Text("Discount"))
+    person.wait()
+    labels = open_detail(person, "topologies").findChildren(QLabel)
+    amounts = [label.text().split()[0] for label in labels if label.isVisible() and label.text().endswith("EUR")]
+    total = session.make_offer().total_net
+    assert total == session.assessment.chosen.price.total_net * Decimal("0.92")
+    assert f"{total:,.0f}" in amounts
+    listed = (judged.design.price.total_net for judged in session.assessment.topologies if judged.design)
+    assert sorted(amounts) == sorted(f"{net * Decimal('0.92'):,.0f}" for net in listed)

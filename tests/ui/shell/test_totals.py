@@ -61,7 +61,8 @@ def test_invalid_input_blocks_sending(person: Person) -> None:
     assert "Budget: Budget, net" in remarks
     assert not send.isEnabled()
     person.window.exports.send()
-    assert any("Budget" in str(fault) for fault in person.answers.shown_faults)
+    assert any("Budget" in blocker for blocker in person.answers.export_summary.blockers)
+    assert not person.session.project.revisions
     person.go(StepId.BUDGET)
     person.fill("budget.net", "250000")
     person.go(StepId.OFFER)

@@ -158,7 +158,7 @@ def test_a_missing_kind_is_named_and_supplied_from_its_best_rows(person, tmp_pat
     person.session.open(change_terms(EXAMPLE, mode="binding"), None)
     user = CountingUser(person)
     user.click(f"step-{StepId.OFFER}")
-    assert "missing for: Boot devices." in person.words()
+    assert "Price these or equivalent parts: Boot devices (Micron/Samsung M.2 480GB" in person.words()
     user.click("missing-order-details")
     tool = person.window.tools.current
     tool.handle_files([tmp_path / "list.csv"])
