@@ -11,7 +11,7 @@ import pytest
 
 from tests.benchmarks.assess_examples import with_more_guests
 from tests.engine.conftest import DAY, make_context
-from wizard.engine.evaluate import evaluate
+from wizard.engine.evaluation.evaluate import evaluate
 from wizard.flow.sizing import bundled_sizer
 from wizard.persistence.projects import read_project
 

@@ -10,9 +10,9 @@ from tests.engine.choice.choices import SPECS_BY_TOPOLOGY
 from tests.engine.conftest import make_context, make_project, without_standard
 from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.fleet_sizing import size_fleet
-from wizard.engine.omissions import block_omissions
-from wizard.engine.sizing import size_topology
+from wizard.engine.evaluation.omissions import block_omissions
+from wizard.engine.search.cluster import size_topology
+from wizard.engine.search.fleet import size_fleet
 from wizard.model.assessment import Design, JudgedTopology
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import Project, Topology

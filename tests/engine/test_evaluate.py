@@ -17,8 +17,8 @@ from tests.engine.designs import design_for
 from tests.engine.test_properties import EXISTING_STORAGE, RULES, SMALL_CATALOGUE, groups, property_settings
 from tests.examples import example_count
 from wizard.engine.assess import assess
-from wizard.engine.evaluate import evaluate
-from wizard.engine.first_limit import with_first_limit
+from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.search.first_limit import with_first_limit
 from wizard.model.assessment import ASSESSMENT_ADAPTER, Level
 from wizard.model.configuration import Configuration, map_components
 from wizard.model.faults import InputFault

@@ -18,7 +18,7 @@ from wizard.engine.licences.calculator import (
     Hosts,
     LicenceCalculator,
 )
-from wizard.engine.sizing import evaluate_proposal
+from wizard.engine.search.cluster import evaluate_proposal
 from wizard.model.money import integer_cents
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook

@@ -10,9 +10,9 @@ import pytest
 from tests.engine.conftest import DAY, group, make_project
 from tests.engine.handful import minimal_catalogue
 from tests.purchases import with_purchase_prices
-from wizard.engine import proposal
 from wizard.engine.assess import assess
 from wizard.engine.explore.exploration import explore_alternatives
+from wizard.engine.search import proposal
 from wizard.model.money import to_cents
 from wizard.model.project import Topology
 

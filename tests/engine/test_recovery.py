@@ -5,8 +5,8 @@ import pytest
 from tests.engine.conftest import DAY, group, make_project
 from tests.engine.designs import design_for
 from tests.sentences import sentence_templates, uncovered_templates
-from wizard.engine import recovery
 from wizard.engine.assess import assess
+from wizard.engine.availability import recovery
 from wizard.model.assessment import Verdict
 from wizard.model.project import Topology
 

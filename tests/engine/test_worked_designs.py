@@ -21,9 +21,9 @@ from tests.engine.handful import minimal_catalogue
 from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.explore.baseline import growth_headroom
-from wizard.engine.sizing import possible_shapes
-from wizard.engine.tie_breaker import cheapest_tie_breaker
+from wizard.engine.search.cluster import possible_shapes
 from wizard.model.assessment import Design
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import Topology

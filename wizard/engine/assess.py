@@ -9,7 +9,7 @@ from fractions import Fraction
 from functools import partial
 from typing import TYPE_CHECKING
 
-from wizard.engine.budget import propose_within_budget
+from wizard.engine.bill.pricing import OfferPrices, catalogue_at_selling_prices
 from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.choice.pin_validation import parts_required_by_pins, validate_pins
 from wizard.engine.choice.ranking import (
@@ -18,7 +18,6 @@ from wizard.engine.choice.ranking import (
     design_net_total,
     rank_designs,
 )
-from wizard.engine.default_savings import annotate_savings
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.defaults import resolve_answers
@@ -26,17 +25,18 @@ from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.guests import intern_groups, summarise_guests
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.limits import standard_limits
-from wizard.engine.deviations import subscription_level
 from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.edits.reductions import with_sold_hardware
-from wizard.engine.evaluate import evaluate
-from wizard.engine.fingerprint import fingerprint, project_vm_aliases
-from wizard.engine.first_limit import with_first_limit
-from wizard.engine.priced_parts import restrict_to_priced_parts, unpriced_part_ids
-from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
-from wizard.engine.proposal import Proposal, Proposer, SizingResult, size_one_topology
+from wizard.engine.evaluation.deviations import subscription_level
+from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.revisions.earlier_rules import inputs_of_last_revision
+from wizard.engine.revisions.fingerprint import fingerprint, project_vm_aliases
 from wizard.engine.revisions.sent import with_sent_hardware
+from wizard.engine.search.budget import propose_within_budget
+from wizard.engine.search.default_savings import annotate_savings
+from wizard.engine.search.first_limit import with_first_limit
+from wizard.engine.search.priced_parts import restrict_to_priced_parts, unpriced_part_ids
+from wizard.engine.search.proposal import Proposal, Proposer, SizingResult, size_one_topology
 from wizard.model.assessment import Assessment, Assumption, BudgetRelaxation, Design
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import Catalogue, PartsByKind

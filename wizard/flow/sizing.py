@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from wizard.engine.assess import assess, preview
+from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.choice.pin_validation import PART_PINS, pinnable_parts, server_makers
-from wizard.engine.pricing import OfferPrices
 from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
 from wizard.model.catalogue import Catalogue, Cpu, Drive, Part

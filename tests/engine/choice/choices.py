@@ -8,7 +8,7 @@ from tests.engine.conftest import group, make_context, make_project
 from wizard.engine.backup.plan import plan_backup, with_separate_networks
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.tie_breaker import cheapest_tie_breaker
+from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.project import Topology
 

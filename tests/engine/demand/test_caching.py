@@ -15,7 +15,7 @@ from wizard.engine.assess import assess
 from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.compute.placement import place_on_equal_nodes
 from wizard.engine.demand.equality_cache import EqualityCache
-from wizard.engine.fingerprint import fingerprint
+from wizard.engine.revisions.fingerprint import fingerprint
 from wizard.flow.project.answers import with_answer
 from wizard.model.assessment import ASSESSMENT_ADAPTER, Verdict
 from wizard.persistence.catalogues import bundled_catalogue

@@ -24,7 +24,7 @@ from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.cheapest import find_cheapest_design, qdevice_cents
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.existing.verdict import ExistingInputs, assess_existing
-from wizard.engine.sizing import size_topology
+from wizard.engine.search.cluster import size_topology
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.model.hardware import Hardware

@@ -10,8 +10,8 @@ from tests.engine.designs import design_for, design_from_catalogue, design_witho
 from tests.engine.handful import minimal_catalogue
 from wizard.engine.assess import assess
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.storage.arrays import attach_external_storage
-from wizard.engine.tie_breaker import cheapest_tie_breaker
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Level, Verdict

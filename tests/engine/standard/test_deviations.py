@@ -4,7 +4,7 @@ import pytest
 
 from tests.engine.standard.projects import missed, plain_project, size
 from tests.sentences import sentence_templates, uncovered_templates
-from wizard.engine import deviations
+from wizard.engine.evaluation import deviations
 from wizard.engine.topologies import limits
 from wizard.persistence.catalogues import bundled_catalogue, catalogue_of, write_catalogue
 

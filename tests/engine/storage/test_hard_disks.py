@@ -9,7 +9,7 @@ from tests.engine.conftest import group, make_context, make_project
 from tests.engine.designs import design_for, judge_with_catalogue
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.resolve import resolve_cluster
+from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.storage.performance import restore_write_rate
 from wizard.model.project import Topology
 from wizard.model.units import TIB

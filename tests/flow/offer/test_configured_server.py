@@ -12,7 +12,7 @@ from tests.server_quotes import CONTENTS, NAME, PRICE, quote
 from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.engine.assess import evaluation_context
-from wizard.engine.evaluate import evaluate
+from wizard.engine.evaluation.evaluate import evaluate
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.offer.configured_server import node_group, recognise, stored_server, with_configured_server

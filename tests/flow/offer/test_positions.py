@@ -48,7 +48,7 @@ def test_without_edits_the_offer_is_the_sized_bill():
 
 
 def test_offer_groups_begin_with_the_bill_groups():
-    from wizard.engine.bill import BILL_GROUP_ORDER
+    from wizard.engine.bill.lines import BILL_GROUP_ORDER
 
     hardware = BILL_GROUP_ORDER[: BILL_GROUP_ORDER.index("kept")]
     assert OFFER_GROUPS[: len(hardware)] == hardware

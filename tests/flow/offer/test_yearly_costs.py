@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.engine.conftest import make_context
-from wizard.engine.evaluate import evaluate
+from wizard.engine.evaluation.evaluate import evaluate
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.offer import positions
 from wizard.flow.offer.yearly_costs import with_expansion_costs

@@ -6,12 +6,12 @@ from collections import Counter
 from fractions import Fraction
 from typing import Literal
 
+from wizard.engine.availability.site_recovery import sync_window_hours
 from wizard.engine.backup.datastore import chunk_rate_rule
 from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.backup.server import BackupServer
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.site_recovery import sync_window_hours
 from wizard.model.backup import OffsiteCopy
 from wizard.model.project import GuestGroup
 from wizard.model.text import Text

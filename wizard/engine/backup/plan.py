@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
 
+from wizard.engine.availability.recovery import RestoreSource
 from wizard.engine.backup.datastore import datastore_of, datastore_usable_bytes
 from wizard.engine.backup.datastore_usage import estimate_stored_bytes
 from wizard.engine.backup.media import BackupMedia, RemovableChoice, TapeChoice, choose_backup_media
@@ -25,7 +26,6 @@ from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.horizon import Demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.limits import enforced_limits, standard_limits
-from wizard.engine.recovery import RestoreSource
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.spec import NetworkNeed, Shape
 from wizard.model.backup import BackupRange

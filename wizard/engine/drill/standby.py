@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from wizard.engine.availability.site_recovery import SITE_RTO_TITLE
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.drill.cluster_model import ClusterModel
@@ -14,7 +15,6 @@ from wizard.engine.drill.explanation import join_sentences
 from wizard.engine.drill.guests import GuestPlacement, guest_names
 from wizard.engine.drill.outcome import FailureOutcome
 from wizard.engine.fleet.sites import takes_over
-from wizard.engine.site_recovery import SITE_RTO_TITLE
 from wizard.model.assessment import Design
 from wizard.model.failures import Answer, Failure, GuestCounts, NodeGuests
 from wizard.model.names import abbreviate_vm_names

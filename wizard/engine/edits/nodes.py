@@ -6,17 +6,17 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from wizard.engine.backup.plan import BackupPlan, resolve_backup
+from wizard.engine.choice.tie_breaker import with_quorum_host
 from wizard.engine.demand.context import Context
 from wizard.engine.edits.paths import with_value
 from wizard.engine.edits.pools import as_zfs_pool
+from wizard.engine.evaluation.resolve import resolve_cluster
+from wizard.engine.evaluation.wiring import connect_cluster
 from wizard.engine.fleet.sites import build_site_context, guests_by_site, site_backup
 from wizard.engine.network.layout import POINT_TO_POINT
-from wizard.engine.resolve import resolve_cluster
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
-from wizard.engine.tie_breaker import with_quorum_host
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.spec import Shape, StorageKind
-from wizard.engine.wiring import connect_cluster
 from wizard.model.answers import validated_copy
 from wizard.model.configuration import ClusterConfiguration, Configuration, allows_node_count
 from wizard.model.node_group import BootDevices, Cards, Controllers, NodeGroup

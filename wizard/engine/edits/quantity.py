@@ -12,7 +12,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.edits.nodes import cluster_context, with_node_counts
 from wizard.engine.edits.paths import value_at, with_value
 from wizard.engine.edits.pools import resize_pool, share_database_drives
-from wizard.engine.wiring import connect_cluster, with_cables
+from wizard.engine.evaluation.wiring import connect_cluster, with_cables
 from wizard.model.answers import validated_copy
 from wizard.model.assessment import BillLine
 from wizard.model.bought import ConfigurationPath, PartSource

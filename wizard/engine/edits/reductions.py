@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import count
 
-from wizard.engine.checks import sort_by_severity
+from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.demand.context import Context
 from wizard.engine.edits.quantity import is_server_line, set_quantity
-from wizard.engine.evaluate import evaluate
-from wizard.engine.pricing import OfferPrices
+from wizard.engine.evaluation.checks import sort_by_severity
+from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.violations.assembly import ASSEMBLY_RULE
 from wizard.model.assessment import Assessment, BillLine, Design, Finding, Level
 from wizard.model.bought import PartSource

@@ -1,1 +1,1 @@
-"""Assessment of existing servers: whether and how long they suffice, and the cheapest extensions."""
+"""The verdict on existing servers: whether they suffice, and what an extension requires."""

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from wizard.engine.existing.inventory import largest_layout
-from wizard.engine.existing.plan import ExtensionPlan
+from wizard.engine.extension.inventory import largest_layout
+from wizard.engine.extension.plan import ExtensionPlan
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps
 from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.model.assessment import Finding, Level

@@ -6,22 +6,22 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from wizard.engine.backup.plan import BackupPlan, resolve_backup, separate_networks
-from wizard.engine.checks import sort_by_severity
+from wizard.engine.bill.companion_products import with_offline_mirror
 from wizard.engine.choice.search_cache import SearchCache, cheapest_subscription
-from wizard.engine.companion_products import with_offline_mirror
+from wizard.engine.choice.tie_breaker import with_quorum_host
 from wizard.engine.demand.context import Context
-from wizard.engine.evaluate import evaluate
+from wizard.engine.evaluation.checks import sort_by_severity
+from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.evaluation.omissions import block_omissions
+from wizard.engine.evaluation.wiring import connect_cluster
 from wizard.engine.existing.compatibility import check_compatibility
 from wizard.engine.existing.findings import check_omitted_items, check_server_assumptions, check_upgrade_prerequisites
-from wizard.engine.existing.inventory import server_of_group
-from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.existing.reinstallation import check_reinstallation
-from wizard.engine.existing.search import has_slots_for_cards
-from wizard.engine.first_limit import with_first_limit
-from wizard.engine.omissions import block_omissions
-from wizard.engine.tie_breaker import with_quorum_host
+from wizard.engine.extension.inventory import server_of_group
+from wizard.engine.extension.plan import ExtensionPlan
+from wizard.engine.extension.search import has_slots_for_cards
+from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.violations.cluster import hardware_violations
-from wizard.engine.wiring import connect_cluster
 from wizard.model.assessment import Design
 from wizard.model.catalogue import Part
 from wizard.model.configuration import Configuration

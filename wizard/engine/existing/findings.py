@@ -8,9 +8,9 @@ from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.chassis import SlotKind, used_slots
 from wizard.engine.demand.context import Context
 from wizard.engine.existing.conditions import verdict_conditions
-from wizard.engine.existing.inventory import server_of_group
-from wizard.engine.existing.memory import DEFAULT_MEMORY_TYPE
-from wizard.engine.existing.plan import ExtensionPlan, has_additions
+from wizard.engine.extension.inventory import server_of_group
+from wizard.engine.extension.memory import DEFAULT_MEMORY_TYPE
+from wizard.engine.extension.plan import ExtensionPlan, has_additions
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.findings import CONVERSION_WORK_MISSING

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from itertools import islice
 
-from wizard.engine.existing.plan import ExtensionPlan
-from wizard.engine.existing.rebuild import rebuild_reason
-from wizard.engine.existing.search import ExtensionSearch
+from wizard.engine.extension.plan import ExtensionPlan
+from wizard.engine.extension.rebuild import rebuild_reason
+from wizard.engine.extension.search import ExtensionSearch
 from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.capacity import describe_shortfall, required_capacity
 from wizard.model.existing import TopologyTrial, has_ended

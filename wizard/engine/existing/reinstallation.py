@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
-from wizard.engine.existing.plan import ExtensionPlan
+from wizard.engine.extension.plan import ExtensionPlan
 from wizard.engine.violations.capacity import describe_shortfall, required_capacity
 from wizard.model.assessment import Finding, Level
 from wizard.model.existing import Shortfall

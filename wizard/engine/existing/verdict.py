@@ -10,25 +10,25 @@ from itertools import chain
 
 from wizard.engine.backup.expansion import expanded_backups
 from wizard.engine.backup.plan import BackupPlan, backup_configuration, on_existing_switches
-from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.edits.nodes import cluster_context
-from wizard.engine.evaluate import evaluate
+from wizard.engine.evaluation.checks import sort_by_severity
+from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.evaluation.runway import last_fitting_month
 from wizard.engine.existing.compatibility import check_compatibility
 from wizard.engine.existing.conditions import qualify_answer
 from wizard.engine.existing.extension import ExtensionContext, build_extension, with_inventory_findings
 from wizard.engine.existing.findings import check_server_assumptions
 from wizard.engine.existing.headline import explain_no_topology, verdict_texts
-from wizard.engine.existing.inventory import server_of_group
-from wizard.engine.existing.plan import ExtensionPlan
-from wizard.engine.existing.rebuild import is_rebuild
-from wizard.engine.existing.search import ExtensionSearch
-from wizard.engine.first_limit import with_first_limit
+from wizard.engine.extension.inventory import server_of_group
+from wizard.engine.extension.plan import ExtensionPlan
+from wizard.engine.extension.rebuild import is_rebuild
+from wizard.engine.extension.search import ExtensionSearch
 from wizard.engine.fleet.sites import build_site_context, guests_by_site, require_site
 from wizard.engine.licences.calculator import LicenceCalculator
-from wizard.engine.runway import last_fitting_month
+from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.capacity import capacity_violations
 from wizard.engine.violations.cluster import hardware_violations

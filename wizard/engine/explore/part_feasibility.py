@@ -10,6 +10,7 @@ from typing import Any, Final, Literal
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.assess import assess
 from wizard.engine.backup.plan import BackupPlan, plan_backup
+from wizard.engine.bill.pricing import catalogue_at_selling_prices
 from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.choice.pin_validation import pinnable_parts
 from wizard.engine.choice.search_cache import SearchCache
@@ -18,9 +19,8 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.fleet_sizing import size_fleet
-from wizard.engine.pricing import catalogue_at_selling_prices
-from wizard.engine.sizing import size_topology
+from wizard.engine.search.cluster import size_topology
+from wizard.engine.search.fleet import size_fleet
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.assessment import JudgedTopology
 from wizard.model.catalogue import Catalogue

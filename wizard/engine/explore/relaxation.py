@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from fractions import Fraction
 
-from wizard.engine.companion_products import OFFLINE_LEVELS
+from wizard.engine.bill.companion_products import OFFLINE_LEVELS
 from wizard.engine.explore.baseline import Baseline, is_closest_match, summarise_design
 from wizard.model.assessment import Design
 from wizard.model.exploration import Relaxation

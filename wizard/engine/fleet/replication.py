@@ -13,6 +13,7 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
+from wizard.engine.availability.site_recovery import MINUTES_PER_DAY, backup_sync_loss, sync_window_hours
 from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
@@ -20,7 +21,6 @@ from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.horizon import Demand, project_demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.fleet.sites import replicated_guests, site_answers
-from wizard.engine.site_recovery import MINUTES_PER_DAY, backup_sync_loss, sync_window_hours
 from wizard.engine.topologies.site_pairs import link_gbps
 from wizard.model.assessment import Reason
 from wizard.model.project import GuestGroup

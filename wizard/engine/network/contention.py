@@ -18,7 +18,7 @@ from wizard.model.text import Text
 from wizard.model.units import BITS_PER_BYTE, GB, Exact
 
 if TYPE_CHECKING:
-    from wizard.engine.recovery import RestoreSource
+    from wizard.engine.availability.recovery import RestoreSource
 
 STREAM_LOAD_FORMULA = "min(gbps * link_share, min(rate, drives * chunks) * bits / giga)"
 

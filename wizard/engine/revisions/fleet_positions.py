@@ -19,8 +19,8 @@ from wizard.checkpoint import checkpoint
 from wizard.engine.backup.plan import BackupPlan, resolve_backup
 from wizard.engine.compute.chassis import chassis_limits
 from wizard.engine.demand.context import Context
+from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.sites import build_site_context, guests_by_site, site_backup, workload_key
-from wizard.engine.resolve import resolve_cluster
 from wizard.engine.revisions.earlier_rules import earlier_context
 from wizard.engine.revisions.positions import (
     SoldParts,

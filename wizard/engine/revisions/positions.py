@@ -17,15 +17,15 @@ from wizard.engine.backup.plan import BackupPlan, resolve_backup, separate_netwo
 from wizard.engine.backup.server import backup_server_shape
 from wizard.engine.compute.node_capacity import local_pool_size
 from wizard.engine.demand.context import Context
+from wizard.engine.evaluation.resolve import resolve_cluster
+from wizard.engine.evaluation.wiring import with_cables
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.network.switching import PortClass
-from wizard.engine.resolve import resolve_cluster
 from wizard.engine.storage.arrays import ARRAY_SHAPE
 from wizard.engine.storage.pools import PoolRequest, raid_layouts, vdev_layouts
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.networks import tie_breaker_networks
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, StorageKind
-from wizard.engine.wiring import with_cables
 from wizard.model.catalogue import (
     Adapter,
     Array,

@@ -8,14 +8,14 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 
-from wizard.engine.bill import build_bill
+from wizard.engine.bill.companion_products import is_mirror_hardware
+from wizard.engine.bill.lines import build_bill
+from wizard.engine.bill.pricing import OfferPrices, with_bill
 from wizard.engine.bill_item import BillItem
-from wizard.engine.companion_products import is_mirror_hardware
 from wizard.engine.demand.context import Context
 from wizard.engine.edits.reductions import apply_reductions, with_sold_hardware
-from wizard.engine.evaluate import evaluate
+from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.licences.items import is_purchase_calculation
-from wizard.engine.pricing import OfferPrices, with_bill
 from wizard.engine.revisions.earlier_rules import earlier_context, predates_memory_overhead
 from wizard.engine.revisions.fleet_positions import fleet_from_positions
 from wizard.engine.revisions.positions import (

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.engine.existing.rebuild import is_rebuild
+from wizard.engine.extension.rebuild import is_rebuild
 from wizard.model.configuration import ClusterConfiguration, storage_family
 from wizard.model.handover import RunningCluster
 from wizard.model.project import Existing, Topology

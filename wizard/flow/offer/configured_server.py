@@ -12,7 +12,7 @@ from typing import Any, Final
 from pydantic import ValidationError
 
 from wizard.engine.assess import evaluation_context
-from wizard.engine.configured_servers import design_around
+from wizard.engine.search.configured_servers import design_around
 from wizard.flow.offer.positions import change_edit, replace_offer_lists
 from wizard.flow.prices.edits import part_id_from
 from wizard.flow.prices.part_drafts import PART_MODELS, PartDraft, draft_of, draft_part, with_cpu_families

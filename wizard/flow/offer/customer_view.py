@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.choice.ranking import apply_budget
-from wizard.engine.pricing import OfferPrices
 from wizard.flow.offer.accepted_warnings import warning_key
 from wizard.flow.offer.lines import PricedLine
 from wizard.model.assessment import Assessment, BillLine, Design, Verdict

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 
-from wizard.engine import part_findings
 from wizard.engine.backup import findings as backup
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute import findings as compute
 from wizard.engine.demand.context import Context
+from wizard.engine.evaluation import part_findings
 from wizard.engine.network import findings as network
 from wizard.engine.storage import findings as storage
 from wizard.engine.topologies import findings as topologies

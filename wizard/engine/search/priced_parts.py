@@ -8,9 +8,9 @@ from datetime import date
 
 from wizard.engine.choice.pin_validation import PART_PINS
 from wizard.engine.demand.answers import Answers
-from wizard.engine.omissions import has_omissions
-from wizard.engine.proposal import Proposal, Proposer
+from wizard.engine.evaluation.omissions import has_omissions
 from wizard.engine.revisions.positions import split_key
+from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.model.catalogue import Catalogue, PartsByKind, Subscription
 from wizard.model.project import Project
 from wizard.model.revisions import revision_with_kept_hardware

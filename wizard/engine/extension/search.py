@@ -8,27 +8,27 @@ from functools import cached_property
 from itertools import islice
 
 from wizard.checkpoint import checkpoint
+from wizard.engine.availability.recovery import meets_rto
 from wizard.engine.choice.cheapest import qdevice_cents
 from wizard.engine.choice.pins import pinned_shapes
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import LOOSEST_LIMITS
-from wizard.engine.existing.drives import drive_upgrades, is_unconfigured
-from wizard.engine.existing.inventory import group_of_server, with_disk_mirrors
-from wizard.engine.existing.memory import memory_upgrades
-from wizard.engine.existing.new_nodes import add_boot_drives_and_controller, configure_new_nodes
-from wizard.engine.existing.plan import ExtensionPlan, free_slots
-from wizard.engine.existing.rebuild import is_rebuild
-from wizard.engine.recovery import meets_rto
+from wizard.engine.evaluation.wiring import connect_cluster
+from wizard.engine.extension.drives import drive_upgrades, is_unconfigured
+from wizard.engine.extension.inventory import group_of_server, with_disk_mirrors
+from wizard.engine.extension.memory import memory_upgrades
+from wizard.engine.extension.new_nodes import add_boot_drives_and_controller, configure_new_nodes
+from wizard.engine.extension.plan import ExtensionPlan, free_slots
+from wizard.engine.extension.rebuild import is_rebuild
 from wizard.engine.storage.arrays import attach_external_storage
-from wizard.engine.tie_breaker import cheapest_tie_breaker
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
 from wizard.engine.violations.cluster import needs_third_vote
 from wizard.engine.violations.network import network_violations
-from wizard.engine.wiring import connect_cluster
 from wizard.model.configuration import ClusterConfiguration, unowned
 from wizard.model.existing import TopologyTrial
 from wizard.model.node_group import NodeGroup

@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 
 from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.choice.ranking import rank_key
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
-from wizard.engine.pricing import OfferPrices
-from wizard.engine.sizing import size_topology
+from wizard.engine.search.cluster import size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.assessment import JudgedTopology
 from wizard.model.project import Site

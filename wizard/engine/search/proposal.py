@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from wizard.engine.backup.plan import BackupPlan, plan_backup, resolve_backup
+from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
 from wizard.engine.choice.ranking import (
     TotalPriceFunction,
@@ -19,22 +20,21 @@ from wizard.engine.choice.ranking import (
     recommend_topology,
 )
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.default_savings import RelaxedDefault, find_relaxed_defaults
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.evaluate import evaluate
-from wizard.engine.fleet_sizing import has_site_failover, size_fleet
-from wizard.engine.omissions import block_omissions
-from wizard.engine.pinned_design import design_for_pins
-from wizard.engine.pricing import OfferPrices
-from wizard.engine.resolve import resolve_cluster
-from wizard.engine.sizing import evaluate_proposal, size_topology
+from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.evaluation.omissions import block_omissions
+from wizard.engine.evaluation.resolve import resolve_cluster
+from wizard.engine.search.cluster import evaluate_proposal, size_topology
+from wizard.engine.search.default_savings import RelaxedDefault, find_relaxed_defaults
+from wizard.engine.search.fleet import has_site_failover, size_fleet
+from wizard.engine.search.pinned_design import design_for_pins
+from wizard.engine.search.witness_hint import append_witness_hint, size_with_witness
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.violations.backup import backup_violations
 from wizard.engine.violations.capacity import capacity_violations
-from wizard.engine.witness_hint import append_witness_hint, size_with_witness
 from wizard.model.assessment import DemandSummary, Design, JudgedTopology
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import Catalogue, PartsByKind

@@ -12,7 +12,7 @@ from wizard.engine.compute.chassis import NVME_LANES_RULE, occupied_bays, used_l
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA
 from wizard.engine.compute.memory import installed_memory_for
 from wizard.engine.compute.node_capacity import host_reservation
-from wizard.engine.existing.plan import ExtensionPlan
+from wizard.engine.extension.plan import ExtensionPlan
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
 from wizard.engine.violations.capacity import compute_shortfall, required_capacity

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import NamedTuple
 
+from wizard.engine.availability.recovery import meets_rto
 from wizard.engine.backup.plan import (
     BackupPlan,
     backup_configuration,
@@ -14,6 +15,7 @@ from wizard.engine.backup.plan import (
     with_ports_of,
     with_separate_networks,
 )
+from wizard.engine.bill.companion_products import with_offline_mirror
 from wizard.engine.choice.cheapest import SearchResult, find_cheapest_design
 from wizard.engine.choice.exclusion_reasons import no_design_reason, slow_restart_reason
 from wizard.engine.choice.pins import (
@@ -26,14 +28,12 @@ from wizard.engine.choice.planned_networks import with_planned_networks
 from wizard.engine.choice.port_pins import with_pinned_ports
 from wizard.engine.choice.ranking import judge_topology
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.choice.tie_breaker import cheapest_tie_breaker, with_quorum_host
 from wizard.engine.choice.within_standard import has_avoidable_warning, search_closest_to_standard, topology_limits
-from wizard.engine.companion_products import with_offline_mirror
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
 from wizard.engine.demand.limits import LOOSEST_LIMITS, Limits
-from wizard.engine.evaluate import evaluate
-from wizard.engine.recovery import meets_rto
+from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons
-from wizard.engine.tie_breaker import cheapest_tie_breaker, with_quorum_host
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.quorum import has_qdevice_vote
 from wizard.engine.topologies.racks import distribute_over_racks, rack_loss_reason

@@ -11,7 +11,7 @@ from itertools import accumulate, pairwise
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.limits import relaxable_rules
-from wizard.engine.proposal import Proposal, Proposer
+from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.model.assessment import BudgetRelaxation
 from wizard.model.project import GuestGroup, Project
 from wizard.model.standard import StandardRule

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from wizard.engine.availability.site_recovery import check_site_targets
 from wizard.engine.backup.plan import BackupPlan, plan_backup
 from wizard.engine.choice.ranking import rank_key
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.evaluate import evaluate
+from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.evaluation.standby import start_duration
 from wizard.engine.fleet.replication import (
     COMPATIBLE_TOPOLOGIES,
     data_loss,
@@ -26,9 +28,7 @@ from wizard.engine.fleet.sites import (
     replicated_guests,
     with_fleet_locations,
 )
-from wizard.engine.fleet.standby import start_duration
-from wizard.engine.site_recovery import check_site_targets
-from wizard.engine.site_sizing import excluded_fleet, prefix_reasons, size_sites
+from wizard.engine.search.sites import excluded_fleet, prefix_reasons, size_sites
 from wizard.model.assessment import JudgedTopology, Reason, Recovery, Verdict
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.project import Topology

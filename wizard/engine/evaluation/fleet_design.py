@@ -16,7 +16,8 @@ from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.design import ClusterFigures, build_design, complete_design
+from wizard.engine.evaluation.design import ClusterFigures, build_design, complete_design
+from wizard.engine.evaluation.standby import evaluate_site_failover, replication_method
 from wizard.engine.fleet.findings import as_standby_findings, check_fleet, merge_site_deviations, merge_site_findings
 from wizard.engine.fleet.replication import with_backup_sync
 from wizard.engine.fleet.sites import (
@@ -28,7 +29,6 @@ from wizard.engine.fleet.sites import (
     site_backup,
     workload_key,
 )
-from wizard.engine.fleet.standby import evaluate_site_failover, replication_method
 from wizard.engine.licences.items import LICENCE_FINDING_RULES, is_purchase_calculation
 from wizard.model.assessment import BillLine, Compute, Design, Quorum, Recovery, SiteDesign, Storage
 from wizard.model.calculation import with_site_prefix

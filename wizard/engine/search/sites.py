@@ -8,13 +8,14 @@ from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.backup.plan import BackupPlan, backup_configuration, with_ports_of
+from wizard.engine.bill.companion_products import with_offline_mirror
 from wizard.engine.choice.ranking import judge_topology, rank_designs, unexplained_deviations
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.companion_products import with_offline_mirror
+from wizard.engine.choice.tie_breaker import with_quorum_host
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
-from wizard.engine.design import build_design
-from wizard.engine.evaluate import evaluate
+from wizard.engine.evaluation.design import build_design
+from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.fleet.replication import (
     plan_replication,
 )
@@ -26,8 +27,7 @@ from wizard.engine.fleet.sites import (
     site_backup,
     workload_key,
 )
-from wizard.engine.sizing import ClusterSearch, size_cluster
-from wizard.engine.tie_breaker import with_quorum_host
+from wizard.engine.search.cluster import ClusterSearch, size_cluster
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.quorum import has_qdevice_vote
 from wizard.engine.topologies.spec import TopologySpec

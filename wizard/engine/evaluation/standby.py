@@ -6,12 +6,14 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any, NamedTuple
 
+from wizard.engine.availability.site_recovery import SITE_RPO_KEY, SITE_RPO_TITLE, SITE_RTO_KEY, SITE_RTO_TITLE
 from wizard.engine.backup.design import backup_link_gbps, restore_duration
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.design import as_blockers
+from wizard.engine.evaluation.design import as_blockers
+from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.replication import (
     COMPATIBLE_TOPOLOGIES,
     data_loss,
@@ -23,8 +25,6 @@ from wizard.engine.fleet.replication import (
     replicated_groups,
 )
 from wizard.engine.fleet.sites import build_site_context, guests_by_site, replicated_guests, takes_over
-from wizard.engine.resolve import resolve_cluster
-from wizard.engine.site_recovery import SITE_RPO_KEY, SITE_RPO_TITLE, SITE_RTO_KEY, SITE_RTO_TITLE
 from wizard.engine.storage.performance import restore_write_rate
 from wizard.model.assessment import Finding, Level, Reason, Recovery
 from wizard.model.backup import BackupDesign

@@ -6,15 +6,18 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
+from wizard.engine.availability.recovery import compute_recovery, rto_violation
+from wizard.engine.availability.site_recovery import check_site_targets, missed_site_requirements, with_offsite_backup
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
 from wizard.engine.backup.findings import check_backup
 from wizard.engine.backup.plan import BackupPlan, restore_source
-from wizard.engine.bill import build_bill, retained_server_lines
+from wizard.engine.bill.companion_products import check_companion_products, companion_items
+from wizard.engine.bill.items import auxiliary_items, cluster_items
+from wizard.engine.bill.lines import build_bill, retained_server_lines
+from wizard.engine.bill.power import estimate_power
+from wizard.engine.bill.pricing import total_bill, total_licences
 from wizard.engine.bill_item import BillItem
-from wizard.engine.bill_items import auxiliary_items, cluster_items
-from wizard.engine.checks import check_design, sort_by_severity
 from wizard.engine.cluster import ResolvedCluster
-from wizard.engine.companion_products import check_companion_products, companion_items
 from wizard.engine.compute.anti_affinity import record_anti_affinity_nodes
 from wizard.engine.compute.chassis import group_power_draw
 from wizard.engine.compute.figures import build_compute_figures
@@ -23,7 +26,11 @@ from wizard.engine.compute.migration import check_migration_obstacles
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.findings import check_workload_age
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.deviations import cluster_deviations, in_rule_order, project_deviations
+from wizard.engine.evaluation.checks import check_design, sort_by_severity
+from wizard.engine.evaluation.deviations import cluster_deviations, in_rule_order, project_deviations
+from wizard.engine.evaluation.node_sets import auxiliary_node_sets, cluster_node_sets
+from wizard.engine.evaluation.resolve import resolve_cluster
+from wizard.engine.evaluation.runway import backup_runway, resource_runways
 from wizard.engine.licences.items import plan_licences, record_host_licences
 from wizard.engine.network.cabling import describe_redundancy
 from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
@@ -31,13 +38,6 @@ from wizard.engine.network.links import diagram_links
 from wizard.engine.network.patching import auxiliary_cable_runs, cluster_cable_runs, number_runs
 from wizard.engine.network.port_findings import check_cable_runs, check_existing_array_ports
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
-from wizard.engine.node_sets import auxiliary_node_sets, cluster_node_sets
-from wizard.engine.power import estimate_power
-from wizard.engine.pricing import total_bill, total_licences
-from wizard.engine.recovery import compute_recovery, rto_violation
-from wizard.engine.resolve import resolve_cluster
-from wizard.engine.runway import backup_runway, resource_runways
-from wizard.engine.site_recovery import check_site_targets, missed_site_requirements, with_offsite_backup
 from wizard.engine.storage.figures import build_storage_figures, build_storage_system, drive_groups
 from wizard.engine.storage.performance import restore_write_rate
 from wizard.engine.topologies.quorum import calculate_quorum

@@ -7,8 +7,8 @@ from dataclasses import replace
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.edits.nodes import cluster_context
-from wizard.engine.resolve import resolve_cluster
-from wizard.engine.runway import context_after_months, last_fitting_month, runway_end_date
+from wizard.engine.evaluation.resolve import resolve_cluster
+from wizard.engine.evaluation.runway import context_after_months, last_fitting_month, runway_end_date
 from wizard.engine.violations.capacity import capacity_violations
 from wizard.model.assessment import Design, Reason
 from wizard.model.runway import Resource, ResourceRunway, months_until_full

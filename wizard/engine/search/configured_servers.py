@@ -8,17 +8,17 @@ from dataclasses import replace
 
 from wizard.engine.backup.plan import BackupPlan, resolve_backup
 from wizard.engine.choice.search_cache import cheapest_subscription
+from wizard.engine.choice.tie_breaker import with_quorum_host
 from wizard.engine.demand.context import Context
-from wizard.engine.evaluate import evaluate
-from wizard.engine.existing.inventory import largest_layout
+from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.evaluation.resolve import resolve_cluster
+from wizard.engine.evaluation.wiring import connect_cluster
+from wizard.engine.extension.inventory import largest_layout
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps, planned_lan_gbps
 from wizard.engine.network.switching import PortClass
-from wizard.engine.resolve import resolve_cluster
-from wizard.engine.tie_breaker import with_quorum_host
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.spec import NetworkNeed, StorageKind, across_rooms, planned_rooms
-from wizard.engine.wiring import connect_cluster
 from wizard.model.assessment import Design
 from wizard.model.configuration import NO_HARDWARE, ClusterConfiguration, Configuration, allows_node_count
 from wizard.model.faults import InputFault

@@ -9,6 +9,7 @@ from fractions import Fraction
 from functools import partial
 
 from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
@@ -16,8 +17,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.limits import enforced_limits
-from wizard.engine.pricing import OfferPrices
-from wizard.engine.sizing import evaluate_proposal, size_cluster
+from wizard.engine.search.cluster import evaluate_proposal, size_cluster
 from wizard.engine.topologies import replicated, single
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.spec import TopologySpec

@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 
 from wizard.engine.backup.plan import resolve_backup
+from wizard.engine.bill.power import with_site_power
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.defaults import with_backup_wanted
-from wizard.engine.design import build_backup_only_design, build_design
-from wizard.engine.fleet.design import build_fleet_design
-from wizard.engine.power import with_site_power
+from wizard.engine.evaluation.design import build_backup_only_design, build_design
+from wizard.engine.evaluation.fleet_design import build_fleet_design
 from wizard.model.assessment import Design
 from wizard.model.configuration import Configuration
 from wizard.model.topology import Topology

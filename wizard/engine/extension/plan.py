@@ -9,9 +9,9 @@ from functools import cached_property
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.chassis import SlotKind, used_slots
 from wizard.engine.demand.context import Context
+from wizard.engine.evaluation.resolve import resolve_cluster
+from wizard.engine.evaluation.runway import context_after_months
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
-from wizard.engine.resolve import resolve_cluster
-from wizard.engine.runway import context_after_months
 from wizard.engine.violations.capacity import total_shortfall
 from wizard.engine.violations.cluster import violations
 from wizard.model.assessment import Reason

@@ -6,8 +6,8 @@ from dataclasses import replace
 
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.server import cheapest_backup_server, lan_card_gbps
-from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.model.assessment import Design, Finding, Level
 from wizard.model.text import Text
 

@@ -7,29 +7,29 @@ from dataclasses import replace
 from functools import partial
 
 from wizard.engine.backup.plan import BackupPlan, backup_configuration, local_server_count, with_separate_networks
-from wizard.engine.checks import sort_by_severity
+from wizard.engine.bill.companion_products import with_offline_mirror
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.pins import SHARED_STORAGE_TOPOLOGIES, needs_local_drives
 from wizard.engine.choice.planned_networks import with_planned_networks
 from wizard.engine.choice.port_pins import with_pinned_ports
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.closest_candidate import find_closest_candidate, for_largest_share
-from wizard.engine.companion_products import with_offline_mirror
+from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, enforced_limits
-from wizard.engine.design import as_blockers
-from wizard.engine.evaluate import evaluate
+from wizard.engine.evaluation.checks import sort_by_severity
+from wizard.engine.evaluation.design import as_blockers
+from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.evaluation.wiring import with_cables
 from wizard.engine.fleet.sites import with_fleet_locations, workload_key
-from wizard.engine.fleet_sizing import fleet_exclusion_reason, has_site_failover
-from wizard.engine.site_sizing import evaluate_fleet, occupied_sites, site_search, site_topologies, size_site
-from wizard.engine.sizing import ClusterSearch, evaluate_proposal
+from wizard.engine.search.closest_candidate import find_closest_candidate, for_largest_share
+from wizard.engine.search.cluster import ClusterSearch, evaluate_proposal
+from wizard.engine.search.fleet import fleet_exclusion_reason, has_site_failover
+from wizard.engine.search.sites import evaluate_fleet, occupied_sites, site_search, site_topologies, size_site
 from wizard.engine.storage.arrays import PopulatedArray, attach_external_storage, cheapest_arrays
-from wizard.engine.tie_breaker import cheapest_tie_breaker
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec, across_rooms, planned_rooms
-from wizard.engine.wiring import with_cables
 from wizard.model.assessment import Design, JudgedTopology
 from wizard.model.catalogue import Switch
 from wizard.model.configuration import MAX_NODES, ClusterConfiguration, Configuration, Switches, allows_node_count

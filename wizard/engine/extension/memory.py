@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from wizard.engine.compute.memory import MemorySet, larger_memory_sets
 from wizard.engine.compute.node_capacity import node_capacity
 from wizard.engine.demand.context import Context
-from wizard.engine.existing.plan import ExtensionPlan, free_slots
+from wizard.engine.extension.plan import ExtensionPlan, free_slots
 from wizard.model.catalogue import MemoryModule
 from wizard.model.node_group import Modules, NodeGroup, with_added
 from wizard.model.servers import ASSUMED_SOCKETS

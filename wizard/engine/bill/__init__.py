@@ -1,0 +1,1 @@
+"""The bill of materials of a configuration, with its price and power."""

@@ -1,0 +1,1 @@
+"""Evaluation of a configuration: its figures, findings and bill."""

@@ -1,0 +1,1 @@
+"""Searches for the hardware of a cluster and of the whole project."""
