@@ -27,15 +27,15 @@ from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.model.project import Project, Topology
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import write_project
-from wizard.ui.offering.bill import BillTab
+from wizard.ui.offer.bill import BillTab
 from wizard.ui.pages.offer import OFFER_TABS, OfferPage
 from wizard.ui.pages.page import Page
 from wizard.ui.pages.recommendation import RecommendationPage
+from wizard.ui.prices.tool import PricesTool
 from wizard.ui.runtime.responsiveness import mark_gui_busy, prioritise_gui
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.text import i18n
 from wizard.ui.theme import Theme, ThemeMode, load_fonts
-from wizard.ui.tools.prices import PricesTool
 from wizard.ui.tools.tool import ToolDialog
 from wizard.ui.widgets.graphics.zoom import ZOOM_STEP
 from wizard.ui.widgets.tables.table import RowsTable

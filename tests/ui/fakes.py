@@ -39,7 +39,7 @@ from wizard.persistence.rulebook import bundled_rulebook
 from wizard.persistence.sent_files import restore_sent_files
 from wizard.process import run_in_process
 from wizard.ui.files.dialogs import ConflictChoice, Dialogs, UnsavedChoice
-from wizard.ui.offering.send_dialog import ExportChoice, SendSummary
+from wizard.ui.offer.send_dialog import ExportChoice, SendSummary
 from wizard.ui.state.services import Services
 
 

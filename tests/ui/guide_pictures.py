@@ -30,11 +30,11 @@ from wizard.flow.project.examples import PROJECT_TEMPLATES, project_from_templat
 from wizard.model.project import Project
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
+from wizard.ui.prices.tool import PricesTool
 from wizard.ui.shell.window import MainWindow
+from wizard.ui.tender.tool import TenderTool
 from wizard.ui.text import i18n
 from wizard.ui.theme import Theme, ThemeMode
-from wizard.ui.tools.prices import PricesTool
-from wizard.ui.tools.tender import TenderTool
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.graphics.zoom import ZoomView
 

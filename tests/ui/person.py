@@ -13,11 +13,11 @@ from pytestqt.qtbot import QtBot
 from tests.ui.fakes import Answers
 from tests.ui.waiting import wait_while
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.ui.branding.tool import BrandingTool
+from wizard.ui.prices.tool import PricesTool
 from wizard.ui.runtime.scheduler import StepScheduler
 from wizard.ui.shell.rail import StepButton
 from wizard.ui.shell.window import MainWindow
-from wizard.ui.tools.branding import BrandingTool
-from wizard.ui.tools.prices import PricesTool
 from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.rules import RulesCard
 from wizard.ui.widgets.fields.standard import RuleWaivers

@@ -20,8 +20,8 @@ from tests.heavy_tools import need_screen_reader
 from tests.ui.person import Person
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.steps import StepId
+from wizard.ui.guided.question import QuestionCard
 from wizard.ui.widgets.scroll import ScrollArea, ScrollPage
-from wizard.ui.widgets.survey.question import QuestionCard
 
 EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"
 OpenWindow = Callable[..., Person]

@@ -24,7 +24,7 @@ from wizard.model.project import Topology
 from wizard.model.units import GIB
 from wizard.persistence.projects import read_project, write_project
 from wizard.ui.files.dialogs import UnsavedChoice
-from wizard.ui.widgets.survey.question import QuestionCard
+from wizard.ui.guided.question import QuestionCard
 
 pytestmark = pytest.mark.slow
 

@@ -10,10 +10,10 @@ from typing import cast
 from PySide6.QtWidgets import QApplication, QScrollArea
 
 from tests.ui.waiting import wait_while
+from wizard.ui.branding.tool import BrandingTool
+from wizard.ui.prices.tool import PricesTool
 from wizard.ui.shell.window import MainWindow
-from wizard.ui.tools.branding import BrandingTool
-from wizard.ui.tools.prices import PricesTool
-from wizard.ui.tools.tender import TenderTool
+from wizard.ui.tender.tool import TenderTool
 from wizard.ui.tools.tool import ToolDialog
 
 PRICE_LIST_CSV = """Sample Distribution (invented);;;;;;

@@ -26,7 +26,7 @@ from wizard.ui.files.autosave import OrphanedAutosave
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.list_dialog import ImportReviewDialog
 from wizard.ui.help.bug_report import BugReportDialog
-from wizard.ui.offering.send_dialog import SendDialog, SendSummary
+from wizard.ui.offer.send_dialog import SendDialog, SendSummary
 from wizard.ui.pages.offer import OfferPage
 from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.shell.window import MainWindow

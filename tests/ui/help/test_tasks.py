@@ -17,7 +17,7 @@ from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.model.project import Topology
 from wizard.ui.files.dialogs import UnsavedChoice
-from wizard.ui.tools.prices import PricesTool
+from wizard.ui.prices.tool import PricesTool
 
 pytestmark = pytest.mark.slow
 

@@ -8,7 +8,7 @@ from tests.ui.person import Person
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
 from wizard.flow.ordering import DEFAULT_ORDER
-from wizard.ui.offering.files import FilesTab
+from wizard.ui.offer.files import FilesTab
 
 
 @pytest.mark.slow

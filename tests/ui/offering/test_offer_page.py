@@ -23,10 +23,10 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.ordering import Order
 from wizard.model.offer import Offer
 from wizard.model.text import Language, Text
-from wizard.ui.models.offer_items import offer_item_columns
-from wizard.ui.offering.bill import BillTab
-from wizard.ui.offering.items import OfferItemsEditor
-from wizard.ui.offering.remarks import RemarkList
+from wizard.ui.offer.bill import BillTab
+from wizard.ui.offer.items import OfferItemsEditor
+from wizard.ui.offer.items_model import offer_item_columns
+from wizard.ui.offer.remarks import RemarkList
 from wizard.ui.widgets.base import ComboBox
 
 OpenWindow = Callable[..., Person]

@@ -30,7 +30,7 @@ from wizard.model.running import YearlyCosts
 from wizard.model.text import Text
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
-from wizard.ui.offering.bill import BillTab
+from wizard.ui.offer.bill import BillTab
 from wizard.ui.widgets.tables.sums import TotalsList
 
 pytestmark = pytest.mark.slow

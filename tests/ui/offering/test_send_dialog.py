@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import Qt
 
-from wizard.ui.offering.send_dialog import ExportChoice, SendDialog, SendSummary
+from wizard.ui.offer.send_dialog import ExportChoice, SendDialog, SendSummary
 
 FOLDER, OTHER = Path("offers"), Path("elsewhere")
 READY = SendSummary("Export", ["100 EUR"], [], {}, "Draft", "Send", FOLDER, lambda folder: [f"Saved in {folder}"])

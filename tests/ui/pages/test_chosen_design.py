@@ -15,7 +15,7 @@ from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.model.offer import SPECIFIED_NOTICE
 from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE
-from wizard.ui.tools.drill import DrillTool
+from wizard.ui.drill.tool import DrillTool
 
 pytestmark = pytest.mark.slow
 Show = Callable[[str], Person]

@@ -21,9 +21,9 @@ from wizard.model.project import Project
 from wizard.model.units import MIB
 from wizard.persistence.projects import read_project
 from wizard.ui.files.dialogs import UnsavedChoice
+from wizard.ui.guided.question import QuestionCard
 from wizard.ui.pages.plain_result import PlainResultPage
 from wizard.ui.widgets.base import ComboBox
-from wizard.ui.widgets.survey.question import QuestionCard
 
 pytestmark = pytest.mark.slow
 

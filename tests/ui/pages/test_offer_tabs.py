@@ -7,7 +7,7 @@ from tests.ui.at_offer import EXAMPLE, current_offer_page
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.persistence.projects import read_project
-from wizard.ui.offering.files import FilesTab
+from wizard.ui.offer.files import FilesTab
 
 pytestmark = pytest.mark.slow
 

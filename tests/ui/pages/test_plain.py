@@ -25,8 +25,8 @@ from wizard.flow.offer.positions import change_terms
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project
 from wizard.ui.files.dialogs import UnsavedChoice
+from wizard.ui.guided.question import QuestionCard
 from wizard.ui.shell import price_line
-from wizard.ui.widgets.survey.question import QuestionCard
 
 pytestmark = pytest.mark.slow
 

@@ -22,8 +22,8 @@ from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 from wizard.persistence.projects import write_project
 from wizard.ui.files.dialogs import UnsavedChoice
-from wizard.ui.tools.prices import PricesTool
-from wizard.ui.tools.tender import TenderTool
+from wizard.ui.prices.tool import PricesTool
+from wizard.ui.tender.tool import TenderTool
 
 OpenWindow = Callable[..., Person]
 DragPoint = QPoint if qVersion().startswith("6.8.") else QPointF

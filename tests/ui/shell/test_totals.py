@@ -12,7 +12,7 @@ from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer import positions
 from wizard.model.assessment import Verdict
-from wizard.ui.offering.remarks import RemarkList
+from wizard.ui.offer.remarks import RemarkList
 from wizard.ui.shell.rail import StepButton
 
 pytestmark = pytest.mark.slow

@@ -27,10 +27,10 @@ from wizard.persistence import files
 from wizard.persistence.brands import read_brand
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
+from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.state import step_status
 from wizard.ui.state.session import Session
-from wizard.ui.tools.branding import BrandingTool
 
 OpenWindow = Callable[..., Person]
 FONTS = asset_folder(AssetKind.RESOURCES) / "fonts"
@@ -39,7 +39,7 @@ FONTS = asset_folder(AssetKind.RESOURCES) / "fonts"
 @pytest.fixture(autouse=True)
 def _short_debounce(monkeypatch: pytest.MonkeyPatch) -> None:
     """Validate and preview at once: the two delays add up to a second after every edit."""
-    monkeypatch.setattr("wizard.ui.tools.branding._DEBOUNCE_MS", 10)
+    monkeypatch.setattr("wizard.ui.branding.tool._DEBOUNCE_MS", 10)
     monkeypatch.setattr("wizard.ui.widgets.graphics.preview._DEBOUNCE_MS", 10)
 
 

@@ -13,7 +13,7 @@ from tests.ui.person import Person
 from tests.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
-from wizard.ui.tools.capacity import CapacityTool
+from wizard.ui.configurator.capacity_calculator import CapacityTool
 
 pytestmark = pytest.mark.slow
 MAX_INPUTS = 6

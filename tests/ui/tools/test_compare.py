@@ -14,7 +14,7 @@ from tests.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.model.answers import with_answer
-from wizard.ui.tools.compare import open_comparison
+from wizard.ui.configurator.compare import open_comparison
 
 pytestmark = pytest.mark.slow
 

@@ -23,8 +23,8 @@ from wizard.model.failures import ASSUMED_CABLING_NOTICE
 from wizard.persistence.projects import read_project
 from wizard.ui.drill.board import DeviceButton
 from wizard.ui.drill.layout import site_number
+from wizard.ui.drill.tool import DrillTool
 from wizard.ui.text import screen_reader
-from wizard.ui.tools.drill import DrillTool
 
 pytestmark = pytest.mark.slow
 

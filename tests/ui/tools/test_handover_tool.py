@@ -9,9 +9,9 @@ from tests.flow.handover.test_as_built import DAY, example_with_offer
 from tests.ui import fakes
 from tests.ui.tool_scenes import wait_for_tool
 from wizard.app import build_services
-from wizard.ui.tools.handover import WAVES_PAGE
-from wizard.ui.tools.handover_entries import VALUE_COLUMN
-from wizard.ui.tools.handover_waves import WAVE_COLUMN
+from wizard.ui.handover.entries import VALUE_COLUMN
+from wizard.ui.handover.tool import WAVES_PAGE
+from wizard.ui.handover.waves import WAVE_COLUMN
 
 pytestmark = pytest.mark.slow
 

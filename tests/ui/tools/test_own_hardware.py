@@ -15,10 +15,10 @@ from wizard.flow.project.answers import with_answer
 from wizard.model.money import to_cents
 from wizard.model.text import Text
 from wizard.persistence.projects import read_project
-from wizard.ui.tools.configured_server import ConfiguredServerTool
-from wizard.ui.tools.part_dialog import NewPartDialog, TechnicalDataDialog
-from wizard.ui.tools.part_form import PartForm, form_fields
-from wizard.ui.tools.prices import PricesTool
+from wizard.ui.prices.configured_server import ConfiguredServerTool
+from wizard.ui.prices.part_dialog import NewPartDialog, TechnicalDataDialog
+from wizard.ui.prices.part_form import PartForm, form_fields
+from wizard.ui.prices.tool import PricesTool
 
 pytestmark = pytest.mark.slow
 

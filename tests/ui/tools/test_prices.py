@@ -29,8 +29,8 @@ from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
 from wizard.ui.files.dialogs import UnsavedChoice
+from wizard.ui.prices.tool import PricesTool
 from wizard.ui.text import i18n
-from wizard.ui.tools.prices import PricesTool
 from wizard.ui.widgets.base import ComboBox
 from wizard.ui.widgets.tables.table_view import CellPainter
 

@@ -23,8 +23,8 @@ from wizard.flow.offer.positions import change_terms
 from wizard.flow.tender.service import TenderService
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
-from wizard.ui.tools.tender import TenderTool
-from wizard.ui.tools.tender_answers import answer_columns
+from wizard.ui.tender.answers import answer_columns
+from wizard.ui.tender.tool import TenderTool
 
 pytestmark = pytest.mark.slow
 
@@ -49,7 +49,7 @@ def person(open_window: OpenWindow, tmp_path: Path) -> Iterator[Person]:
 
 @pytest.fixture(autouse=True)
 def _short_debounce(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("wizard.ui.tools.tender._DEBOUNCE_MS", 50)
+    monkeypatch.setattr("wizard.ui.tender.tool._DEBOUNCE_MS", 50)
 
 
 def current_tool(person: Person) -> TenderTool:

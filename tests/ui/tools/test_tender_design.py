@@ -26,7 +26,7 @@ pytestmark = pytest.mark.slow
 def open_tool(
     open_window: Callable[..., Person], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[Callable[[Project], Person]]:
-    monkeypatch.setattr("wizard.ui.tools.tender._DEBOUNCE_MS", 50)
+    monkeypatch.setattr("wizard.ui.tender.tool._DEBOUNCE_MS", 50)
     answers = fakes.Answers(directory=tmp_path / "bid", picking=tmp_path / "list.csv")
     person = open_window(replace(build_services(), today=lambda: DAY), answers)
 

@@ -10,8 +10,8 @@ from PySide6.QtTest import QTest
 from tests.ui.person import Person
 from tests.ui.tools.test_tender import _short_debounce, cell_text, choose_status, current_tool, person, wait_until_idle
 from wizard.model.text import Text
-from wizard.ui.tools.tender import TenderTool
-from wizard.ui.tools.tender_link import FigureLinkDialog
+from wizard.ui.tender.link import FigureLinkDialog
+from wizard.ui.tender.tool import TenderTool
 
 __all__ = ["_short_debounce", "person"]
 pytestmark = pytest.mark.slow

@@ -18,11 +18,11 @@ from tests.ui.person import Person, has_pending_steps
 from tests.ui.tool_scenes import PRICE_LIST_CSV, REQUIREMENTS_CSV
 from wizard.app import build_services
 from wizard.persistence.projects import read_project
+from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.files.dialogs import UnsavedChoice
-from wizard.ui.tools.branding import BrandingTool
-from wizard.ui.tools.price_list import PriceListPage
-from wizard.ui.tools.prices import PricesTool
-from wizard.ui.tools.tender import TenderTool
+from wizard.ui.prices.price_list import PriceListPage
+from wizard.ui.prices.tool import PricesTool
+from wizard.ui.tender.tool import TenderTool
 from wizard.ui.tools.tool import ToolDialog
 
 OpenWindow = Callable[..., Person]

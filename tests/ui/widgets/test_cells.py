@@ -17,8 +17,8 @@ from wizard.flow.project.answers import with_answer
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
 from wizard.model.units import GIB
-from wizard.ui.models.offer_items import OfferItemsModel
 from wizard.ui.models.records import RecordColumn
+from wizard.ui.offer.items_model import OfferItemsModel
 from wizard.ui.state.services import Services
 from wizard.ui.state.session import Session
 from wizard.ui.theme import Theme

@@ -11,7 +11,7 @@ from wizard.flow.project.answers import with_answer
 from wizard.model.project import GuestGroup, Measured
 from wizard.model.text import Text
 from wizard.model.units import GIB, TIB
-from wizard.ui.widgets.inventory.measured_usage import MeasuredUsageCard
+from wizard.ui.inventory.measured_usage import MeasuredUsageCard
 
 
 @pytest.mark.slow

@@ -26,7 +26,7 @@ from wizard.model.text import Text
 from wizard.ui.configurator.topologies import TopologyComparison
 from wizard.ui.models.grid import RECORD_ROLE
 from wizard.ui.models.records import RecordColumn
-from wizard.ui.offering.warnings import WarningRow
+from wizard.ui.offer.warnings import WarningRow
 from wizard.ui.pages.verdict import VerdictView
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session

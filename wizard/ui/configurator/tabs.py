@@ -127,7 +127,7 @@ class DesignTabs(QWidget):
             session.apply_change(keep_option(session.project, design, name), Text("Keep as option"))
 
     def _on_compare(self) -> None:
-        from wizard.ui.tools.compare import open_comparison
+        from wizard.ui.configurator.compare import open_comparison
 
         open_comparison(self._session, self.window())
 

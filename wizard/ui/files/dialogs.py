@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QColorDialog, QFileDialog, QInputDialog, QLineEdit
 from wizard.persistence.log import write_log
 from wizard.persistence.project_folders import PROJECT_SUFFIX as PROJECT_SUFFIX
 from wizard.ui.help.bug_report import BugReportDialog, format_bug_report
-from wizard.ui.offering.send_dialog import ExportChoice, SendDialog, SendSummary
+from wizard.ui.offer.send_dialog import ExportChoice, SendDialog, SendSummary
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import apply_style_sheet
 

@@ -24,7 +24,7 @@ from wizard.persistence.pseudonyms import write_pseudonym_key
 from wizard.persistence.reproducible import watch_kept_files
 from wizard.persistence.versions import back_up_version
 from wizard.ui.files.dialogs import PROJECT_SUFFIX, Dialogs
-from wizard.ui.offering.send_dialog import SendSummary
+from wizard.ui.offer.send_dialog import SendSummary
 from wizard.ui.runtime.worker import run_and_wait
 from wizard.ui.state import step_status
 from wizard.ui.state.services import error_lines

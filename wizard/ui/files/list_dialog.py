@@ -11,12 +11,12 @@ from PySide6.QtWidgets import QDialog, QFrame, QHBoxLayout, QPushButton, QVBoxLa
 
 from wizard.flow.inventory.machine_lists import MachineList
 from wizard.model.understood import SumCompared, TableInterpretation
+from wizard.ui.inventory.column_mapping import VM_MAPPABLE_FIELDS, ColumnMappingView
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import clear_layout, create_button, create_label, set_style_property
-from wizard.ui.widgets.inventory.column_mapping import VM_MAPPABLE_FIELDS, ColumnMappingView
 
 _MIN_WIDTH: Final = 720
 _BUTTONS_PER_ROW: Final = 3

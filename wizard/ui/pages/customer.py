@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from PySide6.QtWidgets import QWidget
 
 from wizard.model.text import Text
+from wizard.ui.guided.open_questions import OpenQuestionsCard
 from wizard.ui.pages.page import Page
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
@@ -15,7 +16,6 @@ from wizard.ui.widgets.base import Card
 from wizard.ui.widgets.fields.address import AddressField
 from wizard.ui.widgets.fields.form import FieldGrid, LineField, create_language_field
 from wizard.ui.widgets.fields.search import create_country_field
-from wizard.ui.widgets.survey.open_questions import OpenQuestionsCard
 
 
 class CustomerPage(Page):

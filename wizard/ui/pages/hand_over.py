@@ -13,6 +13,7 @@ from wizard.flow.offer.customer_view import requirements_only
 from wizard.flow.results.outcome import offered_solution
 from wizard.model.project import Project
 from wizard.model.text import Text
+from wizard.ui.guided.open_questions import OpenQuestionsCard
 from wizard.ui.pages.page import Page
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
@@ -20,7 +21,6 @@ from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import CARD_GAP, Card, create_button, create_label
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.saved_files import SavedFilesNotice
-from wizard.ui.widgets.survey.open_questions import OpenQuestionsCard
 
 _MIN_CARD_WIDTH: Final = 300
 """Width below which the two offer cards are stacked vertically."""

@@ -14,13 +14,13 @@ from wizard.model.names import OFFER_MODE_LABELS
 from wizard.model.offer import Offer, OfferView, default_solution
 from wizard.model.text import Text
 from wizard.ui.files.exports import WrittenFiles
-from wizard.ui.offering.bill import BillTab
-from wizard.ui.offering.calculation import CalculationTab
-from wizard.ui.offering.files import FilesTab
-from wizard.ui.offering.running_costs import RunningCostsTab
-from wizard.ui.offering.tab import DisplayedOffer, OfferTab
-from wizard.ui.offering.terms import TermsTab
-from wizard.ui.offering.warnings import WarningsTab
+from wizard.ui.offer.bill import BillTab
+from wizard.ui.offer.calculation import CalculationTab
+from wizard.ui.offer.files import FilesTab
+from wizard.ui.offer.running_costs import RunningCostsTab
+from wizard.ui.offer.tab import DisplayedOffer, OfferTab
+from wizard.ui.offer.terms import TermsTab
+from wizard.ui.offer.warnings import WarningsTab
 from wizard.ui.pages.page import Page
 from wizard.ui.runtime.scheduler import WorkSteps, build_in_background, discard_widget
 from wizard.ui.state.services import error_lines

@@ -15,6 +15,9 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.inventory.from_totals import keep_totals
 from wizard.flow.project.site_layout import SITE_LOSS_PATH, site_layout
 from wizard.model.text import Text
+from wizard.ui.guided.question import ProgramRow, QuestionCard
+from wizard.ui.inventory.servers import ExistingServersCard
+from wizard.ui.inventory.totals import TotalsEditor
 from wizard.ui.pages.page import Page
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
@@ -23,10 +26,7 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import TextCodec
 from wizard.ui.widgets.base import Card, create_button, create_label, set_checked_silently
 from wizard.ui.widgets.fields.form import FieldGrid, LineField
-from wizard.ui.widgets.inventory.servers import ExistingServersCard
-from wizard.ui.widgets.inventory.totals import TotalsEditor
 from wizard.ui.widgets.site_layout import GroupSitesCard, SiteLayoutCard, create_sites_table
-from wizard.ui.widgets.survey.question import ProgramRow, QuestionCard
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 _PAGE_HEADINGS: Final = {

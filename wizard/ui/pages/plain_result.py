@@ -14,6 +14,7 @@ from wizard.flow.results.outcome import describe_misses, offered_solution
 from wizard.model.assessment import Design
 from wizard.model.licence_notes import licence_note
 from wizard.model.text import Text
+from wizard.ui.guided.concessions import ConcessionList
 from wizard.ui.pages.verdict import ResultPage
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
@@ -23,7 +24,6 @@ from wizard.ui.widgets.base import CARD_GAP, Card, clear_layout, create_button, 
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.results.extension_cards import format_price_range
 from wizard.ui.widgets.results.placeholder import MissingResultCard, explain_missing_result
-from wizard.ui.widgets.survey.concessions import ConcessionList
 
 _SKETCH_WIDTH: Final = 300
 """Width of the sketch beside the text [px]."""

@@ -10,6 +10,7 @@ from wizard.model.names import STORAGE_LABELS
 from wizard.model.project import ExternalStorage, Project
 from wizard.model.text import Text
 from wizard.model.units import TIB
+from wizard.ui.inventory.servers import ExistingServersCard
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.pages.page import Page
 from wizard.ui.state.session import Session
@@ -24,7 +25,6 @@ from wizard.ui.widgets.fields.form import (
     LineField,
     unknown_placeholder,
 )
-from wizard.ui.widgets.inventory.servers import ExistingServersCard
 from wizard.ui.widgets.tables.table import RowsTable
 
 _STORAGE_KINDS = ("nfs", "cifs", "iscsi", "fc", "sas", "ceph", "plugin", "sas-enclosure")

@@ -19,6 +19,10 @@ from wizard.importers.columns.headings import GUEST_HEADINGS
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Language, Text
 from wizard.model.units import GIB
+from wizard.ui.inventory.import_report import ImportReport
+from wizard.ui.inventory.measured_usage import MeasuredUsageCard
+from wizard.ui.inventory.totals import TOTALS_PATH, TotalsEditor
+from wizard.ui.inventory.vm_list import VmList
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.pages.page import Page
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -29,10 +33,6 @@ from wizard.ui.text.parsers import GUEST_SIZE_CODEC, DateCodec, NumberCodec, Tex
 from wizard.ui.widgets.base import Card, create_button, create_label
 from wizard.ui.widgets.fields.default_field import DefaultValueField
 from wizard.ui.widgets.fields.form import FieldGrid, LineField
-from wizard.ui.widgets.inventory.import_report import ImportReport
-from wizard.ui.widgets.inventory.measured_usage import MeasuredUsageCard
-from wizard.ui.widgets.inventory.totals import TOTALS_PATH, TotalsEditor
-from wizard.ui.widgets.inventory.vm_list import VmList
 from wizard.ui.widgets.licences import LicencesCard, ordered_software, software_options
 from wizard.ui.widgets.tables.table import RowsTable
 

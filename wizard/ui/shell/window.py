@@ -39,12 +39,12 @@ if TYPE_CHECKING:
     from wizard.ui.files.dialogs import Dialogs
     from wizard.ui.files.exports import ExportController
     from wizard.ui.help.guide import GuideDialog
+    from wizard.ui.inventory.drop import DropOverlay
     from wizard.ui.shell.project_view import ProjectView
+    from wizard.ui.shell.toolbox import ToolLauncher
     from wizard.ui.shell.workbench import Workbench
     from wizard.ui.state.services import StartupServices
     from wizard.ui.state.session import Session
-    from wizard.ui.tools.toolbox import ToolLauncher
-    from wizard.ui.widgets.inventory.drop import DropOverlay
 
 _PRELOAD_MODULES: Final = (
     "pydantic",

@@ -19,13 +19,13 @@ from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.exports import ExportController, WrittenFiles
 from wizard.ui.help.about import about_lines
 from wizard.ui.help.guide import GuideDialog
+from wizard.ui.inventory.drop import DropOverlay, local_file_paths
 from wizard.ui.runtime.worker import Worker
 from wizard.ui.shell.actions import WindowActions
+from wizard.ui.shell.toolbox import ToolLauncher
 from wizard.ui.state.services import Services
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.tools.toolbox import ToolLauncher
-from wizard.ui.widgets.inventory.drop import DropOverlay, local_file_paths
 
 _PRELOAD_TOOLS_DELAY_MS: Final = 2_000
 """Delay before the tools are preloaded, so that the window has settled."""

@@ -11,6 +11,7 @@ from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeySequence, QShortcut
 from PySide6.QtWidgets import QDialog, QLayout, QVBoxLayout, QWidget
 
 from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.inventory.drop import local_file_paths
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.runtime.worker import Worker, WorkResult
 from wizard.ui.state.services import error_lines
@@ -19,7 +20,6 @@ from wizard.ui.text import i18n
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import show_immediately
 from wizard.ui.widgets.busy import BusyBar
-from wizard.ui.widgets.inventory.drop import local_file_paths
 from wizard.ui.widgets.stack import PageStack
 
 

@@ -1,0 +1,1 @@
+"""Editor for the branding of documents."""

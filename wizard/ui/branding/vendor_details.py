@@ -1,0 +1,78 @@
+"""Vendor details entered once for all offers: address, contact, delivery, payment and warranty."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from functools import partial
+from operator import attrgetter
+
+from wizard.model.brand import Brand, CommercialTermKind
+from wizard.model.text import Text
+from wizard.ui.branding.editor import BrandEditor
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.vendor_labels import ADDRESS_LABEL, CONDITION_LABELS, CONTACT_LABELS, TAX_NUMBER_LABEL
+from wizard.ui.widgets.base import Card, ComboBox
+from wizard.ui.widgets.fields.address import create_address_editor
+from wizard.ui.widgets.fields.form import LineEdit
+from wizard.ui.widgets.fields.labelled import LabelledControl
+
+
+class VendorDetailsCard(Card):
+    """Fields for the vendor's details; the conditions are entered per language."""
+
+    def __init__(self, editor: BrandEditor, languages: Mapping[str, str]) -> None:
+        super().__init__(tr("Address and terms"), tr("Applies to every offer, unless its own terms specify otherwise."))
+        self._editor = editor
+        self.lines: dict[str, LineEdit] = {}
+        self.address, self.language = create_address_editor(), ComboBox()
+        for code, name in languages.items():
+            self.language.addItem(name, code)
+        self.language.setCurrentIndex(max(self.language.findData(i18n.current_language().code), 0))
+
+    def build(self) -> WorkSteps:
+        """Build the fields, a few per step."""
+        self.address.textChanged.connect(self._on_address)
+        self.add(LabelledControl(localise(ADDRESS_LABEL), self.address))
+        self._add_line_field("tax_number", TAX_NUMBER_LABEL, lambda text: replace(self._editor.brand, tax_number=text))
+        for part, name in CONTACT_LABELS.items():
+            self._add_line_field(f"contact.{part}", name, partial(self._with_contact, part))
+        yield
+        self.add(LabelledControl(tr("Language of the terms"), self.language))
+        for subject, (name, hint) in CONDITION_LABELS.items():
+            self._add_line_field(subject, name, partial(self._with_condition, subject), hint)
+        self.language.currentIndexChanged.connect(self.refresh)
+        yield
+
+    def _add_line_field(
+        self, path: str, name: Text, with_text: Callable[[str], Brand], hint: Text | None = None
+    ) -> None:
+        line = self.lines[path] = LineEdit()
+        line.textEdited.connect(lambda text: self._editor.apply_change(with_text(text), name, path))
+        self.add(LabelledControl(localise(name), line, localise(hint)))
+
+    def _on_address(self) -> None:
+        self._editor.set_field("address", self.address.toPlainText(), ADDRESS_LABEL)
+
+    def _with_contact(self, part: str, text: str) -> Brand:
+        brand = self._editor.brand
+        return replace(brand, contact=brand.contact.model_copy(update={part: text}))
+
+    def _with_condition(self, subject: CommercialTermKind, text: str) -> Brand:
+        brand = self._editor.brand
+        conditions = {**brand.conditions, (self.language.currentData(), subject): text}
+        return replace(brand, conditions={key: wording for key, wording in conditions.items() if wording})
+
+    def refresh(self) -> None:
+        """Show the current branding."""
+        brand, code = self._editor.brand, self.language.currentData()
+        conditions = {key: wording for key, wording in brand.conditions.items() if key[0] == code}
+        entered, printed = replace(brand, conditions=conditions).particulars(code), brand.particulars(code)
+        if self.address.toPlainText() != entered.address:
+            self.address.set_text_silently(entered.address)
+        for path, line in self.lines.items():
+            line.setPlaceholderText(attrgetter(path)(printed))
+            if line.text() != (text := attrgetter(path)(entered)):
+                line.setText(text)

@@ -1,0 +1,56 @@
+"""The customer's open questions with their assumptions, and answers that do not affect the sizing."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import Signal
+
+from wizard.flow.guided.questions import SurveyQuestion, open_questions, skipped_questions, survey_answers
+from wizard.ui.guided.question_rows import QuestionRows
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import Card
+
+
+class OpenQuestionsCard(Card):
+    """Lists open questions, each linked to the step where it is answered.
+
+    The customer sees the questions they left open; the partner also sees answers that the sizing does not use.
+    """
+
+    step_chosen = Signal(object)
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self.setObjectName("open-questions")
+        self.setAccessibleName(tr("Open questions"))
+        self._rows = QuestionRows()
+        self._rows.step_chosen.connect(self.step_chosen)
+        self.add(self._rows)
+
+    def refresh(self) -> None:
+        """Show the currently open questions; hide the card if there is nothing to list."""
+        self._rows.clear()
+        project, plain = self._session.project, self._session.plain
+        unknown, skipped = open_questions(project), skipped_questions(project) if plain else []
+        remarks = [] if plain else survey_answers(project)
+        self.setVisible(bool(unknown or skipped or remarks))
+        if unknown or skipped:
+            self._rows.add_heading(tr("Open questions"))
+        if plain and (unknown or skipped):
+            hint = tr("Default answers are assumed for these. Your own answers will make the estimate more accurate.")
+            self._rows.add_heading(hint, "caption")
+        for question, option in unknown:
+            self._add_question(question, tr("unknown; assumed: {option}", option=option.text))
+        for question in skipped:
+            self._add_question(question, tr("not answered yet"))
+        if remarks:
+            self._rows.add_heading(tr("Other answers from the customer"))
+        for text, answer in remarks:
+            self._rows.add_row(localise(text), localise(answer))
+
+    def _add_question(self, question: SurveyQuestion, status: str) -> None:
+        name = tr("Answer: {question}", question=question.text)
+        status_label = self._rows.add_linked_row(question, status, tr("Answer now"), name)
+        # Highlighted in expert mode only, because the partner has to follow up.
+        status_label.setProperty("level", "" if self._session.plain else "warning")

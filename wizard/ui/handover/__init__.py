@@ -1,0 +1,1 @@
+"""The handover tool: installation files and the as-built comparison."""

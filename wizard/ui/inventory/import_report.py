@@ -1,0 +1,141 @@
+"""The card of a project's import: how its VMs are counted, what is doubtful, and what was left out."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout
+
+from wizard.flow.inventory.locations import is_site_question
+from wizard.flow.inventory.migration_obstacles import migration_summary
+from wizard.flow.inventory.planned_vms import DISK_BASIS_LABELS
+from wizard.flow.inventory.regrouping import with_choices, without_note
+from wizard.model.stored_inventory import ImportNote, PoweredOffChoice, StoredInventory
+from wizard.model.text import Text
+from wizard.ui.inventory.regroup import apply_regrouping
+from wizard.ui.inventory.source_sites import SourceSites
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import Card, ComboBox, clear_layout, create_button, create_label
+from wizard.ui.widgets.collapsible import CollapsibleSection
+
+_MAX_DOUBTS: Final = 3
+"""Further doubts are listed with the notes."""
+_MAX_NOTES: Final = 100
+_POWERED_OFF_LABELS: Final[Mapping[PoweredOffChoice, Text]] = {
+    "size": Text("size like running ones"),
+    "disks-only": Text("keep their disks only"),
+    "exclude": Text("leave out"),
+}
+
+
+class ImportReport(Card):
+    """Shown as long as the project has imported VMs."""
+
+    columns_requested = Signal()
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(tr("Import"))
+        self._session = session
+        self._shown: StoredInventory | None = None
+        self.setObjectName("import-report")
+        self.hide()
+        self.columns_button = create_button(tr("Column mapping"), "link", name="show-columns")
+        self.columns_button.clicked.connect(self.columns_requested)
+        self.header.addWidget(self.columns_button)
+        self._summary = create_label("", "quiet", wrap=True)
+        self.add(self._summary)
+        self.sites = SourceSites(session)
+        self.add(self.sites)
+        self.body.addLayout(self._build_choices())
+        self._doubts = QVBoxLayout()
+        self.body.addLayout(self._doubts)
+        self.notes = CollapsibleSection("", name="more-remarks")
+        self.notes.toggled.connect(self._show_notes)
+        self.add(self.notes)
+
+    def _build_choices(self) -> QHBoxLayout:
+        self.powered_off_combo, self.basis_combo = ComboBox(), ComboBox()
+        self._powered_off_label = create_label("")
+        row = QHBoxLayout()
+        row.setSpacing(10)
+        for label, combo, choice, labels in (
+            (self._powered_off_label, self.powered_off_combo, "powered_off", _POWERED_OFF_LABELS),
+            (create_label(tr("Storage is based on")), self.basis_combo, "storage", DISK_BASIS_LABELS),
+        ):
+            combo.setObjectName(f"import-{choice}")
+            combo.setProperty("choice", choice)
+            combo.setAccessibleName(label.text() or tr("Powered-off VMs"))
+            combo.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
+            for value, text in labels.items():
+                combo.addItem(localise(text), value)
+            combo.activated.connect(self._on_choice)
+            label.setBuddy(combo)
+            column = QVBoxLayout()
+            column.setSpacing(4)
+            column.addWidget(label)
+            column.addWidget(combo)
+            row.addLayout(column)
+        row.addStretch(1)
+        return row
+
+    def refresh(self) -> None:
+        """Show the project's import, if it has one."""
+        project = self._session.project
+        inventory = project.inventory if project.inventory and project.inventory.files else None
+        self.setVisible(inventory is not None)
+        if inventory is None or inventory is self._shown:
+            return
+        self._shown, last = inventory, self._session.last_import()
+        self.columns_button.setVisible(last is not None and any(table.columns for table in last.machines.tables))
+        counts = tr("{n:VM|VMs} from {files}", n=len(inventory.vms), files=", ".join(inventory.files)[:200])
+        self._summary.setText(" · ".join((counts, *map(localise, migration_summary(inventory.vms)))))
+        stopped = sum(vm.is_stopped for vm in inventory.vms)
+        self._powered_off_label.setText(tr("{n:powered-off VM|powered-off VMs}", n=stopped))
+        for widget in (self._powered_off_label, self.powered_off_combo):
+            widget.setVisible(bool(stopped))
+        self.powered_off_combo.setCurrentIndex(self.powered_off_combo.findData(inventory.choices.powered_off))
+        self.basis_combo.setCurrentIndex(self.basis_combo.findData(inventory.choices.storage))
+        self.sites.show_inventory(inventory)
+        self._show_notes()
+
+    def _show_notes(self) -> None:
+        inventory = self._shown or StoredInventory()
+        notes = sorted((*inventory.file_notes, *inventory.choice_notes), key=lambda note: not note.is_doubt)
+        notes = [note for note in notes if not is_site_question(note)]  # it is asked above
+        first = min(_MAX_DOUBTS, sum(note.is_doubt for note in notes))
+        rest = notes[first:]
+        self.notes.set_title(tr("{n:note|notes}", n=len(rest)))
+        self.notes.setVisible(bool(rest))
+        for layout, shown in ((self._doubts, notes[:first]), (self.notes.body, rest[:_MAX_NOTES] * self.notes.is_open)):
+            clear_layout(layout)
+            for note in shown:
+                layout.addLayout(self._build_note(note))
+
+    def _build_note(self, note: ImportNote) -> QHBoxLayout:
+        text = localise(note.message(with_names=True))
+        files = self._shown.files if self._shown else ()
+        place = note.where.removeprefix(files[0]).removeprefix(", ") if len(files) == 1 else note.where
+        label = create_label(text[:1].upper() + text[1:] + f" ({place})" * bool(place), wrap=True)
+        label.setProperty("level", "warning" if note.is_doubt else "advice")
+        row = QHBoxLayout()
+        row.addWidget(label, 1)
+        if note.is_doubt:
+            button = create_button(tr("Checked"), "link", name="settle-doubt")
+            button.setAccessibleDescription(tr("Removes this doubt from the assumptions: {text}", text=text))
+            button.clicked.connect(partial(self._on_settled, note))
+            row.addWidget(button, 0, Qt.AlignmentFlag.AlignTop)
+        return row
+
+    def _on_settled(self, note: ImportNote) -> None:
+        self.basis_combo.setFocus(Qt.FocusReason.OtherFocusReason)  # the button disappears
+        self._session.apply_change(without_note(self._session.project, note), Text("Import note checked"))
+
+    def _on_choice(self) -> None:
+        combo = self.sender()
+        assert isinstance(combo, ComboBox)
+        choice = {combo.property("choice"): combo.currentData()}
+        apply_regrouping(self._session, partial(with_choices, **choice), Text("{name}", name=combo.accessibleName()))

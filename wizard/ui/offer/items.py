@@ -1,0 +1,152 @@
+"""Editor for an offer's items: the table, the buttons to add and remove items, and the item details."""
+
+from __future__ import annotations
+
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QHBoxLayout, QMenu, QVBoxLayout, QWidget
+
+from wizard.documents.formatting import Formatter
+from wizard.flow.offer.positions import (
+    STANDARD_SERVICES,
+    add_accessory,
+    add_position_after,
+    add_service,
+    remove_position,
+    reset_position,
+)
+from wizard.model.article import ACCESSORIES
+from wizard.model.commercial import PositionKind
+from wizard.model.names import POSITION_KIND_LABELS
+from wizard.model.offer import Offer, OfferLine
+from wizard.model.text import Text
+from wizard.ui.offer.hardware import HardwareMenu
+from wizard.ui.offer.item_details import OfferItemDetails
+from wizard.ui.offer.items_model import OfferItemsModel
+from wizard.ui.offer.services import ServiceProposalPanel
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import create_button
+from wizard.ui.widgets.fixed_hardware import FixedHardwareNotice
+from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
+
+_DESCRIPTION_COLUMN = 1
+
+
+class OfferItemsEditor(QWidget):
+    """The table of offer items, with actions to add, remove and reset them."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self._pending_item_id: str | None = None
+        self.hardware_menu = HardwareMenu(session, self._current_line, self)
+        self.fixed_notice = FixedHardwareNotice(session)
+        self.model = OfferItemsModel(session, self.hardware_menu.edit_quantity)
+        self.view = EditableRecordsView(session, tr("Bill of materials"), self.model, stretch=_DESCRIPTION_COLUMN)
+        self.view.selectionModel().currentChanged.connect(self._on_current_changed)
+        self.details = OfferItemDetails(session)
+        self.services = ServiceProposalPanel(session)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addWidget(self.fixed_notice)
+        column.addLayout(self._build_button_row())
+        column.addWidget(self.services)
+        column.addWidget(self.details)
+        column.addWidget(RejectedInputNotice(session, self.model.path))
+        column.addWidget(self.view)
+
+    def _build_button_row(self) -> QHBoxLayout:
+        self.add_button = create_button(tr("Add"), "menu", name="position-add")
+        self.add_button.setMenu(self._build_add_menu())
+        self.remove_button = create_button(tr("Remove"), name="position-remove")
+        self.remove_button.clicked.connect(self._on_remove)
+        self.reset_button = create_button(tr("Reset"), name="position-reset", hint=tr("Undo all changes to this item"))
+        self.reset_button.clicked.connect(self._on_reset)
+        self.hardware_button = create_button(tr("Hardware"), "menu", name="position-hardware")
+        self.hardware_button.setMenu(self.hardware_menu)
+        row = QHBoxLayout()
+        for widget in (self.add_button, self.remove_button, self.reset_button, self.hardware_button):
+            row.addWidget(widget)
+        row.addStretch(1)
+        hint = tr("Actual products, part numbers, accessories and warranty; saved for all future offers")
+        self.products_button = create_button(tr("Order details …"), name="order-details", hint=hint)
+        self.products_button.clicked.connect(self._session.offer_parts_requested)
+        row.addWidget(self.products_button)
+        return row
+
+    def _build_add_menu(self) -> QMenu:
+        menu = QMenu(self.add_button)
+        menu.addSection(tr("Services (days and rate)"))
+        for key, (_, _, text) in STANDARD_SERVICES.items():
+            menu.addAction(localise(text)).setData(key)
+        menu.addSection(tr("After the selected item"))
+        for kind, text in POSITION_KIND_LABELS.items():
+            menu.addAction(localise(text)).setData(kind)
+        self._accessory_actions = {
+            accessory: menu.addAction(tr("For this device: {thing}", thing=text))
+            for accessory, text in ACCESSORIES.items()
+        }
+        for accessory, action in self._accessory_actions.items():
+            action.setData(accessory)
+        menu.triggered.connect(self._on_add)
+        return menu
+
+    def show_offer(self, offer: Offer, formatter: Formatter) -> None:
+        """Show an offer's items, and focus a newly added one for editing."""
+        lines = offer.lines
+        self.fixed_notice.refresh()
+        self.services.show_offer(offer)
+        self.model.show_lines(lines, formatter)
+        self.view.show_records(lines)
+        added_row = self._take_added_row(lines)
+        if added_row is not None:
+            self.view.focus_row(added_row)
+        self.details.show_line(self.view.current_record(), offer)
+        self._on_current_changed()
+
+    def _take_added_row(self, lines: tuple[OfferLine, ...]) -> int | None:
+        """Return the row of the item just added and clear the pending id, once the offer contains that item."""
+        row = next((row for row, line in enumerate(lines) if line.own and line.key == self._pending_item_id), None)
+        if row is not None:
+            self._pending_item_id = None
+        return row
+
+    def _current_line(self) -> OfferLine | None:
+        line = self.view.current_record()
+        return line if isinstance(line, OfferLine) else None
+
+    def _on_current_changed(self) -> None:
+        line = self._current_line()
+        self.remove_button.setEnabled(line is not None and not line.dropped)
+        edited = {edit.key for edit in self._session.project.offer.edits}
+        self.reset_button.setEnabled(line is not None and line.key in edited)
+        self.details.show_line(line)
+        for accessory, action in self._accessory_actions.items():
+            action.setVisible(line is not None and accessory in line.article.lacks)
+
+    def _on_add(self, action: QAction) -> None:
+        session, choice = self._session, action.data()
+        language = session.services.language(session.project.customer.language)
+        if choice in STANDARD_SERVICES:
+            project, name = add_service(session.project, choice, language), Text("Service added")
+        elif choice in ACCESSORIES and (machine := self._current_line()) is not None:
+            project, name = add_accessory(session.project, machine, choice, language), Text("Item added")
+        else:
+            kind: PositionKind = choice
+            line = self._current_line()
+            insert_after = None if line is None or line.dropped else line
+            project, name = add_position_after(session.project, insert_after, kind, language), Text("Item added")
+        self._pending_item_id = project.offer.positions[-1].id
+        session.apply_change(project, name)
+
+    def _on_remove(self) -> None:
+        line = self._current_line()
+        if line is not None:
+            project = remove_position(self._session.project, line)
+            self._session.apply_change(project, Text("Item {n} removed", n=line.position))
+
+    def _on_reset(self) -> None:
+        line = self._current_line()
+        if line is not None:
+            project = reset_position(self._session.project, line.key)
+            self._session.apply_change(project, Text("Item {n} reset", n=line.position))

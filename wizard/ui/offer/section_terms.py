@@ -1,0 +1,29 @@
+"""Terms for individual sections of the offer, in a collapsible table below the offer-wide terms."""
+
+from __future__ import annotations
+
+from wizard.model.commercial import KEPT_HEADING
+from wizard.model.offer import OfferView
+from wizard.ui.offer.sections_model import OfferSectionsModel
+from wizard.ui.offer.tab import DisplayedOffer
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.collapsible import CollapsibleSection
+from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
+
+
+class SectionTermsPanel(CollapsibleSection):
+    """The table of sections, with its rejected input listed below."""
+
+    def __init__(self, session: Session, title: str, view: OfferView, *, name: str) -> None:
+        super().__init__(title, name=name)
+        self._model = OfferSectionsModel(session, view)
+        self.table = EditableRecordsView(session, tr("Offer sections"), self._model, stretch=0)
+        self.body.addWidget(self.table)
+        # Rejected input stays visible while the table is collapsed.
+        self.column.addWidget(RejectedInputNotice(session, self._model.path))
+
+    def show_offer(self, displayed: DisplayedOffer) -> None:
+        """Show the sections of an offer."""
+        self._model.set_formatter(displayed.formatter)
+        self.table.show_records(tuple(group for group in displayed.offer.groups if group.key != KEPT_HEADING))

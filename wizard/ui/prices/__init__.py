@@ -1,0 +1,1 @@
+"""Tools for price lists, the catalogue and configured servers."""

@@ -1,0 +1,261 @@
+"""The price list page: choose a file, map its columns, preview each row's outcome, then apply it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import Any, Final, NamedTuple
+
+from PySide6.QtCore import QTimer, Signal
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.prices.lists import apply_price_list
+from wizard.flow.prices.review import ReviewedRow, review_rows, with_confirmed_rows
+from wizard.model.catalogue import Catalogue
+from wizard.model.mappings import PART_ID_FIELDS, PriceMapping
+from wizard.model.price_list import PriceList, PriceReport, PriceTable
+from wizard.model.text import Text
+from wizard.ui.inventory.drop_hint import DropHint
+from wizard.ui.prices.catalogue_editor import CatalogueEditor
+from wizard.ui.prices.price_mapping import PriceMappingForm
+from wizard.ui.prices.price_report import PriceReportTable, SearchableRows, index_report_rows
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.tools.tool import BackgroundJob
+from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.busy import with_busy_bar_progress
+from wizard.ui.widgets.notice import Notice
+from wizard.ui.widgets.scroll import ScrollArea
+
+_DEBOUNCE_MS: Final = 150
+_SCROLL_BAR_MARGIN: Final = 8
+
+
+class _CheckedList(NamedTuple):
+    key: object
+    """The inputs that determine which rows are parsed, and how."""
+    prices: PriceList
+    report: PriceReport
+    rows: Sequence[ReviewedRow]
+    searchable: SearchableRows
+
+
+class PriceListPage(ScrollArea):
+    """Imports a price list in stages; only the last one changes the edited catalogue."""
+
+    apply_requested = Signal(object, object, str)
+    """Carries the updated catalogue, the mapping to save and the name of the list."""
+    import_failed = Signal(object)
+    """Carries the reasons why none of the chosen rows could be imported."""
+    rows_changed = Signal(object)
+    """Carries the reviewed rows."""
+
+    def __init__(
+        self, session: Session, editor: CatalogueEditor, job: BackgroundJob, ask_path: Callable[[], Path | None]
+    ) -> None:
+        super().__init__()
+        self._session, self._editor, self._job, self._ask_path = session, editor, job, ask_path
+        self._table: PriceTable | None = None
+        self._checked: _CheckedList | None = None
+        self._is_current = False
+        """Whether the report is that of the current mapping."""
+        self.setWidgetResizable(True)
+        self.setFrameShape(QFrame.Shape.NoFrame)
+        inner = QWidget()
+        inner.setObjectName("page")
+        self.setWidget(inner)
+        self._column = QVBoxLayout(inner)
+        self._column.setSpacing(10)
+        self._timer = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
+        self._timer.timeout.connect(self._check_rows)
+
+    def build(self) -> WorkSteps:
+        """Build the page, one section per step; the list's widgets stay hidden until a list is open."""
+        self.report, self.error_notice = PriceReportTable(), Notice()
+        for widget in (self._build_file_row(), self.report.summary):
+            self._column.addWidget(widget)
+        yield
+        self.form = PriceMappingForm()
+        self._column.addWidget(self.form)
+        yield from self.form.build()
+        self.form.column_section.body.addWidget(self.report.notes)
+        self._column.addWidget(self.error_notice)
+        self._column.addWidget(self.report, 1)
+        yield
+        self.invitation = DropHint(
+            tr("Drop a supplier’s price list here (CSV or xlsx), or browse for it."),
+            tr("You can review the result for every row. Nothing is saved until you confirm."),
+        )
+        self._column.addWidget(self.invitation, 1)
+        self._column.addStretch(0)
+        self.form.changed.connect(self._on_changed)
+        self.report.assignment.assigned.connect(self.form.add_alias)
+        self.report.table.records.checks_changed.connect(self._update_use_button)
+        self.report.clear_aliases_requested.connect(self.form.clear_aliases)
+        self._update_widgets()
+        yield
+
+    def _build_file_row(self) -> QWidget:
+        box = QWidget()
+        row = QHBoxLayout(box)
+        row.setContentsMargins(0, 0, 0, 0)
+        row.setSpacing(12)
+        self.choose_button = create_button(tr("Choose a price list …"), name="choose-list", hint=tr("CSV or xlsx"))
+        self.choose_button.clicked.connect(self._on_choose)
+        self.file_label = create_label("", "quiet", wrap=True)
+        self.file_label.setObjectName("list-name")
+        hint = tr("Imports the prices of known numbers and of the ticked rows")
+        self.use_button = create_button(tr("Use these prices"), "primary", name="use-prices", hint=hint)
+        self.use_button.clicked.connect(self._on_use)
+        row.addWidget(self.choose_button)
+        row.addWidget(self.file_label, 1)
+        row.addWidget(self.use_button)
+        return box
+
+    @property
+    def waiting(self) -> bool:
+        """Whether a report is pending."""
+        return self._timer.isActive() or self._job.busy
+
+    # --- the file ----------------------------------------------------------------------------------------------------
+
+    def _on_choose(self) -> None:
+        path = self._ask_path()
+        if path is not None:
+            self.load_list(path)
+
+    def load_list(self, path: Path) -> None:
+        """Load a price list; the current one stays until loading succeeds."""
+        service = self._session.services.prices
+        self._job.run(
+            tr("Reading {name} …", name=path.name[:80]),
+            tr("The price list cannot be read."),
+            with_busy_bar_progress(self, lambda: service.open_list(path)),
+            self._on_loaded,
+        )
+
+    def _on_loaded(self, table: PriceTable) -> None:
+        self._table, self._checked, self._is_current = table, None, False
+        self.report.table.records.reset_checks(check_best=True)
+        self.rows_changed.emit(())
+        self.form.show_table(table)
+        self._update_widgets()
+        self._check_rows()
+
+    # --- preview ----------------------------------------------------------------------------------------------------
+
+    def _on_changed(self) -> None:
+        self._is_current = False
+        self._update_use_button()
+        self._timer.start()
+
+    def recheck_list(self) -> None:
+        """Check the list again after the catalogue has changed."""
+        if self._table is not None:
+            self._on_changed()
+
+    def _check_rows(self) -> None:
+        table, mapping, catalogue = self._table, self.form.mapping, self._editor.catalogue
+        if table is None:
+            return
+        services = self._session.services
+        service, on = services.prices, services.today()
+        if error := _missing_column_prompt(mapping):
+            self._show_mapping_error(error)
+            return
+
+        # Parsing takes longest, and does not depend on the markup or on assignments.
+        key = (mapping.columns, mapping.currency, tuple(catalogue.parts))
+        parsed = self._checked.prices if self._checked is not None and self._checked.key == key else None
+
+        def build_report() -> _CheckedList:
+            prices = (
+                service.read_list(table, mapping, catalogue) if parsed is None else replace(parsed, mapping=mapping)
+            )
+            _, report = apply_price_list(catalogue, prices, on)
+            rows = review_rows(prices, report, catalogue)
+            return _CheckedList(key, prices, report, rows, index_report_rows(rows, catalogue))
+
+        self._job.run(
+            tr("Checking the rows …"),
+            tr("The price list cannot be read."),
+            with_busy_bar_progress(self, build_report),
+            self._on_checked,
+        )
+
+    def _show_mapping_error(self, message: str) -> None:
+        self.error_notice.set_message("warning", tr("No rows can be imported yet"), message)
+        self.form.column_section.button.setChecked(True)
+        self.rows_changed.emit(())
+        self._update_widgets(has_error=True)
+
+    def _on_checked(self, checked: _CheckedList) -> None:
+        self._checked, self._is_current = checked, not self._timer.isActive()
+        self.report.show_report(
+            checked.report, checked.searchable, self._editor.catalogue, len(self.form.mapping.aliases)
+        )
+        self._update_widgets()
+        self.rows_changed.emit(checked.rows)
+
+    def _update_widgets(self, *, has_error: bool = False) -> None:
+        table = self._table
+        self.file_label.setText(
+            tr("{name}: {n:row|rows}", name=table.file[:200], n=len(table.cells)) if table is not None else ""
+        )
+        self.invitation.setVisible(table is None)
+        # The scroll bar appears only when a list is open.
+        self._column.setContentsMargins(0, 0, 0 if table is None else _SCROLL_BAR_MARGIN, 0)
+        self.form.setVisible(table is not None)
+        self.error_notice.setVisible(has_error)
+        for widget in (self.report, self.report.summary):
+            widget.setVisible(self._checked is not None and not has_error)
+        self.use_button.setVisible(table is not None)
+        self._update_use_button()
+
+    def _update_use_button(self) -> None:
+        has_prices = (
+            self._checked is not None and self._checked.report.taken
+        ) or self.report.table.records.checked_rows()
+        self.use_button.setEnabled(self._is_current and bool(has_prices))
+
+    # --- importing ---------------------------------------------------------------------------------------------------
+
+    @property
+    def rows(self) -> Sequence[ReviewedRow]:
+        """The reviewed rows of the open list."""
+        return () if self._checked is None else self._checked.rows
+
+    def import_rows(self, rows: Sequence[ReviewedRow]) -> None:
+        """Import only these rows into the edited catalogue, without saving it."""
+        assert self._checked is not None
+        mapping = with_confirmed_rows(self.form.mapping, rows)
+        prices = PriceList(self._checked.prices.file, mapping, tuple(row.row for row in rows))
+        updated, report = apply_price_list(self._editor.catalogue, prices, self._session.services.today())
+        if report.taken:
+            self._editor.apply_change(updated, Text("Prices from {name}", name=prices.file[:60]))
+            self.form.set_assignments(mapping)
+        else:
+            self.import_failed.emit(tuple(localise(problem.text) for problem in report.problems))
+
+    def _on_use(self) -> None:
+        assert self._checked is not None
+        mapping = with_confirmed_rows(self.form.mapping, self.report.table.records.checked_rows())
+        prices = replace(self._checked.prices, mapping=mapping)
+
+        def on_applied(result: tuple[Catalogue, PriceReport]) -> None:
+            self.form.set_assignments(mapping)
+            self.apply_requested.emit(result[0], mapping, prices.file)
+
+        apply = partial(apply_price_list, self._editor.catalogue, prices, self._session.services.today())
+        self._job.run(tr("Checking the rows …"), tr("The price list cannot be read."), apply, on_applied)
+
+
+def _missing_column_prompt(mapping: PriceMapping) -> str:
+    """Return a prompt for the first required column that is not mapped, or an empty string."""
+    if PART_ID_FIELDS.isdisjoint(mapping.columns):
+        return tr("Select the part number column.")
+    prices: tuple[Any, ...] = ("list", "purchase", "selling")
+    return "" if any(field in mapping.columns for field in prices) else tr("Select a price column.")

@@ -1,0 +1,166 @@
+"""Report of each price list row's outcome, in which proposals and queried rows are confirmed before any is saved."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from typing import Final
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.prices.report import PriceRowKind
+from wizard.flow.prices.review import ReviewedRow
+from wizard.model.catalogue import Catalogue
+from wizard.model.price_list import PriceReport
+from wizard.model.text import Text
+from wizard.ui.prices.price_assignment import AssignmentRow
+from wizard.ui.prices.price_rows import OUTCOME_LABELS, PriceRowsTable, part_names
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import ComboBox, create_button, create_label
+from wizard.ui.widgets.fields.form import LineEdit
+
+_MAX_NOTES: Final = 4
+_MAX_LISTED_UNMATCHED: Final = 10
+"""More unmatched rows than this are only counted, until the user filters or searches for them."""
+_UNMATCHED: Final[PriceRowKind] = "unknown-part"
+
+SearchableRows = Sequence[tuple[ReviewedRow, str]]
+"""Report rows, each with its search text."""
+
+
+def index_report_rows(rows: Sequence[ReviewedRow], catalogue: Catalogue) -> SearchableRows:
+    """Pair each report row with its search text; slow for a long list."""
+    names = part_names(catalogue)
+    return [
+        (row, f"{row.row.part} {row.row.text} {names.get(row.part_id, '')} {localise(row.reason)}".casefold())
+        for row in rows
+    ]
+
+
+class PriceReportTable(QWidget):
+    """The filterable report rows, with check boxes to confirm them and controls to assign a row to a part."""
+
+    clear_aliases_requested = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._rows: SearchableRows = ()
+        self._report: PriceReport | None = None
+        self._unmatched_count = 0
+        # The page places this label under the list's name, above the mapping form.
+        self.summary = create_label("", "label", wrap=True)
+        self.summary.setObjectName("report-summary")
+        self.notes = create_label("", "caption", wrap=True)
+        self.table = PriceRowsTable(tr("List rows"), checkable=True)
+        self.table.setObjectName("report-rows")
+        self.table.selectionModel().currentRowChanged.connect(self._on_row_changed)
+        self.table.records.checks_changed.connect(self._show_summary)
+        # The full text of the current row's narrow cells.
+        self.details_label = create_label("", "quiet", wrap=True)
+        self.details_label.setObjectName("report-words")
+        self.assignment = AssignmentRow()
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(8)
+        column.addWidget(self._build_filters())
+        column.addWidget(self.table, 1)
+        column.addWidget(self.details_label)
+        column.addWidget(self.assignment)
+
+    def _build_filters(self) -> QWidget:
+        box = QWidget()
+        row = QHBoxLayout(box)
+        row.setContentsMargins(0, 0, 0, 0)
+        self.kind_combo = ComboBox()
+        self.kind_combo.setObjectName("report-kind")
+        self.kind_combo.setAccessibleName(tr("Rows to show"))
+        self.kind_combo.setMinimumWidth(210)
+        self.kind_combo.currentIndexChanged.connect(self._apply_filter)
+        self.search = LineEdit()
+        self.search.setObjectName("report-search")
+        self.search.setPlaceholderText(tr("Filter: rows containing …"))
+        self.search.setAccessibleName(tr("Filter"))
+        self.search.setClearButtonEnabled(True)
+        self.search.textChanged.connect(self._apply_filter)
+        self.check_all_button = create_button("", "link", name="check-proposals")
+        self.check_all_button.clicked.connect(self._on_check_all)
+        self.clear_aliases_button = create_button("", "link", name="forget-aliases")
+        self.clear_aliases_button.clicked.connect(self.clear_aliases_requested)
+        row.addWidget(self.kind_combo)
+        row.addWidget(self.search, 1)
+        row.addWidget(self.check_all_button)
+        row.addWidget(self.clear_aliases_button)
+        return box
+
+    def show_report(self, report: PriceReport, rows: SearchableRows, catalogue: Catalogue, alias_count: int) -> None:
+        """Show the report of a price list."""
+        self._rows, self._report = rows, report
+        self._unmatched_count = len(report.unmatched) + report.unlisted
+        self.table.show_catalogue(catalogue)
+        self.assignment.show_catalogue(catalogue)
+        self.table.records.set_confirmable([row for row, _ in rows if row.needs_confirmation])
+        self.notes.setText("\n".join(localise(note) for note in report.notes[:_MAX_NOTES]))
+        self.notes.setVisible(bool(report.notes))
+        self._fill_kind_combo()
+        self.clear_aliases_button.setText(tr("Clear assigned numbers ({n})", n=alias_count))
+        self.clear_aliases_button.setAccessibleName(self.clear_aliases_button.text())
+        self.clear_aliases_button.setVisible(alias_count > 0)
+        self._apply_filter()
+
+    def _show_summary(self) -> None:
+        if (report := self._report) is None:
+            return
+        counts, checked = Counter(row.kind for row, _ in self._rows), len(self.table.records.checked_rows())
+        confirmable = counts["proposed"] + counts["queried"]
+        phrases = (
+            (report.taken or not confirmable, Text("{n:part is|parts are} imported", n=report.taken)),
+            (report.changed, Text("{n:price changes|prices change}", n=report.changed)),
+            (confirmable, Text("{n:number} of {all:row|rows} ticked for import", n=checked, all=confirmable)),
+            (counts["queried"], Text("{n:number} queried", n=counts["queried"])),
+            (counts["refused"], Text("{n:number} refused", n=counts["refused"])),
+            (self._unmatched_count, Text("{n:row matches|rows match} no part", n=self._unmatched_count)),
+        )
+        summary = " · ".join(localise(text) for applies, text in phrases if applies)
+        self.summary.setText("\n".join(filter(None, (summary, localise(report.lacks)))))
+        self.check_all_button.setText(tr("Untick all") if checked else tr("Tick the best proposals"))
+        self.check_all_button.setAccessibleName(self.check_all_button.text())
+        self.check_all_button.setVisible(bool(checked or counts["proposed"]))
+
+    def _on_check_all(self) -> None:
+        self.table.records.reset_checks(check_best=not self.table.records.checked_rows())
+
+    def _default_rows(self) -> SearchableRows:
+        is_counted = self._unmatched_count > _MAX_LISTED_UNMATCHED
+        return [(row, text) for row, text in self._rows if not (is_counted and row.kind == _UNMATCHED)]
+
+    def _fill_kind_combo(self) -> None:
+        counts, shown = Counter(row.kind for row, _ in self._rows), len(self._default_rows())
+        chosen = self.kind_combo.currentData()
+        self.kind_combo.blockSignals(True)
+        self.kind_combo.clear()
+        is_all = shown == len(self._rows)
+        self.kind_combo.addItem(
+            tr("All rows ({n:number})", n=shown) if is_all else tr("Matched rows ({n:number})", n=shown), ""
+        )
+        for kind, title in OUTCOME_LABELS.items():
+            if counts[kind]:
+                self.kind_combo.addItem(tr("{name} ({n:number})", name=localise(title), n=counts[kind]), kind)
+        self.kind_combo.setCurrentIndex(max(self.kind_combo.findData(chosen), 0))
+        self.kind_combo.blockSignals(False)
+
+    def _apply_filter(self) -> None:
+        kind, words = self.kind_combo.currentData() or "", self.search.text().casefold().split()
+        matches = [
+            row
+            for row, search_text in (self._rows if kind or words else self._default_rows())
+            if (not kind or row.kind == kind) and all(word in search_text for word in words)
+        ]
+        self.table.show_rows(matches)
+        self._on_row_changed()
+
+    def _on_row_changed(self) -> None:
+        row = self.table.current_row()
+        texts = () if row is None else (" ".join(row.row.text[:300].split()), localise(row.reason))
+        self.details_label.setText(" · ".join(filter(None, texts)))
+        self.assignment.show_row(row)

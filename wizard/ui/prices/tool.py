@@ -1,0 +1,373 @@
+"""The prices tool: edit the catalogue used for sizing and pricing, or update it from a supplier's list."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.prices.edits import new_part_rows
+from wizard.flow.prices.review import ReviewedRow
+from wizard.model.catalogue import Catalogue, Part
+from wizard.model.mappings import PriceMapping
+from wizard.model.price_list import PriceRow
+from wizard.model.text import Text
+from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.prices.catalogue_editor import CatalogueEditor
+from wizard.ui.prices.offer_parts import OfferPartsPage
+from wizard.ui.prices.part_dialog import NewPartDialog, PartDialog, TechnicalDataDialog
+from wizard.ui.prices.parts import PartsPage
+from wizard.ui.prices.price_list import PriceListPage
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.tools.editing_tool import EditingTool
+from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
+from wizard.ui.widgets.stack import PageStack
+
+_SUFFIX: Final = ".json"
+PARTS_PAGE, LIST_PAGE, OFFER_PAGE = range(3)
+
+
+class PricesTool(EditingTool):
+    """The pages for one catalogue: its parts, a price list, and the parts of the current offer."""
+
+    guide_page = "prices"
+
+    def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget, *, from_offer: bool = False) -> None:
+        super().__init__(session, dialogs, parent, tr("Prices and parts"))
+        self._from_offer = from_offer
+        service = session.services.prices
+        # Start with the bundled catalogue, which remains if the active one cannot be loaded.
+        self.editor = CatalogueEditor(session, service.load_bundled(), None, self)
+        self._price_list: PriceListPage | None = None
+        self._offer_parts: OfferPartsPage | None = None
+        self._has_imported_rows = False
+        """Whether single rows of the open list were imported, so that its mapping is saved with the catalogue."""
+        self._read_job, self._price_list_job, self._offer_job = self.create_job(), self.create_job(), self.create_job()
+
+    # --- building ----------------------------------------------------------------------------------------------------
+
+    def build(self) -> WorkSteps:
+        """Build the parts page; the other pages are built when first shown."""
+        self.add_section(self._build_header())
+        self.add_section(self._build_tabs())
+        yield
+        self.parts, self.pages = PartsPage(self.session, self.editor), PageStack()
+        self.add_section(self.pages, 1)
+        self.pages.setCurrentIndex(self.pages.addWidget(self.parts))
+        yield from self.parts.build()
+        self.parts.new_part_requested.connect(self.open_new_part)
+        self.parts.technical_data_requested.connect(self._open_technical_data)
+        self.add_section(self._build_buttons())
+        yield
+        self.editor.changed.connect(self._refresh)
+        self._refresh()
+        if self._from_offer:
+            yield from self._build_offer_page()
+        self._load_active_catalogue()
+
+    @property
+    def initial_focus(self) -> QWidget:
+        """The offer's parts, or the search field for all parts."""
+        return self.offer_parts.view if self._from_offer else self.parts.search
+
+    def _build_header(self) -> QHBoxLayout:
+        titles = QVBoxLayout()
+        titles.setSpacing(2)
+        self.title_label, self.path_label = (
+            create_label("", "heading", wrap=True),
+            create_label("", "caption", wrap=True),
+        )
+        self.title_label.setObjectName("catalogue-label")
+        self.path_label.setObjectName("catalogue-place")
+        titles.addWidget(self.title_label)
+        titles.addWidget(self.path_label)
+        self.open_button = create_button(tr("Open another catalogue …"), name="open-catalogue")
+        self.open_button.clicked.connect(self._on_open)
+        self.bundled_button = create_button(
+            tr("Use bundled catalogue"), name="use-bundled", hint=tr("Your own catalogue file is kept")
+        )
+        self.bundled_button.clicked.connect(self._on_bundled)
+        row = QHBoxLayout()
+        row.addLayout(titles, 1)
+        row.addWidget(self.open_button)
+        row.addWidget(self.bundled_button)
+        return row
+
+    def _build_tabs(self) -> QHBoxLayout:
+        row = QHBoxLayout()
+        row.setSpacing(6)
+        self.tabs = []
+        titles = {"tab-parts": tr("Parts"), "tab-list": tr("Price list"), "tab-offer": tr("Order details")}
+        for number, (name, text) in enumerate(titles.items()):
+            tab = create_button(text, "tab", name=name)
+            tab.setCheckable(True)
+            tab.setAutoExclusive(True)
+            tab.toggled.connect(partial(self._on_tab, number))
+            row.addWidget(tab)
+            self.tabs.append(tab)
+        set_checked_silently(self.tabs[0], True)
+        row.addStretch(1)
+        self.from_list_button = create_button(tr("New part from a row …"), name="part-from-row")
+        self.from_list_button.clicked.connect(self._on_part_from_row)
+        self.from_list_button.hide()
+        row.addWidget(self.from_list_button)
+        return row
+
+    def _build_buttons(self) -> QHBoxLayout:
+        self.save_as_button = create_button(tr("Save as …"), name="save-catalogue-as")
+        self.save_as_button.clicked.connect(self._on_save_as)
+        self.add_shortcut("Ctrl+F", self._on_find)
+        return self.build_footer(
+            create_button(tr("Save and use"), "primary", name="save-catalogue"), self.save_as_button
+        )
+
+    @property
+    def undoable_editor(self) -> CatalogueEditor:
+        """The editor that holds the catalogue."""
+        return self.editor
+
+    @property
+    def price_list(self) -> PriceListPage:
+        """The price list page; available only after it has been shown."""
+        assert self._price_list is not None
+        return self._price_list
+
+    @property
+    def offer_parts(self) -> OfferPartsPage:
+        """The page with the offer's parts; available only after it has been shown."""
+        assert self._offer_parts is not None
+        return self._offer_parts
+
+    @property
+    def waiting(self) -> bool:
+        """Whether a price list report or a check of the offer is pending."""
+        return any(page.waiting for page in (self._price_list, self._offer_parts) if page is not None)
+
+    def _recheck_price_list(self) -> None:
+        """Check an open price list against the current state of the catalogue."""
+        if self._price_list is not None:
+            self._price_list.recheck_list()
+
+    # --- showing -----------------------------------------------------------------------------------------------------
+
+    def _on_tab(self, number: int, checked: bool) -> None:
+        if checked:
+            self.show_page(number)
+
+    def show_page(self, number: int) -> None:
+        """Show the parts, the price list or the offer's parts."""
+        self.scheduler.run(self._switch_page(number))
+
+    def _switch_page(self, number: int) -> WorkSteps:
+        """Show a page, building it on first use."""
+        set_checked_silently(self.tabs[number], True)
+        if number == LIST_PAGE and self._price_list is None:
+            yield from self._build_price_list_page()
+        if number == OFFER_PAGE and self._offer_parts is None:
+            yield from self._build_offer_page()
+        page = (self.parts, self._price_list, self._offer_parts)[number]
+        assert page is not None
+        self.pages.show_page(page)
+        if number == OFFER_PAGE:
+            self.offer_parts.check_offer()
+        # The price list page has its own save button.
+        for widget in (self.save_button, self.save_as_button):
+            widget.setVisible(number != LIST_PAGE)
+        self.from_list_button.setVisible(number == LIST_PAGE)
+
+    def _build_offer_page(self) -> WorkSteps:
+        page = OfferPartsPage(self.session, self.editor, self._offer_job)
+        yield from self.pages.build_page_in_steps(page, page.build())
+        page.list_requested.connect(self._on_choose_list)
+        page.rows_chosen.connect(self._on_rows_chosen)
+        self._offer_parts = page
+        if self._price_list is not None:
+            page.show_list_rows(self._price_list.rows)
+
+    def _build_price_list_page(self) -> WorkSteps:
+        page = PriceListPage(
+            self.session, self.editor, self._price_list_job, partial(self.dialogs.ask_price_list, self)
+        )
+        yield from self.pages.build_page_in_steps(page, page.build())
+        page.apply_requested.connect(self._on_apply_prices)
+        page.rows_changed.connect(self._on_list_rows_changed)
+        page.import_failed.connect(partial(self.dialogs.show_errors, self, tr("The row cannot be imported.")))
+        self._price_list = page
+
+    def _on_list_rows_changed(self, rows: Sequence[ReviewedRow]) -> None:
+        if self._offer_parts is not None:
+            self._offer_parts.show_list_rows(rows)
+
+    def _on_choose_list(self) -> None:
+        if (path := self.dialogs.ask_price_list(self)) is not None:
+            self.load_file(path)
+
+    def _on_rows_chosen(self, rows: Sequence[ReviewedRow]) -> None:
+        self._has_imported_rows = True
+        self.price_list.import_rows(rows)
+
+    def load_file(self, path: Path) -> None:
+        """Load a dropped price list."""
+        self.scheduler.run(self._load_price_list(path))
+
+    def _load_price_list(self, path: Path) -> WorkSteps:
+        yield from self._switch_page(LIST_PAGE)
+        self._has_imported_rows = False
+        self.price_list.load_list(path)
+
+    def _refresh(self) -> None:
+        editor, catalogue = self.editor, self.editor.catalogue
+        is_user_catalogue = editor.path is not None
+        self.title_label.setText(i18n.current_language().translate(catalogue.label))
+        self.path_label.setText(
+            tr("In use: {path}. Net prices in {currency}.", path=str(editor.path), currency=catalogue.currency)
+            if is_user_catalogue
+            else tr(
+                "In use: the bundled catalogue. Net prices in {currency}. Your changes are saved to a copy.",
+                currency=catalogue.currency,
+            )
+        )
+        self.bundled_button.setVisible(is_user_catalogue)
+
+    # --- own parts ---------------------------------------------------------------------------------------------------
+
+    def open_new_part(self, group: str = "", rows: Sequence[PriceRow] = ()) -> None:
+        """Ask for a new part of a kind, or for one of these rows of a price list."""
+        self._open_part_dialog(NewPartDialog(self.session, self.editor, self, group, rows))
+
+    def _open_technical_data(self, part: Part) -> None:
+        self._open_part_dialog(TechnicalDataDialog(self.session, self.editor, self, part))
+
+    def _open_part_dialog(self, dialog: PartDialog) -> None:
+        def use_part() -> None:
+            self.parts.show_part(dialog.part_id)
+            self.save_and_activate()
+
+        dialog.accepted.connect(use_part)
+        dialog.open()
+
+    def _on_part_from_row(self) -> None:
+        form, catalogue, services = self.price_list.form, self.editor.catalogue, self.session.services
+        if (table := form.table) is None:
+            self.status.setText(tr("Open a price list first."))
+            return
+        mapping = form.mapping
+        self._read_job.run(
+            tr("Checking the rows …"),
+            tr("The price list cannot be read."),
+            lambda: new_part_rows(services.prices.read_list(table, mapping, catalogue), catalogue, services.today()),
+            self._on_new_part_rows,
+        )
+
+    def _on_new_part_rows(self, rows: Sequence[PriceRow]) -> None:
+        self.status.setText("" if rows else tr("The list has no recognised server part that the catalogue lacks."))
+        if rows:
+            self.open_new_part(rows=rows)
+
+    # --- files -------------------------------------------------------------------------------------------------------
+
+    def _load_active_catalogue(self) -> None:
+        service = self.session.services.prices
+        self._read_job.run(
+            tr("Reading …"),
+            tr("Your catalogue cannot be read. The bundled one is shown."),
+            lambda: (service.active_catalogue(), service.active_path),
+            lambda result: self._on_loaded(*result),
+            self._show_first_page,
+        )
+
+    def _on_loaded(self, catalogue: Catalogue, path: Path | None) -> None:
+        self.editor.open(catalogue, path)
+        self._show_first_page()
+
+    def _show_first_page(self) -> None:
+        self.scheduler.run(self._reveal_first_page())
+
+    def _reveal_first_page(self) -> WorkSteps:
+        if self._from_offer:
+            yield from self._switch_page(OFFER_PAGE)
+        yield from self._show_content()
+
+    def _on_open(self) -> None:
+        self.confirm_leave(self._browse_for_catalogue)
+
+    def _browse_for_catalogue(self) -> None:
+        path = self.dialogs.ask_catalogue_to_open(self)
+        if path is None:
+            return
+        service = self.session.services.prices
+        self._save_job.run(
+            tr("Reading …"),
+            tr("The catalogue cannot be read."),
+            lambda: (service.activate_catalogue(path), path),
+            lambda result: self._on_activated(*result),
+        )
+
+    def _on_bundled(self) -> None:
+        self.confirm_leave(self._use_bundled)
+
+    def _use_bundled(self) -> None:
+        service = self.session.services.prices
+        self._save_job.run(
+            tr("Reading …"),
+            tr("The catalogue cannot be read."),
+            lambda: service.activate_catalogue(None),
+            lambda catalogue: self._on_activated(catalogue, None),
+        )
+
+    def _on_activated(self, catalogue: Catalogue, path: Path | None) -> None:
+        self.editor.open(catalogue, path)
+        self._recheck_price_list()
+        self.on_save_succeeded(tr("Now in use. The project is being recalculated."))
+
+    def _on_apply_prices(self, catalogue: Catalogue, mapping: PriceMapping, name: str) -> None:
+        self.editor.apply_change(catalogue, Text("Prices from {name}", name=name[:60]))
+        self.save_and_activate(mapping=mapping)
+        if self._from_offer:
+            self.show_page(OFFER_PAGE)
+
+    def save_and_activate(self, *_: object, path: Path | None = None, mapping: PriceMapping | None = None) -> None:
+        """Save the catalogue and use it for all further sizing."""
+        service, catalogue = self.session.services.prices, self.editor.catalogue
+        if mapping is None and self._has_imported_rows:
+            mapping = self.price_list.form.mapping
+
+        def write() -> Path:
+            saved_path = service.save_catalogue(catalogue, path)
+            if mapping is not None:
+                service.save_mapping(mapping)
+            return saved_path
+
+        self._save_job.run(
+            tr("Writing …"), tr("The catalogue cannot be saved."), write, self._on_saved, self.on_save_failed
+        )
+
+    def _on_saved(self, path: Path) -> None:
+        self.editor.mark_saved(path)
+        self._recheck_price_list()
+        self.on_save_succeeded(tr("Now in use. The project is being recalculated."))
+
+    def _on_save_as(self) -> None:
+        path = self.dialogs.ask_catalogue_save_path(
+            self, str(self.editor.path or self.session.services.prices.default_path)
+        )
+        if path is not None:
+            self.save_and_activate(path=path if path.suffix else path.with_name(path.name + _SUFFIX))
+
+    def _on_find(self) -> None:
+        self.show_page(PARTS_PAGE)
+        self.parts.search.setFocus()
+
+    def invalid_input_lines(self) -> Sequence[str]:
+        """Return the invalid cell inputs."""
+        return [f"{localise(draft.name)}: {draft.text[:80]}" for draft in self.editor.drafts.values()]
+
+    def discard_invalid_inputs(self) -> None:
+        """Discard the invalid cell inputs."""
+        self.editor.drafts.clear()

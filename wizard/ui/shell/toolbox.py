@@ -1,0 +1,152 @@
+"""Open a window's tools; each is imported and built on demand."""
+
+from __future__ import annotations
+
+from importlib import import_module
+from pathlib import Path
+from typing import TYPE_CHECKING, Final, cast
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QWidget
+
+from wizard.ui.help.guide import GuideDialog
+from wizard.ui.runtime.worker import Worker
+
+if TYPE_CHECKING:
+    from wizard.ui.files.dialogs import Dialogs
+    from wizard.ui.shell.actions import WindowActions
+    from wizard.ui.state.session import Session
+    from wizard.ui.tools.tool import ToolDialog
+
+_PRELOAD_MODULES: Final = (
+    "wizard.importers.sniffing",
+    "wizard.ui.configurator.capacity_calculator",
+    "wizard.ui.prices.tool",
+    "wizard.ui.branding.tool",
+    "wizard.flow.export.branding",
+    "wizard.ui.tender.tool",
+    "wizard.ui.drill.tool",
+    "wizard.ui.handover.tool",
+)
+"""Modules of the importers and tools, preloaded in the background."""
+
+
+class ToolLauncher(QObject):
+    """Opens the tools of a window, one at a time."""
+
+    catalogue_changed = Signal()
+    """The active catalogue or its prices changed."""
+    brand_changed = Signal()
+    """The active branding changed."""
+    project_chosen = Signal(object)
+    """The capacity calculator continues as a project; carries its answers."""
+
+    def __init__(self, session: Session, dialogs: Dialogs, actions: WindowActions, window: QWidget) -> None:
+        super().__init__(window)
+        self._session, self.dialogs, self._actions, self._window = session, dialogs, actions, window
+        self.current: ToolDialog | None = None
+        self._import_worker = Worker((), session)
+        session.drill_requested.connect(self.open_drill)
+        session.offer_parts_requested.connect(lambda: self.open_prices(from_offer=True))
+
+    def preload_modules(self) -> None:
+        """Import the importer and tool modules in the background, before they are needed."""
+        warm_up = self._session.services.warm_up
+
+        def preload() -> None:
+            from wizard.flow.inventory.importing import inventory_file_extensions
+
+            warm_up()
+            for name in _PRELOAD_MODULES:
+                import_module(name)
+            inventory_file_extensions()  # imports the modules of all formats
+
+        self._import_worker.submit(preload)
+
+    def open_prices(self, *, from_offer: bool = False) -> None:
+        """Open the prices tool; ``from_offer`` starts with what the offer's parts still lack."""
+        from wizard.ui.prices.tool import PricesTool
+
+        tool = PricesTool(self._session, self.dialogs, self._window, from_offer=from_offer)
+        tool.saved.connect(self.catalogue_changed)
+        self.open_tool(tool)
+
+    def open_price_list(self, path: Path) -> None:
+        """Open the prices tool and load a supplier's list."""
+        self.open_prices()
+        if self.current is not None:
+            self.current.handle_files([path])
+
+    def open_configured_server(self) -> None:
+        """Open the tool for a server that its vendor has configured."""
+        from wizard.ui.prices.configured_server import ConfiguredServerTool
+
+        self.open_tool(ConfiguredServerTool(self._session, self.dialogs, self._window))
+
+    def open_drill(self) -> None:
+        """Open the failure drill, over the whole window."""
+        from wizard.ui.drill.tool import DrillTool
+
+        tool = DrillTool(self._session, self.dialogs, self._window)
+        self.open_tool(tool)
+        tool.setGeometry(self._window.geometry())
+
+    def open_capacity(self) -> None:
+        """Open the capacity calculator."""
+        from wizard.ui.configurator.capacity_calculator import CapacityTool
+
+        tool = CapacityTool(self._session, self.dialogs, self._window)
+        tool.project_chosen.connect(self.project_chosen)
+        self.open_tool(tool)
+
+    def open_branding(self) -> None:
+        """Open the branding tool."""
+        from wizard.ui.branding.tool import BrandingTool
+
+        tool = BrandingTool(self._session, self.dialogs, self._window)
+        tool.saved.connect(self.brand_changed)
+        self.open_tool(tool)
+
+    def open_tender(self) -> None:
+        """Open the tender tool."""
+        from wizard.ui.tender.tool import TenderTool
+
+        self.open_tool(TenderTool(self._session, self.dialogs, self._window))
+
+    def open_requirement_list(self, path: Path) -> None:
+        """Open the tender tool and load a buyer's list."""
+        self.open_tender()
+        if self.current is not None:
+            self.current.handle_files([path])
+
+    def open_handover(self) -> None:
+        """Open the handover tool."""
+        from wizard.ui.handover.tool import HandoverTool
+
+        self.open_tool(HandoverTool(self._session, self.dialogs, self._window))
+
+    def shut_down(self) -> None:
+        """Stop the open tool and wait for all tool jobs, before the window closes."""
+        if self.current is not None:
+            self.current.shut_down()
+        for worker in cast("list[Worker]", self._session.findChildren(Worker)):
+            worker.shut_down()
+
+    def open_tool(self, tool: ToolDialog) -> None:
+        """Show a tool, sized to the window."""
+        self.current = tool
+        tool.finished.connect(self._on_finished)
+        tool.guide_requested.connect(self._on_guide)
+        width, height = tool.preferred_size
+        tool.resize(min(width, self._window.width() - 40), min(height, self._window.height() - 40))
+        tool.open()
+
+    def _on_guide(self, page: str) -> None:
+        # Parent the guide to the tool: the main window is blocked while the tool is open.
+        if self.current is not None:
+            GuideDialog(self._actions, self.current).open_at(page)
+
+    def _on_finished(self) -> None:
+        tool, self.current = self.current, None
+        if tool is not None:
+            tool.deleteLater()

@@ -1,0 +1,1 @@
+"""The tender tool: requirements, answers and checklist."""

@@ -1,0 +1,171 @@
+"""Around the tender table: the list's summary, and the link and earlier answer of the selected requirement."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.tender.answers import ANSWER_STATUS_LABELS, change_bidder_answer
+from wizard.flow.tender.links import describe_link
+from wizard.flow.tender.service import OpenedRequirementList
+from wizard.flow.tender.suggestions import Suggestion
+from wizard.model.names import join_texts
+from wizard.model.tender import Answer, FigureLink, Proof, Requirement
+from wizard.model.text import Text
+from wizard.ui.tender.link import FigureLinkDialog
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
+from wizard.ui.tools.tool import ToolDialog
+from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.notice import Notice
+
+_MAX_QUOTE_LENGTH: Final = 300
+
+
+def summarise_list(opened: OpenedRequirementList | None, answers: Sequence[Answer]) -> tuple[str, str]:
+    """Return a list's name and a line with its counts."""
+    if opened is None:
+        hint = tr("Workbook, CSV or Word; the file is never modified. From a PDF or a portal, paste the text.")
+        return tr("No list is open yet."), hint
+    name, listed = tr("Pasted text") if opened.is_pasted else opened.path.name, opened.requirement_list
+    if listed is None:
+        return name, tr("Select the requirements column and, if there is one, the answer column.")
+    counts = tr(
+        "Requirements: {n}; unanswered: {open}; open exclusion criteria: {blocked}.",
+        n=len(answers),
+        open=sum(answer.status is None and not answer.own for answer in answers),
+        blocked=sum(answer.blocks for answer in answers),
+    )
+    sentences = [tr("Sheet {sheet}.", sheet=listed.sheet), counts] if listed.sheet else [counts]
+    if other_sheets := ", ".join(other.sheet for other in listed.others):
+        sentences.append(tr("Not answered here: the requirements on {sheets}.", sheets=other_sheets))
+    if opened.is_pasted or not listed.is_fillable:
+        sentences.append(tr("The bid gets an answer sheet."))
+    if listed.has_other_text:
+        sentences.append(tr("Only the document’s requirement tables were answered: check the rest of it."))
+    return name, " ".join(sentences)
+
+
+class RequirementActions(QWidget):
+    """Shown below the table. ``applied`` is emitted after a change, when the focus belongs back in the table."""
+
+    applied = Signal()
+    forget_requested = Signal()
+
+    def __init__(self, tool: ToolDialog) -> None:
+        super().__init__()
+        self._tool = tool
+        self._answer: Answer | None = None
+        self._suggestion: Suggestion | None = None
+        self._proofs: Sequence[Proof] = ()
+        self._hardware = ""
+        self.link_label = create_label("", wrap=True)
+        self.notice = Notice()
+        self.notice.setObjectName("earlier-answer")
+        self.use_button = create_button(tr("Use this answer"), name="use-earlier-answer")
+        self.confirm_button = create_button(tr("Confirm for this hardware"), name="confirm-answer")
+        self.link_button = create_button(tr("Link to a figure …"), name="link-figure")
+        self.unlink_button = create_button(tr("Remove link"), name="unlink-figure")
+        self.forget_button = create_button(tr("Forget earlier tenders …"), "link", name="forget-answers")
+        self.use_button.clicked.connect(self._use_suggestion)
+        self.confirm_button.clicked.connect(self._confirm)
+        self.link_button.clicked.connect(self._edit_link)
+        self.unlink_button.clicked.connect(self._remove_link)
+        self.forget_button.clicked.connect(self.forget_requested)
+        row = QHBoxLayout()
+        for button in (self.use_button, self.confirm_button, self.link_button, self.unlink_button):
+            row.addWidget(button)
+        row.addStretch(1)
+        row.addWidget(self.forget_button)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addWidget(self.link_label)
+        column.addWidget(self.notice)
+        column.addLayout(row)
+
+    def show_answer(
+        self, answer: Answer | None, suggestion: Suggestion | None, proofs: Sequence[Proof], hardware: str
+    ) -> None:
+        """Show the actions for an answer, which is given for the hardware with this digest."""
+        self._answer, self._suggestion, self._proofs, self._hardware = answer, suggestion, proofs, hardware
+        self.confirm_button.setVisible(answer is not None and answer.is_unconfirmed)
+        self.setVisible(answer is not None)
+        link = None if answer is None else answer.link
+        is_checked = answer is not None and answer.status is not None
+        self.link_label.setText(localise(describe_link(link, proofs)) if link is not None and is_checked else "")
+        self.link_button.setEnabled(bool(proofs))
+        for widget in (self.link_label, self.unlink_button):
+            widget.setVisible(link is not None)
+        self.notice.setVisible(suggestion is not None)
+        self.use_button.setVisible(suggestion is not None)
+        if suggestion is not None:
+            heading, text = _describe_suggestion(suggestion)
+            self.notice.set_message("warning" if suggestion.warnings else "advice", heading, text)
+            self.use_button.setAccessibleDescription(self.notice.accessibleName())
+
+    def _confirm(self) -> None:
+        if self._answer is not None:
+            self._change(self._answer.requirement)
+
+    def _edit_link(self) -> None:
+        if self._answer is not None:
+            self._open_link_dialog(self._answer.requirement, self._answer.link, with_value=True)
+
+    def _remove_link(self) -> None:
+        if self._answer is not None:
+            self._change(self._answer.requirement, link=None)
+
+    def _use_suggestion(self) -> None:
+        """Copy the earlier answer, except its evidence, which points into another bid. A link is set up anew."""
+        if self._answer is None or self._suggestion is None:
+            return
+        requirement, earlier = self._answer.requirement, self._suggestion.earlier
+        answer = earlier.answer
+        if answer.link is not None:
+            self._open_link_dialog(requirement, answer.link, with_value=answer.requirement == requirement.full_text)
+        else:
+            self._change(requirement, status=answer.status, comment=answer.comment, value=answer.value)
+
+    def _open_link_dialog(self, requirement: Requirement, link: FigureLink | None, *, with_value: bool) -> None:
+        dialog = FigureLinkDialog(requirement, self._proofs, self._tool)
+        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        if link is not None:
+            dialog.start_from(link, with_value=with_value)
+        dialog.accepted.connect(lambda: self._change(requirement, link=dialog.link))
+        dialog.open()
+
+    def _change(self, requirement: Requirement, **changes: str | FigureLink | None) -> None:
+        session = self._tool.session
+        name = Text("{column}, requirement {n}", column=Text("Answer"), n=(requirement.id or str(requirement.row))[:40])
+        try:
+            project = change_bidder_answer(session.project, requirement, hardware=self._hardware, **changes)
+        except INPUT_ERRORS as error:
+            self._tool.dialogs.show_errors(self._tool, localise(name), (describe_input_error(error),))
+            return
+        self.applied.emit()
+        session.apply_change(project, name)
+
+
+def _describe_suggestion(suggestion: Suggestion) -> tuple[str, str]:
+    """Return the heading, with the earlier answer and any warning, and the details."""
+    answer, source = suggestion.earlier.answer, suggestion.earlier.source
+    status = Text("linked to a figure") if answer.link or not answer.status else ANSWER_STATUS_LABELS[answer.status]
+    heading = (
+        tr("Earlier answer ({source}): {status}.", source=source, status=status)
+        if source
+        else tr("Earlier answer in this project: {status}.", status=status)
+    )
+    lines = [tr("Requirement then: {text}", text=_shorten(answer.requirement))]
+    if suggestion.changes:
+        lines.append(tr("Changed words: {changes}", changes=join_texts(suggestion.changes, "; ")))
+    if words := " · ".join(filter(None, (answer.value, answer.comment))):
+        lines.append(tr("Your explanation then: {text}", text=_shorten(words)))
+    return " ".join((heading, *map(localise, suggestion.warnings))), "\n".join(lines)
+
+
+def _shorten(text: str) -> str:
+    line = " ".join(text.split())
+    return line if len(line) <= _MAX_QUOTE_LENGTH else f"{line[:_MAX_QUOTE_LENGTH]} …"
