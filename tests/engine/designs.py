@@ -11,8 +11,7 @@ from tests.engine.conftest import make_context, make_project, without_standard
 from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.evaluation.omissions import block_omissions
-from wizard.engine.search.cluster import size_topology
-from wizard.engine.search.fleet import size_fleet
+from wizard.engine.search.topologies import size_fleet, size_topology
 from wizard.model.assessment import Design, JudgedTopology
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import Project, Topology

@@ -18,7 +18,7 @@ from wizard.engine.licences.calculator import (
     Hosts,
     LicenceCalculator,
 )
-from wizard.engine.search.cluster import evaluate_proposal
+from wizard.engine.search.project_search import ClusterProposal, ProjectSearch
 from wizard.model.money import integer_cents
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook
@@ -154,7 +154,9 @@ def test_the_search_and_the_evaluation_agree(name):
     context, shapes, _ = prepare_search(name)
     cache = SearchCache(context)
     candidate = find_cheapest_design(shapes, cache).candidate
-    design = evaluate_proposal(cache, None, candidate.as_configuration([""], context.catalogue))
+    design = ProjectSearch.for_new_hardware(cache, None).design_of(
+        [ClusterProposal(candidate.as_configuration([""], context.catalogue))]
+    )
     assert design.licence_cost_net
     assert integer_cents(design.comparison_net) == candidate.cents
 

@@ -18,7 +18,7 @@ from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute import cores, memory
 from wizard.engine.demand.formula import Formula
-from wizard.engine.search.cluster import size_topology
+from wizard.engine.search.topologies import size_topology
 from wizard.engine.storage.iops import CEPH_SECONDS_FORMULA, LOCAL_SECONDS_FORMULA
 from wizard.model.assessment import Design
 from wizard.model.project import Topology

@@ -23,7 +23,7 @@ from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.explore.baseline import growth_headroom
-from wizard.engine.search.cluster import possible_shapes
+from wizard.engine.search.new_cluster import possible_shapes
 from wizard.model.assessment import Design
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import Topology

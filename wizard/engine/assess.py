@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from datetime import date
 from fractions import Fraction
@@ -14,15 +14,14 @@ from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.choice.pin_validation import parts_required_by_pins, validate_pins
 from wizard.engine.choice.ranking import (
     TotalPriceFunction,
-    apply_budget,
     design_net_total,
     rank_designs,
 )
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.equality_cache import EqualityCache
-from wizard.engine.demand.guests import intern_groups, summarise_guests
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.limits import standard_limits
 from wizard.engine.edits.quantity import with_subscription_level
@@ -35,23 +34,29 @@ from wizard.engine.revisions.sent import with_sent_hardware
 from wizard.engine.search.budget import propose_within_budget
 from wizard.engine.search.default_savings import annotate_savings
 from wizard.engine.search.first_limit import with_first_limit
+from wizard.engine.search.given_hardware import pinned_layouts, size_around
 from wizard.engine.search.priced_parts import restrict_to_priced_parts, unpriced_part_ids
-from wizard.engine.search.proposal import Proposal, Proposer, SizingResult, size_one_topology
+from wizard.engine.search.project_search import ProjectSearch
+from wizard.engine.search.proposal import Proposal, Proposer, SizingResult
+from wizard.engine.search.topologies import has_site_failover
 from wizard.model.assessment import Assessment, Assumption, BudgetRelaxation, Design
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import Catalogue, PartsByKind
 from wizard.model.configuration import NO_HARDWARE
 from wizard.model.existing import ExistingAssessment
 from wizard.model.faults import InputFault
-from wizard.model.money import integer_cents
 from wizard.model.names import describe_missing_prices
-from wizard.model.project import HARDWARE_PINS, Project
+from wizard.model.node_group import NodeGroup
+from wizard.model.pins import HARDWARE_PINS, NODE_PINS
+from wizard.model.project import Project
 from wizard.model.revisions import existing_as_sized, revision_with_kept_hardware
 from wizard.model.rulebook import RETIRED_RULES, Rulebook
 from wizard.model.sent_result import stored_assessment
 from wizard.model.text import Text
+from wizard.model.topology import Topology
 
 if TYPE_CHECKING:
+    from wizard.engine.existing.owned import ExistingInputs
     from wizard.model.hardware import Hardware
 
 
@@ -97,20 +102,17 @@ def assess(
     """
     if (sent := stored_assessment(project)) is not None:
         return sent
-    rules = rulebook.with_changes(project.rules)
-    prices = OfferPrices(project.offer, catalogue.currency, catalogue)
+    proposer = proposer_for(project, catalogue, rulebook, on, total)
+    rules, prices, priced = proposer.rules, proposer.prices, proposer.catalogue
     _validate_project(project, (catalogue.currency, prices.offer_currency))
-    priced, unpriced = _at_selling_prices(project, catalogue, rules), unpriced_part_ids(project, catalogue, on)
-    proposer = Proposer(priced, rules, on, prices, total, unpriced)
-    proposal, relaxation, unpriced_parts = _propose(_with_possible_pins(project, catalogue), proposer, allow_unpriced)
+    existing_for = partial(_assess_existing_servers, project, hardware, proposer)
+    proposal, relaxation, unpriced_parts = _propose(
+        _with_possible_pins(project, catalogue), proposer, existing_for, allow_unpriced
+    )
     answers, sized, judged, recommended, recommendation, choice = proposal
-    existing = None
-    has_nodes = bool(project.existing.servers or (project.existing.configuration or NO_HARDWARE).clusters)
-    if project.workload.groups and (has_nodes or project.existing.keep_nodes):
-        parts = catalogue_cache_for(priced, rules).avoiding(unpriced, frozenset(priced.groups)) if unpriced else priced
-        existing = _assess_existing_servers(project, hardware, sized, parts, prices)
-        if not has_nodes:
-            recommended, recommendation, choice = None, existing.because, existing.because
+    existing = existing_for(proposal)
+    if existing is not None and not _has_existing_nodes(project):
+        recommended, recommendation, choice = None, existing.because, existing.because
     best = None if recommended is None else proposal.best
     context = replace(sized.context, catalogue=priced)
     assessment = Assessment(
@@ -159,57 +161,11 @@ def assess(
     return replace(assessment, rule_sources=_collect_rule_sources(assessment, rules))
 
 
-def preview(
-    project: Project,
-    catalogue: Catalogue,
-    rulebook: Rulebook,
-    on: date,
-    total: TotalPriceFunction,
-    previous: tuple[Project, Assessment],
-) -> Assessment | None:
-    """Return the previous assessment with only its recommended design updated, for display while the rest follows.
-
-    After a change of workload, availability or budget, the same hardware is evaluated first. None if the design is
-    unlikely to be the one that :func:`assess` offers.
-
-    Raises
-    ------
-    InputFault
-        As :func:`assess` does.
-    """
-    last_project, last = previous
-    has_hardware = project.configuration or project.existing.servers or project.existing.configuration
-    if has_hardware or project.revisions or project.offer.edits or not last.offers_recommendation or not last.best:
-        return None
-    rules, relaxation = rulebook.with_changes(project.rules), last.budget_relaxation
-    prices = OfferPrices(project.offer, catalogue.currency, catalogue)
-    _validate_project(project, (catalogue.currency, prices.offer_currency))
-    validate_pins(project.preferences, catalogue)
-    answers = resolve_answers(project, rules, relaxation.rules if relaxation else ())
-    if answers.pinned not in (None, last.best.id) or answers.standard != last.standard:
-        return None
-    requirements = {name: getattr(project, name) for name in ("workload", "availability", "budget")}
-    kept = last.best.design if last_project.model_copy(update=requirements) == project else None
-    unpriced = unpriced_part_ids(project, catalogue, on)
-    parts = _searched_parts(project, _at_selling_prices(project, catalogue, rules), rules, unpriced)
-    sized = size_one_topology(last.best.id, kept, answers, parts, rules, on)
-    judged = tuple(apply_budget(prices.reprice_topology(one), answers.budget_net, total) for one in sized.judged)
-    if not judged or judged[0].design is None or judged[0].verdict is not last.best.verdict:
-        return None
-    if any(line.part in unpriced for line in judged[0].design.bill):
-        return None
-    return replace(
-        last,
-        topologies=judged,
-        demand=sized.demand,
-        calculations=sized.calculations,
-        currency=prices.offer_currency,
-        budget_net=answers.budget_net,
-    )
-
-
 def _propose(
-    project: Project, proposer: Proposer, allow_unpriced: bool
+    project: Project,
+    proposer: Proposer,
+    existing_for: Callable[[Proposal], ExistingAssessment | None],
+    allow_unpriced: bool,
 ) -> tuple[Proposal, BudgetRelaxation | None, PartsByKind]:
     """Return the proposal, its relaxation for the budget, and the parts that lack a price."""
     search = partial(_searched_parts, project, proposer.catalogue, proposer.rules, proposer.unpriced)
@@ -222,7 +178,12 @@ def _propose(
     # A bid can be drafted before all prices are known; the missing ones block its submission.
     if allow_unpriced or has_hardware or project.offer.mode == "tender":
         proposer = proposer.allowing(kinds)
-    proposal, relaxation = propose_within_budget(project, proposer)
+
+    def extension_for(proposal: Proposal) -> Design | None:
+        existing = existing_for(proposal) if project.existing.keep_nodes else None
+        return next((way.design for way in existing.ways if way.chosen), None) if existing else None
+
+    proposal, relaxation = propose_within_budget(project, proposer, extension_for)
     if kinds and proposal.best is None:
         text = describe_missing_prices(kinds)
         proposal = proposal._replace(recommendation=text, choice=text)
@@ -236,13 +197,13 @@ def _searched_parts(
     unpriced: frozenset[str],
     kept_lists: frozenset[str] = frozenset(),
 ) -> Catalogue:
-    pinned = parts_required_by_pins(project.preferences, priced)
+    pinned = frozenset[str]().union(*(parts_required_by_pins(pins, priced) for pins in project.pins_by_path.values()))
     parts = catalogue_cache_for(priced, rules).avoiding(unpriced, kept_lists) if unpriced else priced
     return catalogue_cache_for(parts, rules).without_dominated(pinned, _has_licences(project))
 
 
 def _has_licences(project: Project) -> bool:
-    return bool(summarise_guests(intern_groups(project.workload.groups)).licensed)
+    return any(group.software and not group.disks_only for group in project.workload.groups)
 
 
 def _at_selling_prices(project: Project, catalogue: Catalogue, rules: Rulebook) -> Catalogue:
@@ -288,11 +249,54 @@ def _with_retained_servers_checked(
 ) -> Assessment:
     if assessment.configured is None or not project.existing.servers:
         return assessment
-    from wizard.engine.existing.verdict import ExistingInputs, check_retained_servers
-    from wizard.model.hardware import Hardware
+    from wizard.engine.existing.verdict import check_retained_servers
 
-    inputs = ExistingInputs(existing_as_sized(project), hardware or Hardware(), False, None)
+    inputs = _existing_inputs(project, hardware)
     return replace(assessment, configured=check_retained_servers(assessment.configured, inputs, context))
+
+
+def design_around(
+    project: Project,
+    servers: NodeGroup,
+    topology: Topology | None,
+    proposer: Proposer,
+    hardware: Hardware | None = None,
+) -> Design:
+    """Return the design in which the main cluster has these configured servers; see :func:`proposer_for`.
+
+    They join the existing servers if the project offers an extension of these. Without a topology, they get the one
+    with the fewest blockers, and of equally suitable ones the one that the project would get without them.
+
+    Raises
+    ------
+    InputFault
+        If the servers cannot form the wanted topology.
+    """
+    project = project.model_copy(update={"configuration": None, "revisions": (), "next_revision": None})
+    existing_for = partial(_assess_existing_servers, project, hardware, proposer)
+    proposal, *_ = _propose(_with_possible_pins(project, proposer.catalogue), proposer, existing_for, True)
+    sized, existing = proposal.sized, existing_for(proposal)
+    search = ProjectSearch(
+        SearchCache(sized.context), sized.backup, replace(sized.context, catalogue=proposer.catalogue)
+    )
+    layouts = pinned_layouts(search)
+    if existing is not None and _has_existing_nodes(project) and any(way.chosen for way in existing.ways):
+        from wizard.engine.existing.owned import owned_layouts, search_with_owned
+
+        inputs = _existing_inputs(project, hardware)
+        search = search_with_owned(inputs, sized.context, proposer.catalogue, sized.backup)
+        layouts = owned_layouts(inputs, search, has_failover=has_site_failover(sized.judged))
+    ranked = sorted((one for one in proposal.judged if one.rank), key=lambda one: (one is not proposal.best, one.rank))
+    return size_around(servers, topology, layouts, search, tuple(one.id for one in ranked))
+
+
+def proposer_for(
+    project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date, total: TotalPriceFunction = design_net_total
+) -> Proposer:
+    """Return the proposer with a project's rules and selling prices; the parameters are those of :func:`assess`."""
+    rules, prices = rulebook.with_changes(project.rules), OfferPrices(project.offer, catalogue.currency, catalogue)
+    priced, unpriced = _at_selling_prices(project, catalogue, rules), unpriced_part_ids(project, catalogue, on)
+    return Proposer(priced, rules, on, prices, total, unpriced)
 
 
 def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date) -> Context:
@@ -305,13 +309,18 @@ def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Ruleboo
 def _with_possible_pins(project: Project, catalogue: Catalogue) -> Project:
     """Return the project to search for. Stored hardware stays valid when its pinned parts leave the catalogue."""
     try:
-        validate_pins(project.preferences, catalogue)
+        for path, pins in project.pins_by_path.items():
+            validate_pins(pins, catalogue, path)
     except InputFault:
         if project.configuration is None and revision_with_kept_hardware(project) is None:
             raise
         kept = ("topology", "nodes_per_site", "copies")
         released = dict.fromkeys(name for name in HARDWARE_PINS if name not in kept)
-        return project.model_copy(update={"preferences": project.preferences.model_copy(update=released)})
+        for_sites = {name: None for name in released if name in NODE_PINS}
+        sites = tuple(
+            site.model_copy(update={"preferences": site.preferences.changed(**for_sites)}) for site in project.sites
+        )
+        return project.model_copy(update={"preferences": project.preferences.changed(**released), "sites": sites})
     return project
 
 
@@ -346,25 +355,44 @@ def _validate_project(project: Project, currencies: tuple[str, str]) -> None:
 _EXISTING_CACHE = EqualityCache[tuple[object, ...], ExistingAssessment](maxsize=16)
 
 
-def _assess_existing_servers(
-    project: Project, hardware: Hardware | None, sized: SizingResult, parts: Catalogue, prices: OfferPrices
-) -> ExistingAssessment:
-    """Assess the existing servers. Cached, so that selecting another extension option responds at once."""
-    from wizard.engine.existing.verdict import ExistingInputs, assess_existing, select_extension
+def _has_existing_nodes(project: Project) -> bool:
+    return bool(project.existing.servers or (project.existing.configuration or NO_HARDWARE).clusters)
+
+
+def _existing_inputs(project: Project, hardware: Hardware | None) -> ExistingInputs:
+    from wizard.engine.existing.owned import ExistingInputs
     from wizard.model.hardware import Hardware
 
-    context, unedited_prices = sized.context, replace(prices, apply_edits=False)
     existing = existing_as_sized(project).model_copy(update={"keep_nodes": False, "way": None})
     backup = project.backup is not None and bool(project.backup.wanted)
-    owned = ExistingInputs(existing, hardware or Hardware(), backup, project.preferences.subscription)
+    return ExistingInputs(existing, hardware or Hardware(), backup, project.preferences.subscription)
+
+
+def _parts_for_existing_servers(proposer: Proposer) -> Catalogue:
+    priced, unpriced = proposer.catalogue, proposer.unpriced
+    return (
+        catalogue_cache_for(priced, proposer.rules).avoiding(unpriced, frozenset(priced.groups)) if unpriced else priced
+    )
+
+
+def _assess_existing_servers(
+    project: Project, hardware: Hardware | None, proposer: Proposer, proposal: Proposal
+) -> ExistingAssessment | None:
+    """Assess the existing servers, if any. Cached, so that selecting another extension option responds at once."""
+    if not project.workload.groups or not (_has_existing_nodes(project) or project.existing.keep_nodes):
+        return None
+    from wizard.engine.existing.owned import search_with_owned
+    from wizard.engine.existing.verdict import assess_existing, select_extension
+
+    sized, prices, parts = proposal.sized, proposer.prices, _parts_for_existing_servers(proposer)
+    context, unedited_prices = sized.context, replace(prices, apply_edits=False)
+    inputs = _existing_inputs(project, hardware)
     feasible = (topology for topology in sized.judged if not topology.reasons)
     ranked = rank_designs((other for other in feasible if context.answers.pinned in (None, other.id)), context.rules)
     best_new = next((topology.design for topology in ranked if topology.rank == 1), None)
     assessment = _EXISTING_CACHE.get_or_compute(
-        (owned, context.answers, catalogue_cache_for(parts, context.rules), context.on),
-        lambda: assess_existing(
-            owned, context, parts, sized.backup, integer_cents(best_new.comparison_net) if best_new else None
-        ),
+        (inputs, context.answers, catalogue_cache_for(parts, context.rules), context.on),
+        lambda: assess_existing(inputs, search_with_owned(inputs, context, parts, sized.backup), best_new),
     )
     # Manual edits to a bill line change the totals but never the verdict.
     assessment = select_extension(

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -11,18 +10,21 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from wizard.engine.assess import assess, preview
+from wizard.engine.assess import assess, design_around, proposer_for
 from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.choice.pin_validation import PART_PINS, pinnable_parts, server_makers
 from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
 from wizard.model.catalogue import Catalogue, Cpu, Drive, Part
-from wizard.model.faults import InputFault
+from wizard.model.design import Design
+from wizard.model.hardware import Hardware
 from wizard.model.names import short_part_name
+from wizard.model.node_group import NodeGroup
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
 from wizard.model.sent_result import stored_offer
 from wizard.model.text import ENGLISH, Language, Text
+from wizard.model.topology import Topology
 from wizard.persistence.catalogues import catalogue_of
 from wizard.persistence.home import missing_catalogue_path
 from wizard.persistence.rulebook import bundled_rulebook
@@ -49,23 +51,20 @@ class Sizer:
         InputFault
             If the project cannot be sized with its current answers.
         """
-        hardware = None
-        if project.existing.servers:
-            from wizard.persistence.hardware import bundled_hardware
-
-            hardware = bundled_hardware()
         total = partial(offered_total, project, on)
-        return assess(project, self.catalogue, self.rulebook, on, total, hardware, allow_unpriced=allow_unpriced)
+        return assess(
+            project, self.catalogue, self.rulebook, on, total, _hardware_for(project), allow_unpriced=allow_unpriced
+        )
+
+    def design_around(self, project: Project, servers: NodeGroup, topology: Topology | None, on: date) -> Design:
+        """Return the design in which the main cluster has these configured servers; see :func:`design_around`."""
+        proposer = proposer_for(project, self.catalogue, self.rulebook, on, partial(offered_total, project, on))
+        return design_around(project, servers, topology, proposer, _hardware_for(project))
 
     def preview(
         self, project: Project, on: date, last: tuple[Project, Assessment]
     ) -> tuple[Assessment, Decimal] | None:
         """Update only the last recommended design, with the offer's total; None if it may not be offered."""
-        total = partial(offered_total, project, on)
-        with suppress(InputFault):
-            assessment = preview(project, self.catalogue, self.rulebook, on, total, last)
-            if assessment is not None and assessment.chosen is not None:
-                return assessment, total(assessment.chosen)
         return None
 
     def parts(self, language: Language = ENGLISH) -> dict[str, dict[str, str]]:
@@ -106,6 +105,15 @@ class Sizer:
             project, self.rulebook, assessment, size, partial(offered_total, project, on)
         )
         return replace(assessment, exploration=exploration)
+
+
+def _hardware_for(project: Project) -> Hardware | None:
+    """Return the reference data on older servers, which is loaded only for a project that has some."""
+    if not project.existing.servers:
+        return None
+    from wizard.persistence.hardware import bundled_hardware
+
+    return bundled_hardware()
 
 
 def bundled_sizer(catalogue: Path | None = None) -> Sizer:

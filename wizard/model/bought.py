@@ -112,6 +112,8 @@ class PartSource:
     path: ConfigurationPath
     machines: int
     count: int
+    sites: int = 1
+    """Number of identical branches over which ``machines`` are divided."""
 
 
 @dataclass(frozen=True, slots=True)

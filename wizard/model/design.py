@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Annotated, Literal
 
-from pydantic import Field, SerializerFunctionWrapHandler, field_serializer
+from pydantic import Field, SerializerFunctionWrapHandler, computed_field, field_serializer
 
 from wizard.model.backup import BackupDesign
 from wizard.model.bought import BillLine, DesignPrice, DriveSet, NodeSet, Power
@@ -23,7 +23,7 @@ from wizard.model.runway import ResourceRunway, first_limit
 from wizard.model.standard import Deviation
 from wizard.model.standby import Standby
 from wizard.model.text import Text
-from wizard.model.topology import Topology
+from wizard.model.topology import ClusterRole, Topology
 from wizard.model.units import Exact, IntOrUnknown
 
 
@@ -214,6 +214,21 @@ class Design:
             return figures
         return {name: None if type(value) is int and not value else value for name, value in figures.items()}
 
+    @computed_field  # type: ignore[prop-decorator]
+    @property
+    def clusters(self) -> tuple[Cluster, ...]:
+        """Every cluster; a list of one for a single cluster, and empty for a backup server alone."""
+        if self.per_site or self.topology is None:
+            return tuple(
+                site.design._as_cluster(site.site, site.topology, site.role, site.count) for site in self.per_site
+            )
+        site = next((nodes.site for nodes in self.nodes if nodes.role == "compute"), None)
+        return (self._as_cluster(site, self.topology, "main", 1),)
+
+    def _as_cluster(self, site: str | None, topology: Topology, role: ClusterRole, count: int) -> Cluster:
+        nodes = tuple(nodes for nodes in self.nodes if nodes.role in ("compute", "tie-breaker"))
+        return Cluster(site, role, count, self.rooms, topology, nodes, self)
+
     @property
     def lasts_until(self) -> date | None:
         """The date of the first limit in ``runway``; None if there is none, or it is already exceeded."""
@@ -234,7 +249,7 @@ class Design:
     @property
     def is_fleet(self) -> bool:
         """Whether several sites run VMs without sharing capacity, so that their loads must not be summed."""
-        return len(self.active_sites) > 1
+        return sum(site.count for site in self.active_sites) > 1
 
     @property
     def active_nodes(self) -> tuple[NodeSet, ...]:
@@ -254,7 +269,11 @@ class Design:
     @property
     def main_cluster(self) -> Design:
         """The design of the only active site beside a standby site; otherwise this design."""
-        return self.active_sites[0].design if self.standby is not None and len(self.active_sites) == 1 else self
+        return (
+            self.active_sites[0].design
+            if self.standby is not None and len(self.active_sites) == 1 and not self.is_fleet
+            else self
+        )
 
     @property
     def comparison_net(self) -> Decimal:
@@ -307,5 +326,27 @@ class SiteDesign:
     """The design and topology of one site of a fleet."""
 
     site: str
+    """Name of the site; for a cluster that spans rooms, of the first room."""
     topology: Topology
     design: Design
+    count: int = 1
+    """Number of identical branches. ``design`` describes one of them."""
+    role: ClusterRole = "branch"
+
+
+@dataclass(frozen=True, slots=True)
+class Cluster:
+    """One cluster or single node of a design."""
+
+    site: str | None
+    """Name of its site, or of the first of its rooms; null if the project names none."""
+    role: ClusterRole
+    """``main`` for the main site, ``standby`` for the standby site, and ``branch`` for every other one."""
+    count: int
+    """Number of identical branches. ``nodes`` are the machines of one of them."""
+    rooms: tuple[str, ...]
+    """The sites that it spans; empty for a single site."""
+    topology: Topology
+    nodes: tuple[NodeSet, ...]
+    design: Annotated[Design, Field(exclude=True)]
+    """Its own figures. Those of the only cluster are the whole design."""

@@ -281,3 +281,8 @@ def describe_budget_excess(total: Decimal, budget: Decimal, currency: str) -> Te
     """State by how much a total exceeds the budget."""
     text = Text("The budget of {budget:estimate} {currency} is exceeded by {excess:estimate} {currency}.")
     return text.filled(budget=budget, excess=total - budget, currency=currency)
+
+
+def site_label(name: str, count: int) -> str:
+    """Return the name of a site, with the number of identical branches that it stands for."""
+    return name if count == 1 else f"{count} × {name}"

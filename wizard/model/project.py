@@ -14,6 +14,7 @@ from wizard.model.input_model import InputModel
 from wizard.model.input_model import Name as Name
 from wizard.model.licences import Licences
 from wizard.model.money import Money
+from wizard.model.pins import NO_PINS, Pins
 from wizard.model.servers import Server as Server
 from wizard.model.servers import ServerDrives as ServerDrives
 from wizard.model.servers import ServerPorts as ServerPorts
@@ -69,6 +70,22 @@ class Site(InputModel):
 
     VMs are started by hand at the ``standby`` site if their own is lost. A project has at most one.
     """
+    count: Annotated[int, Field(ge=1, le=1000)] = 1
+    """Number of identical branches. The site's VM groups and servers describe one of them."""
+    ha: bool | None = None
+    """Whether HA restarts this site's VMs, unless their group specifies it. Default: ``availability.ha``."""
+    preferences: Pins = NO_PINS
+    """The pins of this site's cluster, which override those of the project."""
+
+    @model_validator(mode="after")
+    def _validate_role(self) -> Site:
+        if self.count > 1 and self.role != "branch":
+            raise ValueError("count: only a branch can stand for several identical sites")
+        if self.role == "witness" and self.preferences != NO_PINS:
+            raise ValueError("preferences: a witness site has no cluster to pin")
+        if self.preferences.topology is Topology.FLEET:
+            raise ValueError("preferences.topology: a site cannot be a fleet")
+        return self
 
 
 class SiteLink(InputModel):
@@ -277,87 +294,28 @@ class Budget(InputModel):
     """Subscription term in years. Default: rule ``default.subscription_years``."""
 
 
-NODE_PINS = (
-    "topology",
-    "nodes_per_site",
-    "platform",
-    "vendor",
-    "cpu",
-    "sockets",
-    "memory_per_node",
-    "drive",
-    "drive_kind",
-    "drives_per_node",
-    "copies",
-    "vm_gbps",
-    "storage_gbps",
-    "switch",
-)
-BACKUP_PINS = ("backup_platform", "backup_drive")
-HARDWARE_PINS = (*NODE_PINS, *BACKUP_PINS)
-"""The fields of :class:`Preferences` that fix hardware."""
-
-
-class Preferences(InputModel):
+class Preferences(Pins):
     """Choices that narrow the search. An unset field leaves the choice to the sizing."""
 
     standard: DesignStandard | None = None
     """The design standard within which the lowest cost wins. Default: ``standard``."""
     waived: Annotated[tuple[StandardRule, ...], Field(max_length=20)] = ()
     """Rules of the standard for which the limits of ``economy`` apply instead."""
-    topology: Topology | None = None
-    """The topology to use instead of the recommended one."""
-    cpu_vendor: Literal["AMD", "Intel"] | None = None
-    """Processor manufacturer."""
     subscription: Literal["community", "basic", "standard", "premium"] | None = None
     """Subscription level.
 
     Default: ``existing.subscription``, else that of the design standard, and at least ``standard`` if ``air_gapped``.
     """
-    max_nodes_per_site: Annotated[int, Field(ge=1, le=1000)] | None = None
-    """Maximum number of nodes per site. Default and upper limit: rule ``cluster.nodes_reported``."""
-    platform: Name | None = None
-    """Catalogue ID of the server platform."""
     rebuild_hours: Annotated[Exact, Field(gt=0)] | None = None
     """Hours allowed for Ceph to rebuild the replicas of a failed node. Default: no limit."""
-    nodes_per_site: Annotated[int, Field(ge=1, le=1000)] | None = None
-    """Exact number of nodes per site."""
-    cpu: Name | None = None
-    """Catalogue ID of the processor."""
-    drive: Name | None = None
-    """Catalogue ID of the drive for VM storage."""
-    copies: Annotated[int, Field(ge=1, le=100)] | None = None
-    """Number of replicas of the VM data."""
-    sockets: Annotated[int, Field(ge=1, le=8)] | None = None
-    """Exact number of processors per node."""
-    memory_per_node: Annotated[CapacitySize, Field(gt=0)] | None = None
-    """Exact memory per node; a multiple of a module size in the catalogue."""
-    drives_per_node: Annotated[int, Field(ge=1, le=200)] | None = None
-    """Exact number of data drives per node in the first pool, which is the flash pool if there are two."""
-    drive_kind: Literal["nvme", "sata-ssd", "hdd"] | None = None
-    """Type of the nodes' drives for VM storage."""
-    vm_gbps: Annotated[int, Field(ge=1, le=10_000)] | None = None
-    """Exact port speed of the VM network in Gbit/s. Switches are added if the existing ones are slower."""
-    storage_gbps: Annotated[int, Field(ge=1, le=10_000)] | None = None
-    """Exact port speed in Gbit/s of the Ceph, replication or storage network, if the topology has one."""
-    switch: Name | None = None
-    """Catalogue ID of the switches for the storage and VM networks."""
-    vendor: Name | None = None
-    """Manufacturer of all new servers, in any letter case."""
     backup_platform: Name | None = None
     """Catalogue ID of the backup server's platform."""
     backup_drive: Name | None = None
     """Catalogue ID of the backup server's data drives."""
-    array: Literal["iscsi", "fc", "sas", "nfs", "none"] | None = None
-    """The protocol of a new storage system, or ``none`` to rule out buying one."""
     new_switches: bool = False
     """Whether the VM network gets new switches, even if the existing ones may be fast enough."""
     management_network: bool = False
     """Whether each node has dedicated ports for its web interface and SSH, not shared with VMs."""
-
-    def pinned(self, names: tuple[str, ...] = HARDWARE_PINS) -> tuple[str, ...]:
-        """Return the names of the pins that are set."""
-        return tuple(name for name in names if getattr(self, name) is not None)
 
 
 MAX_OPTIONS = 8
@@ -467,7 +425,18 @@ class Project(InputModel):
     @property
     def can_be_sized(self) -> bool:
         """Whether the project has VMs, or pins or a configuration that describe the hardware."""
-        return bool(self.workload.groups or self.configuration is not None or self.preferences.pinned())
+        return bool(self.workload.groups or self.configuration is not None or self.has_pins)
+
+    @property
+    def has_pins(self) -> bool:
+        """Whether the project or one of its sites pins hardware."""
+        return any(pins.pinned() for pins in self.pins_by_path.values())
+
+    @property
+    def pins_by_path(self) -> dict[str, Pins]:
+        """The pins of the project, and of each site that has any, by their field path."""
+        sites = {f"sites.{number}.preferences": site.preferences for number, site in enumerate(self.sites)}
+        return {"preferences": self.preferences} | {path: pins for path, pins in sites.items() if pins != NO_PINS}
 
     @property
     def uses_inventory(self) -> bool:
@@ -501,6 +470,8 @@ class Project(InputModel):
         names = [site.name for site in self.sites]
         if len(set(names)) != len(names):
             raise ValueError("sites: two sites have the same name")
+        if any(site.count > 1 for site in self.sites) and all(site.role != "data" for site in self.sites):
+            raise ValueError("sites: several identical branches need a data site, such as the head office")
         for index, group in enumerate(self.workload.groups):
             if group.site is not None and group.site not in names:
                 raise ValueError(f'workload.groups.{index}.site: "{group.site[:40]}" is not one of the sites')

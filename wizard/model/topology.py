@@ -1,6 +1,7 @@
 """The topologies: how nodes, storage and sites are arranged."""
 
 from enum import StrEnum
+from typing import Literal
 
 
 class Topology(StrEnum):
@@ -32,3 +33,6 @@ ROOM_COUNTS = {
     Topology.STRETCH_CEPH: 2,
 }
 """The number of nearby sites that one cluster of a topology can span, with equally many nodes at each."""
+
+
+ClusterRole = Literal["main", "branch", "standby"]

@@ -175,7 +175,11 @@ def _add_cpus(program, shape, context, variants):
                 for column, (platform, filled) in variants.items()
                 if filled == sockets and cpu_fits_platform(cpu, platform)
             ]
-            if hosts and context.answers.cpu_vendor in (None, cpu.vendor) and keeps_cpu_limits(cpu, context.limits):
+            if (
+                hosts
+                and context.answers.pins.cpu_vendor in (None, cpu.vendor)
+                and keeps_cpu_limits(cpu, context.limits)
+            ):
                 licences = expected_licence_cents(shape, sockets, cpu.cores, context)
                 column = program.column(shape.nodes * sockets * cpu.cents + licences)
                 program.only_with(column, hosts)

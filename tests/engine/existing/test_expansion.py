@@ -23,8 +23,9 @@ from tests.engine.test_properties import (
 from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.cheapest import find_cheapest_design, qdevice_cents
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.existing.verdict import ExistingInputs, assess_existing
-from wizard.engine.search.cluster import size_topology
+from wizard.engine.existing.owned import ExistingInputs
+from wizard.engine.existing.verdict import assess_existing
+from wizard.engine.search.topologies import size_topology
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.model.hardware import Hardware

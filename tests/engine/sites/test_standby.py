@@ -8,7 +8,6 @@ from tests.engine.sites.helpers import machines, reasons, site_failures, size, w
 from tests.examples import example_count
 from tests.sites import project_with_sites, servers, shops, standby
 from wizard.engine.evaluation import fleet_design
-from wizard.engine.search import sites as site_sizing
 from wizard.model.answers import with_answer
 from wizard.model.faults import InputFault
 from wizard.model.project import Topology

@@ -14,7 +14,7 @@ from wizard.flow.results.options import keep_option
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.answers import with_answer
 from wizard.model.assessment import Level
-from wizard.model.project import BACKUP_PINS, HARDWARE_PINS
+from wizard.model.pins import BACKUP_PINS, HARDWARE_PINS
 from wizard.persistence.projects import read_project
 
 pytestmark = pytest.mark.slow

@@ -22,7 +22,7 @@ from wizard.documents.formatting import MAX_SENTENCE_LENGTH
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.measured import total_measured_use
 from wizard.model.names import OFFSITE_LABELS, ROLE_LABELS, STORAGE_LABELS, abbreviate_names
-from wizard.model.pin_names import describe_pinned_properties
+from wizard.model.pin_table import describe_pinned_properties
 from wizard.model.project import Availability, Backup, ExternalStorage, GuestGroup, Keep, SiteLink
 from wizard.model.standard import STANDARD_LABELS
 from wizard.model.text import Text

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from fractions import Fraction
 from typing import Literal
 
@@ -12,6 +11,7 @@ from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.backup.server import BackupServer
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.sites import groups_by_site
 from wizard.model.backup import OffsiteCopy
 from wizard.model.project import GuestGroup
 from wizard.model.text import Text
@@ -77,7 +77,7 @@ def build_offsite_copy(
     return OffsiteCopy(
         mode=mode,
         sync=sync,
-        namespaces=len(context.answers.sites),
+        namespaces=sum(site.count for site in context.answers.sites),
         daily_bytes=daily,
         window_hours=hours,
         mbps_needed=_record_required_mbps(
@@ -130,16 +130,16 @@ def link_data_shares(mode: str, context: Context) -> tuple[Fraction, Fraction]:
 
     Guests without a site count at the first data site, which is headquarters.
     """
-    headquarters = context.answers.headquarters.name
-    sizes = Counter[str]()
-    for group in context.answers.groups:
-        sizes[_site_name_of(group, context)] += group.count * group.disk
-    total = sizes.total()
-    branch_sizes = [size for name, size in sizes.items() if name != headquarters]
-    if mode == "many-to-one" and any(branch_sizes):
-        return Fraction(max(branch_sizes), total), Fraction(sum(branch_sizes), total)
+    counts = {site.name: site.count for site in context.answers.sites}
+    by_site = groups_by_site(context.answers).items()
+    sizes = {name: sum(group.count * group.disk for group in groups) for name, groups in by_site}
+    total, remote = sum(sizes.values()), {name: sizes[name] for name in _remote_groups(context)}
+    if mode == "many-to-one" and any(remote.values()):
+        return max(Fraction(size, total * counts[name]) for name, size in remote.items()), Fraction(
+            sum(remote.values()), total
+        )
     if mode == "two-way" and total:
-        busiest = Fraction(max(sizes.values()), total)
+        busiest = max(Fraction(size, total * counts[name]) for name, size in sizes.items())
         return busiest, busiest
     if context.answers.syncs_standby_only and total:
         share = Fraction(sum(group.count * group.disk for group in context.answers.groups if group.standby), total)
@@ -147,19 +147,16 @@ def link_data_shares(mode: str, context: Context) -> tuple[Fraction, Fraction]:
     return Fraction(1), Fraction(1)
 
 
-def _site_name_of(group: GuestGroup, context: Context) -> str:
-    return (
-        group.site if group.site in {site.name for site in context.answers.sites} else context.answers.headquarters.name
-    )
+def _remote_groups(context: Context) -> dict[str, tuple[GuestGroup, ...]]:
+    """Return the groups of each site other than headquarters."""
+    answers = context.answers
+    local = (answers.headquarters.name, *answers.rooms)
+    return {name: groups for name, groups in groups_by_site(answers).items() if name not in local}
 
 
 def _largest_remote_guest_bytes(mode: str, context: Context) -> int:
     """Return the size of the largest guest restored over the link [bytes]; headquarters restores locally."""
-    branch_disks = [
-        group.disk
-        for group in context.answers.groups
-        if _site_name_of(group, context) != context.answers.headquarters.name
-    ]
+    branch_disks = [group.disk for groups in _remote_groups(context).values() for group in groups]
     return max(branch_disks) if mode == "many-to-one" and branch_disks else context.demand.largest_disk_bytes
 
 

@@ -139,7 +139,7 @@ def _cheapest_servers(empty: BackupPlan, restore_rate: int, search_cache: Search
     context, rules = search_cache.context, search_cache.context.rules
     gbps = rules("backup.gbps")
     if not context.answers.backup.own_network:
-        gbps = max(gbps, Fraction(context.answers.vm_gbps or enforced_limits(context.answers, rules).vm_gbps))
+        gbps = max(gbps, Fraction(context.answers.pins.vm_gbps or enforced_limits(context.answers, rules).vm_gbps))
     fewest = max(1, ceil_exact(restore_rate / (gbps * GB / BITS_PER_BYTE * rules("backup.link_share"))))
     with_disks = ceil_exact(restore_rate / rules("backup.rate_restore_hdd"))
     extra = rules.whole("backup.extra_disk_servers")

@@ -81,8 +81,13 @@ def _build_line(position: str, item: BillItem, context: Context) -> BillLine:
 
 def retained_server_lines(configuration: Configuration, context: Context) -> Iterator[BillLine]:
     """Yield an unpriced line for each group of existing servers that remains in use."""
-    groups = (group for cluster in configuration.clusters for group in (*cluster.groups, cluster.tie_breaker))
-    servers = [(group.server, group.count) for group in groups if group is not None and group.server is not None]
+    branches = {site.name: site.count for site in context.answers.sites}
+    servers = [
+        (group.server, group.count * branches.get(cluster.site or "", 1))
+        for cluster in configuration.clusters
+        for group in (*cluster.groups, cluster.tie_breaker)
+        if group is not None and group.server is not None
+    ]
     for number, (server, count) in enumerate(servers, start=1):
         name = server.name or Text("Server")
         yield BillLine(

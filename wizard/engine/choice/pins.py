@@ -20,7 +20,7 @@ from wizard.engine.topologies.requirements import collect_reasons
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
 from wizard.model.assessment import Reason
 from wizard.model.catalogue import Cpu, Drive, Platform
-from wizard.model.pin_names import describe_pinned_properties
+from wizard.model.pin_table import describe_pinned_properties
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
@@ -29,7 +29,7 @@ SHARED_STORAGE_TOPOLOGIES = (Topology.SINGLE_EXTERNAL, Topology.TWO_NODE_SHARED,
 
 def needs_local_drives(context: Context) -> bool:
     """Return whether the project pins the number or kind of the nodes' own drives."""
-    return context.answers.drives_per_node is not None or context.answers.drive_kind is not None
+    return context.answers.pins.drives_per_node is not None or context.answers.pins.drive_kind is not None
 
 
 def pin_exclusion_reasons(kind: TopologySpec, context: Context) -> tuple[Reason, ...]:
@@ -46,7 +46,7 @@ def pin_exclusion_reasons(kind: TopologySpec, context: Context) -> tuple[Reason,
     if needs_local_drives(context) and kind.id in SHARED_STORAGE_TOPOLOGIES:
         text = Text("The project specifies the nodes’ drives; in this topology, the nodes have 0 data drives.")
         return (context.reason("choice.guest_drives", text),)
-    if answers.nodes_per_site is None and answers.copies is None:
+    if answers.pins.nodes_per_site is None and answers.pins.copies is None:
         return ()
     shapes = list(kind.shapes(context))
     if not shapes:
@@ -59,7 +59,7 @@ def pin_exclusion_reasons(kind: TopologySpec, context: Context) -> tuple[Reason,
 def pinned_shapes(kind: TopologySpec, context: Context) -> Iterator[Shape]:
     """Yield the shapes of a topology that have the pinned node count, with the pinned copies."""
     for shape in _filter_by_pinned_nodes(kind.shapes(context), context):
-        copies = context.answers.copies
+        copies = context.answers.pins.copies
         if copies is None or copies == shape.copies:
             yield shape
         elif copies <= shape.nodes and shape.has_adjustable_copies:
@@ -67,7 +67,7 @@ def pinned_shapes(kind: TopologySpec, context: Context) -> Iterator[Shape]:
 
 
 def _filter_by_pinned_nodes(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
-    per_site = context.answers.nodes_per_site
+    per_site = context.answers.pins.nodes_per_site
     return (shape for shape in shapes if per_site is None or shape.nodes == per_site * shape.sites)
 
 
@@ -80,7 +80,7 @@ def _node_count_reason(shapes: Sequence[Shape], context: Context) -> Reason | No
             "cluster.nodes_minimum",
             Text(
                 "{asked:node per site is|nodes per site are} specified; this topology uses {only}.",
-                asked=context.answers.nodes_per_site,
+                asked=context.answers.pins.nodes_per_site,
                 only=min(node_counts),
             ),
         )
@@ -89,7 +89,7 @@ def _node_count_reason(shapes: Sequence[Shape], context: Context) -> Reason | No
         Text(
             "{asked:node per site is|nodes per site are} specified; in this project, the topology allows {fewest} to "
             "{most}.",
-            asked=context.answers.nodes_per_site,
+            asked=context.answers.pins.nodes_per_site,
             fewest=min(node_counts),
             most=max(node_counts),
         ),
@@ -97,7 +97,7 @@ def _node_count_reason(shapes: Sequence[Shape], context: Context) -> Reason | No
 
 
 def _copy_count_reason(shapes: Sequence[Shape], context: Context) -> Reason | None:
-    requested, rules = context.answers.copies, context.rules
+    requested, rules = context.answers.pins.copies, context.rules
     min_copies = min(shape.copies for shape in shapes)
     if requested is None or requested == min_copies:
         return None
@@ -129,7 +129,10 @@ def _copy_count_reason(shapes: Sequence[Shape], context: Context) -> Reason | No
 
 
 def _too_few_nodes_reason(shapes: Sequence[Shape], context: Context) -> Reason | None:
-    copies, max_nodes = context.answers.copies, max(shape.nodes for shape in _filter_by_pinned_nodes(shapes, context))
+    copies, max_nodes = (
+        context.answers.pins.copies,
+        max(shape.nodes for shape in _filter_by_pinned_nodes(shapes, context)),
+    )
     if copies is None or copies <= max_nodes:
         return None
     return context.reason(
@@ -154,37 +157,37 @@ def pinned_parts_reason(largest: Shape, search_cache: SearchCache) -> Reason | N
         Parts and rules.
     """
     answers, parts = search_cache.context.answers, search_cache.context.catalogue.parts
-    if pins := describe_pinned_properties(answers, parts):
+    if pins := describe_pinned_properties(answers.pins, parts):
         text = Text(
             "No design with up to {n:node|nodes} meets the requirements with the pinned hardware ({pins}).",
             n=largest.nodes,
             pins=pins,
         )
         return search_cache.context.reason("choice.parts_checked", text)
-    cpu = parts.get(answers.cpu or "")
-    drive = parts.get(answers.drive or "")
+    cpu = parts.get(answers.pins.cpu or "")
+    drive = parts.get(answers.pins.drive or "")
     if isinstance(cpu, Cpu) and not search_cache.compute_variants:
         return _incompatible_cpu_reason(cpu, search_cache.context)
-    platform = parts.get(answers.platform or "")
+    platform = parts.get(answers.pins.platform or "")
     if isinstance(platform, Platform) and not search_cache.compute_variants:
         return _unusable_platform_reason(platform, search_cache.context)
     if isinstance(drive, Drive) and largest.storage is not StorageKind.EXTERNAL:
         reason = _unsuitable_drive_reason(drive, search_cache.context)
         if reason is not None:
             return reason
-    if search_cache.compute_variants and (drive is not None or answers.platform is not None):
+    if search_cache.compute_variants and (drive is not None or answers.pins.platform is not None):
         return _too_few_bays_reason(largest, search_cache)
     return None
 
 
 def _incompatible_cpu_reason(cpu: Cpu, context: Context) -> Reason:
-    platform = context.catalogue.parts.get(context.answers.platform or "")
-    if context.answers.cpu_vendor not in (None, cpu.vendor):
+    platform = context.catalogue.parts.get(context.answers.pins.platform or "")
+    if context.answers.pins.cpu_vendor not in (None, cpu.vendor):
         text = Text(
             "{cpu} is made by {vendor}; only processors from {asked} are allowed.",
             cpu=cpu.name,
             vendor=cpu.vendor,
-            asked=context.answers.cpu_vendor,
+            asked=context.answers.pins.cpu_vendor,
         )
     elif isinstance(platform, Platform):
         compatible = sum(other.family in platform.cpu_families for other in context.catalogue.cpus)
@@ -212,7 +215,7 @@ def _unusable_platform_reason(platform: Platform, context: Context) -> Reason:
     if "compute" not in platform.roles:
         text = Text("{platform} is built for hard disks; these VMs need flash storage.", platform=platform.name)
     else:
-        vendor = context.answers.cpu_vendor
+        vendor = context.answers.pins.cpu_vendor
         allowed = [cpu for cpu in context.catalogue.cpus if vendor in (None, cpu.vendor)]
         text = Text(
             "{platform} ({families}) supports none of the available processors ({n}).",

@@ -16,12 +16,16 @@ _STORAGE_NETWORKS = (*NODE_STORAGE_NETWORKS, "storage")
 def with_pinned_ports(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
     """Yield the shapes with pins on their networks, except those whose new storage system has another speed."""
     answers = context.answers
-    if (answers.vm_gbps, answers.storage_gbps, answers.switch) == (None, None, None):
+    if (answers.pins.vm_gbps, answers.pins.storage_gbps, answers.pins.switch) == (None, None, None):
         yield from shapes
         return
     for shape in shapes:
         storage = next((need for need in shape.networks if need.name in _STORAGE_NETWORKS), None)
-        if storage is not None and storage.connector is not None and answers.storage_gbps not in (None, storage.gbps):
+        if (
+            storage is not None
+            and storage.connector is not None
+            and answers.pins.storage_gbps not in (None, storage.gbps)
+        ):
             continue
         pinned = {"production": _pin_production(shape.networks[0], storage, context)}
         if storage is not None:
@@ -30,7 +34,7 @@ def with_pinned_ports(shapes: Iterable[Shape], context: Context) -> Iterator[Sha
 
 
 def _pin_storage(need: NetworkNeed, context: Context) -> NetworkNeed:
-    gbps, switch = context.answers.storage_gbps, context.answers.switch
+    gbps, switch = context.answers.pins.storage_gbps, context.answers.pins.switch
     if switch is not None and need.fabric is Fabric.PAIR:
         gbps = gbps or (need.gbps if need.connector else _switch_gbps(context))
         return replace(need, pin=_switch_pin(need, gbps, switch, is_new=True))
@@ -40,11 +44,17 @@ def _pin_storage(need: NetworkNeed, context: Context) -> NetworkNeed:
 def _pin_production(need: NetworkNeed, storage: NetworkNeed | None, context: Context) -> NetworkNeed:
     """Return the VM network. It may stay on fast enough existing switches if the storage uses the pinned ones."""
     answers = context.answers
-    if answers.switch is None:
-        return _with_speed(need, answers.vm_gbps, context)
-    if storage is not None and storage.fabric is Fabric.PAIR and (answers.vm_gbps or need.gbps) <= answers.switch_gbps:
-        return replace(need, pin=_switch_pin(need, answers.vm_gbps, answers.switch, is_new=answers.new_switches))
-    pin = _switch_pin(need, answers.vm_gbps or _switch_gbps(context), answers.switch, is_new=True)
+    if answers.pins.switch is None:
+        return _with_speed(need, answers.pins.vm_gbps, context)
+    if (
+        storage is not None
+        and storage.fabric is Fabric.PAIR
+        and (answers.pins.vm_gbps or need.gbps) <= answers.switch_gbps
+    ):
+        return replace(
+            need, pin=_switch_pin(need, answers.pins.vm_gbps, answers.pins.switch, is_new=answers.new_switches)
+        )
+    pin = _switch_pin(need, answers.pins.vm_gbps or _switch_gbps(context), answers.pins.switch, is_new=True)
     return replace(need, fabric=Fabric.PAIR, pin=pin)
 
 
@@ -61,7 +71,7 @@ def _with_speed(need: NetworkNeed, gbps: int | None, context: Context) -> Networ
 
 
 def _switch_gbps(context: Context) -> int | None:
-    switch = context.catalogue.parts[context.answers.switch or ""]
+    switch = context.catalogue.parts[context.answers.pins.switch or ""]
     ports = switch.main_ports if isinstance(switch, Switch) else None
     return ports.gbps if ports is not None and ports.medium == "ethernet" else None
 

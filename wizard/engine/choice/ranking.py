@@ -10,7 +10,8 @@ from fractions import Fraction
 from wizard.engine.demand.answers import Answers
 from wizard.model.assessment import Design, JudgedTopology, Level, Reason, Verdict
 from wizard.model.names import TOPOLOGY_LABELS, join_labels
-from wizard.model.project import HARDWARE_PINS, Topology
+from wizard.model.pins import HARDWARE_PINS
+from wizard.model.project import Topology
 from wizard.model.rulebook import Rulebook
 from wizard.model.standard import STANDARD_RULE_LABELS, STANDARD_RULES, StandardRule
 from wizard.model.standby import REPLICATION_LABELS
@@ -100,8 +101,7 @@ def _design_of(topology: JudgedTopology) -> Design:
 
 
 def _missed_weight(topology: JudgedTopology) -> int:
-    """Return a weight for the missed rules; each outweighs all that a budget relaxes before it."""
-    return sum(1 << STANDARD_RULES.index(rule) for rule in unexplained_deviations(_design_of(topology)))
+    return design_rank(_design_of(topology))[0]
 
 
 def _equally_compliant(first: JudgedTopology, judged: Iterable[JudgedTopology]) -> list[JudgedTopology]:
@@ -119,7 +119,12 @@ def _total_net(topology: JudgedTopology) -> Decimal:
 
 def rank_key(topology: JudgedTopology) -> tuple[int, Decimal, int]:
     """Return the sort key of a sized topology: the rules of the standard that it misses, then its price."""
-    return _missed_weight(topology), _total_net(topology), list(Topology).index(topology.id)
+    return *design_rank(_design_of(topology)), list(Topology).index(topology.id)
+
+
+def design_rank(design: Design) -> tuple[int, Decimal]:
+    """Return the weight of the missed rules and the price. Each rule outweighs all that a budget relaxes before it."""
+    return sum(1 << STANDARD_RULES.index(rule) for rule in unexplained_deviations(design)), design.comparison_net
 
 
 def _needs_manual_site_recovery(topology: JudgedTopology, answers: Answers) -> bool:

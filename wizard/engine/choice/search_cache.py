@@ -69,11 +69,11 @@ class SearchCache:
             ("compute", "backup") if uses_hard_disks else ("compute",),
             "pve",
             room=must_fit and bool(answers.growth and answers.years),
-            platform=answers.platform,
-            cpu_vendor=answers.cpu_vendor,
-            cpu=answers.cpu,
-            sockets=answers.sockets,
-            memory=answers.memory_per_node,
+            platform=answers.pins.platform,
+            cpu_vendor=answers.pins.cpu_vendor,
+            cpu=answers.pins.cpu,
+            sockets=answers.pins.sockets,
+            memory=answers.pins.memory_per_node,
             min_cores=min_cores,
             must_fit=must_fit,
             licensed_cores=self.licences is not None and bool(self.licences.host_editions),
@@ -125,7 +125,7 @@ class SearchCache:
     @cached_property
     def tie_breaker_variants(self) -> tuple[PlatformVariant, ...]:
         """Platform variants for a tie-breaker. Of the pins, only the manufacturer applies, since it runs no guests."""
-        return self._matching_variants(("compute",), "pve", cpu_vendor=self.context.answers.cpu_vendor)
+        return self._matching_variants(("compute",), "pve", cpu_vendor=self.context.answers.pins.cpu_vendor)
 
     @cached_property
     def _max_slots(self) -> tuple[int, int]:
@@ -136,7 +136,7 @@ class SearchCache:
         answers = self.context.answers
         return self._catalogue_cache.variants_for(
             PlatformFilter(
-                roles, product, answers.subscription, answers.subscription_years, vendor=answers.vendor, **criteria
+                roles, product, answers.subscription, answers.subscription_years, vendor=answers.pins.vendor, **criteria
             )
         )
 

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 
+from wizard.engine.demand.guests import GuestSummary, summarise_guests
+from wizard.engine.demand.media import GuestsByMedium, average_write_share, classify_by_medium
 from wizard.model.assessment import Assumption
 from wizard.model.licences import Licences
+from wizard.model.pins import BACKUP_PINS, Pins
 from wizard.model.project import (
     Backup,
     ExternalStorage,
@@ -19,6 +22,7 @@ from wizard.model.project import (
     SiteLink,
     Topology,
 )
+from wizard.model.rulebook import Rulebook
 from wizard.model.standard import DesignStandard, StandardRule
 
 
@@ -26,7 +30,9 @@ from wizard.model.standard import DesignStandard, StandardRule
 class Answers:
     """A project's answers with defaults applied; only optional values may still be None."""
 
-    groups: tuple[GuestGroup, ...]
+    guests: GuestSummary
+    """The guests of all sites; those of identical branches are multiplied by their number."""
+    by_medium: GuestsByMedium = field(compare=False)
     obstacles: tuple[Obstacle, ...]
     """Migration obstacles, reported once for all sites."""
     licences: Licences
@@ -41,7 +47,9 @@ class Answers:
     sites: tuple[Site, ...]
     """Sites for guests, at least one. If one site has all guests, it comes first."""
     occupied: int
-    """Number of these sites that have guests."""
+    """Number of these sites that have guests, including each identical branch."""
+    main_site: Site
+    """The first data site with guests, or else the first site with guests."""
     standby: Site | None
     """The one of these sites where VMs are started if their own is lost.
 
@@ -90,35 +98,34 @@ class Answers:
     relaxed: tuple[StandardRule, ...]
     """Further rules that are lowered to economy's because of the budget."""
     new_switches: bool
-    cpu_vendor: str | None
-    platform: str | None
+    pins: Pins
+    """The pins of the main site: the project's, overridden by its own."""
+    shared_pins: Pins
+    """The project's pins alone, from which the other sites start."""
     nodes_maximum: int
     """Maximum number of nodes per site that the search may propose."""
     pinned: Topology | None
+    """The topology to offer. It is a fleet if ``pins.topology`` can only be that of the main site."""
     rebuild_hours: Fraction | None
     """Maximum time to rebuild a lost node's copies, if specified."""
-    nodes_per_site: int | None
-    cpu: str | None
-    drive: str | None
-    copies: int | None
-    sockets: int | None
-    memory_per_node: int | None
-    drives_per_node: int | None
-    drive_kind: str | None
-    vm_gbps: int | None
-    storage_gbps: int | None
-    switch: str | None
-    vendor: str | None
     backup_platform: str | None
     backup_drive: str | None
-    array: str | None
     management_network: bool
     write_share: Fraction
     assumptions: tuple[Assumption, ...]
-    main_topology: Topology | None = None
-    """The topology that is pinned for headquarters in a project with a standby site."""
+    rooms: tuple[str, ...] = ()
+    """The data sites that one cluster of a fleet spans."""
     syncs_standby_only: bool = False
     """Whether the off-site backup exists only for the standby site, and leaves out the groups that do not go there."""
+
+    @property
+    def groups(self) -> tuple[GuestGroup, ...]:
+        return self.guests.groups
+
+    @property
+    def branches(self) -> tuple[Site, ...]:
+        """The sites with the role of a branch, other than the main site."""
+        return tuple(site for site in self.sites if site.role == "branch" and site.name != self.main_site.name)
 
     @property
     def headquarters(self) -> Site:
@@ -134,32 +141,21 @@ class Answers:
         return list(dict.fromkeys(site.name for site in ordered if site is not None))
 
     def has_pins(self, names: tuple[str, ...]) -> bool:
-        """Return whether any of these fields of the preferences is set."""
-        return any(getattr(self, "pinned" if name == "topology" else name) is not None for name in names)
+        """Return whether the project or one of its sites sets any of these pins."""
+        has_backup_pin = any(getattr(self, name) is not None for name in names if name in BACKUP_PINS)
+        return has_backup_pin or any(
+            pins.pinned(names) for pins in (self.pins, *(site.preferences for site in self.sites))
+        )
 
-    def for_site(self, site: Site, groups: tuple[GuestGroup, ...]) -> Answers:
-        """Return the answers for one site of a fleet: its guests, and no other site.
+    def with_groups(self, groups: tuple[GuestGroup, ...], rules: Rulebook) -> Answers:
+        """Return the answers for other guests."""
+        guests = summarise_guests(groups)
+        by_medium, write_share = classify_by_medium(guests, rules), average_write_share(guests, rules)
+        return replace(self, guests=guests, by_medium=by_medium, write_share=write_share)
 
-        If the project uses HA, its RPO and RTO do not bind a site without HA. The standby site has no spare node.
-        """
-        answers = replace(
-            self,
-            groups=groups,
-            obstacles=(),
-            sites=(site,),
-            occupied=1,
-            standby=None,
-            witnesses=(),
-            links=(),
-            site_rpo_minutes=None,
-            site_rto_minutes=None,
-            # The fleet deducts the owned licences and bills the others once for all sites.
-            licences=Licences(windows=self.licences.windows, sql_enterprise=self.licences.sql_enterprise),
-        ).without_unused_ha()
-        if site == self.standby or (self.ha and not answers.ha):
-            unbound = replace(answers, rpo_minutes=None, rpo_stated=None, rto_minutes=None)
-            return replace(unbound, ha=False, node_failures=0, survive_rack_loss=False)
-        return answers
+    def with_pins(self, **pins: object) -> Answers:
+        """Return the answers with other values for some pins of the nodes; None releases a pin."""
+        return replace(self, pins=self.pins.changed(**pins))
 
     def without_unused_ha(self) -> Answers:
         """Return the answers with HA turned off if there are guests and none uses it."""
@@ -167,3 +163,9 @@ class Answers:
         if not self.ha or not self.groups or any(uses_ha):
             return self
         return replace(self, ha=False, node_failures=0, survive_rack_loss=False, rpo_minutes=self.rpo_stated)
+
+
+def max_nodes_per_site(pins: Pins, rules: Rulebook) -> int:
+    """Return the most nodes per site that a search with these pins may propose."""
+    most = rules.whole("cluster.nodes_reported")
+    return min(pins.max_nodes_per_site or most, most)

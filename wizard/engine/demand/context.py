@@ -53,6 +53,6 @@ class Context:
 
 def build_context(answers: Answers, catalogue: Catalogue, ledger: Ledger, on: date) -> Context:
     """Return the context of an assessment. Without guests, the pinned drive decides the storage medium."""
-    drive = catalogue.parts.get(answers.drive or "")
-    medium_answers = replace(answers, drive_kind=drive.kind) if isinstance(drive, Drive) else answers
+    drive = catalogue.parts.get(answers.pins.drive or "")
+    medium_answers = answers.with_pins(drive_kind=drive.kind) if isinstance(drive, Drive) else answers
     return Context(answers, project_demand(medium_answers, ledger), catalogue, ledger.rules, on)

@@ -7,25 +7,25 @@ from fractions import Fraction
 from operator import attrgetter
 from typing import Any
 
-from wizard.engine.demand.answers import Answers
+from wizard.engine.demand.answers import Answers, max_nodes_per_site
 from wizard.engine.demand.existing_availability import availability_from_existing
-from wizard.engine.demand.guests import intern_groups, summarise_guests
+from wizard.engine.demand.guests import GuestSummary, summarise_guests
 from wizard.engine.demand.limits import enforced_limits
-from wizard.engine.demand.media import average_write_share, classify_by_medium
-from wizard.engine.demand.sites import resolve_sites, with_main_topology
+from wizard.engine.demand.media import GuestsByMedium, average_write_share, classify_by_medium
+from wizard.engine.demand.sites import overall_topology, resolve_sites, with_site_settings_in_groups
 from wizard.engine.demand.usage_sizing import size_by_usage
 from wizard.model.assessment import Assumption
 from wizard.model.measured import total_measured_use
 from wizard.model.money import to_cents
+from wizard.model.pins import BACKUP_PINS, CLUSTER_PINS
 from wizard.model.project import (
-    BACKUP_PINS,
-    HARDWARE_PINS,
     Availability,
     Backup,
     Existing,
     GuestGroup,
     Keep,
     Project,
+    Site,
     Workload,
 )
 from wizard.model.revisions import existing_as_sized, keeps_hardware_without_standard
@@ -73,7 +73,7 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: tuple[StandardRu
     Answers
         With one assumption for each default.
     """
-    defaults = _DefaultTracker(rules)
+    defaults, project = _DefaultTracker(rules), with_site_settings_in_groups(project)
     availability = _resolve_availability(project, defaults)
     backup = _resolve_backup(project, defaults)
     workload = project.workload
@@ -81,12 +81,14 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: tuple[StandardRu
         defaults.record("sites", 1, Text("No site specified: everything is planned at a single site."))
     reserve = _resolve_usage_reserve(workload, defaults)
     growth_text = Text("No growth specified: {value} % per year is assumed.")
-    allocated = intern_groups(workload.groups)
-    _record_media_assumptions(allocated, defaults)
-    groups = allocated if reserve is None else intern_groups(size_by_usage(allocated, percent_to_share(reserve)))
+    groups = workload.groups if reserve is None else size_by_usage(workload.groups, percent_to_share(reserve))
+    guests = summarise_guests(groups)
+    by_medium, sites = classify_by_medium(guests, rules), resolve_sites(project)
+    _record_media_assumptions(groups, by_medium, defaults)
     stated_growth = workload.growth_percent_per_year
     answers = Answers(
-        groups=groups,
+        guests=guests,
+        by_medium=by_medium,
         reserve_percent=reserve,
         obstacles=workload.obstacles,
         licences=project.licences,
@@ -106,9 +108,9 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: tuple[StandardRu
             "workload.vcpus_per_core",
             workload.vcpus_per_core,
             "default.vcpus_per_core",
-            _default_ratio_text(workload.groups),
+            _default_ratio_text(guests),
         ),
-        **resolve_sites(project),
+        **sites,
         backup_wanted=bool(backup.wanted),
         keep=backup.keep or Keep(),
         daily_change=percent_to_share(Fraction(backup.daily_change_percent or 0)),
@@ -118,14 +120,14 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: tuple[StandardRu
         own_mirror_host=project.own_mirror_host,
         management_network=project.preferences.management_network,
         mail_gateways=project.mail_gateways,
-        write_share=_resolve_write_share(allocated, defaults),
+        write_share=_resolve_write_share(guests, by_medium, defaults),
         **_resolve_existing(existing_as_sized(project), backup, defaults),
-        **_resolve_preferences(project, defaults),
+        **_resolve_preferences(project, sites["main_site"], defaults),
         **availability,
         relaxed=relaxed,
         assumptions=tuple(defaults.assumptions),
     )
-    answers = with_main_topology(answers)
+    answers = replace(answers, pinned=overall_topology(answers))
     if not answers.subscription:
         answers = _with_default_subscription(answers, rules)
     return answers.without_unused_ha() if workload.groups else _without_workload_assumptions(answers)
@@ -139,9 +141,9 @@ def _without_workload_assumptions(answers: Answers) -> Answers:
     return replace(answers, growth=Fraction(0), assumptions=(Assumption("workload.groups", "none", text), *kept))
 
 
-def _default_ratio_text(groups: tuple[GuestGroup, ...]) -> Text:
+def _default_ratio_text(guests: GuestSummary) -> Text:
     """Return the assumption text for a missing project-wide vCPU ratio; groups may have their own."""
-    if any(guests.first_group.vcpus_per_core is not None for guests in summarise_guests(groups).identical):
+    if any(identical.first_group.vcpus_per_core is not None for identical in guests.identical):
         return Text(
             "No overall vCPU-to-core ratio specified: for groups without their own ratio, {value:vCPU per physical "
             "core is|vCPUs per physical core are} assumed."
@@ -392,8 +394,10 @@ def _resolve_budget(project: Project) -> dict[str, Any]:
     return {"budget_net": amount, "currency": offer_currency.code}
 
 
-def _resolve_preferences(project: Project, defaults: _DefaultTracker) -> dict[str, Any]:
+def _resolve_preferences(project: Project, main_site: Site, defaults: _DefaultTracker) -> dict[str, Any]:
     budget, preferences = project.budget, project.preferences
+    shared_pins = preferences.only(CLUSTER_PINS)
+    pins = shared_pins.overridden_by(main_site.preferences)
     if budget.net is None:
         defaults.record(
             "budget.net", "none", Text("No budget specified: the cheapest design within the standard is recommended.")
@@ -410,25 +414,21 @@ def _resolve_preferences(project: Project, defaults: _DefaultTracker) -> dict[st
         "standard": _resolve_standard(project),
         "waived": preferences.waived,
         "new_switches": preferences.new_switches,
-        "cpu_vendor": preferences.cpu_vendor,
-        "nodes_maximum": min(
-            preferences.max_nodes_per_site or defaults.rules.whole("cluster.nodes_reported"),
-            defaults.rules.whole("cluster.nodes_reported"),
-        ),
-        "pinned": preferences.topology,
+        "pins": pins,
+        "shared_pins": shared_pins,
+        "nodes_maximum": max_nodes_per_site(pins, defaults.rules),
+        "pinned": pins.topology,
         "rebuild_hours": preferences.rebuild_hours,
-        **{name: getattr(preferences, name) for name in HARDWARE_PINS if name != "topology"},
-        "array": preferences.array,
+        **{name: getattr(preferences, name) for name in BACKUP_PINS},
     }
 
 
-def _resolve_write_share(groups: tuple[GuestGroup, ...], defaults: _DefaultTracker) -> Fraction:
+def _resolve_write_share(guests: GuestSummary, by_medium: GuestsByMedium, defaults: _DefaultTracker) -> Fraction:
     """Return the share of writes in all stated IOPS, recording any defaults used."""
-    guests = summarise_guests(groups)
-    if classify_by_medium(groups, defaults.rules).flash_guests_without_iops:
+    if by_medium.flash_guests_without_iops:
         text = Text("IOPS not specified for all VMs: {value} per VM are assumed on flash. Measure the load.")
         defaults.value_or_rule("workload.groups.iops", None, "default.iops", text)
-    elif any(group.iops is None for group in groups):
+    elif any(group.iops is None for group in guests.groups):
         text = Text(
             "IOPS not specified for VMs on hard disks: these drives are selected by capacity. Measure the load."
         )
@@ -443,9 +443,10 @@ def _resolve_write_share(groups: tuple[GuestGroup, ...], defaults: _DefaultTrack
     return average_write_share(guests, defaults.rules)
 
 
-def _record_media_assumptions(groups: tuple[GuestGroup, ...], defaults: _DefaultTracker) -> None:
+def _record_media_assumptions(
+    groups: tuple[GuestGroup, ...], by_medium: GuestsByMedium, defaults: _DefaultTracker
+) -> None:
     """Record the storage medium assumed for groups that do not specify one."""
-    by_medium = classify_by_medium(groups, defaults.rules)
     if by_medium.assumed:
         text = Text(
             "Storage performance not specified for {names}: with {size:size} or more per VM, hard disks are assumed "

@@ -12,7 +12,6 @@ from itertools import filterfalse
 from operator import attrgetter
 from typing import NamedTuple
 
-from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.model.licences import Software
 from wizard.model.project import GuestGroup
 
@@ -35,10 +34,11 @@ class LicensedGuests(NamedTuple):
     number: int
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False)
 class GuestSummary:
     """Totals and maxima of some guest groups before growth. Guests that stay off count only towards the disks."""
 
+    groups: tuple[GuestGroup, ...]
     guest_count: int
     vm_count: int
     """The guests without containers."""
@@ -60,25 +60,21 @@ class GuestSummary:
     """All guests, grouped by kind in order of first appearance."""
     licensed: tuple[LicensedGuests, ...]
 
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, GuestSummary) and hash(self) == hash(other) and self.groups == other.groups
+
+    def __hash__(self) -> int:
+        """Hash the totals, which is much quicker than hashing thousands of groups."""
+        return hash((len(self.groups), self.vcpus, self.memory_bytes, self.disk_bytes))
+
 
 _GET_COUNT, _GET_NAME, _GET_DISK = attrgetter("count"), attrgetter("name"), attrgetter("disk")
 _PLACEMENT_KEY = attrgetter("vcpus", "vcpus_per_core", "memory", "ha", "kind", "migratable", "apart")
 """The attributes that distinguish guests for placement."""
-_SUMMARY_CACHE = EqualityCache[tuple[GuestGroup, ...], GuestSummary](maxsize=8)
-_GROUPS_CACHE = EqualityCache[tuple[GuestGroup, ...], tuple[GuestGroup, ...]](maxsize=8)
-
-
-def intern_groups(groups: tuple[GuestGroup, ...]) -> tuple[GuestGroup, ...]:
-    """Return the same tuple for equal groups, so that cache keys that contain them compare by identity."""
-    return _GROUPS_CACHE.get_or_compute(groups, lambda: groups)
 
 
 def summarise_guests(groups: tuple[GuestGroup, ...]) -> GuestSummary:
-    """Return the cached summary of guest groups."""
-    return _SUMMARY_CACHE.get_or_compute(groups, lambda: _build_summary(groups))
-
-
-def _build_summary(groups: tuple[GuestGroup, ...]) -> GuestSummary:
+    """Return the totals and maxima of guest groups."""
     running = tuple(filterfalse(attrgetter("disks_only"), groups))
     identical = _group_identical(running)
     guest_count = vcpus = memory = 0
@@ -92,6 +88,7 @@ def _build_summary(groups: tuple[GuestGroup, ...]) -> GuestSummary:
         if group.iops:
             iops_by_share[group.write_percent] = iops_by_share.get(group.write_percent, 0) + group.count * group.iops
     return GuestSummary(
+        groups=groups,
         guest_count=guest_count,
         vm_count=sum(guests.guest_count for guests in identical if guests.first_group.kind == "vm"),
         disks_only_count=0 if len(running) == len(groups) else sum(map(_GET_COUNT, groups)) - guest_count,

@@ -10,9 +10,9 @@ from typing import NamedTuple
 
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.formula import Formula
-from wizard.engine.demand.guests import IdenticalGuests, LicensedGuests, summarise_guests
+from wizard.engine.demand.guests import GuestSummary, IdenticalGuests, LicensedGuests
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.media import average_write_share, classify_by_medium
+from wizard.engine.demand.media import average_write_share
 from wizard.engine.demand.overhead import memory_overhead, record_memory_overhead
 from wizard.engine.demand.usage_sizing import VCPUS_PER_CORE_FORMULA
 from wizard.model.assessment import DemandSummary, LargestGuest
@@ -195,7 +195,7 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
     Demand
         Sizes in bytes; a fraction left over by growth counts as one proportionally smaller guest.
     """
-    guests = summarise_guests(answers.groups)
+    guests = answers.guests
     factor = _GROWTH_FORMULA(growth=answers.growth, years=answers.years)
     vcpus_per_core = _effective_vcpus_per_core(answers, ledger)
     merged = _merge_by_effective_ha(guests.identical, answers)
@@ -255,7 +255,7 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
 
 
 def _record_assumed_iops(answers: Answers, ledger: Ledger) -> int:
-    guests = classify_by_medium(answers.groups, ledger.rules).flash_guests_without_iops
+    guests = answers.by_medium.flash_guests_without_iops
     if not guests:
         return 0
     growth, years = traced_input(answers.growth, "share", "growth"), traced_input(answers.years, "years", "years")
@@ -291,22 +291,19 @@ def _split_by_medium(
     total: StorageDemand, answers: Answers, ledger: Ledger
 ) -> tuple[StorageDemand | None, StorageDemand | None]:
     """Return the flash and hard disk demand; they are grown separately only if both exist."""
-    if not answers.groups and answers.drive_kind == "hdd":
+    if not answers.groups and answers.pins.drive_kind == "hdd":
         return None, total
-    by_medium = classify_by_medium(answers.groups, ledger.rules)
-    if not by_medium.disk:
+    by_medium = answers.by_medium
+    if not by_medium.disk.groups:
         return total, None
-    if not by_medium.flash:
+    if not by_medium.flash.groups:
         return None, total
     return _grow_storage_demand("flash", by_medium.flash, answers, ledger), _grow_storage_demand(
         "disk", by_medium.disk, answers, ledger
     )
 
 
-def _grow_storage_demand(
-    medium: str, groups: tuple[GuestGroup, ...], answers: Answers, ledger: Ledger
-) -> StorageDemand:
-    guests = summarise_guests(groups)
+def _grow_storage_demand(medium: str, guests: GuestSummary, answers: Answers, ledger: Ledger) -> StorageDemand:
     size = _record_grown_total("disk_bytes", guests.disk_bytes, answers, ledger, medium)
     iops = None if guests.iops is None else _record_grown_total("iops", guests.iops, answers, ledger, medium)
     return StorageDemand(size, iops, average_write_share(guests, ledger.rules), guests.max_disk_bytes)

@@ -8,8 +8,6 @@ from typing import Any
 
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.equality_cache import EqualityCache
-from wizard.engine.demand.guests import summarise_guests
-from wizard.engine.demand.media import classify_by_medium
 from wizard.model.catalogue import Cpu, Drive
 from wizard.model.rulebook import Rulebook
 from wizard.model.standard import STANDARD_RULES, DesignStandard, StandardRule, SubscriptionLevel
@@ -114,9 +112,9 @@ class _LimitBuilder:
 
     def __init__(self, level: DesignStandard, answers: Answers, rules: Rulebook) -> None:
         self.level, self.answers, self.rules = level, answers, rules
-        self.size = summarise_guests(answers.groups).memory_bytes / rules("standard.vm_memory")
+        self.size = answers.guests.memory_bytes / rules("standard.vm_memory")
         """Size of the workload in VM equivalents."""
-        self.by_medium = classify_by_medium(answers.groups, rules)
+        self.by_medium = answers.by_medium
         self.growth = (1 + answers.growth) ** answers.years
 
     def value(self, name: str) -> Fraction | None:
@@ -132,8 +130,9 @@ class _LimitBuilder:
         return threshold is not None and (size or self.size) > threshold
 
     def build(self) -> Limits:
-        premium, standard = self.exceeds("standard.premium_above"), self.exceeds("standard.support_above")
-        is_licensed = bool(summarise_guests(self.answers.groups).licensed)
+        supported = self._size_without_branches()
+        premium, standard = (self.exceeds(f"standard.{name}_above", supported) for name in ("premium", "support"))
+        is_licensed = bool(self.answers.guests.licensed)
         return Limits(
             subscription="premium" if premium else "standard" if standard else "basic",
             restore_hours=self._restore_hours(),
@@ -150,13 +149,20 @@ class _LimitBuilder:
             **self._nodes(),
         )
 
+    def _size_without_branches(self) -> Fraction:
+        """Return the size that sets the subscription level; many small branches do not call for more support."""
+        branches = {site.name for site in self.answers.branches}
+        groups = (group for group in self.answers.groups if group.site in branches) if branches else ()
+        memory = sum(group.count * group.memory for group in groups if not group.disks_only)
+        return self.size - memory / self.rules("standard.vm_memory")
+
     def _fill(self, today: str, horizon: str) -> Fraction:
         """Return the highest fill at the horizon. A reserve on measured usage is headroom already."""
         fill = min((self.value(today) or 1) * self.growth, self.value(horizon) or 1)
         return min(Fraction(1), fill * (1 + percent_to_share(self.answers.reserve_percent or Fraction(0))))
 
     def _drives(self) -> dict[str, Any]:
-        on_flash = summarise_guests(self.by_medium.flash)
+        on_flash = self.by_medium.flash
         has_sql = any(guests.software.startswith("sql-server") for guests in on_flash.licensed)
         has_databases = has_sql or 0 < on_flash.max_iops >= self.rules("standard.database_iops")
         has_nvme_rule = self.value("standard.nvme_above") is not None
@@ -170,7 +176,7 @@ class _LimitBuilder:
     def _array(self) -> dict[str, Any]:
         # A storage system is poor value for a few small VMs, unless there is no room for Ceph or much data on disks.
         has_ceph_room = self.answers.nodes_maximum >= self.rules("cluster.nodes_minimum")
-        is_too_small = self.size < (self.value("standard.array_from") or 0) and not self.by_medium.disk
+        is_too_small = self.size < (self.value("standard.array_from") or 0) and not self.by_medium.disk.groups
         is_too_large = self.exceeds("standard.entry_array_up_to", self.size * self.growth)
         is_fast = self.exceeds("standard.fast_array_above")
         return {
@@ -191,7 +197,7 @@ class _LimitBuilder:
 
     @property
     def _restored_bytes(self) -> Fraction:
-        flash = summarise_guests(self.by_medium.flash).disk_bytes if self.answers.backup_wanted else 0
+        flash = self.by_medium.flash.disk_bytes if self.answers.backup_wanted else 0
         return flash * self.growth
 
     def _link_rate(self, gbps: Fraction | int) -> Fraction:
@@ -207,7 +213,7 @@ class _LimitBuilder:
 
     def _vm_gbps(self) -> int:
         """Return the speed of the VM ports, which also carry the restore."""
-        size = max(self.size, Fraction(summarise_guests(self.answers.groups).vm_count))
+        size = max(self.size, Fraction(self.answers.guests.vm_count))
         if self.exceeds("standard.fast_ports_above", size):
             return self.rules.whole("standard.fast_gbps")
         hours = self.value("standard.restore_hours")

@@ -4,62 +4,51 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from fractions import Fraction
-from functools import cached_property
 
-from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.guests import GuestSummary, summarise_guests
 from wizard.model.project import GuestGroup
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import ceil_exact, percent_to_share
 
 
-@dataclass(frozen=True)
-class GroupsByMedium:
-    """Guest groups by storage medium. ``assumed`` are the ``disk`` groups that did not specify one."""
+@dataclass(frozen=True, slots=True)
+class GuestsByMedium:
+    """Guests by storage medium. ``assumed`` are the groups on ``disk`` that did not specify one."""
 
-    flash: tuple[GuestGroup, ...]
-    disk: tuple[GuestGroup, ...]
+    flash: GuestSummary
+    disk: GuestSummary
     assumed: tuple[GuestGroup, ...]
     any_unspecified: bool
     """Whether any group leaves the medium unspecified."""
-
-    @cached_property
-    def flash_guests_without_iops(self) -> int:
-        """Number of guests on flash whose IOPS are unknown."""
-        return sum(group.count for group in self.flash if group.iops is None and not group.disks_only)
+    flash_guests_without_iops: int
 
 
-_MEDIUM_CACHE = EqualityCache[tuple[tuple[GuestGroup, ...], int, int], GroupsByMedium](maxsize=8)
-
-
-def classify_by_medium(groups: tuple[GuestGroup, ...], rules: Rulebook) -> GroupsByMedium:
-    """Split groups by medium; flash is for those that request it, or are unspecified and small or busy."""
-    min_bytes, max_iops = rules.whole("storage.disk_from"), rules.whole("storage.disk_iops")
-    return _MEDIUM_CACHE.get_or_compute((groups, min_bytes, max_iops), lambda: _classify(groups, min_bytes, max_iops))
-
-
-def groups_with_open_medium(groups: tuple[GuestGroup, ...], rules: Rulebook) -> tuple[GuestGroup, ...]:
-    """Return the groups that their size alone moves to hard disks, or nearly does."""
-    min_bytes = ceil_exact(rules("storage.disk_from") * min(Fraction(1), rules("storage.disk_ask_share")))
-    if summarise_guests(groups).max_disk_bytes < min_bytes:
-        return ()
-    return _large_and_quiet(groups, min_bytes, rules.whole("storage.disk_iops"))
-
-
-def _large_and_quiet(groups: tuple[GuestGroup, ...], min_bytes: int, max_iops: int) -> tuple[GuestGroup, ...]:
-    return tuple(
-        group for group in groups if group.storage is None and group.disk >= min_bytes and (group.iops or 0) <= max_iops
+def classify_by_medium(guests: GuestSummary, rules: Rulebook) -> GuestsByMedium:
+    """Split guests by medium; flash is for those that request it, or are unspecified and small or busy."""
+    groups = guests.groups
+    assumed = _large_and_quiet(guests, rules.whole("storage.disk_from"), rules)
+    disk_ids = {id(group) for group in (*assumed, *(group for group in groups if group.storage == "disk"))}
+    flash = summarise_guests(tuple(group for group in groups if id(group) not in disk_ids)) if disk_ids else guests
+    return GuestsByMedium(
+        flash,
+        summarise_guests(tuple(group for group in groups if id(group) in disk_ids) if disk_ids else ()),
+        assumed,
+        any(group.storage is None for group in groups),
+        sum(group.count for group in flash.groups if group.iops is None and not group.disks_only),
     )
 
 
-def _classify(groups: tuple[GuestGroup, ...], min_bytes: int, max_iops: int) -> GroupsByMedium:
-    assumed = _large_and_quiet(groups, min_bytes, max_iops)
-    any_unspecified = any(group.storage is None for group in groups)
-    if not assumed and all(group.storage != "disk" for group in groups):
-        return GroupsByMedium(groups, (), (), any_unspecified)
-    disk_ids = {id(group) for group in (*assumed, *(group for group in groups if group.storage == "disk"))}
-    flash = tuple(group for group in groups if id(group) not in disk_ids)
-    return GroupsByMedium(flash, tuple(group for group in groups if id(group) in disk_ids), assumed, any_unspecified)
+def groups_with_open_medium(guests: GuestSummary, rules: Rulebook) -> tuple[GuestGroup, ...]:
+    """Return the groups that their size alone moves to hard disks, or nearly does."""
+    min_bytes = ceil_exact(rules("storage.disk_from") * min(Fraction(1), rules("storage.disk_ask_share")))
+    return _large_and_quiet(guests, min_bytes, rules)
+
+
+def _large_and_quiet(guests: GuestSummary, min_bytes: int, rules: Rulebook) -> tuple[GuestGroup, ...]:
+    groups, max_iops = guests.groups if guests.max_disk_bytes >= min_bytes else (), rules.whole("storage.disk_iops")
+    return tuple(
+        group for group in groups if group.storage is None and group.disk >= min_bytes and (group.iops or 0) <= max_iops
+    )
 
 
 def average_write_share(guests: GuestSummary, rules: Rulebook) -> Fraction:

@@ -6,7 +6,9 @@ from dataclasses import replace
 from typing import Any
 
 from wizard.engine.demand.answers import Answers
-from wizard.model.project import Availability, Project, Site, Topology
+from wizard.model.project import Availability, GuestGroup, Project, Site, Topology
+from wizard.model.rulebook import Rulebook
+from wizard.model.topology import ROOM_COUNTS
 
 
 def resolve_sites(project: Project) -> dict[str, Any]:
@@ -19,9 +21,11 @@ def resolve_sites(project: Project) -> dict[str, Any]:
         occupied = {default_site if group.site is None else group.site for group in project.workload.groups}
         if len(occupied) == 1:
             sites = tuple(sorted(sites, key=lambda site: site.name not in occupied))
+    with_guests = [site for site in sites if site.name in occupied]
     return {
         "sites": sites,
-        "occupied": len(occupied) or 1,
+        "occupied": sum(site.count for site in with_guests) or 1,
+        "main_site": min(with_guests or sites, key=lambda site: site.role != "data"),
         "standby": _standby_site(sites, occupied, project.availability or Availability()),
         "witnesses": tuple(site for site in project.sites if site.role == "witness"),
         "links": project.site_links,
@@ -38,10 +42,86 @@ def _standby_site(sites: tuple[Site, ...], occupied: set[str], availability: Ava
     return empty[0] if is_needed and empty and len(data_sites) - len(empty) == 1 else None
 
 
-def with_main_topology(answers: Answers) -> Answers:
-    """Return the answers with a pinned topology applied to headquarters if failover to a standby site is manual."""
-    if answers.standby is None or answers.survive_site_loss or answers.pinned in (None, Topology.FLEET):
-        return answers
-    if answers.pinned is Topology.STRETCH_CEPH:
-        return answers
-    return replace(answers, pinned=Topology.FLEET, main_topology=answers.pinned)
+def with_site_settings_in_groups(project: Project) -> Project:
+    """Return a project whose groups have the HA setting of their site, and the VMs of all identical branches."""
+    sites = {site.name: site for site in project.sites if site.count > 1 or site.ha is not None}
+    if not sites:
+        return project
+    hosts = [site for site in project.sites if site.role != "witness"] or project.sites
+    default_site = min(hosts, key=lambda site: (site.role != "data", site.role == "standby")).name
+
+    def apply(group: GuestGroup) -> GuestGroup:
+        if (site := sites.get(default_site if group.site is None else group.site)) is None:
+            return group
+        ha = site.ha and group.migratable if group.ha is None else group.ha
+        return group.model_copy(update={"count": group.count * site.count, "ha": ha})
+
+    workload = project.workload.model_copy(update={"groups": tuple(map(apply, project.workload.groups))})
+    return project.model_copy(update={"workload": workload})
+
+
+def overall_topology(answers: Answers) -> Topology | None:
+    """Return the pinned topology, or a fleet if the project needs further clusters beside the pinned one."""
+    pinned, sites = answers.pins.topology, answers.sites
+    if pinned is Topology.STRETCH_CEPH:
+        return Topology.FLEET if len(joinable_rooms(answers)) == ROOM_COUNTS[pinned] else pinned
+    if pinned is None or (answers.occupied == 1 and answers.standby is None):
+        return pinned
+    may_span_all_sites = answers.survive_site_loss and all(site.role == "data" for site in sites)
+    return pinned if may_span_all_sites else Topology.FLEET
+
+
+def joinable_rooms(answers: Answers) -> tuple[str, ...]:
+    """Return the data sites that one cluster of a fleet could span, beside its branches or standby site."""
+    rooms = tuple(site.name for site in answers.sites if site.role == "data")
+    has_guests = answers.main_site.role == "data"
+    return rooms if has_guests and len(rooms) in ROOM_COUNTS.values() and len(rooms) < len(answers.sites) else ()
+
+
+def with_joined_rooms(answers: Answers, rooms: tuple[str, ...]) -> Answers:
+    """Return the answers for a fleet in which one cluster spans these rooms, so that none is another's standby."""
+    standby = answers.standby if answers.standby is None or answers.standby.name not in rooms else None
+    return replace(answers, rooms=rooms, standby=standby) if rooms else answers
+
+
+def without_branches(answers: Answers, rules: Rulebook) -> Answers:
+    """Return the answers that the project would have without its branches."""
+    names = {site.name for site in answers.branches}
+    groups = tuple(group for group in answers.groups if group.site not in names)
+    sites = tuple(site for site in answers.sites if site.name not in names)
+    occupied = len({answers.headquarters.name if group.site is None else group.site for group in groups})
+    return replace(answers.with_groups(groups, rules), sites=sites, occupied=occupied).without_unused_ha()
+
+
+def has_mutual_standby(answers: Answers) -> bool:
+    """Return whether several data sites with guests have to stand in for each other."""
+    has_targets = answers.site_rpo_minutes is not None or answers.site_rto_minutes is not None
+    is_required = (answers.survive_site_loss or has_targets) and not answers.rooms
+    return is_required and answers.standby is None and sum(site.role == "data" for site in answers.sites) > 1
+
+
+def takeover_sites(answers: Answers) -> set[str]:
+    """Return the names of the sites that start the guests of a lost one."""
+    if has_mutual_standby(answers):
+        return {site.name for site in answers.sites if site.role == "data"}
+    return set() if answers.standby is None else {answers.standby.name}
+
+
+def groups_by_site(answers: Answers) -> dict[str, tuple[GuestGroup, ...]]:
+    """Return the groups that normally run at each site. Those of joined rooms are listed under the first."""
+    names = {site.name: site.name for site in answers.sites} | dict.fromkeys(
+        answers.rooms, next(iter(answers.rooms), "")
+    )
+    by_site: dict[str, list[GuestGroup]] = {name: [] for name in names.values()}
+    headquarters = names[answers.headquarters.name]
+    for group in answers.groups:
+        by_site[headquarters if group.site is None else names.get(group.site, headquarters)].append(group)
+    return {name: tuple(groups) for name, groups in by_site.items()}
+
+
+def replicated_guests(answers: Answers) -> dict[str, tuple[GuestGroup, ...]]:
+    """Return the groups that another site takes over, for each site that has any."""
+    standby = None if answers.standby is None else answers.standby.name
+    by_site = groups_by_site(answers).items()
+    chosen = {name: tuple(group for group in groups if group.standby) for name, groups in by_site}
+    return {name: groups for name, groups in chosen.items() if groups and name != standby}

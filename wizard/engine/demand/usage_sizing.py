@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.formula import Formula
 from wizard.model.project import GuestGroup
 from wizard.model.units import ceil_exact
@@ -17,14 +16,9 @@ VCPUS_PER_CORE_FORMULA = Formula("min(most, vcpus / (busy * (1 + reserve) + othe
 """vCPUs per core, where ``busy`` is the cores in use and ``others`` the unmeasured vCPUs."""
 
 
-_RESIZED_CACHE = EqualityCache[tuple[tuple[GuestGroup, ...], Fraction], tuple[GuestGroup, ...]](maxsize=8)
-
-
 def size_by_usage(groups: tuple[GuestGroup, ...], reserve: Fraction) -> tuple[GuestGroup, ...]:
     """Return the groups with their used memory plus a reserve; unmeasured groups keep their allocation."""
-    return _RESIZED_CACHE.get_or_compute(
-        (groups, reserve), lambda: tuple(_resize_group(group, reserve) for group in groups)
-    )
+    return tuple(_resize_group(group, reserve) for group in groups)
 
 
 def _resize_group(group: GuestGroup, reserve: Fraction) -> GuestGroup:

@@ -11,6 +11,7 @@ from typing import NamedTuple
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.requests import requests_of
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys, cable_device, pair_keys
 from wizard.engine.drill.downtime import estimate_downtime, fleet_downtime
 from wizard.engine.drill.explanation import FailureExplainer, explain_backup_failure, failure_title, join_sentences
@@ -18,7 +19,6 @@ from wizard.engine.drill.figures import compute_failure_figures, remaining_compu
 from wizard.engine.drill.outcome import ClusterSimulator, FailureOutcome
 from wizard.engine.drill.scenarios import FailureScenario, worst_case_scenarios
 from wizard.engine.drill.standby import StandbyFailover
-from wizard.engine.fleet.sites import guests_by_site, own_guests
 from wizard.model.assessment import Design
 from wizard.model.failures import SERVICE_STATE_LABELS, Device, Downtime, Failure, GuestCounts, NodeGuests
 from wizard.model.names import ROLE_LABELS
@@ -35,19 +35,13 @@ def build_cluster_models(design: Design, answers: Answers, rules: Rulebook) -> I
     if not design.per_site:
         yield "", ClusterModel(design, answers, project_demand(answers, Ledger(rules)), answers.groups, rules)
         return
-    site_answers = {site.name: answers.for_site(site, groups) for site, groups in guests_by_site(answers)}
-    site_groups = own_guests(answers)
-    for number, site_design in enumerate(design.per_site, start=1):
-        cluster_answers = site_answers[site_design.site]
+    requests = requests_of(design.configuration, answers, rules)
+    for number, (site, request) in enumerate(zip(design.per_site, requests, strict=True), start=1):
+        # The drill names the site, which a request leaves out if it is a single one.
+        local = replace(request.answers, sites=request.rooms, quorum_host=answers.quorum_host)
         yield (
             f"{number}:",
-            ClusterModel(
-                site_design.design,
-                cluster_answers,
-                project_demand(cluster_answers, Ledger(rules)),
-                site_groups[site_design.site],
-                rules,
-            ),
+            ClusterModel(site.design, local, project_demand(local, Ledger(rules)), request.own_groups, rules),
         )
 
 

@@ -10,11 +10,11 @@ from typing import NamedTuple
 from wizard.engine.availability.site_recovery import SITE_RTO_TITLE
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.sites import takeover_sites
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.explanation import join_sentences
 from wizard.engine.drill.guests import GuestPlacement, guest_names
 from wizard.engine.drill.outcome import FailureOutcome
-from wizard.engine.fleet.sites import takes_over
 from wizard.model.assessment import Design
 from wizard.model.failures import Answer, Failure, GuestCounts, NodeGuests
 from wizard.model.names import abbreviate_vm_names
@@ -70,7 +70,7 @@ class StandbyFailover:
 
     def apply(self, failure: Failure, outcomes: Mapping[str, FailureOutcome], backups_survive: bool) -> Failure:
         """Return a failure as it ends after the failover; unchanged if no site is lost or none can take over."""
-        names = {site.name for site in self.answers.sites if takes_over(site, self.answers)}
+        names = takeover_sites(self.answers)
         targets = [prefix for prefix, model in self.models.items() if model.sites[0] in names]
         lost = [prefix for prefix, outcome in outcomes.items() if _SITE_KEY in outcome.failed]
         working = [prefix for prefix in targets if _is_intact(self.models[prefix], outcomes[prefix])]

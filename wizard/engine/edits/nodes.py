@@ -8,11 +8,12 @@ from collections.abc import Iterator, Sequence
 from wizard.engine.backup.plan import BackupPlan, resolve_backup
 from wizard.engine.choice.tie_breaker import with_quorum_host
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.requests import requests_of
 from wizard.engine.edits.paths import with_value
 from wizard.engine.edits.pools import as_zfs_pool
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.wiring import connect_cluster
-from wizard.engine.fleet.sites import build_site_context, guests_by_site, site_backup
+from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.network.layout import POINT_TO_POINT
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
@@ -25,11 +26,8 @@ from wizard.model.topology import SHARED_FAMILY, ZFS_FAMILY, Topology
 
 def cluster_context(configuration: Configuration, index: int, context: Context) -> tuple[Context, BackupPlan | None]:
     """Return the context and the backup plan of one cluster; in a fleet, those of its site."""
-    backup = resolve_backup(configuration.backup, context)
-    for site, guests in guests_by_site(context.answers) if configuration.topology is Topology.FLEET else ():
-        if site.name == configuration.clusters[index].site:
-            return build_site_context(site, guests, context), site_backup(site, backup, context)
-    return context, backup
+    request = requests_of(configuration, context.answers, context.rules)[index]
+    return request.context_in(context), backup_for(request, resolve_backup(configuration.backup, context), context)
 
 
 def with_node_counts(

@@ -87,7 +87,7 @@ def _distribute(sources: Sequence[PartSource], quantity: int) -> dict[Configurat
 def _set_servers(configuration: Configuration, line: BillLine, quantity: int, context: Context) -> Configuration:
     if line.sources[0].path[0] == "backup":
         return _set_backup_servers(configuration, quantity, context)
-    groups = [PartSource(source.path[:-1], 1, source.machines) for source in line.sources]
+    groups = [PartSource(source.path[:-1], source.sites, source.machines // source.sites) for source in line.sources]
     counts = _distribute(groups, quantity)
     for index, cluster in enumerate(configuration.clusters):
         before = [group.count for group in cluster.groups]

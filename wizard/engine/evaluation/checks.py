@@ -9,6 +9,7 @@ from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute import findings as compute
 from wizard.engine.demand.context import Context
 from wizard.engine.evaluation import part_findings
+from wizard.engine.evaluation.missed_pins import check_pins
 from wizard.engine.network import findings as network
 from wizard.engine.storage import findings as storage
 from wizard.engine.topologies import findings as topologies
@@ -29,6 +30,7 @@ def sort_by_severity(findings: Iterable[Finding]) -> tuple[Finding, ...]:
 
 
 _CHECKS: tuple[DesignCheck, ...] = (
+    check_pins,
     topologies.check_redundancy,
     topologies.check_rack_layout,
     topologies.check_empty_sites,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
@@ -12,6 +12,8 @@ from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.requests import ClusterRequest
+from wizard.engine.demand.sites import replicated_guests
 from wizard.engine.evaluation.design import as_blockers
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.replication import (
@@ -24,7 +26,6 @@ from wizard.engine.fleet.replication import (
     record_links,
     replicated_groups,
 )
-from wizard.engine.fleet.sites import build_site_context, guests_by_site, replicated_guests, takes_over
 from wizard.engine.storage.performance import restore_write_rate
 from wizard.model.assessment import Finding, Level, Reason, Recovery
 from wizard.model.backup import BackupDesign
@@ -46,36 +47,40 @@ class SiteFailover(NamedTuple):
     findings: tuple[Finding, ...]
 
 
-def standby_clusters(configuration: Configuration, context: Context) -> list[ClusterConfiguration]:
-    """Return the clusters that take over the guests of a lost site."""
-    names = {site.name for site in context.answers.sites if takes_over(site, context.answers)}
-    return [cluster for cluster in configuration.clusters if cluster.site in names]
+class Takeover(NamedTuple):
+    """The clusters that start the guests of a lost site, and how the guests get there."""
+
+    method: ReplicationMethod
+    clusters: list[tuple[ClusterConfiguration, ClusterRequest]]
+    violations: tuple[Reason, ...]
 
 
-def replication_method(configuration: Configuration, context: Context) -> ReplicationMethod | None:
+def plan_takeover(
+    configuration: Configuration, requests: Sequence[ClusterRequest], context: Context
+) -> Takeover | None:
     """Return the stored method, or else the first that the hardware allows; None if no site takes over."""
-    clusters = standby_clusters(configuration, context)
-    if not clusters or not replicated_guests(context.answers):
+    clusters = [pair for pair in zip(configuration.clusters, requests, strict=True) if pair[1].takes_over]
+    if not clusters or not (sources := replicated_guests(context.answers)):
         return None
-    if context.answers.standby is None:
-        return "backup-sync"
-    if clusters[0].replication is not None:
-        return clusters[0].replication.method
-    possible = (method for method in COMPATIBLE_TOPOLOGIES if not any(_violations(method, configuration, context)))
-    return next(possible, "backup-sync")
+    ends, stored = {*sources, *(cluster.site for cluster, _ in clusters)}, clusters[0][0].replication
+    methods: list[ReplicationMethod] = ["backup-sync"]
+    if context.answers.standby is not None:
+        methods = [stored.method] if stored else list(COMPATIBLE_TOPOLOGIES)
+    for method in methods:
+        if not (reasons := tuple(_violations(method, configuration, ends, context))):
+            break
+    return Takeover(method, clusters, reasons)
 
 
-def _violations(method: ReplicationMethod, configuration: Configuration, context: Context) -> Iterator[Reason]:
+def _violations(
+    method: ReplicationMethod, configuration: Configuration, ends: Container[str | None], context: Context
+) -> Iterator[Reason]:
     yield from method_violations(method, context)
     if method == "backup-sync" and (configuration.backup is None or configuration.backup.locations == 1):
         text = Text("Nothing is replicated to the standby hosts: this needs a backup server at each of 2 sites.")
         yield context.reason("fleet.failover", text)
-    sites = {
-        *replicated_guests(context.answers),
-        *(cluster.site for cluster in standby_clusters(configuration, context)),
-    }
     for cluster in configuration.clusters:
-        if cluster.site in sites and cluster.topology not in COMPATIBLE_TOPOLOGIES[method]:
+        if cluster.site in ends and cluster.topology not in COMPATIBLE_TOPOLOGIES[method]:
             text = Text("{method} does not work with the topology at {site}: {topology}.")
             values = {"method": REPLICATION_LABELS[method], "topology": TOPOLOGY_LABELS[cluster.topology]}
             yield context.reason("fleet.failover", text.filled(site=cluster.site, **values))
@@ -91,7 +96,7 @@ def start_duration(guests: int, restore_minutes: int | None = None) -> BoundForm
 
 
 def evaluate_site_failover(
-    configuration: Configuration,
+    takeover: Takeover | None,
     recovery: Recovery,
     backup: tuple[BackupPlan | None, BackupDesign | None],
     context: Context,
@@ -99,13 +104,14 @@ def evaluate_site_failover(
 ) -> SiteFailover:
     """Add the figures for the loss of a site to a fleet's recovery, if another site takes over."""
     (plan, backup_design), answers = backup, context.answers
-    if (method := replication_method(configuration, context)) is None:
+    if takeover is None:
         return SiteFailover(None, recovery, ())
-    window, clusters = (
+    method, clusters, window = (
+        takeover.method,
+        takeover.clusters,
         backup_design.backup_window_minutes if backup_design else 0,
-        standby_clusters(configuration, context),
     )
-    replication = (answers.standby and clusters[0].replication) or plan_replication(method, window, context)
+    replication = (answers.standby and clusters[0][0].replication) or plan_replication(method, window, context)
     links, groups = record_links(replication, context, ledger), replicated_groups(context)
     guests = sum(group.count for group in groups)
     standby = Standby(
@@ -116,7 +122,7 @@ def evaluate_site_failover(
         sum(group.count for group in answers.groups if not group.standby),
         links,
     )
-    if reasons := (*_violations(method, configuration, context), *link_violations(links, context)):
+    if reasons := (*takeover.violations, *link_violations(links, context)):
         return SiteFailover(standby, recovery, tuple(as_blockers(reasons)))
     demand = demand_of(groups, context)
     restore = _record_restore(clusters, demand.disk_bytes, plan, context, ledger) if method == "backup-sync" else None
@@ -133,13 +139,17 @@ def evaluate_site_failover(
 
 
 def _record_restore(
-    clusters: list[ClusterConfiguration], data: int, plan: BackupPlan | None, context: Context, ledger: Ledger
+    clusters: list[tuple[ClusterConfiguration, ClusterRequest]],
+    data: int,
+    plan: BackupPlan | None,
+    context: Context,
+    ledger: Ledger,
 ) -> Any:
     """Return the time to restore the guests on the slowest of the clusters that take them over [minutes]."""
     assert plan is not None
-    sites, durations = {site.name: (site, groups) for site, groups in guests_by_site(context.answers)}, []
-    for hardware in clusters:
-        local = build_site_context(*sites[hardware.site or ""], context)
+    durations = []
+    for hardware, request in clusters:
+        local = request.context_in(context)
         cluster = resolve_cluster(hardware.changed(site=None), local)
         gbps = backup_link_gbps({need.name: kind.gbps for need, kind in cluster.network.ports}, local)
         durations.append(

@@ -2,227 +2,128 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Sequence
+from dataclasses import replace
 from decimal import Decimal
 from itertools import chain
 
-from wizard.engine.backup.expansion import expanded_backups
-from wizard.engine.backup.plan import BackupPlan, backup_configuration, on_existing_switches
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
-from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
-from wizard.engine.edits.nodes import cluster_context
+from wizard.engine.demand.requests import ClusterRequest, requests_of
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.evaluation.missed_pins import PIN_RULE
 from wizard.engine.evaluation.runway import last_fitting_month
 from wizard.engine.existing.compatibility import check_compatibility
 from wizard.engine.existing.conditions import qualify_answer
-from wizard.engine.existing.extension import ExtensionContext, build_extension, with_inventory_findings
+from wizard.engine.existing.extension import describe_extension, with_inventory_findings
 from wizard.engine.existing.findings import check_server_assumptions
 from wizard.engine.existing.headline import explain_no_topology, verdict_texts
-from wizard.engine.extension.inventory import server_of_group
+from wizard.engine.existing.owned import (
+    ExistingInputs,
+    check_unused_servers,
+    owned_layouts,
+    owned_servers,
+    with_owned_servers,
+)
 from wizard.engine.extension.plan import ExtensionPlan
 from wizard.engine.extension.rebuild import is_rebuild
 from wizard.engine.extension.search import ExtensionSearch
-from wizard.engine.fleet.sites import build_site_context, guests_by_site, require_site
-from wizard.engine.licences.calculator import LicenceCalculator
 from wizard.engine.search.first_limit import with_first_limit
+from wizard.engine.search.fleet import size_layout
+from wizard.engine.search.given_hardware import size_closest
+from wizard.engine.search.layout import Layout, SizedLayout, size_clusters
+from wizard.engine.search.project_search import ProjectSearch, planned_backup
+from wizard.engine.search.propose import extension_search
 from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.capacity import capacity_violations
 from wizard.engine.violations.cluster import hardware_violations
 from wizard.model.assessment import Design, Finding, Level
 from wizard.model.calculation import Calculation
-from wizard.model.catalogue import Catalogue
 from wizard.model.configuration import NO_HARDWARE, Configuration
 from wizard.model.existing import ExistingAssessment, Extension, ResourceRunway, Shortfall, has_ended
-from wizard.model.hardware import Hardware
-from wizard.model.project import Existing, ExtensionKind, Server, Topology
+from wizard.model.money import integer_cents
+from wizard.model.pins import NODE_PINS
+from wizard.model.project import Existing, ExtensionKind, Topology
 from wizard.model.rulebook import Rulebook
 from wizard.model.runway import first_limit
 from wizard.model.text import Text
 
 
-@dataclass(frozen=True, slots=True)
-class ExistingInputs:
-    """The project's existing servers, and the backup and subscription explicitly requested for them."""
-
-    existing: Existing
-    hardware: Hardware
-    backup: bool
-    subscription: str | None
-
-
-def assess_existing(
-    inputs: ExistingInputs, context: Context, parts: Catalogue, backup: BackupPlan | None, new_cents: int | None
-) -> ExistingAssessment:
+def assess_existing(inputs: ExistingInputs, search: ProjectSearch, best_new: Design | None) -> ExistingAssessment:
     """Assess the existing servers and find extensions for them.
 
     Parameters
     ----------
     inputs
         The existing servers and the additions requested for them.
-    context
-        The context of the new designs.
-    parts
-        The complete catalogue, since existing servers accept parts that no new one would use.
-    backup
-        The backup servers of the new designs.
-    new_cents
-        Price of the cheapest new design with its licences, which no extension may exceed [cents].
+    search
+        The search with the owned machines outside the clusters.
+    best_new
+        The best design with new hardware, whose price no extension may exceed.
     """
-    existing, built = _without_retired(inputs.existing, inputs.hardware), inputs.existing.configuration
-    full_context = replace(context, catalogue=parts)
-    has_nodes = bool(inputs.existing.servers or (built and built.clusters))
-    requested_backup = backup if inputs.backup or not has_nodes else None
-    shared = _shared_machines(built, requested_backup, full_context)
-    changes_level = built is None and inputs.subscription not in (None, existing.subscription)
-    needs_subscriptions = changes_level or existing.needs_reinstallation
-    extension_context = ExtensionContext(
-        existing, inputs.hardware, full_context, shared, needs_subscriptions, requested_backup
-    )
-    if not has_nodes:
+    if not inputs.has_nodes:
         answer = Text("Your servers are retained")
         because = Text("They have not been specified, so only the additions are sized.")
-        extension = build_extension("parts", {}, extension_context)
+        extension = describe_extension(size_clusters((), search), inputs, search)
         return ExistingAssessment(
             "enough", answer, because, None, None, None, Shortfall(), (), extension, (), (), (), ()
         )
-    searches = list(
-        _build_searches(existing, inputs.hardware, context, parts)
-        if built is None
-        else _searches_for_configuration(built.all_owned(), existing, context, parts)
-    )
-    limit = INFEASIBLE_CENTS if new_cents is None else new_cents - (0 if backup is None else backup.cents)
-    if len(searches) > 1 and context.demand.licensed:
-        limit += LicenceCalculator(context).owned_cents  # the plans of a fleet's sites do not deduct them
-    plans_by_site = {
-        search.name: search.cheapest_plans(limit) if existing.servers or built else {} for search in searches
-    }
-    extensions = [build_extension(way, plans, extension_context) for way, plans in _combine_site_plans(plans_by_site)]
-    return _build_assessment(searches, extensions, extension_context)
+    if best_new is not None:
+        backup = planned_backup(search.cache)
+        search = replace(search, max_cents=integer_cents(best_new.comparison_net) - (backup.cents if backup else 0))
+    layouts = owned_layouts(inputs, search, has_failover=bool(best_new and best_new.recovery.site_loss_survived))
+    results = ((layout, _size_extensions(layout, inputs, search)) for layout in layouts)
+    layout, sized = next(((layout, sized) for layout, sized in results if sized), (layouts[0], []))
+    unused = tuple(check_unused_servers(layout, inputs, search.context))
+    by_way: dict[ExtensionKind, Extension] = {}
+    for extension in (describe_extension(one, inputs, search, unused) for one in sized):
+        by_way.setdefault(extension.way, extension)
+    requests = [request for request, _ in sized[0].clusters] if sized else layout.requests
+    searches = [extension_search(request, search) for request in _with_servers(requests, inputs, search.context)]
+    return _build_assessment(searches, list(by_way.values()), inputs, search)
+
+
+def _size_extensions(layout: Layout, inputs: ExistingInputs, search: ProjectSearch) -> list[SizedLayout]:
+    """Return a design that keeps servers for each way to extend them, the cheapest first."""
+
+    def size(way: ExtensionKind | None) -> SizedLayout:
+        variant, built = replace(search, way=way), inputs.existing.configuration or NO_HARDWARE
+        running = [cluster.replication.method for cluster in built.clusters if cluster.replication]
+        if running and (same := size_layout(layout, variant, running[:1])).fits:
+            return same
+        sized = size_layout(layout, variant)
+        is_pinned = layout.is_fleet and layout.answers.has_pins(NODE_PINS)
+        return size_closest([layout], variant) if sized.design is None and is_pinned else sized
+
+    cheapest = size(None)
+    proposals = [proposal for _, proposal in cheapest.clusters if proposal.plan is not None]
+    ways = dict.fromkeys(way for proposal in proposals for way in proposal.ways[1:])
+    return [cheapest, *(sized for sized in map(size, ways) if sized.design is not None)] if proposals else []
+
+
+def _with_servers(requests: Sequence[ClusterRequest], inputs: ExistingInputs, context: Context) -> list[ClusterRequest]:
+    """Return the requests that have servers; if none has, the main one with an empty list of them."""
+    nothing = owned_servers(inputs.existing.model_copy(update={"servers": ()}), inputs, context.catalogue)
+    main = min(requests, key=lambda request: request.role != "main")
+    return [request for request in requests if request.owned and request.needs_servers] or [
+        replace(main, owned=nothing)
+    ]
 
 
 def check_retained_servers(design: Design, inputs: ExistingInputs, context: Context) -> Design:
     """Return edited, fixed or sent hardware with the findings that an extension of its inventory servers has."""
-    configuration, existing = design.configuration, _without_retired(inputs.existing, inputs.hardware)
-    plans = [
-        ExtensionPlan(
-            cluster,
-            cluster_context(configuration, index, context)[0],
-            existing,
-            is_rebuild(existing, cluster.topology, adds_nodes=not all(group.owned for group in cluster.groups)),
-            configuration.quorum_host is not None,
-        )
-        for index, cluster in enumerate(configuration.clusters)
-        if any(group.server for group in cluster.groups)
-    ]
-    added = [server_of_group(group, None, context.on.year) for plan in plans for group in plan.new]
-    subscribes = any(group.subscription for plan in plans for group in plan.kept)
-    extension_context = ExtensionContext(existing, inputs.hardware, context, NO_HARDWARE, subscribes)
-    return with_inventory_findings(design, plans, added, extension_context) if plans else design
-
-
-def _shared_machines(built: Configuration | None, new_backup: BackupPlan | None, context: Context) -> Configuration:
-    """Return the machines outside the clusters: the owned ones with enough backup capacity, or a new backup."""
-    shared = NO_HARDWARE if built is None else built.all_owned().changed(clusters=())
-    if shared.backup is None:
-        return shared.changed(
-            backup=backup_configuration(new_backup and on_existing_switches(new_backup, context), context)
-        )
-    designs = (evaluate(Configuration(backup=backup), context) for backup in expanded_backups(shared.backup, context))
-    cheapest = min(
-        (design for design in designs if not design.blockers), key=lambda design: design.price.total_net, default=None
-    )
-    return shared if cheapest is None else shared.changed(backup=cheapest.configuration.backup)
-
-
-def _searches_for_configuration(
-    built: Configuration, existing: Existing, context: Context, parts: Catalogue
-) -> Iterator[ExtensionSearch]:
-    """Yield a search for each owned cluster."""
-    sites = {site.name: (site, groups) for site, groups in guests_by_site(context.answers)}
-    for number, cluster in enumerate(built.clusters):
-        local = context
-        if cluster.site is not None:
-            require_site(cluster.site, sites, f"existing.configuration.clusters.{number}.site")
-            local = build_site_context(*sites[cluster.site], context, has_vote=context.answers.quorum_host)
-        running = existing.model_copy(update={"servers": (), "topology": cluster.topology, "replication": None})
-        yield ExtensionSearch(
-            cluster.site or "",
-            running,
-            replace(local, catalogue=parts),
-            SearchCache(local),
-            cluster.changed(site=None),
-            built.quorum_host is not None,
-        )
-
-
-def _without_retired(existing: Existing, hardware: Hardware) -> Existing:
-    """Remove the servers to be retired: the oldest first and, among equally old ones, the smallest."""
-    servers, to_retire = list(existing.servers), existing.retire
-    for n in sorted(range(len(servers)), key=lambda n: (hardware.completed(servers[n]).year or 0, servers[n].memory)):
-        retired = min(to_retire, servers[n].count)
-        servers[n], to_retire = servers[n].model_copy(update={"count": servers[n].count - retired}), to_retire - retired
-    return existing.model_copy(update={"servers": tuple(server for server in servers if server.count)})
-
-
-def _build_searches(
-    existing: Existing, hardware: Hardware, context: Context, parts: Catalogue
-) -> Iterator[ExtensionSearch]:
-    """Yield one search, or one per site of a fleet. Servers without a known site go to the main site."""
-    answers = context.answers
-    fleet = (
-        (answers.occupied > 1 or answers.standby is not None)
-        and not answers.survive_site_loss
-        and Topology.STRETCH_CEPH not in (answers.pinned, existing.topology)
-    )
-    names = {site.name for site in (*answers.sites, *answers.witnesses)} - {""}
-    main_site = (answers.headquarters if fleet else answers.sites[0]).name or None
-    servers = [
-        (server.site if server.site in names else main_site, hardware.completed(server)) for server in existing.servers
-    ]
-
-    def build_search(
-        name: str, site_servers: Iterable[tuple[str | None, Server]], cluster_context: Context
-    ) -> ExtensionSearch:
-        located = tuple(
-            server.model_copy(update={"site": site, "core_share": hardware.core_share(server, parts.cpus)})
-            for site, server in site_servers
-        )
-        vendors = Counter(server_vendor for server in located if (server_vendor := hardware.vendor(server)) is not None)
-        vendor = cluster_context.answers.cpu_vendor or max(vendors, key=vendors.__getitem__, default=None)
-        cluster_context = replace(cluster_context, answers=replace(cluster_context.answers, cpu_vendor=vendor))
-        return ExtensionSearch(
-            name,
-            existing.model_copy(update={"servers": located}),
-            replace(cluster_context, catalogue=parts),
-            SearchCache(cluster_context),
-        )
-
-    if not fleet:
-        yield build_search("", servers, context)
-    for site, groups in guests_by_site(answers) if fleet else ():
-        if groups:
-            local_context = build_site_context(site, groups, context, has_vote=answers.quorum_host)
-            yield build_search(
-                site.name,
-                ((None, server) for server_site, server in servers if server_site == site.name),
-                local_context,
-            )
-
-
-def _combine_site_plans(
-    plans_by_site: dict[str, dict[ExtensionKind, ExtensionPlan]],
-) -> Iterator[tuple[ExtensionKind, dict[str, ExtensionPlan]]]:
-    """Yield one cluster's plans by price, or for a fleet the combination of each site's cheapest plan."""
-    ranked = {name: sorted(ways.values(), key=lambda plan: plan.cents) for name, ways in plans_by_site.items()}
-    if len(ranked) == 1:
-        yield from ((plan.way, {name: plan}) for name, plans in ranked.items() for plan in plans)
-    elif all(ranked.values()):
-        ways = {plans[0].way for plans in ranked.values() if plans[0].hardware_cents} or {"parts"}
-        yield ways.pop() if len(ways) == 1 else "both", {name: plans[0] for name, plans in ranked.items()}
+    configuration, clusters = design.configuration, []
+    requests = with_owned_servers(requests_of(configuration, context.answers, context.rules), inputs, context)
+    for cluster, request in zip(configuration.clusters, requests, strict=True):
+        if any(group.server for group in cluster.groups):
+            owned = request.owned or owned_servers(inputs.existing, inputs, context.catalogue)
+            adds_nodes = not all(group.owned for group in cluster.groups)
+            needs_rebuild = is_rebuild(owned.existing, cluster.topology, adds_nodes=adds_nodes)
+            has_quorum_host = configuration.quorum_host is not None
+            plan = ExtensionPlan(cluster, request.context_in(context), owned.existing, needs_rebuild, has_quorum_host)
+            clusters.append((replace(owned, needs_subscriptions=any(group.subscription for group in plan.kept)), plan))
+    return with_inventory_findings(design, clusters, inputs, context) if clusters else design
 
 
 def _best_unextended_plan(search: ExtensionSearch, extended: Topology | None) -> tuple[int, ExtensionPlan | None]:
@@ -252,14 +153,16 @@ def _best_unextended_plan(search: ExtensionSearch, extended: Topology | None) ->
 
 
 def _build_assessment(
-    searches: Sequence[ExtensionSearch], extensions: Sequence[Extension], inputs: ExtensionContext
+    searches: Sequence[ExtensionSearch], extensions: Sequence[Extension], inputs: ExistingInputs, project: ProjectSearch
 ) -> ExistingAssessment:
-    context, cheapest = inputs.context, next(iter(extensions), None)
-    best = [(*_best_unextended_plan(search, cheapest.topology if cheapest else None), search) for search in searches]
+    context, cheapest = project.context, next(iter(extensions), None)
+    clusters = cheapest.design.configuration.clusters if cheapest and cheapest.design else ()
+    extended = {cluster.site: cluster.topology for cluster in clusters}
+    best = [(*_best_unextended_plan(search, extended.get(search.request.site)), search) for search in searches]
     months, plan, search = min(best, key=lambda entry: entry[0])
     sufficient = plan is not None and plan.is_sufficient and not plan.needs_rebuild
     plans = [site_plan for _, site_plan, _ in best if site_plan is not None]
-    designs = [_evaluate_unextended(site_plan, inputs.shared) for site_plan in plans]
+    designs = [_evaluate_unextended(site_plan, project.owned) for site_plan in plans]
     lasting, calculations = ((), ()) if plan is None else _runway_before_extension(designs[plans.index(plan)])
     first = first_limit(lasting)
     until = first.until if first and months >= 0 else None
@@ -270,15 +173,25 @@ def _build_assessment(
         answer = answer if until else Text("No, not as they are")
     shortfalls = [site_plan.shortfall for site_plan in plans]
     findings = (
-        *(finding for design in designs for finding in design.findings if finding.level is Level.WARNING),
+        *(
+            finding
+            for design in designs
+            for finding in design.findings
+            if finding.level is Level.WARNING and finding.rule != PIN_RULE
+        ),
         *(finding for site_plan in plans for finding in check_server_assumptions(site_plan)),
-        *check_compatibility(inputs.existing, (), inputs.hardware, context),
+        *(
+            finding
+            for one in searches
+            if one.request.owned
+            for finding in check_compatibility(one.request.owned.as_stated, (), inputs.hardware, context)
+        ),
     )
     return ExistingAssessment(
         verdict="enough" if sufficient else "extend",
         answer=qualify_answer(answer, plans) if months >= 0 and not has_ended(until, context.on) else answer,
-        because=Text("{site}: {reason}", site=search.name, reason=because)
-        if search.name and not sufficient
+        because=Text("{site}: {reason}", site=search.request.site, reason=because)
+        if search.request.site and not sufficient
         else because,
         topology=Topology.FLEET if len(searches) > 1 else None if plan is None else plan.hardware.topology,
         failures_tolerated=min(_tolerated_failures(site_plan) for _, site_plan, _ in best),
@@ -293,8 +206,7 @@ def _build_assessment(
     )
 
 
-def _evaluate_unextended(plan: ExtensionPlan, shared: Configuration) -> Design:
-    owned = shared if shared.backup is not None and shared.backup.servers.owned else shared.changed(backup=None)
+def _evaluate_unextended(plan: ExtensionPlan, owned: Configuration) -> Design:
     return with_first_limit(evaluate(owned.changed(clusters=(plan.hardware,)), plan.context), plan.context)
 
 

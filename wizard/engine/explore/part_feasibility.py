@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from typing import Any, Final, Literal
+from typing import Final, Literal
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.assess import assess
@@ -19,8 +19,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.search.cluster import size_topology
-from wizard.engine.search.fleet import size_fleet
+from wizard.engine.search.topologies import size_fleet, size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.assessment import JudgedTopology
 from wizard.model.catalogue import Catalogue
@@ -79,8 +78,7 @@ def evaluate_parts(
 
 
 def _with_pinned_part(answers: Answers, kind: PartKind, part_id: str) -> Answers:
-    pin: dict[str, Any] = {kind: part_id}
-    return replace(answers, **pin)
+    return replace(answers.with_pins(**{kind: part_id}), shared_pins=answers.shared_pins.changed(**{kind: part_id}))
 
 
 def _exclusion_reason(topologies: Sequence[Topology], cache: SearchCache, backup: BackupPlan | None) -> Text | None:
@@ -95,4 +93,4 @@ def _exclusion_reason(topologies: Sequence[Topology], cache: SearchCache, backup
 
 def _size_by_id(topology: Topology, cache: SearchCache, backup: BackupPlan | None) -> JudgedTopology:
     kind = next((kind for kind in TOPOLOGY_SPECS if kind.id is topology), None)
-    return size_fleet(cache.context, backup) if kind is None else size_topology(kind, cache, backup)
+    return size_fleet(cache, backup) if kind is None else size_topology(kind, cache, backup)

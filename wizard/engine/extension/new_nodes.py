@@ -26,8 +26,9 @@ def configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant]
     The nodes first cover only the missing totals. If a guest then cannot be placed, a few larger ones are tried.
     """
     demand = plan.context.demand
-    cores = _minimum_per_new_node(plan, "cores", range(1, required_capacity(plan.cluster, plan.context)[0].cores + 2))
-    memory = _minimum_per_new_node(plan, "memory", range(GIB, demand.required_memory_bytes + GIB + 1, GIB))
+    required = required_capacity(plan.cluster, plan.context)[0]
+    cores = _minimum_per_new_node(plan, "cores", range(1, required.cores + 2))
+    memory = _minimum_per_new_node(plan, "memory", range(GIB, required.memory_bytes + GIB + 1, GIB))
     if cores is None or memory is None:
         return None
     guest_cores = ceil_exact(demand.largest_weighted_vcpus / demand.vcpus_per_core)

@@ -119,6 +119,11 @@ def has_additions(group: NodeGroup) -> bool:
     return any(not component.owned and component is not group.subscription for component in group.components())
 
 
+def has_added_memory(group: NodeGroup) -> bool:
+    """Return whether memory is bought for a machine."""
+    return any(not modules.owned for modules in group.memory)
+
+
 def price_cents(components: Iterable[Component[Part]], context: Context) -> int:
     """Return the price of the components that are not owned, with subscriptions over the years [cents].
 

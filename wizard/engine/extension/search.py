@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from itertools import islice
+from itertools import islice, product
 
 from wizard.checkpoint import checkpoint
 from wizard.engine.availability.recovery import meets_rto
@@ -15,13 +15,14 @@ from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import LOOSEST_LIMITS
+from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, enforced_limits
+from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.evaluation.wiring import connect_cluster
 from wizard.engine.extension.drives import drive_upgrades, is_unconfigured
 from wizard.engine.extension.inventory import group_of_server, with_disk_mirrors
 from wizard.engine.extension.memory import memory_upgrades
 from wizard.engine.extension.new_nodes import add_boot_drives_and_controller, configure_new_nodes
-from wizard.engine.extension.plan import ExtensionPlan, free_slots
+from wizard.engine.extension.plan import ExtensionPlan, free_slots, has_added_memory
 from wizard.engine.extension.rebuild import is_rebuild
 from wizard.engine.storage.arrays import attach_external_storage
 from wizard.engine.topologies import TOPOLOGY_SPECS
@@ -29,6 +30,7 @@ from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
 from wizard.engine.violations.cluster import needs_third_vote
 from wizard.engine.violations.network import network_violations
+from wizard.model.catalogue import Catalogue
 from wizard.model.configuration import ClusterConfiguration, unowned
 from wizard.model.existing import TopologyTrial
 from wizard.model.node_group import NodeGroup
@@ -39,25 +41,42 @@ _STORAGE_PREFERENCE = (StorageKind.EXTERNAL, StorageKind.CEPH, StorageKind.ZFS, 
 """Preference among sufficient topologies: existing storage first, then the least data loss in a failure."""
 
 
+_MACHINE_PINS = ("platform", "vendor", "cpu", "sockets", "memory_per_node")
+"""The pins that decide which machines can be added."""
+
+
 @dataclass(frozen=True)
 class ExtensionSearch:
-    """The search for servers that form one cluster, with its guests. ``name`` is the site name in a fleet."""
+    """The search for the owned servers of one cluster, with its guests."""
 
-    name: str
+    request: ClusterRequest
     existing: Existing
     context: Context
     cache: SearchCache
     """Search cache for new machines, which use a smaller selection of parts than existing servers."""
+    max_cents: int
     built: ClusterConfiguration | None = None
     """The owned cluster, if its configuration is known. Otherwise it is formed from ``existing.servers``."""
     has_quorum_host: bool = False
+    nodes_per_site: int | None = None
+    """The exact number of nodes to extend to."""
+
+    @classmethod
+    def of(cls, request: ClusterRequest, context: Context, parts: Catalogue, max_cents: int) -> ExtensionSearch:
+        """Return the search in a request's context; ``parts`` has everything that existing servers accept."""
+        owned = request.owned
+        assert owned is not None
+        if context.answers.pins.cpu_vendor is None:
+            context = replace(context, answers=context.answers.with_pins(cpu_vendor=owned.cpu_vendor))
+        complete, cache = replace(context, catalogue=parts), SearchCache(context)
+        return cls(request, owned.existing, complete, cache, max_cents, owned.built, owned.has_quorum_host)
 
     @cached_property
     def topology_kinds(self) -> list[TopologySpec]:
         """The topologies to try: the current one may grow into another with the same kind of storage."""
         pinned, current = None if self.built else self.context.answers.pinned, self.existing.topology
         storages = {kind.id: kind.build_shape(self.context, kind.id, 2).storage for kind in TOPOLOGY_SPECS}
-        kinds = [kind for kind in TOPOLOGY_SPECS if pinned in (None, kind.id)]
+        kinds = [kind for kind in TOPOLOGY_SPECS if pinned in (None, kind.id) and kind.id in self.request.topologies]
         if pinned is None and current is not None and current in storages:
             same_storage = [kind for kind in kinds if storages[kind.id] is storages[current]]
             is_possible = self.built is not None or any(
@@ -80,20 +99,20 @@ class ExtensionSearch:
         if not servers or any(server.drives or server.free_bays is not None for server in servers):
             return True
         if shape.storage is StorageKind.EXTERNAL:
-            return bool(answers.storage) or answers.array is not None
+            return bool(answers.storage) or answers.pins.array is not None
         shared = shape.storage is StorageKind.CEPH and shape.sites == 1
         return not (shape.topology is self.existing.topology and (shared or not adds_nodes))
 
     def _candidate_shapes(self, kind: TopologySpec) -> Iterator[Shape]:
         """Yield shapes of any node count with the requested copies, but no fewer copies than are safe."""
         answers = self.context.answers
-        copies = self.built.copies if self.built else answers.copies
+        copies = self.built.copies if self.built else answers.pins.copies
         needs_more_copies = any(shape.copies < (copies or 0) for shape in islice(kind.shapes(self.context), 1))
-        unpinned = replace(answers, nodes_per_site=None, copies=copies if needs_more_copies else None)
+        unpinned = answers.with_pins(nodes_per_site=self.nodes_per_site, copies=copies if needs_more_copies else None)
         shapes = pinned_shapes(kind, replace(self.context, answers=unpinned))
         return (shape for shape in distribute_over_racks(shapes, self.context) if meets_rto(shape, self.context))
 
-    def _owned_cluster(self, shape: Shape) -> ClusterConfiguration | None:
+    def owned_cluster(self, shape: Shape, *, adds_nodes: bool = False) -> ClusterConfiguration | None:
         """Return the owned hardware as it would be used in a shape's topology; None if it cannot be."""
         if self.built is not None:
             return self.built if shape.sites == self.built.rooms else None
@@ -110,6 +129,7 @@ class ExtensionSearch:
         return ClusterConfiguration.model_construct(
             topology=shape.topology,
             groups=tuple(group if shape.sites > 1 else group.changed(site=None) for group in groups),
+            storage_specified=self._is_storage_specified(shape, adds_nodes=adds_nodes),
             tie_breaker=witness and witness.changed(count=1, site=None),
         )
 
@@ -120,7 +140,7 @@ class ExtensionSearch:
         """
         owned = None
         for shape in () if kind.exclusion_reasons(self.context) else self._candidate_shapes(kind):
-            if (owned := owned or self._owned_cluster(shape)) is None:
+            if (owned := owned or self.owned_cluster(shape)) is None:
                 return
             sites = [site.name for site in self.context.answers.sites] if shape.sites > 1 else [None]
             missing = {
@@ -159,27 +179,56 @@ class ExtensionSearch:
             reasons = kind.exclusion_reasons(self.context) or (self.context.reason("cluster.nodes_minimum", text),)
             yield TopologyTrial(kind.id, reasons)
 
-    def cheapest_plans(self, limit: int) -> dict[ExtensionKind, ExtensionPlan]:
-        """Return the cheapest plan of each kind below ``limit`` cents; parts plus nodes only if that is cheapest.
+    @cached_property
+    def cheapest_plans(self) -> dict[ExtensionKind, ExtensionPlan]:
+        """The cheapest plan of each kind below the price limit; parts plus nodes only if that is cheapest.
 
-        A running cluster keeps its topology if it can be extended in it.
+        A running cluster keeps its topology if it can be extended in it. Pins are given up last, and then reported.
         """
-        for needs_rebuild in (False, True):
-            unextended = (plan for plan in self.unextended_plans.values() if plan.needs_rebuild == needs_rebuild)
-            if (sufficient := next((plan for plan in unextended if plan.is_sufficient), None)) is not None:
-                return {"parts": sufficient}
-            starts = (
-                plan
-                for kind in self.topology_kinds
-                for plan in self.initial_plans(kind)
-                if plan.needs_rebuild == needs_rebuild
-            )
-            if plans := self._cheapest_by_way(sorted(starts, key=lambda plan: plan.new_node_count), limit):
-                return plans
+        counts = dict.fromkeys((self.context.answers.pins.nodes_per_site, None))
+        for cache in self._caches():
+            for needs_rebuild, nodes in product((False, True), counts):
+                is_same = cache is self.cache and nodes is None
+                search = self if is_same else replace(self, cache=cache, nodes_per_site=nodes)
+                if plans := search._plans_with_headroom(needs_rebuild):
+                    return plans
+        return {}
+
+    def _caches(self) -> Iterator[SearchCache]:
+        """Yield ever wider selections of new machines."""
+        yield self.cache
         relaxed = self.cache.with_limits(LOOSEST_LIMITS)
-        if relaxed.compute_variants is self.cache.compute_variants and relaxed.arrays == self.cache.arrays:
-            return {}
-        return replace(self, cache=relaxed).cheapest_plans(limit)
+        if relaxed.compute_variants is not self.cache.compute_variants or relaxed.arrays != self.cache.arrays:
+            yield relaxed
+        if pinned := self.context.answers.pins.pinned(_MACHINE_PINS):
+            context = relaxed.context
+            yield SearchCache(replace(context, answers=context.answers.with_pins(**dict.fromkeys(pinned))))
+
+    def _plans_with_headroom(self, needs_rebuild: bool) -> dict[ExtensionKind, ExtensionPlan]:
+        """Return the plans with the standard's headroom; else with that for memory only, or else with none.
+
+        Servers whose cores and memory suffice as they are get no more of either just for the headroom.
+        """
+        unextended = [plan for plan in self.unextended_plans.values() if plan.needs_rebuild == needs_rebuild]
+        if (sufficient := next((plan for plan in unextended if plan.is_sufficient), None)) is not None:
+            return {"parts": sufficient}
+        plans = self._plans(needs_rebuild)
+        cheapest = min(plans.values(), key=lambda plan: plan.cents, default=None)
+        if cheapest is None or not (cheapest.new or any(map(has_added_memory, cheapest.kept))):
+            return plans
+        full = NO_LIMITS.with_rule("headroom", enforced_limits(self.context.answers, self.context.rules))
+        for limits in dict.fromkeys((full, replace(full, cpu_fill=NO_LIMITS.cpu_fill))):
+            context = replace(self.context, limits=limits)
+            if all(replace(plan, context=context).is_sufficient for plan in plans.values()):
+                break
+            if roomy := replace(self, context=context)._plans(needs_rebuild):
+                return {way: replace(plan, context=self.context) for way, plan in roomy.items()}
+        return plans
+
+    def _plans(self, needs_rebuild: bool) -> dict[ExtensionKind, ExtensionPlan]:
+        plans = (plan for kind in self.topology_kinds for plan in self.initial_plans(kind))
+        starts = (plan for plan in plans if plan.needs_rebuild == needs_rebuild)
+        return self._cheapest_by_way(sorted(starts, key=lambda plan: plan.new_node_count), self.max_cents)
 
     def _cheapest_by_way(self, starts: Sequence[ExtensionPlan], limit: int) -> dict[ExtensionKind, ExtensionPlan]:
         best_plans: dict[ExtensionKind, ExtensionPlan] = {}

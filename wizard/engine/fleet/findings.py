@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.fleet.sites import guests_by_site
+from wizard.engine.demand.requests import ClusterRequest
 from wizard.model.assessment import Finding, Level, SiteDesign
 from wizard.model.configuration import Configuration
 from wizard.model.names import abbreviate_names
@@ -20,14 +20,15 @@ _REDUNDANCY_RULES = ("default.node_failures", "ceph.capacity.spare_hosts", "repl
 
 
 def check_fleet(
-    configuration: Configuration, sites: tuple[SiteDesign, ...], context: Context, ledger: Ledger
+    configuration: Configuration,
+    requests: Sequence[ClusterRequest],
+    sites: tuple[SiteDesign, ...],
+    context: Context,
+    ledger: Ledger,
 ) -> Iterator[Finding]:
     """Yield the findings that concern the fleet as a whole."""
     rules = context.rules
-    text = Text("There is no automatic failover between sites: if one is lost, its VMs are restored elsewhere.")
-    if context.answers.standby is not None:
-        text = MANUAL_FAILOVER_NOTICE
-    yield context.finding(Level.WARNING if context.answers.survive_site_loss else Level.ADVICE, "fleet.failover", text)
+    yield _describe_failover(sites, context)
     yield context.finding(
         Level.ADVICE,
         "fleet.manager_memory",
@@ -40,9 +41,7 @@ def check_fleet(
         ),
     )
     equipped = {site.site for site in sites}
-    for name, groups in (
-        (site.name, groups) for site, groups in guests_by_site(context.answers) if site.name not in equipped
-    ):
+    for name, groups in ((one.site, one.answers.groups) for one in requests if one.site not in equipped):
         if groups:
             text = Text("{site} has {n:VM|VMs}, but no servers.", site=name, n=sum(group.count for group in groups))
             yield context.finding(Level.BLOCKER, "cluster.nodes_minimum", text)
@@ -50,8 +49,29 @@ def check_fleet(
         text = Text("{site} has no VMs, so no VM nodes are planned there.", site=name)
         yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
     if configuration.quorum_host is not None:
-        yield _check_shared_qdevice(sum(site.design.quorum.qdevice for site in sites), context)
-    yield from _check_enterprise_repository(configuration, context, ledger)
+        yield _check_shared_qdevice(sum(site.design.quorum.qdevice * site.count for site in sites), context)
+    yield from _check_enterprise_repository(configuration, sites, context, ledger)
+
+
+def _describe_failover(sites: Sequence[SiteDesign], context: Context) -> Finding:
+    answers = context.answers
+    text = Text("There is no automatic failover between sites: if one is lost, its VMs are restored elsewhere.")
+    is_missed = answers.survive_site_loss
+    if any(site.design.recovery.site_loss_survived for site in sites):
+        text = Text(
+            "VMs fail over automatically only between {rooms}. Those of any other site are restored from backup."
+        )
+        has_targets = answers.site_rpo_minutes is not None or answers.site_rto_minutes is not None
+        is_missed = has_targets and answers.standby is None and len(sites) > 1
+        if is_missed:
+            text = Text(
+                "The targets for the loss of a site are met only for {rooms}. For the other sites, they need a standby "
+                "site."
+            )
+        text = text.filled(rooms=abbreviate_names(answers.rooms))
+    if answers.standby is not None:
+        text = MANUAL_FAILOVER_NOTICE
+    return context.finding(Level.WARNING if is_missed else Level.ADVICE, "fleet.failover", text)
 
 
 def _check_shared_qdevice(clusters: int, context: Context) -> Finding:
@@ -65,9 +85,15 @@ def _check_shared_qdevice(clusters: int, context: Context) -> Finding:
     return context.finding(Level.ADVICE, "cluster.qdevice_port", text)
 
 
-def _check_enterprise_repository(configuration: Configuration, context: Context, ledger: Ledger) -> Iterator[Finding]:
+def _check_enterprise_repository(
+    configuration: Configuration, sites: Sequence[SiteDesign], context: Context, ledger: Ledger
+) -> Iterator[Finding]:
     """Report whether the subscriptions include Datacenter Manager's enterprise repository, if all are known."""
-    machines = [(group.count, group.subscription) for cluster in configuration.clusters for group in cluster.groups]
+    machines = [
+        (group.count * site.count, group.subscription)
+        for cluster, site in zip(configuration.clusters, sites, strict=True)
+        for group in cluster.groups
+    ]
     if (backup := configuration.backup) is not None:
         machines.append((backup.server_count, backup.servers.subscription))
     if any(key is None for _, key in machines):
@@ -110,28 +136,28 @@ def as_standby_findings(findings: Iterable[Finding]) -> Iterator[Finding]:
 
 def merge_site_findings(sites: tuple[SiteDesign, ...], configuration: Configuration) -> Iterator[Finding]:
     """Yield each distinct site finding once, with the sites it applies to."""
-    sites_by_finding: dict[Finding, list[str]] = {}
+    sites_by_finding: dict[Finding, list[SiteDesign]] = {}
     for site in sites:
         for finding in site.design.findings:
             # A shared QDevice host is reported once for the fleet, not at every site.
             if configuration.quorum_host is None or finding.rule != "cluster.qdevice_port":
-                sites_by_finding.setdefault(finding, []).append(site.site)
-    for finding, names in sites_by_finding.items():
-        yield replace(finding, text=_at_sites(finding.text, names, len(sites)))
+                sites_by_finding.setdefault(finding, []).append(site)
+    for finding, affected in sites_by_finding.items():
+        yield replace(finding, text=_at_sites(finding.text, affected, len(sites)))
 
 
 def merge_site_deviations(sites: tuple[SiteDesign, ...]) -> Iterator[Deviation]:
     """Yield each distinct deviation of the sites once; the subscription level is judged for the whole fleet."""
-    sites_by_deviation: dict[Deviation, list[str]] = {}
+    sites_by_deviation: dict[Deviation, list[SiteDesign]] = {}
     for site in sites:
         for deviation in site.design.deviations:
             if deviation.rule != "subscription":
-                sites_by_deviation.setdefault(deviation, []).append(site.site)
-    for deviation, names in sites_by_deviation.items():
-        yield replace(deviation, text=_at_sites(deviation.text, names, len(sites)))
+                sites_by_deviation.setdefault(deviation, []).append(site)
+    for deviation, affected in sites_by_deviation.items():
+        yield replace(deviation, text=_at_sites(deviation.text, affected, len(sites)))
 
 
-def _at_sites(text: Text, names: list[str], site_count: int) -> Text:
-    if len(names) < site_count or len(names) == 1:
-        return Text("{sites}: {text}", sites=abbreviate_names(names), text=text)
-    return Text("At each of the {n:site|sites}: {text}", n=len(names), text=text)
+def _at_sites(text: Text, sites: Sequence[SiteDesign], site_count: int) -> Text:
+    if len(sites) < site_count or len(sites) == 1:
+        return Text("{sites}: {text}", sites=abbreviate_names([site.site for site in sites]), text=text)
+    return Text("At each of the {n:site|sites}: {text}", n=sum(site.count for site in sites), text=text)

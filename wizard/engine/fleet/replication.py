@@ -20,7 +20,8 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.horizon import Demand, project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.fleet.sites import replicated_guests, site_answers
+from wizard.engine.demand.requests import CLUSTER_TOPOLOGIES, groups_of_one_branch
+from wizard.engine.demand.sites import replicated_guests
 from wizard.engine.topologies.site_pairs import link_gbps
 from wizard.model.assessment import Reason
 from wizard.model.project import GuestGroup
@@ -37,13 +38,12 @@ from wizard.model.units import (
     floor_exact,
 )
 
-_CLUSTER_TOPOLOGIES = tuple(topology for topology in Topology if topology is not Topology.FLEET)
 COMPATIBLE_TOPOLOGIES: dict[ReplicationMethod, tuple[Topology, ...]] = {
     # The mirror daemon must reach every Ceph node of both sites, which a mesh does not allow.
-    "rbd-snapshot": (Topology.HCI_CEPH,),
-    "rbd-journal": (Topology.HCI_CEPH,),
+    "rbd-snapshot": (Topology.HCI_CEPH, Topology.STRETCH_CEPH),
+    "rbd-journal": (Topology.HCI_CEPH, Topology.STRETCH_CEPH),
     "zsync": ZFS_FAMILY,
-    "backup-sync": _CLUSTER_TOPOLOGIES,
+    "backup-sync": CLUSTER_TOPOLOGIES,
 }
 """The topologies that each method needs at both ends, in order of preference."""
 
@@ -89,7 +89,7 @@ def replicated_groups(context: Context) -> tuple[GuestGroup, ...]:
 
 def demand_of(groups: tuple[GuestGroup, ...], context: Context) -> Demand:
     """Return the demand of some of the project's guests at the planning horizon."""
-    return project_demand(site_answers(context.answers.headquarters, groups, context), Ledger(context.rules))
+    return project_demand(context.answers.with_groups(groups, context.rules), Ledger(context.rules))
 
 
 def method_violations(method: ReplicationMethod, context: Context) -> Iterator[Reason]:
@@ -105,7 +105,8 @@ def method_violations(method: ReplicationMethod, context: Context) -> Iterator[R
 
 def record_links(replication: SiteReplication, context: Context, ledger: Ledger) -> tuple[StandbyLink, ...]:
     """Return the traffic from each site with replicated guests; backups all come from headquarters' servers."""
-    answers, sources = context.answers, replicated_guests(context.answers)
+    answers, counts = context.answers, {site.name: site.count for site in context.answers.sites}
+    sources = {name: groups_of_one_branch(groups, counts[name]) for name, groups in replicated_guests(answers).items()}
     if replication.method == "backup-sync":
         copied = replicated_groups(context) if answers.syncs_standby_only else answers.groups
         sources = {answers.headquarters.name: copied}

@@ -91,6 +91,7 @@ def plan_licences(
             for edition, cores in _recorded_cores(site.design.calculations, calculator.host_editions).items()
         }
         for number, site in enumerate(sites, start=1)
+        for _ in range(site.count)
     ] or [_recorded_cores(ledger.calculations, calculator.host_editions)]
     required = calculator.required_cores(clusters)
     for edition in calculator.vm_editions:

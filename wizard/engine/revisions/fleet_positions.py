@@ -19,8 +19,9 @@ from wizard.checkpoint import checkpoint
 from wizard.engine.backup.plan import BackupPlan, resolve_backup
 from wizard.engine.compute.chassis import chassis_limits
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.requests import plan_clusters
 from wizard.engine.evaluation.resolve import resolve_cluster
-from wizard.engine.fleet.sites import build_site_context, guests_by_site, site_backup, workload_key
+from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.revisions.earlier_rules import earlier_context
 from wizard.engine.revisions.positions import (
     SoldParts,
@@ -108,11 +109,13 @@ def fleet_from_positions(revision: Revision, context: Context) -> Configuration 
 
 def _equal_sites(context: Context, backup: BackupPlan | None) -> Iterator[_Sites]:
     found: dict[object, _Sites] = {}
-    for site, groups in guests_by_site(context.answers):
-        if groups and (key := workload_key(site, groups, context.answers)) not in found:
-            found[key] = _Sites([], build_site_context(site, groups, context), site_backup(site, backup, context))
-        if groups:
-            found[key].names.append(site.name)
+    for request in plan_clusters(context.answers, context.rules):
+        if request.answers.groups:
+            if request.workload_key not in found:
+                found[request.workload_key] = _Sites(
+                    [], request.context_in(context), backup_for(request, backup, context)
+                )
+            found[request.workload_key].names.append(request.rooms[0].name)
     return iter(found.values())
 
 

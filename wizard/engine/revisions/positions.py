@@ -184,7 +184,7 @@ def cluster_from_parts(topology: Topology, nodes: SoldParts, keys: SoldParts, co
     fields: dict[str, Any] = {
         "topology": topology,
         "groups": [group.changed(count=group.count // shape.sites, site=site) for site in sites],
-        "copies": context.answers.copies or shape.copies,
+        "copies": context.answers.pins.copies or shape.copies,
     }
     if (array := nodes.one(Array)) is not None:
         spares = context.rules.whole("array.spares")

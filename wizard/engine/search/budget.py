@@ -3,26 +3,31 @@
 from __future__ import annotations
 
 from bisect import bisect_left
-from dataclasses import replace
+from collections.abc import Callable
 from fractions import Fraction
 from functools import cache
 from itertools import accumulate, pairwise
 
 from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.limits import relaxable_rules
 from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.model.assessment import BudgetRelaxation
+from wizard.model.design import Design
 from wizard.model.project import GuestGroup, Project
 from wizard.model.standard import StandardRule
 from wizard.model.text import Text
 
+ExtensionFunction = Callable[[Proposal], Design | None]
+"""Returns the extension that is offered instead of a proposal's new hardware, if there is one."""
 
-def propose_within_budget(project: Project, proposer: Proposer) -> tuple[Proposal, BudgetRelaxation | None]:
-    """Return the proposal within the standard or, if that exceeds the budget, with the fewest rules relaxed.
+
+def propose_within_budget(
+    project: Project, proposer: Proposer, extension_for: ExtensionFunction
+) -> tuple[Proposal, BudgetRelaxation | None]:
+    """Return the proposal within the standard or, if its offer exceeds the budget, with the fewest rules relaxed.
 
     Rules are lowered to economy's in their fixed order. Relaxing one never raises the lowest price, so their number is
-    found by bisection. The budget does not steer fixed hardware or an extension.
+    found by bisection. The budget does not steer fixed hardware.
     """
     rules = proposer.rules
 
@@ -30,16 +35,27 @@ def propose_within_budget(project: Project, proposer: Proposer) -> tuple[Proposa
     def propose(relaxed: tuple[StandardRule, ...]) -> Proposal:
         return proposer.propose(resolve_answers(project, rules, relaxed))
 
+    def offered(proposal: Proposal) -> Design | None:
+        return extension_for(proposal) or (proposal.best.design if proposal.best else None)
+
     standard = propose(())
-    design = standard.best.design if standard.best else None
-    if design is None or standard.fits_budget or project.configuration is not None or project.existing.keep_nodes:
+    if (budget := standard.answers.budget_net) is None or project.configuration is not None:
+        return standard, None
+
+    def fits(proposal: Proposal) -> bool:
+        return (design := offered(proposal)) is not None and proposer.total(design) <= budget
+
+    if (design := offered(standard)) is None or fits(standard):
         return standard, None
     relaxable = relaxable_rules(standard.answers, rules)
-    if (economy := propose(relaxable)).fits_budget:
-        count = bisect_left(range(len(relaxable)), True, lo=1, key=lambda n: propose(relaxable[:n]).fits_budget)
+    if fits(economy := propose(relaxable)):
+        count = bisect_left(range(len(relaxable)), True, lo=1, key=lambda n: fits(propose(relaxable[:n])))
         proposal = propose(relaxable[:count])
         text = Text("The design standard was relaxed to fit the budget. {why}", why=proposal.recommendation)
         return proposal._replace(recommendation=text), BudgetRelaxation(relaxable[:count], design)
+    if (extension := extension_for(economy)) is not None:
+        saves = proposer.total(extension) < proposer.total(design)
+        return (economy, BudgetRelaxation(relaxable, design)) if saves else (standard, None)
     guests = _affordable_guests(economy, proposer)
     text = _describe_affordable(guests, economy)
     return economy._replace(recommendation=text), BudgetRelaxation(relaxable, design, guests)
@@ -60,7 +76,7 @@ def _affordable_guests(economy: Proposal, proposer: Proposer) -> int:
     The price grows about linearly with the guests, so interpolation needs fewer sizings than bisection.
     """
     answers = economy.answers
-    total = summarise_guests(answers.groups).guest_count
+    total = answers.guests.guest_count
     steps, budget = min(total, proposer.rules.whole("budget.steps")), Fraction(answers.budget_net or 0)
 
     def price(proposal: Proposal) -> Fraction | None:
@@ -73,7 +89,8 @@ def _affordable_guests(economy: Proposal, proposer: Proposer) -> int:
         if exceeding_price is not None and exceeding_price > fitting_price:
             share = (budget - fitting_price) / (exceeding_price - fitting_price)
         step = min(max(fitting + round(share * (exceeding - fitting)), fitting + 1), exceeding - 1)
-        sample = proposer.propose(replace(answers, groups=_sample_guests(answers.groups, total * step // steps, total)))
+        groups = _sample_guests(answers.groups, total * step // steps, total)
+        sample = proposer.propose(answers.with_groups(groups, proposer.rules))
         if sample.fits_budget:
             fitting, fitting_price = step, price(sample) or fitting_price
         else:

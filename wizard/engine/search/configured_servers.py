@@ -3,28 +3,26 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 
-from wizard.engine.backup.plan import BackupPlan, resolve_backup
-from wizard.engine.choice.search_cache import cheapest_subscription
-from wizard.engine.choice.tie_breaker import with_quorum_host
+from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.choice.search_cache import SearchCache, cheapest_subscription
+from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.demand.context import Context
-from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.wiring import connect_cluster
 from wizard.engine.extension.inventory import largest_layout
+from wizard.engine.extension.search import ExtensionSearch
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps, planned_lan_gbps
 from wizard.engine.network.switching import PortClass
+from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.spec import NetworkNeed, StorageKind, across_rooms, planned_rooms
-from wizard.model.assessment import Design
-from wizard.model.configuration import NO_HARDWARE, ClusterConfiguration, Configuration, allows_node_count
-from wizard.model.faults import InputFault
-from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.configuration import ClusterConfiguration, StorageArray, allows_node_count
 from wizard.model.node_group import NodeGroup, Subscriptions
-from wizard.model.text import Text
 from wizard.model.topology import SHARED_FAMILY, ZFS_FAMILY, Topology
 
 
@@ -46,52 +44,31 @@ def possible_topologies(servers: NodeGroup, context: Context) -> list[Topology]:
     return [topology for topology in found if allows_node_count(topology, servers.count)]
 
 
-def design_around(
-    servers: NodeGroup, topology: Topology | None, proposals: Sequence[Design], context: Context
-) -> Design:
-    """Return the design of these servers in a topology, or else in the one with the fewest blockers.
+def clusters_around(
+    request: ClusterRequest, cache: SearchCache, backup: BackupPlan | None, kept: ExtensionSearch | None
+) -> Iterator[ClusterConfiguration]:
+    """Yield a cluster of the request's configured servers in each possible topology, beside any ``kept`` servers.
 
-    Of equally suitable topologies, the one with the best proposal wins.
-
-    Parameters
-    ----------
-    servers
-        The servers with their drives in pools of any layout, and without connections.
-    topology
-        The wanted topology.
-    proposals
-        The project's sized designs, best first. They supply backup servers, storage system and tie-breaker.
-    context
-        The project's context, with the catalogue to choose the other parts from.
-
-    Raises
-    ------
-    InputFault
-        If the servers cannot form the wanted topology.
+    The servers have their drives in pools of any layout, and no connections.
     """
-    topologies = possible_topologies(servers, context)
-    if topology is not None and topology not in topologies:
-        text = Text("{topology} is not possible with {n:server|servers} of this kind.", n=servers.count)
-        raise InputFault(text.filled(topology=TOPOLOGY_LABELS[topology]))
-    designs = (
-        evaluate(_configuration(servers, option, proposals, context), context)
-        for option in (topologies if topology is None else [topology])
-        # Shared storage would leave the quoted drives unused.
-        if option is topology or option not in SHARED_FAMILY or not servers.pools
-    )
-    ranks = [proposal.topology for proposal in proposals]
-    return min(designs, key=lambda design: (len(design.blockers), [*ranks, design.topology].index(design.topology)))
+    servers, context = request.fixed_nodes, cache.context
+    assert servers is not None
+    nodes = servers.count + (kept.server_count if kept else 0)
+    possible = [one for one in possible_topologies(servers.changed(count=nodes), context) if one in request.topologies]
+    if kept is not None:
+        possible = [kind.id for kind in kept.topology_kinds if kind.id in possible] or possible
+    # Shared storage would leave the quoted drives unused.
+    for topology in [one for one in possible if one not in SHARED_FAMILY or not servers.pools] or possible:
+        yield _cluster_of(servers, topology, cache, backup, kept)
 
 
-def _configuration(
-    servers: NodeGroup, topology: Topology, proposals: Sequence[Design], context: Context
-) -> Configuration:
-    family = SHARED_FAMILY if topology in SHARED_FAMILY else (topology,)
-    same = next((design.configuration for design in proposals if design.topology in family), None)
-    base = same or next((design.configuration for design in proposals), NO_HARDWARE)
+def _cluster_of(
+    servers: NodeGroup, topology: Topology, cache: SearchCache, backup: BackupPlan | None, kept: ExtensionSearch | None
+) -> ClusterConfiguration:
+    context, nodes = cache.context, servers.count + (kept.server_count if kept else 0)
     sites = [site.name for site in context.answers.sites][: planned_rooms(topology, context)]
     rooms = len(sites) if len(sites) > 1 and not servers.count % len(sites) else 1
-    shape = across_rooms(SPEC_BY_TOPOLOGY[topology].build_shape(context, topology, servers.count), rooms, context)
+    shape = across_rooms(SPEC_BY_TOPOLOGY[topology].build_shape(context, topology, nodes), rooms, context)
     key = cheapest_subscription(context, "pve", servers.sockets or 1)
     pools = () if shape.storage is StorageKind.EXTERNAL else servers.pools
     group = servers.changed(
@@ -99,23 +76,29 @@ def _configuration(
         subscription=key and Subscriptions(part=key),
         count=servers.count // rooms,
     )
-    cluster = ClusterConfiguration(
-        topology=topology,
-        groups=tuple(group.changed(site=site) for site in sites) if rooms > 1 else (group,),
-        copies=shape.copies,
-        array=same.clusters[0].array if same else None,
-        tie_breaker=same.clusters[0].tie_breaker if same and shape.tie_breaker else None,
-    )
-    backup = resolve_backup(base.backup, context)
-    cluster = connect_cluster(_with_own_ports(cluster, context, backup), context, backup)
-    configuration = base.changed(clusters=(cluster,), quorum_host=None, quorum_cable=None)
-    return with_quorum_host(configuration, context) if shape.qdevice and not cluster.tie_breaker else configuration
+    groups = tuple(group.changed(site=site) for site in sites) if rooms > 1 else (group,)
+    if kept is not None and (owned := kept.owned_cluster(shape, adds_nodes=True)) is not None:
+        cluster = owned.changed(
+            topology=topology, groups=(*owned.groups, *groups), copies=max(owned.copies, shape.copies)
+        )
+    else:
+        array = _cheapest_array(cache, backup) if topology in SHARED_FAMILY else None
+        cluster = ClusterConfiguration(topology=topology, groups=groups, copies=shape.copies, array=array)
+    if shape.tie_breaker and cluster.tie_breaker is None and (witness := cheapest_tie_breaker(cache)) is not None:
+        cluster = cluster.changed(tie_breaker=witness.machine)
+    return connect_cluster(_with_own_ports(cluster, context, backup), context, backup)
+
+
+def _cheapest_array(cache: SearchCache, backup: BackupPlan | None) -> StorageArray | None:
+    """Return the storage system that new nodes would get."""
+    proposals = (search_new_cluster(SPEC_BY_TOPOLOGY[topology], cache, backup) for topology in SHARED_FAMILY)
+    return next((proposal.cluster.array for proposal in proposals if proposal.cluster is not None), None)
 
 
 def _with_own_ports(cluster: ClusterConfiguration, context: Context, backup: BackupPlan | None) -> ClusterConfiguration:
     """Return a cluster whose networks use the servers' cards as far as these suffice, the fastest network first."""
     free: Counter[PortClass] = Counter()
-    for card in cluster.groups[0].cards:
+    for card in cluster.groups[-1].cards:
         free[PortClass(card.part.ports.gbps, card.part.ports.connector)] += card.count * card.part.ports.count
     needs = [
         replace(need, gbps=max(need.gbps, planned_lan_gbps(context))) if need.name == "production" else need
@@ -127,7 +110,9 @@ def _with_own_ports(cluster: ClusterConfiguration, context: Context, backup: Bac
             free[kind] -= need.links
             connections[need.name] = connection_for(need.name, need.links, kind)
     ordered = tuple(connections[need.name] for need in needs if need.name in connections)
-    return cluster.changed(groups=tuple(group.changed(connections=ordered) for group in cluster.groups))
+    return cluster.changed(
+        groups=tuple(group if group.owned else group.changed(connections=ordered) for group in cluster.groups)
+    )
 
 
 def _suitable_ports(need: NetworkNeed, free: Counter[PortClass], context: Context) -> Iterator[PortClass]:

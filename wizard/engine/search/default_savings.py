@@ -6,7 +6,6 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
-from functools import partial
 
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.bill.pricing import OfferPrices
@@ -17,7 +16,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.limits import enforced_limits
-from wizard.engine.search.cluster import evaluate_proposal, size_cluster
+from wizard.engine.search.topologies import size_topology
 from wizard.engine.topologies import replicated, single
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.spec import TopologySpec
@@ -80,8 +79,7 @@ def _first_feasible_topology(
             not any(missed_node_limits(shape, limits, relaxed_context)) for shape in kind.shapes(relaxed_context)
         )
 
-    evaluate = partial(evaluate_proposal, cache, backup)
-    sized = (size_cluster(kind, cache, backup, evaluate, INFEASIBLE_CENTS) for kind in filter(has_allowed_size, kinds))
+    sized = (size_topology(kind, cache, backup, INFEASIBLE_CENTS) for kind in filter(has_allowed_size, kinds))
     return next((topology for topology in sized if topology.design is not None), None)
 
 

@@ -4,13 +4,16 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from wizard.engine.backup.plan import resolve_backup
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.equality_cache import EqualityCache
-from wizard.engine.edits.nodes import cluster_context
+from wizard.engine.demand.requests import requests_of
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.runway import context_after_months, last_fitting_month, runway_end_date
+from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.violations.capacity import capacity_violations
 from wizard.model.assessment import Design, Reason
+from wizard.model.configuration import ClusterConfiguration
 from wizard.model.runway import Resource, ResourceRunway, months_until_full
 
 _RESOURCE_BY_RULE: dict[str, Resource] = {
@@ -39,9 +42,17 @@ _RUNWAY_CACHE = EqualityCache[tuple[object, ...], tuple[ResourceRunway, ...]](ma
 
 def _limited_runway(design: Design, months: int | None, context: Context) -> tuple[ResourceRunway, ...]:
     cause, configuration = None, design.configuration
-    for index, hardware in enumerate(configuration.clusters):
-        local, backup = cluster_context(configuration, index, context)
-        cluster = resolve_cluster(hardware, local, backup)
+    backup, requests = (
+        resolve_backup(configuration.backup, context),
+        requests_of(configuration, context.answers, context.rules),
+    )
+    checked: list[tuple[object, ClusterConfiguration]] = []
+    for hardware, request in zip(configuration.clusters, requests, strict=True):
+        if (key := (request.workload_key, hardware.changed(site=None))) in checked:
+            continue
+        checked.append(key)
+        local = request.context_in(context)
+        cluster = resolve_cluster(hardware, local, backup_for(request, backup, context))
         if (last := last_fitting_month(cluster, local, months)) is not None and last >= 0:
             months, cause = last, next(capacity_violations(cluster, context_after_months(local, last + 1)))
     return design.runway if cause is None or months is None else _ended_early(design.runway, months, cause, context)

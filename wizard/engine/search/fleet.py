@@ -1,16 +1,23 @@
-"""Size a fleet, with the cheapest replication to its standby site if it has one."""
+"""Size a layout with the cheapest replication to its standby site, if it has one."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.availability.site_recovery import check_site_targets
-from wizard.engine.backup.plan import BackupPlan, plan_backup
-from wizard.engine.choice.ranking import rank_key
+from wizard.engine.backup.plan import BackupPlan, plan_backup, resolve_backup
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.demand.context import Context
+from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.requests import ClusterRequest
+from wizard.engine.demand.sites import (
+    has_mutual_standby,
+    replicated_guests,
+    takeover_sites,
+    with_joined_rooms,
+    without_branches,
+)
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.standby import start_duration
 from wizard.engine.fleet.replication import (
@@ -24,81 +31,147 @@ from wizard.engine.fleet.replication import (
     replicated_groups,
     with_backup_sync,
 )
-from wizard.engine.fleet.sites import (
-    replicated_guests,
-    with_fleet_locations,
-)
-from wizard.engine.search.sites import excluded_fleet, prefix_reasons, size_sites
-from wizard.model.assessment import JudgedTopology, Reason, Recovery, Verdict
+from wizard.engine.fleet.shared_backup import with_fleet_locations
+from wizard.engine.search.layout import Layout, SizedLayout, prefix_reasons, size_clusters
+from wizard.engine.search.project_search import ProjectSearch, planned_backup
+from wizard.model.assessment import Reason, Recovery
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.project import Topology
 from wizard.model.standby import REPLICATION_LABELS, ReplicationMethod
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_MINUTE, floor_exact
 
-
-def size_fleet(context: Context, backup: BackupPlan | None, *, has_failover: bool = False) -> JudgedTopology:
-    """Size a fleet and return its verdict; ``has_failover`` is whether one cluster survives the loss of a site."""
-    if (reason := fleet_exclusion_reason(context, has_failover)) is not None:
-        return excluded_fleet((reason,))
-    backup = with_fleet_locations(backup, context.answers)
-    if context.answers.standby is not None and replicated_guests(context.answers):
-        judged = _size_with_standby(context, backup)
-    else:
-        judged = size_sites(context, backup, lambda _: tuple(Topology))
-    return _exclude_for_manual_failover(judged, context) if context.answers.survive_site_loss else judged
+Methods = Sequence[ReplicationMethod]
+ALL_METHODS: Methods = tuple(COMPATIBLE_TOPOLOGIES)
 
 
-def _size_with_standby(context: Context, backup: BackupPlan | None) -> JudgedTopology:
+def size_layout(layout: Layout, search: ProjectSearch, methods: Methods = ALL_METHODS) -> SizedLayout:
+    """Return the best design of a layout; the guests reach its standby site by one of these methods."""
+    answers = layout.answers
+    if not layout.is_fleet:
+        return size_clusters(layout.requests, search)
+    if has_mutual_standby(answers):
+        search = _with_second_backup(search, with_fleet_locations(planned_backup(search.cache), answers))
+    elif search.owned.backup is None:
+        search = replace(search, backup=with_fleet_locations(search.backup, answers))
+    if answers.standby is None or not replicated_guests(answers):
+        return size_clusters(layout.requests, search)
+    sized = _size_with_standby(layout, search, methods)
+    return size_clusters(layout.requests, search) if sized.design is None and search.accepts_closest else sized
+
+
+def _size_with_standby(layout: Layout, search: ProjectSearch, methods: Methods) -> SizedLayout:
     """Return the cheapest fleet whose replication meets the site targets, or why each method misses them.
 
     If automatic failover is required but impossible, the RPO and RTO for a node are tried as the targets first.
     """
-    answers = context.answers
-    if answers.survive_site_loss and answers.site_rpo_minutes is None and answers.site_rto_minutes is None:
+    answers = layout.answers
+    has_targets = answers.site_rpo_minutes is not None or answers.site_rto_minutes is not None
+    if answers.survive_site_loss and not answers.rooms and not has_targets:
         stricter = replace(answers, site_rpo_minutes=answers.rpo_stated or None, site_rto_minutes=answers.rto_minutes)
-        if stricter != answers and (
-            design := (judged := _best_method(replace(context, answers=stricter), backup)).design
-        ):
-            return replace(judged, design=evaluate(design.configuration, context))
-    return _best_method(context, backup)
+        strict_search = replace(search, context=replace(search.context, answers=stricter))
+        if stricter != answers:
+            sized = _keeping_main_cluster(layout._replace(answers=stricter), strict_search, methods)
+            if sized.design is not None and sized.fits:
+                return sized._replace(design=evaluate(sized.design.configuration, search.context))
+    return _keeping_main_cluster(layout, search, methods)
 
 
-def _best_method(context: Context, backup: BackupPlan | None) -> JudgedTopology:
-    judged: dict[ReplicationMethod, JudgedTopology] = {}
-    for method in COMPATIBLE_TOPOLOGIES:
-        # A journal needs the same hardware as snapshots and slows down writes, so it is the last resort.
-        if method != "rbd-journal" or judged["rbd-snapshot"].design is None:
-            judged[method] = _size_method(method, context, backup)
-    if sized := [fleet for fleet in judged.values() if fleet.design is not None]:
-        return replace(min(sized, key=rank_key), candidates=sum(fleet.candidates for fleet in judged.values()))
-    return excluded_fleet(
-        reason
-        for method, fleet in judged.items()
-        for reason in prefix_reasons(REPLICATION_LABELS[method], fleet.reasons[:1])
+def _keeping_main_cluster(layout: Layout, search: ProjectSearch, methods: Methods) -> SizedLayout:
+    """Return the best fleet among those that keep the topologies which the project has without its branches."""
+    branches = {site.name for site in layout.answers.branches}
+    if not branches or len(methods) == 1:
+        return _best_method(layout, search, methods)
+    reference = size_layout(*_without_branches(layout, search), methods)
+    if reference.design is not None and reference.fits:
+        kept = {site.site: site.topology for site in reference.design.active_sites}
+        same = layout.changed(lambda one: one.narrowed([kept[one.site]]) if one.site in kept else one)
+        standby, keeps_standby = reference.design.standby, branches.isdisjoint(replicated_guests(layout.answers))
+        for options in ([standby.method], methods) if standby and keeps_standby else (methods,):
+            if (sized := _best_method(same, search, options)).fits:
+                return sized
+    return _best_method(layout, search, methods)
+
+
+def _without_branches(layout: Layout, search: ProjectSearch) -> tuple[Layout, ProjectSearch]:
+    base, rules = search.cache.context, search.context.rules
+    cache = SearchCache(build_context(without_branches(base.answers, rules), base.catalogue, Ledger(rules), base.on))
+    answers = without_branches(search.context.answers, rules)
+    context = replace(cache.context, answers=answers, catalogue=search.context.catalogue)
+    smaller, requests = (
+        Layout.of(with_joined_rooms(answers, layout.answers.rooms), rules),
+        {one.site: one for one in layout.requests},
     )
 
+    def as_before(new: ClusterRequest) -> ClusterRequest:
+        before = requests[new.site]
+        return replace(before, answers=replace(new.answers, pins=before.answers.pins), needs_servers=new.needs_servers)
 
-def _size_method(method: ReplicationMethod, context: Context, backup: BackupPlan | None) -> JudgedTopology:
-    answers = context.answers
-    if reasons := tuple(_method_exclusions(method, context, backup)):
-        return excluded_fleet(reasons)
+    backup = search.backup if search.owned.backup else search.backup and planned_backup(cache)
+    return smaller.changed(as_before), replace(search, cache=cache, context=context, backup=backup)
+
+
+def _best_method(layout: Layout, search: ProjectSearch, methods: Methods) -> SizedLayout:
+    sized: dict[ReplicationMethod, SizedLayout] = {}
+    for method in methods:
+        # A journal needs the same hardware as snapshots and slows down writes, so it is the last resort.
+        if method != "rbd-journal" or not sized.get("rbd-snapshot", SizedLayout(None)).fits:
+            sized[method] = _size_method(method, layout, search)
+    best = min(sized.values(), key=lambda fleet: fleet.rank)
+    has_given_hardware = any(request.owned or request.fixed_nodes for request in layout.requests)
+    if best.fits or (best.design is not None and (search.accepts_closest or has_given_hardware)):
+        return best._replace(candidates=sum(fleet.candidates for fleet in sized.values()))
+    reasons = (
+        reason
+        for method, fleet in sized.items()
+        for reason in prefix_reasons(REPLICATION_LABELS[method], fleet.judged_as(Topology.FLEET).reasons[:1])
+    )
+    return SizedLayout(None, tuple(reasons))
+
+
+def _size_method(method: ReplicationMethod, layout: Layout, search: ProjectSearch) -> SizedLayout:
+    context = replace(search.cache.context, answers=layout.answers)
+    ends, compatible = (
+        {*replicated_guests(layout.answers), *takeover_sites(layout.answers)},
+        COMPATIBLE_TOPOLOGIES[method],
+    )
+    reasons = (*_method_exclusions(method, context), *_topology_exclusions(layout, ends, compatible, context))
+    if reasons:
+        return SizedLayout(None, reasons)
     if method == "backup-sync":
-        backup = _with_standby_backup(context)
-    ends = {*replicated_guests(answers), answers.standby and answers.standby.name}
-    compatible = COMPATIBLE_TOPOLOGIES[method]
-    return size_sites(context, backup, lambda site: compatible if site.name in ends else tuple(Topology), method)
+        search = _with_second_backup(search, None if search.owned.backup else _with_standby_backup(context))
+        if search.backup is None or search.backup.server is None:
+            text = Text("This needs a backup server at both sites; none is planned.")
+            return SizedLayout(None, (context.reason("backup.copies", text),))
+    requests = (request.narrowed(compatible) if request.site in ends else request for request in layout.requests)
+    return size_clusters(requests, search, plan_replication(method, 0, context))
 
 
-def _method_exclusions(method: ReplicationMethod, context: Context, backup: BackupPlan | None) -> Iterator[Reason]:
+def _with_second_backup(search: ProjectSearch, plan: BackupPlan | None) -> ProjectSearch:
+    """Return the search with backup servers at two locations: the owned ones and as many again, or else ``plan``."""
+    if (owned := search.owned.backup) is None:
+        return replace(search, backup=plan)
+    if owned.locations == 1:
+        owned = owned.changed(locations=2, added_servers=owned.added_servers + owned.server_count)
+    return replace(search, backup=resolve_backup(owned, search.context), owned=search.owned.changed(backup=owned))
+
+
+def _topology_exclusions(
+    layout: Layout, ends: Container[str | None], compatible: Container[Topology], context: Context
+) -> Iterator[Reason]:
+    for request in layout.requests:
+        is_built = request.owned is not None and request.owned.built is not None
+        pinned = None if is_built else request.answers.pinned
+        topologies = request.topologies if pinned is None else (pinned,)
+        if request.site in ends and not any(topology in compatible for topology in topologies):
+            text = Text("It does not work with the topology that the project specifies: {topology}.")
+            yield context.reason("fleet.failover", text.filled(topology=TOPOLOGY_LABELS[topologies[0]]))
+
+
+def _method_exclusions(method: ReplicationMethod, context: Context) -> Iterator[Reason]:
     """Yield the reasons against a method that are known before any hardware is sized."""
-    answers, ledger = context.answers, Ledger(context.rules)
+    ledger = Ledger(context.rules)
     yield from method_violations(method, context)
-    if method == "backup-sync" and (backup is None or backup.server is None):
-        yield context.reason("backup.copies", Text("This needs a backup server at both sites; none is planned."))
-    if answers.main_topology is not None and answers.main_topology not in COMPATIBLE_TOPOLOGIES[method]:
-        text = Text("It does not work with the topology that the project specifies: {topology}.")
-        yield context.reason("fleet.failover", text.filled(topology=TOPOLOGY_LABELS[answers.main_topology]))
     replication, guests = (
         plan_replication(method, 0, context),
         demand_of(replicated_groups(context), context).grown_guests,
@@ -117,44 +190,3 @@ def _with_standby_backup(context: Context) -> BackupPlan | None:
         seconds = max(1, floor_exact(rto - context.rules("standby.decision_minutes"))) * SECONDS_PER_MINUTE
         rate = -(-demand_of(replicated_groups(context), context).disk_bytes // seconds)
     return plan_backup(SearchCache(with_backup_sync(context)), rate)
-
-
-def _exclude_for_manual_failover(judged: JudgedTopology, context: Context) -> JudgedTopology:
-    """Exclude a fleet that must survive a site loss, because its failover is manual; the design is kept."""
-    reason = context.reason(
-        "cluster.stretch_nodes_per_site",
-        Text("The loss of a site must be tolerated; its VMs are started manually at another site."),
-    )
-    return replace(judged, verdict=Verdict.EXCLUDED, reasons=(*judged.reasons, reason))
-
-
-def fleet_exclusion_reason(context: Context, has_failover: bool) -> Reason | None:
-    """Return the reason why the requirements rule out a fleet, if they do."""
-    answers = context.answers
-    sites = len(answers.sites)
-    if sites < 2:
-        return context.reason(
-            "fleet.enterprise_share", Text("A fleet needs at least 2 sites; the project has {n}.", n=sites)
-        )
-    relies_on_backup = answers.survive_site_loss and answers.standby is None
-    if relies_on_backup and answers.backup.product:
-        text = Text("The loss of 1 site must be tolerated; in a fleet, this would depend on {product}.")
-        return context.reason("cluster.stretch_nodes_per_site", text.filled(product=answers.backup.product))
-    if relies_on_backup and not answers.backup_wanted:
-        return context.reason(
-            "cluster.stretch_nodes_per_site",
-            Text("The loss of 1 site must be tolerated; without a backup at the other site, no VM can be restored."),
-        )
-    if answers.survive_site_loss and has_failover:
-        return context.reason(
-            "cluster.stretch_nodes_per_site",
-            Text(
-                "The loss of 1 site must be tolerated; VMs do not fail over automatically between independent clusters."
-            ),
-        )
-    return None
-
-
-def has_site_failover(judged: Iterable[JudgedTopology]) -> bool:
-    """Return whether one of these topologies restarts the guests of a lost site automatically."""
-    return any(topology.design is not None and topology.design.recovery.site_loss_survived for topology in judged)

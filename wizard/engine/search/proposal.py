@@ -8,14 +8,13 @@ from datetime import date
 from functools import cached_property
 from typing import NamedTuple
 
-from wizard.engine.backup.plan import BackupPlan, plan_backup, resolve_backup
+from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
 from wizard.engine.choice.ranking import (
     TotalPriceFunction,
     apply_budget,
     explain_ranking,
-    judge_topology,
     rank_designs,
     recommend_topology,
 )
@@ -24,21 +23,16 @@ from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.omissions import block_omissions
-from wizard.engine.evaluation.resolve import resolve_cluster
-from wizard.engine.search.cluster import evaluate_proposal, size_topology
 from wizard.engine.search.default_savings import RelaxedDefault, find_relaxed_defaults
-from wizard.engine.search.fleet import has_site_failover, size_fleet
-from wizard.engine.search.pinned_design import design_for_pins
+from wizard.engine.search.given_hardware import design_for_pins
+from wizard.engine.search.project_search import ProjectSearch, planned_backup
+from wizard.engine.search.topologies import has_site_failover, size_fleet, size_topology
 from wizard.engine.search.witness_hint import append_witness_hint, size_with_witness
 from wizard.engine.topologies import TOPOLOGY_SPECS
-from wizard.engine.violations.backup import backup_violations
-from wizard.engine.violations.capacity import capacity_violations
 from wizard.model.assessment import DemandSummary, Design, JudgedTopology
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import Catalogue, PartsByKind
-from wizard.model.configuration import Configuration
 from wizard.model.judgement import Verdict
 from wizard.model.names import describe_missing_prices
 from wizard.model.project import Topology
@@ -66,17 +60,6 @@ class SizingResult:
         return find_relaxed_defaults(self.context, self.backup)
 
 
-_BACKUP_CACHE = EqualityCache[tuple[Answers, CatalogueCache, date], BackupPlan | None](maxsize=8)
-
-
-def _plan_backup(cache: SearchCache) -> BackupPlan | None:
-    """Plan the backup servers. Cached, because stepping through the sizes of the nodes does not affect them."""
-    context = cache.context
-    answers = replace(context.answers, nodes_per_site=None, sockets=None, memory_per_node=None, drives_per_node=None)
-    key = (answers, catalogue_cache_for(context.catalogue, context.rules), context.on)
-    return _BACKUP_CACHE.get_or_compute(key, lambda: plan_backup(cache))
-
-
 _SIZING_CACHE = EqualityCache[tuple[Answers, CatalogueCache, date], SizingResult](maxsize=32)
 
 
@@ -87,10 +70,10 @@ def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
     def compute() -> SizingResult:
         ledger = Ledger(rules)
         cache = SearchCache(context := build_context(sizing_answers, catalogue, ledger, on))
-        backup = _plan_backup(cache)
+        backup = planned_backup(cache)
         clusters = [size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS]
-        judged = (*clusters, size_fleet(context, backup, has_failover=has_site_failover(clusters)))
-        pinned = design_for_pins(judged, cache, backup)
+        judged = (*clusters, size_fleet(cache, backup, has_failover=has_site_failover(clusters)))
+        pinned = design_for_pins(judged, ProjectSearch.for_new_hardware(cache, backup))
         return SizingResult(
             context,
             backup,
@@ -102,44 +85,6 @@ def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
         )
 
     return _SIZING_CACHE.get_or_compute((sizing_answers, catalogue_cache_for(catalogue, rules), on), compute)
-
-
-_SINGLE_CACHE = EqualityCache[tuple[object, ...], SizingResult](maxsize=8)
-
-
-def size_one_topology(
-    topology: Topology, kept: Design | None, answers: Answers, catalogue: Catalogue, rules: Rulebook, on: date
-) -> SizingResult:
-    """Evaluate the hardware of ``kept``; if it no longer suffices, size this topology as it is sized among all."""
-    sizing_answers, hardware = _without_budget(answers), kept and kept.configuration
-
-    def compute() -> SizingResult:
-        ledger = Ledger(rules)
-        cache = SearchCache(context := build_context(sizing_answers, catalogue, ledger, on))
-        design = hardware and _evaluate_same_nodes(hardware, cache)
-        if kept and design and not design.blockers and len(design.deviations) <= len(kept.deviations):
-            judged: tuple[JudgedTopology, ...] = (judge_topology(topology, design, 0),)
-        else:
-            judged = tuple(
-                size_topology(kind, cache, _plan_backup(cache)) for kind in TOPOLOGY_SPECS if kind.id is topology
-            )
-        return SizingResult(context, None, judged, context.demand.summary, tuple(ledger.calculations), None, None)
-
-    key = (sizing_answers, catalogue_cache_for(catalogue, rules), on, topology, hardware)
-    return _SINGLE_CACHE.get_or_compute(key, compute)
-
-
-def _evaluate_same_nodes(hardware: Configuration, cache: SearchCache) -> Design | None:
-    """Evaluate the hardware, with new backup servers if only those are too small; None if its nodes are."""
-    context = cache.context
-    if hardware.topology not in (None, Topology.FLEET):
-        backup, nodes = resolve_backup(hardware.backup, context), hardware.clusters[0]
-        cluster = resolve_cluster(nodes, context, backup, has_quorum_host=hardware.quorum_host is not None)
-        if any(capacity_violations(cluster, context, cache.placements)):
-            return None
-        if any(backup_violations(hardware.backup, backup, context)):
-            return evaluate_proposal(cache, _plan_backup(cache), nodes)
-    return evaluate(hardware, context, cache.placements)
 
 
 def _without_budget(answers: Answers) -> Answers:

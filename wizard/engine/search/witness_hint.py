@@ -9,7 +9,8 @@ from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.choice.ranking import rank_key
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
-from wizard.engine.search.cluster import size_topology
+from wizard.engine.demand.sites import joinable_rooms
+from wizard.engine.search.topologies import size_fleet, size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.assessment import JudgedTopology
 from wizard.model.project import Site
@@ -24,7 +25,9 @@ def size_with_witness(context: Context, backup: BackupPlan | None) -> JudgedTopo
         return None
     witness_answers = replace(answers, witnesses=(Site(name="", role="witness"),))
     cache = SearchCache(replace(context, answers=witness_answers))
-    sized = (size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS if ROOM_COUNTS.get(kind.id) == 2)
+    sized = [size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS if ROOM_COUNTS.get(kind.id) == 2]
+    if len(joinable_rooms(answers)) == 2:
+        sized.append(size_fleet(cache, backup, has_failover=True))
     return min((topology for topology in sized if topology.design is not None), key=rank_key, default=None)
 
 

@@ -61,7 +61,7 @@ def sufficient_arrays(context: Context) -> tuple[PopulatedArray, ...]:
     arrays = (
         PopulatedArray(part, pools, spares)
         for part in context.catalogue.arrays
-        if context.answers.array in (None, part.protocol) and context.demand.expected_iops <= part.iops
+        if context.answers.pins.array in (None, part.protocol) and context.demand.expected_iops <= part.iops
         for pools in pool_sets(
             part.family, part.form, part.bays, external.shared_usable_share(part.protocol, context.rules)
         )
@@ -158,11 +158,11 @@ def no_external_storage_reasons(smallest_shape: Shape, context: Context) -> tupl
 
 def _new_array_objection(context: Context) -> Text | None:
     answers = context.answers
-    if answers.array == "none":
+    if answers.pins.array == "none":
         return Text("The project rules out buying one.")
-    if answers.array is not None or answers.pinned is Topology.CLUSTER_SHARED:
+    if answers.pins.array is not None or answers.pinned is Topology.CLUSTER_SHARED:
         return None
-    if answers.drive is not None:
+    if answers.pins.drive is not None:
         return Text("It does not support the drive specified in the project.")
     if answers.node_failures >= context.rules("external.controllers"):
         return Text(

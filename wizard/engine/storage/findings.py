@@ -133,7 +133,7 @@ def check_open_medium(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
     """Ask for the medium of guests whose size alone decides it, or nearly does, where hard disks are possible."""
     if not cluster.pools or cluster.shape.storage is StorageKind.SINGLE or cluster.shape.is_stretch:
         return
-    if groups := groups_with_open_medium(context.answers.groups, context.rules):
+    if groups := groups_with_open_medium(context.answers.guests, context.rules):
         text = Text(
             "Are hard disks fast enough for {names}? Size alone decides now: hard disks from {size:size} per VM, flash "
             "below. The answer changes the price.",

@@ -191,7 +191,7 @@ def _count_drives_needing_ports(shape: Shape, node_pools: tuple[DrivePool, ...])
 def _pool_combinations(shape: Shape, context: Context, max_drives: int, budget: int) -> Iterator[tuple[DrivePool, ...]]:
     """Yield a node's pool sets: one pool for all guests, and one per medium if both are needed."""
     media = demand_by_medium(context)
-    exact = context.answers.drives_per_node
+    exact = context.answers.pins.drives_per_node
     if "flash" in media and pinned_drive_kind(context) != "hdd":
         yield from ((pool,) for pool in _sufficient_pools("flash", shape, context, max_drives, budget, exact))
     if "disk" in media and (len(media) == 1 or (shape.storage is not StorageKind.SINGLE and not shape.is_stretch)):
@@ -222,14 +222,14 @@ def _sufficient_pools(
 
 def pinned_drive_kind(context: Context) -> str | None:
     """Return the kind of drive that the project pins, directly or by a drive model."""
-    pinned = context.catalogue.parts.get(context.answers.drive or "")
-    return pinned.kind if isinstance(pinned, Drive) else context.answers.drive_kind
+    pinned = context.catalogue.parts.get(context.answers.pins.drive or "")
+    return pinned.kind if isinstance(pinned, Drive) else context.answers.pins.drive_kind
 
 
 def is_allowed_by_pins(drive: Drive, medium: StorageMedium, context: Context) -> bool:
     """Return whether the project allows a drive; a pinned model or kind excludes all others of its medium."""
     answers = context.answers
-    if answers.drive in (None, drive.id) and answers.drive_kind in (None, drive.kind):
+    if answers.pins.drive in (None, drive.id) and answers.pins.drive_kind in (None, drive.kind):
         return True
     is_hdd = drive.kind == "hdd"
     other_medium = (pinned_drive_kind(context) == "hdd") != is_hdd

@@ -374,7 +374,7 @@ def min_guest_drives(shape: Shape, context: Context) -> int:
         return 0
     if shape.storage is not StorageKind.CEPH:
         return 1
-    return context.answers.drives_per_node or _min_osds_per_node(shape.nodes, context.rules)
+    return context.answers.pins.drives_per_node or _min_osds_per_node(shape.nodes, context.rules)
 
 
 @lru_cache(maxsize=1024)

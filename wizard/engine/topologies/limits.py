@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.limits import Limits
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.text import Text
@@ -27,6 +26,6 @@ def missed_node_limits(shape: Shape, limits: Limits, context: Context) -> Iterat
     if shape.nodes < least:
         yield Text("The cluster has {n:node|nodes}; the standard asks for {least}.", n=shape.nodes, least=least)
     most = None if limits.vms_per_node is None else limits.vms_per_node * shape.survivors
-    if most and context.demand.guests > most and (vms := summarise_guests(context.answers.groups).vm_count) > most:
+    if most and context.demand.guests > most and (vms := context.answers.guests.vm_count) > most:
         text = Text("A node runs up to {n:VM|VMs}; the standard allows {most}.")
         yield text.filled(n=-(-vms // shape.survivors), most=limits.vms_per_node)

@@ -26,7 +26,7 @@ _SITE_COUNT = 2
 
 
 def _check_two_sites(context: Context) -> Reason | None:
-    sites = len(context.answers.sites)
+    sites = sum(site.count for site in context.answers.sites)
     if any(site.role == "standby" for site in context.answers.sites):
         return check_single_site(context)
     if sites == _SITE_COUNT:
@@ -84,7 +84,7 @@ def stretch_exclusions(context: Context) -> tuple[Reason, ...]:
         check_site_latency(context, Topology.STRETCH_CEPH) or _check_witness_latency(context),
         check_ceph_bandwidth(context, Topology.STRETCH_CEPH),
         _check_concurrent_failures(
-            context, context.answers.nodes_per_site or context.rules.whole("cluster.stretch_nodes_per_site")
+            context, context.answers.pins.nodes_per_site or context.rules.whole("cluster.stretch_nodes_per_site")
         ),
         check_guests_restart(context),
         check_node_limit(context, context.rules.whole("cluster.stretch_nodes_per_site")),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from fractions import Fraction
 
 from wizard.engine.cluster import ClusterPool, ComputeCapacity, ComputeResource, ResolvedCluster
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
@@ -17,18 +18,26 @@ from wizard.model.existing import Shortfall
 from wizard.model.findings import Reason
 from wizard.model.pools import with_pool_name
 from wizard.model.text import Text
+from wizard.model.units import ceil_exact
 
 
 def required_capacity(cluster: ResolvedCluster, context: Context) -> dict[int, ComputeCapacity]:
-    """Return the required cores and memory, by number of failed nodes."""
-    demand = context.demand
+    """Return the required cores and memory, by number of failed nodes; with headroom if the limits ask for it."""
+    demand, limits = context.demand, context.limits
     required = {0: (demand.weighted_vcpus, demand.required_memory_bytes)}
     if cluster.shape.failures and demand.surviving_guests:
         required[cluster.shape.failures] = (demand.surviving_vcpus, demand.surviving_memory_bytes)
     return {
-        failures: ComputeCapacity(CORES_NEEDED_FORMULA(vcpus=vcpus, ratio=demand.vcpus_per_core), size)
+        failures: ComputeCapacity(
+            _with_headroom(CORES_NEEDED_FORMULA(vcpus=vcpus, ratio=demand.vcpus_per_core), limits.cpu_fill),
+            _with_headroom(size, limits.memory_fill),
+        )
         for failures, (vcpus, size) in required.items()
     }
+
+
+def _with_headroom(amount: int, fill: Fraction) -> int:
+    return amount if fill == 1 else ceil_exact(amount / fill)
 
 
 def compute_shortfall(

@@ -7,14 +7,15 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from wizard.engine.compute.chassis import free_bays
-from wizard.engine.network.layout import NODE_STORAGE_NETWORKS
 from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.results.options import selected_option
 from wizard.model.answers import with_answers
 from wizard.model.configuration import ClusterConfiguration
 from wizard.model.design import Design
 from wizard.model.node_group import NodeGroup, total_count
-from wizard.model.project import BACKUP_PINS, HARDWARE_PINS, Project
+from wizard.model.pin_table import PinnedHardware, pin_values
+from wizard.model.pins import BACKUP_PINS, HARDWARE_PINS, with_contradicted_released
+from wizard.model.project import Project
 from wizard.model.text import Text
 
 
@@ -42,8 +43,6 @@ HARDWARE_ROWS: Final = (
 
 _NEW_NODE_PINS: Final = ("platform", "vendor", "cpu", "sockets", "memory_per_node", "drive", "drive_kind")
 """The pins that the new nodes of an extension keep."""
-_REPLACED_PINS: Final = {"platform": "vendor", "vendor": "platform", "drive": "drive_kind", "drive_kind": "drive"}
-"""Pins that can contradict each other, so that setting one releases the other."""
 
 
 def shown_cluster(design: Design) -> ClusterConfiguration | None:
@@ -72,30 +71,13 @@ def design_values(design: Design | None) -> dict[str, Any]:
         values["backup_drive"] = backup.servers.pools[0].drives[0].part.id
     if design is None or (cluster := shown_cluster(design)) is None:
         return values
-    has_standby = len(design.active_sites) < len(design.per_site)
-    values["topology"] = cluster.topology if has_standby else design.topology
-    values["nodes_per_site"] = cluster.nodes // cluster.rooms
-    if cluster.copies > 1:
-        values["copies"] = cluster.copies
-    return values | _node_values(shown_nodes(cluster)) | _network_values(cluster, design)
-
-
-def _node_values(nodes: NodeGroup) -> dict[str, Any]:
-    values: dict[str, Any] = {"sockets": nodes.sockets, "memory_per_node": nodes.memory_bytes}
-    if nodes.chassis is not None and nodes.cpus is not None:
-        values |= {"platform": nodes.chassis.part.id, "vendor": nodes.chassis.part.vendor, "cpu": nodes.cpus.part.id}
-    if nodes.pools:
-        pool, drive = nodes.pools[0], nodes.pools[0].drives[-1].part
-        values |= {"drives_per_node": pool.drive_count, "drive": drive.id, "drive_kind": drive.kind}
-    return {pin: value for pin, value in values.items() if value}
-
-
-def _network_values(cluster: ClusterConfiguration, design: Design) -> dict[str, Any]:
     speeds = {network.name: network.gbps for network in shown_site(design)[1].networks}
-    storage = next((speeds[name] for name in (*NODE_STORAGE_NETWORKS, "storage") if name in speeds), None)
-    pairs = (switches.model.id for switches in cluster.switch_sets if switches.networks != ("corosync",))
-    values = {"vm_gbps": speeds.get("production"), "storage_gbps": storage, "switch": next(pairs, None)}
-    return {pin: value for pin, value in values.items() if value}
+    values |= pin_values(PinnedHardware(cluster, shown_nodes(cluster), speeds))
+    if cluster.copies == 1:
+        del values["copies"]
+    if cluster.array is not None:
+        values = {pin: value for pin, value in values.items() if pin not in ("drive", "drive_kind")}
+    return values
 
 
 def existing_part_names(design: Design | None) -> dict[str, str]:
@@ -138,8 +120,7 @@ def explain_locked_rows(project: Project, design: Design | None) -> Text | None:
 
 def with_pins(project: Project, pins: Mapping[str, object]) -> Project:
     """Return the project with pins set, or released by None. A selected option is then sized again from its pins."""
-    replaced = {_REPLACED_PINS[pin]: None for pin, value in pins.items() if value and pin in _REPLACED_PINS}
-    changes = {f"preferences.{pin}": value for pin, value in (replaced | dict(pins)).items()}
+    changes = {f"preferences.{pin}": value for pin, value in with_contradicted_released(pins).items()}
     return with_answers(release_hardware(project), changes)
 
 

@@ -38,10 +38,10 @@ def step_pin(project: Project, design: Design | None, pin: str, direction: int, 
 
 def _allowed_platforms(context: Context) -> list[Platform]:
     answers = context.answers
-    if answers.platform is not None:
-        return [platform for platform in context.catalogue.platforms if platform.id == answers.platform]
+    if answers.pins.platform is not None:
+        return [platform for platform in context.catalogue.platforms if platform.id == answers.pins.platform]
     nodes = (platform for platform in context.catalogue.platforms if "compute" in platform.roles)
-    return [platform for platform in nodes if answers.vendor is None or platform.is_made_by(answers.vendor)]
+    return [platform for platform in nodes if answers.pins.vendor is None or platform.is_made_by(answers.pins.vendor)]
 
 
 def _buildable_values(
@@ -62,19 +62,19 @@ def _buildable_values(
 
 def _allowed_topologies(context: Context) -> Iterable[TopologySpec]:
     """Return the pinned topology, or else all that the requirements allow at one site."""
-    pinned = [kind for kind in TOPOLOGY_SPECS if kind.id is (context.answers.main_topology or context.answers.pinned)]
+    pinned = [kind for kind in TOPOLOGY_SPECS if kind.id is context.answers.pins.topology]
     return pinned or [kind for kind in TOPOLOGY_SPECS if not kind.exclusion_reasons(context)] or TOPOLOGY_SPECS
 
 
 def _copy_counts(shape: Shape, context: Context) -> range:
-    if context.answers.nodes_per_site not in (None, shape.nodes // shape.sites) or not shape.has_adjustable_copies:
+    if context.answers.pins.nodes_per_site not in (None, shape.nodes // shape.sites) or not shape.has_adjustable_copies:
         return range(0)
     most = context.rules.whole("ceph.copies_maximum") if shape.storage is StorageKind.CEPH else shape.nodes
     return range(shape.copies, min(most, shape.nodes) + 1)
 
 
 def _memory_sizes(platform: Platform, nodes: NodeGroup | None, context: Context) -> Iterable[int]:
-    pinned = context.answers.sockets or (nodes and nodes.sockets)
+    pinned = context.answers.pins.sockets or (nodes and nodes.sockets)
     limit = nodes.cpus.part.maximum_memory * nodes.cpus.count if nodes and nodes.cpus else platform.maximum_memory
     return (
         memory.bytes

@@ -10,7 +10,8 @@ from wizard.flow.results.options import select_option, select_standard, selected
 from wizard.flow.results.verdict import upgrade_options, with_upgrade_option
 from wizard.model.answers import with_answers
 from wizard.model.assessment import Assessment
-from wizard.model.project import HARDWARE_PINS, Project
+from wizard.model.pins import HARDWARE_PINS
+from wizard.model.project import Project
 from wizard.model.standard import DESIGN_STANDARDS, STANDARD_LABELS, STANDARD_SUMMARIES, DesignStandard
 from wizard.model.text import Text
 

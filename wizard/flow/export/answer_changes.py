@@ -12,7 +12,7 @@ from wizard.flow.offer.customer_view import VENDOR_FIELDS
 from wizard.flow.project.answer_names import ANSWER_NAMES
 from wizard.model.names import OFFER_MODE_LABELS, OFFSITE_LABELS, TOPOLOGY_LABELS
 from wizard.model.offer import OfferView
-from wizard.model.pin_names import DRIVE_KIND_LABELS
+from wizard.model.pin_table import DRIVE_KIND_LABELS
 from wizard.model.project import Project
 from wizard.model.standard import STANDARD_LABELS
 from wizard.model.text import Text

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.demand.answers import Answers
+from wizard.engine.demand.sites import replicated_guests, takeover_sites
 from wizard.engine.drill.cluster_model import ClusterModel
-from wizard.engine.fleet.sites import replicated_guests, takes_over
 from wizard.flow.handover.addresses import AddressAllocator
 from wizard.flow.handover.guests import place_guests
 from wizard.model.design import Design
@@ -31,7 +31,7 @@ def plan_failovers(
     clusters: Sequence[Installation], models: Sequence[ClusterModel], design: Design, answers: Answers
 ) -> Iterator[Failover]:
     """Yield a failover for each source site. Of several data sites, one with a backup server is preferred."""
-    sites, able = source_sites(design, answers), {site.name for site in answers.sites if takes_over(site, answers)}
+    sites, able = source_sites(design, answers), takeover_sites(answers)
     with_backup = {node_set.site for node_set in design.nodes if node_set.role == "backup"}
     targets = sorted((c for c in clusters if c.site in able), key=lambda cluster: cluster.site not in with_backup)
     for source in (cluster for cluster in clusters if cluster.site in sites):

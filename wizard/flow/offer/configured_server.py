@@ -11,8 +11,6 @@ from typing import Any, Final
 
 from pydantic import ValidationError
 
-from wizard.engine.assess import evaluation_context
-from wizard.engine.search.configured_servers import design_around
 from wizard.flow.offer.positions import change_edit, replace_offer_lists
 from wizard.flow.prices.edits import part_id_from
 from wizard.flow.prices.part_drafts import PART_MODELS, PartDraft, draft_of, draft_part, with_cpu_families
@@ -20,7 +18,6 @@ from wizard.flow.sizing import Sizer
 from wizard.importers.part_descriptions import describe_part
 from wizard.importers.server_quote import listed_accessories
 from wizard.model.answers import validated_copy
-from wizard.model.assessment import Design
 from wizard.model.catalogue import (
     Adapter,
     BootDevice,
@@ -251,8 +248,7 @@ def with_configured_server(
     replaced = {f"nodes/{group.chassis.part.id}" for group in _configured_groups(project) if group.chassis} - {key}
     project = replace_offer_lists(project, edits=tuple(e for e in project.offer.edits if e.key not in replaced))
     project = _with_price(project, key, quote)
-    context = evaluation_context(project, sizer.catalogue, sizer.rulebook, on)
-    design = design_around(servers, topology, _proposals(project, sizer, on), context)
+    design = sizer.design_around(project, servers, topology, on)
     return validated_copy(project, configuration=design.configuration)
 
 
@@ -270,13 +266,3 @@ def _with_price(project: Project, key: str, quote: ServerQuote) -> Project:
     if selling_price(edit, project.offer, "nodes", None, None, None).unit_net is None:
         raise InputFault(Text("Enter a markup: the offer has none, and the customer must not see your cost."))
     return project
-
-
-def _proposals(project: Project, sizer: Sizer, on: date) -> list[Design]:
-    """Return the designs that the project gets without fixed hardware, the recommended one first."""
-    unfixed = project.model_copy(update={"configuration": None, "revisions": (), "next_revision": None})
-    if not unfixed.workload.groups:
-        return []
-    assessment = sizer.size(unfixed, on)
-    judged = (*filter(None, (assessment.best,)), *assessment.topologies)
-    return [topology.design for topology in judged if topology.design is not None]

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from wizard.flow.project.answers import validated_copy
 from wizard.model.assessment import Assessment, Reason
-from wizard.model.project import HARDWARE_PINS, Preferences, Project
+from wizard.model.pins import HARDWARE_PINS
+from wizard.model.project import Preferences, Project
 
 
 def clear_pins(project: Project) -> Project:

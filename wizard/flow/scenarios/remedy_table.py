@@ -8,6 +8,7 @@ from datetime import timedelta
 from functools import partial
 
 from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.media import groups_with_open_medium
 from wizard.model.answers import AnswerChanges, validated_copy
 from wizard.model.node_group import StorageMedium
@@ -153,7 +154,7 @@ def _add_vm_switches(offer: Offer) -> Iterator[AnswerChanges]:
 
 def _specify_medium(medium: StorageMedium, offer: Offer) -> Iterator[AnswerChanges]:
     groups = offer.project.workload.groups
-    open_groups = set(groups_with_open_medium(groups, _project_rules(offer.project)))
+    open_groups = set(groups_with_open_medium(summarise_guests(groups), _project_rules(offer.project)))
     yield {
         "workload.groups": tuple(
             validated_copy(group, storage=medium) if group in open_groups else group for group in groups

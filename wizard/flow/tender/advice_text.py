@@ -8,15 +8,12 @@ from wizard.flow.tender.answers import requirement_name
 from wizard.flow.tender.fitting import DesignFix, MissedRequirement, TopologyChange
 from wizard.model.catalogue import Part
 from wizard.model.names import TOPOLOGY_LABELS, abbreviate_names, join_texts, short_part_name
-from wizard.model.pin_names import DRIVE_KIND_LABELS, PIN_PHRASES
-from wizard.model.project import NODE_PINS, Topology
+from wizard.model.pin_table import PINS, describe_pin
+from wizard.model.pins import NODE_PINS
 from wizard.model.tender import Answer
 from wizard.model.text import Text
 
 _PHRASES: Mapping[str, Text] = {
-    **PIN_PHRASES,
-    "nodes_per_site": Text("{value:node|nodes} per site"),
-    "copies": Text("{value:replica|replicas}"),
     "subscription_years": Text("subscription for {value:year|years}"),
     "node_failures": Text("{value:node failure|node failures} tolerated"),
     "daily": Text("{value:daily backup|daily backups}"),
@@ -40,12 +37,10 @@ _RELEASED: Mapping[str, Text] = {
 def _describe_change(name: str, value: object, parts: Mapping[str, Part]) -> Text:
     if value is None:
         return _RELEASED[name]
-    if isinstance(value, Topology):
-        return TOPOLOGY_LABELS[value]
+    if name in PINS:
+        return describe_pin(name, value, parts)
     if name in _PHRASES:
         return _PHRASES[name].filled(value=value)
-    if name == "drive_kind":
-        return DRIVE_KIND_LABELS[str(value)]
     if name == "subscription":
         return Text("{level} subscription", level=str(value).capitalize())
     return Text("{name:part}", name=short_part_name(parts[str(value)]))

@@ -23,7 +23,7 @@ from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.results.pins import clear_pins
 from wizard.model.design import Design
 from wizard.model.names import TOPOLOGY_LABELS
-from wizard.model.pin_names import DRIVE_KIND_LABELS
+from wizard.model.pin_table import DRIVE_KIND_LABELS
 from wizard.model.text import Text
 from wizard.ui.configurator.fields import PinChoiceField, StepperField, pin_accessor
 from wizard.ui.state.session import Session

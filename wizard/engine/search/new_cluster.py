@@ -1,21 +1,16 @@
-"""Size one topology: find its cheapest design, or the reasons that exclude it."""
+"""Search for the cheapest new cluster of one topology, or the reasons that exclude it."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
-from typing import NamedTuple
 
 from wizard.engine.availability.recovery import meets_rto
 from wizard.engine.backup.plan import (
     BackupPlan,
-    backup_configuration,
     local_server_count,
-    with_ports_of,
     with_separate_networks,
 )
-from wizard.engine.bill.companion_products import with_offline_mirror
 from wizard.engine.choice.cheapest import SearchResult, find_cheapest_design
 from wizard.engine.choice.exclusion_reasons import no_design_reason, slow_restart_reason
 from wizard.engine.choice.pins import (
@@ -26,58 +21,27 @@ from wizard.engine.choice.pins import (
 )
 from wizard.engine.choice.planned_networks import with_planned_networks
 from wizard.engine.choice.port_pins import with_pinned_ports
-from wizard.engine.choice.ranking import judge_topology
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.choice.tie_breaker import cheapest_tie_breaker, with_quorum_host
+from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.choice.within_standard import has_avoidable_warning, search_closest_to_standard, topology_limits
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
 from wizard.engine.demand.limits import LOOSEST_LIMITS, Limits
-from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.search.project_search import ClusterProposal
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons
 from wizard.engine.topologies.limits import missed_node_limits
-from wizard.engine.topologies.quorum import has_qdevice_vote
 from wizard.engine.topologies.racks import distribute_over_racks, rack_loss_reason
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
-from wizard.model.assessment import Design, JudgedTopology, Reason, Verdict
+from wizard.model.assessment import Reason
 from wizard.model.catalogue import Array
-from wizard.model.configuration import ClusterConfiguration, Configuration
-from wizard.model.project import Topology
 from wizard.model.units import floor_exact
 
 
-class ClusterSearch(NamedTuple):
-    """The inputs of the search for one cluster, and the function that evaluates a proposal."""
+def search_new_cluster(
+    kind: TopologySpec, cache: SearchCache, backup: BackupPlan | None, limit: int | None = None
+) -> ClusterProposal:
+    """Return the best cluster of a topology.
 
-    cache: SearchCache
-    backup: BackupPlan | None
-    evaluate_cluster: Callable[[ClusterConfiguration], Design]
-
-
-def size_topology(kind: TopologySpec, cache: SearchCache, backup: BackupPlan | None) -> JudgedTopology:
-    """Size one topology and return its verdict."""
-    return size_cluster(kind, cache, backup, partial(evaluate_proposal, cache, backup))
-
-
-def evaluate_proposal(cache: SearchCache, backup: BackupPlan | None, cluster: ClusterConfiguration) -> Design:
-    """Evaluate a proposed cluster together with the backup servers and, if needed, a QDevice host."""
-    backup = with_ports_of(cluster, backup, cache)
-    configuration = Configuration(clusters=(cluster,), backup=backup_configuration(backup, cache.context))
-    if has_qdevice_vote(cluster):
-        configuration = with_quorum_host(configuration, cache.context)
-    configuration = with_offline_mirror(configuration, cache.context)
-    return evaluate(configuration, cache.context, cache.placements)
-
-
-def size_cluster(
-    kind: TopologySpec,
-    cache: SearchCache,
-    backup: BackupPlan | None,
-    evaluate_cluster: Callable[[ClusterConfiguration], Design],
-    limit: int | None = None,
-) -> JudgedTopology:
-    """Search for the best cluster of a topology and judge the design that ``evaluate_cluster`` makes of it.
-
-    If nothing within the standard is found up to ``limit`` cents, the topology is excluded without a reason.
+    If nothing within the standard is found up to ``limit`` cents, there is neither a cluster nor a reason.
     """
     allowed, reasons = possible_shapes(kind, cache)
     cache = cache.with_limits(LOOSEST_LIMITS)
@@ -85,10 +49,10 @@ def size_cluster(
     if reasons and kind.id in SHARED_STORAGE_TOPOLOGIES:  # the assumed IOPS may be all that is missing
         allowed, reasons = possible_shapes(kind, cache)
     if reasons:
-        return _excluded(kind.id, *reasons)
+        return ClusterProposal(None, reasons)
     shapes = with_separate_networks([shape for shape in allowed if meets_rto(shape, context)], backup, context)
     if not shapes:
-        return _excluded(kind.id, slow_restart_reason(allowed, context))
+        return ClusterProposal(None, (slow_restart_reason(allowed, context),))
     witness = cheapest_tie_breaker(cache) if shapes[0].tie_breaker else None
     search = _ShapeSearch(shapes, cache, backup, witness.cents if witness else 0)
     limits = topology_limits(shapes, context)
@@ -98,14 +62,14 @@ def size_cluster(
         result = search.run(limits, limit)
     result = search.without_warning(result, limits)
     if result.candidate is None and limit is not None:
-        return _excluded(kind.id, candidates=result.evaluated)
+        return ClusterProposal(None, (), result.evaluated)
     if result.candidate is None:
         reason = pinned_parts_reason(shapes[-1], cache) or no_design_reason(result, shapes[-1], cache)
-        return _excluded(kind.id, reason, candidates=result.evaluated)
+        return ClusterProposal(None, (reason,), result.evaluated)
     cluster = result.candidate.as_configuration([site.name for site in context.answers.sites], context.catalogue)
     if witness is not None:
         cluster = cluster.changed(tie_breaker=witness.machine)
-    return judge_topology(kind.id, evaluate_cluster(cluster), result.evaluated)
+    return ClusterProposal(cluster, (), result.evaluated)
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,10 +122,6 @@ def _with_allowed_arrays(shapes: Sequence[Shape], cache: SearchCache) -> Iterato
         same_kind = (array.part for array in cache.arrays if array.part.protocol == part.protocol)
         for other in (other for other in same_kind if other.ports == part.ports):
             yield shape if other is part else replace(shape, array=other.id)
-
-
-def _excluded(topology: Topology, *reasons: Reason, candidates: int = 0) -> JudgedTopology:
-    return JudgedTopology(topology, Verdict.EXCLUDED, reasons, None, candidates=candidates)
 
 
 def possible_shapes(kind: TopologySpec, cache: SearchCache) -> tuple[list[Shape], tuple[Reason, ...]]:

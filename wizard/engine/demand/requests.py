@@ -1,0 +1,235 @@
+"""Divide a project into one request for each cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from wizard.engine.demand.answers import Answers, max_nodes_per_site
+from wizard.engine.demand.context import Context, build_context
+from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.sites import groups_by_site, takeover_sites, with_joined_rooms
+from wizard.model.configuration import ClusterConfiguration, Configuration
+from wizard.model.faults import InputFault
+from wizard.model.licences import Licences
+from wizard.model.node_group import NodeGroup
+from wizard.model.pins import Pins
+from wizard.model.project import Existing, GuestGroup, Site
+from wizard.model.rulebook import Rulebook
+from wizard.model.text import Text
+from wizard.model.topology import ClusterRole, Topology
+
+CLUSTER_TOPOLOGIES = tuple(topology for topology in Topology if topology is not Topology.FLEET)
+_STANDBY_PINS = ("vendor", "cpu_vendor", "max_nodes_per_site")
+"""The project's pins that also apply to the standby site."""
+
+
+@dataclass(frozen=True, slots=True)
+class OwnedServers:
+    """The servers that the customer has for one cluster."""
+
+    existing: Existing
+    """What the project says about them; ``servers`` lists only this cluster's."""
+    as_stated: Existing
+    """The same without the properties that were looked up."""
+    built: ClusterConfiguration | None = None
+    """The cluster, if its configuration is known. Otherwise it is formed from ``existing.servers``."""
+    has_quorum_host: bool = False
+    cpu_vendor: str | None = None
+    """The manufacturer of most of their processors, which new nodes follow unless another is pinned."""
+    needs_subscriptions: bool = False
+
+
+@dataclass(frozen=True)
+class ClusterRequest:
+    """Everything that one cluster, or each of several identical ones, has to meet."""
+
+    site: str | None
+    """The name of its site or first room in a fleet; None for the only cluster of a project."""
+    rooms: tuple[Site, ...]
+    role: ClusterRole
+    answers: Answers
+    """Its guests, including those it takes over, with their availability and its pins. No other site appears."""
+    own_groups: tuple[GuestGroup, ...]
+    """The guests that it runs in normal operation."""
+    count: int = 1
+    """Number of identical branches."""
+    is_central: bool = True
+    """Whether the backup servers are at its site."""
+    takes_over: bool = False
+    """Whether it starts the guests of a lost site."""
+    needs_servers: bool = True
+    topologies: tuple[Topology, ...] = CLUSTER_TOPOLOGIES
+    """The topologies that its rooms and its replication allow."""
+    preferred: tuple[Topology, ...] = ()
+    """The topologies that come first if no hardware fits, or if the servers are given."""
+    owned: OwnedServers | None = None
+    fixed_nodes: NodeGroup | None = None
+    """The servers to buy, if a vendor has configured them."""
+
+    @cached_property
+    def workload_key(self) -> Hashable:
+        """A key that is equal for branches that differ only in names, and therefore get the same cluster."""
+        if self.role != "branch" or self.is_central or len(self.rooms) > 1:
+            return self.site
+        groups = tuple(group.model_copy(update={"site": None, "name": ""}) for group in self.answers.groups)
+        return groups, self.answers.pins
+
+    def narrowed(self, topologies: Sequence[Topology]) -> ClusterRequest:
+        """Return the request with only those of its topologies that are among these."""
+        return replace(self, topologies=tuple(topology for topology in self.topologies if topology in topologies))
+
+    def alone_in(self, project: Answers) -> ClusterRequest:
+        """Return the request as that of a project without other sites, which shares nothing with a fleet."""
+        shared = ("licences", "quorum_host", "air_gapped", "mail_gateways")
+        answers = replace(self.answers, **{name: getattr(project, name) for name in shared})
+        return replace(self, site=None, answers=answers)
+
+    def context_in(self, project: Context, *, has_vote: bool = True) -> Context:
+        """Return the context of this cluster; ``has_vote`` is whether the fleet provides a QDevice."""
+        if self.answers is project.answers:
+            return project
+        answers = self.answers if self.site is None else replace(self.answers, quorum_host=has_vote)
+        return build_context(answers, project.catalogue, Ledger(project.rules), project.on)
+
+
+def plan_clusters(answers: Answers, rules: Rulebook, *, is_fleet: bool = True) -> tuple[ClusterRequest, ...]:
+    """Return the request of each site of a fleet, with joined rooms as one; otherwise that of the only cluster."""
+    if not is_fleet:
+        return (ClusterRequest(None, answers.sites, "main", answers, answers.groups),)
+    return tuple(_fleet_requests(answers, rules))
+
+
+def _fleet_requests(project: Answers, rules: Rulebook) -> Iterator[ClusterRequest]:
+    sites, targets = {site.name: site for site in project.sites}, takeover_sites(project)
+    for name, groups in groups_by_site(project).items():
+        site, names = sites[name], project.rooms if name in project.rooms else (name,)
+        rooms, role = tuple(sites[room] for room in names), _role(names, project)
+        own = groups_of_one_branch(groups, site.count)
+        takes_over, is_central = name in targets, project.headquarters.name in names
+        answers = project.with_groups(_with_guests_of_others(own, project) if takes_over else own, rules)
+        answers = _with_pins(_for_one_cluster(answers, rooms, role, is_central), rooms, role, rules)
+        yield ClusterRequest(
+            name,
+            rooms,
+            role,
+            answers,
+            own,
+            site.count,
+            is_central,
+            takes_over,
+            needs_servers=bool(answers.groups) or not project.groups,
+            topologies=tuple(
+                kind for kind in CLUSTER_TOPOLOGIES if len(rooms) > 1 or kind is not Topology.STRETCH_CEPH
+            ),
+        )
+
+
+def _role(names: tuple[str, ...], project: Answers) -> ClusterRole:
+    if project.standby is not None and project.standby.name in names:
+        return "standby"
+    return "main" if project.main_site.name in names else "branch"
+
+
+def groups_of_one_branch(groups: tuple[GuestGroup, ...], branches: int) -> tuple[GuestGroup, ...]:
+    """Return one branch's share of the groups of several identical ones."""
+    if branches == 1:
+        return groups
+    return tuple(group.model_copy(update={"count": -(-group.count // branches)}) for group in groups)
+
+
+def _with_guests_of_others(own: tuple[GuestGroup, ...], project: Answers) -> tuple[GuestGroup, ...]:
+    """Return a site's guests with those that it takes over. Guests of different branches need not be kept apart."""
+    local, repeated = set(map(id, own)), {site.name for site in project.sites if site.count > 1}
+    return tuple(
+        group.model_copy(update={"apart": None}) if group.apart and group.site in repeated else group
+        for group in project.groups
+        if group.standby or id(group) in local
+    )
+
+
+def _for_one_cluster(project: Answers, rooms: tuple[Site, ...], role: ClusterRole, is_central: bool) -> Answers:
+    """Return the answers without the other sites, and without what the fleet buys or reports once for all.
+
+    If the project uses HA, its RPO and RTO do not bind a site without HA. The standby site has no spare node.
+    """
+    spans = len(rooms) > 1
+    # Without its name, a site shares its cached results with equal ones.
+    sites = rooms if spans else (Site.model_construct(name="", role=rooms[0].role),)
+    answers = replace(
+        project,
+        sites=sites,
+        main_site=sites[0],
+        occupied=len({group.site or sites[0].name for group in project.groups}) if spans else 1,
+        rooms=(),
+        standby=None,
+        witnesses=project.witnesses if spans else (),
+        links=project.links if spans else (),
+        survive_site_loss=project.survive_site_loss and spans,
+        site_rpo_minutes=None,
+        site_rto_minutes=None,
+        storage=project.storage if is_central else (),
+        licences=Licences(windows=project.licences.windows, sql_enterprise=project.licences.sql_enterprise),
+        obstacles=(),
+        quorum_host=True,
+        air_gapped=False,
+        mail_gateways=0,
+        assumptions=(),
+        syncs_standby_only=False,
+    ).without_unused_ha()
+    if role == "standby":
+        answers = replace(answers, standard=answers.standard and "economy", waived=(), relaxed=())
+    if role == "standby" or (project.ha and not answers.ha):
+        unbound = replace(answers, rpo_minutes=None, rpo_stated=None, rto_minutes=None)
+        return replace(unbound, ha=False, node_failures=0, survive_rack_loss=False)
+    return answers
+
+
+def _with_pins(answers: Answers, rooms: tuple[Site, ...], role: ClusterRole, rules: Rulebook) -> Answers:
+    """Return the answers with a cluster's pins: those of the project that apply to its role, then its own."""
+    pins: Pins = answers.shared_pins.only(_STANDBY_PINS) if role == "standby" else answers.shared_pins
+    if role != "main" or pins.topology is Topology.FLEET:
+        pins = pins.changed(topology=None)
+    for room in reversed(rooms):
+        pins = pins.overridden_by(room.preferences)
+    # A topology that was pinned for all sites together is reported as missed, but cannot be this cluster's.
+    pinned = None if role == "main" and answers.pinned not in (None, Topology.FLEET) else pins.topology
+    return replace(answers, pins=pins, shared_pins=pins, pinned=pinned, nodes_maximum=max_nodes_per_site(pins, rules))
+
+
+def answers_for(configuration: Configuration, answers: Answers) -> Answers:
+    """Return the answers with the rooms joined that one cluster of a fleet has nodes in."""
+    sites = {cluster.site for cluster in configuration.clusters}
+    for cluster in configuration.clusters if configuration.topology is Topology.FLEET else ():
+        used = {cluster.site} | ({group.site for group in cluster.groups} - sites)
+        if len(used) > 1 and len(rooms := [site.name for site in answers.sites if site.name in used]) > 1:
+            return with_joined_rooms(answers, tuple(sorted(rooms, key=lambda room: room != cluster.site)))
+    return answers
+
+
+def requests_of(
+    configuration: Configuration, answers: Answers, rules: Rulebook, path: str = "configuration"
+) -> tuple[ClusterRequest, ...]:
+    """Return the request that each cluster of a configuration answers.
+
+    Raises
+    ------
+    InputFault
+        If a cluster is at a site that the project does not have; ``path`` is the field of the configuration.
+    """
+    is_fleet = configuration.topology is Topology.FLEET
+    requests = plan_clusters(answers_for(configuration, answers), rules, is_fleet=is_fleet)
+    return match_requests(configuration, requests, path)
+
+
+def match_requests(
+    configuration: Configuration, requests: Sequence[ClusterRequest], path: str = "configuration"
+) -> tuple[ClusterRequest, ...]:
+    """Return the one of these requests that each cluster answers; see :func:`requests_of`."""
+    by_site = {request.site: request for request in requests}
+    for number, cluster in enumerate(configuration.clusters):
+        if cluster.site not in by_site:
+            text = Text("{place}: “{name}” is not one of the sites with servers")
+            raise InputFault(text.filled(place=f"{path}.clusters.{number}.site", name=cluster.site or ""))
+    return tuple(by_site[cluster.site] for cluster in configuration.clusters)

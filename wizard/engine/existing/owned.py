@@ -1,0 +1,190 @@
+"""Assign the customer's servers to the requests of their clusters."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from wizard.engine.backup.expansion import expanded_backups
+from wizard.engine.backup.plan import BackupPlan, resolve_backup
+from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.requests import ClusterRequest, OwnedServers, answers_for, match_requests
+from wizard.engine.demand.sites import joinable_rooms
+from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.search.layout import Layout
+from wizard.engine.search.project_search import ProjectSearch
+from wizard.engine.search.topologies import fleet_exclusion_reason, fleet_layouts
+from wizard.engine.topologies import TOPOLOGY_SPECS
+from wizard.model.catalogue import Catalogue
+from wizard.model.configuration import NO_HARDWARE, Configuration
+from wizard.model.findings import Finding
+from wizard.model.hardware import Hardware
+from wizard.model.judgement import Level
+from wizard.model.project import Existing, Server
+from wizard.model.text import Text
+from wizard.model.topology import Topology
+
+_RUNNING_CLUSTER = {"topology": None, "replication": None, "ceph_pools": (), "storage_used": None}
+"""The fields that describe the one cluster that runs today, with their values for servers elsewhere."""
+
+
+@dataclass(frozen=True)
+class ExistingInputs:
+    """The project's existing servers, and the backup and subscription explicitly requested for them."""
+
+    stated: Existing
+    hardware: Hardware
+    backup: bool = False
+    subscription: str | None = None
+
+    @cached_property
+    def existing(self) -> Existing:
+        """The existing hardware without the servers to be retired."""
+        return _without_retired(self.stated, self.hardware)
+
+    @property
+    def has_nodes(self) -> bool:
+        return bool(self.stated.servers or (self.stated.configuration or NO_HARDWARE).clusters)
+
+    @property
+    def needs_subscriptions(self) -> bool:
+        """Whether subscriptions are bought for the retained servers."""
+        existing = self.existing
+        changes_level = existing.configuration is None and self.subscription not in (None, existing.subscription)
+        return changes_level or existing.needs_reinstallation
+
+
+def _without_retired(existing: Existing, hardware: Hardware) -> Existing:
+    """Remove the servers to be retired: the oldest first and, among equally old ones, the smallest."""
+    servers, to_retire = list(existing.servers), existing.retire
+    for n in sorted(range(len(servers)), key=lambda n: (hardware.completed(servers[n]).year or 0, servers[n].memory)):
+        retired = min(to_retire, servers[n].count)
+        servers[n], to_retire = servers[n].model_copy(update={"count": servers[n].count - retired}), to_retire - retired
+    return existing.model_copy(update={"servers": tuple(server for server in servers if server.count)})
+
+
+def search_with_owned(
+    inputs: ExistingInputs, context: Context, parts: Catalogue, backup: BackupPlan | None
+) -> ProjectSearch:
+    """Return the search with the owned machines outside the clusters, and with new backup servers if requested.
+
+    ``context`` and ``backup`` are those of the new designs; ``parts`` has everything that existing servers accept.
+    """
+    built, complete = inputs.existing.configuration, replace(context, catalogue=parts)
+    owned = NO_HARDWARE if built is None else built.all_owned().changed(clusters=())
+    if owned.backup is None:
+        return ProjectSearch(
+            SearchCache(context), backup if inputs.backup or not inputs.has_nodes else None, complete, owned
+        )
+    designs = (evaluate(Configuration(backup=larger), complete) for larger in expanded_backups(owned.backup, complete))
+    sufficient = (design for design in designs if not design.blockers)
+    if (cheapest := min(sufficient, key=lambda design: design.price.total_net, default=None)) is not None:
+        owned = owned.changed(backup=cheapest.configuration.backup)
+    return ProjectSearch(SearchCache(context), resolve_backup(owned.backup, complete), complete, owned)
+
+
+def owned_layouts(inputs: ExistingInputs, search: ProjectSearch, *, has_failover: bool) -> list[Layout]:
+    """Return the layouts that the servers may be used in, in order of preference; at least one.
+
+    ``has_failover`` is whether new hardware would survive the loss of a site automatically.
+    """
+    context, existing = search.cache.context, inputs.existing
+    answers, built = context.answers, existing.configuration or NO_HARDWARE
+    if built.topology is Topology.FLEET:
+        layouts = [Layout.of(answers_for(built, answers), context.rules)]
+    else:
+        spans = Topology.STRETCH_CEPH in (answers.pins.topology, existing.topology)
+        layouts = _inventory_layouts(context, spans or any(one.rooms > 1 for one in built.clusters), has_failover)
+    return [layout._replace(requests=with_owned_servers(layout.requests, inputs, search.context)) for layout in layouts]
+
+
+def _inventory_layouts(context: Context, spans_rooms: bool, has_failover: bool) -> list[Layout]:
+    answers = context.answers
+    single = Layout.of(answers, context.rules, is_fleet=False)
+    if answers.occupied == 1 and answers.standby is None and not (spans_rooms and joinable_rooms(answers)):
+        return [single]
+    is_separable = fleet_exclusion_reason(context, has_failover) is None
+    fleets = [one for one in fleet_layouts(context, spans_rooms=spans_rooms) if one.answers.rooms or is_separable]
+    may_span = (spans_rooms or answers.survive_site_loss) and any(
+        not kind.exclusion_reasons(context) for kind in TOPOLOGY_SPECS
+    )
+    return [single, *fleets] if may_span or not fleets else fleets
+
+
+def with_owned_servers(
+    requests: Sequence[ClusterRequest], inputs: ExistingInputs, context: Context
+) -> tuple[ClusterRequest, ...]:
+    """Return the requests with their owned servers. Servers without a known site belong to the main site."""
+    existing = inputs.existing
+    if existing.configuration is not None and existing.configuration.clusters:
+        return _with_built_clusters(requests, existing.configuration.all_owned(), inputs)
+    servers = [list(_servers_of(request, existing.servers, context)) for request in requests]
+    equipped = [request for request, own in zip(requests, servers, strict=True) if own]
+    running = min(equipped, key=lambda request: request.role != "main", default=None)
+    hypervisor = "proxmox" if existing.runs_proxmox else existing.hypervisor
+
+    def with_servers(request: ClusterRequest, own: list[Server]) -> ClusterRequest:
+        described = {} if request is running else {**_RUNNING_CLUSTER, "hypervisor": hypervisor}
+        stated = existing.model_copy(update={"servers": tuple(own), **described})
+        return replace(request, owned=owned_servers(stated, inputs, context.catalogue)) if own else request
+
+    return tuple(map(with_servers, requests, servers))
+
+
+def _servers_of(request: ClusterRequest, servers: Sequence[Server], context: Context) -> Iterator[Server]:
+    """Yield the servers at the sites of a request, each with the site that its own context knows."""
+    answers, spans = context.answers, request.site is None or len(request.rooms) > 1
+    known = {site.name for site in (*answers.sites, *answers.witnesses)} - {""}
+    own = {site.name or None for site in (*request.rooms, *(answers.witnesses if spans else ()))}
+    for server in servers:
+        if (site := server.site if server.site in known else answers.main_site.name or None) in own:
+            yield server.model_copy(update={"site": site if spans else None})
+
+
+def owned_servers(stated: Existing, inputs: ExistingInputs, parts: Catalogue) -> OwnedServers:
+    """Return the servers of one cluster with the properties that can be looked up."""
+    hardware = inputs.hardware
+    completed = map(hardware.completed, stated.servers)
+    servers = tuple(one.model_copy(update={"core_share": hardware.core_share(one, parts.cpus)}) for one in completed)
+    vendors = Counter(vendor for server in servers if (vendor := hardware.vendor(server)) is not None)
+    return OwnedServers(
+        stated.model_copy(update={"servers": servers}),
+        stated,
+        cpu_vendor=max(vendors, key=vendors.__getitem__, default=None),
+        needs_subscriptions=inputs.needs_subscriptions,
+    )
+
+
+def _with_built_clusters(
+    requests: Sequence[ClusterRequest], built: Configuration, inputs: ExistingInputs
+) -> tuple[ClusterRequest, ...]:
+    """Return the requests with the delivered clusters. One that was the only cluster belongs to the main site."""
+    matched = [request for request in requests if request.role == "main"]
+    if built.topology is Topology.FLEET:
+        matched = list(match_requests(built, requests, "existing.configuration"))
+    owned = {}
+    for request, cluster in zip(matched, built.clusters, strict=False):
+        running = inputs.existing.model_copy(update={"servers": (), "topology": cluster.topology, "replication": None})
+        hardware = cluster.changed(site=None, replication=None)
+        owned[request.site] = OwnedServers(running, running, hardware, built.quorum_host is not None)
+    return tuple(
+        replace(one, owned=owned[one.site], needs_servers=True) if one.site in owned else one for one in requests
+    )
+
+
+def check_unused_servers(layout: Layout, inputs: ExistingInputs, context: Context) -> Iterator[Finding]:
+    """Warn about servers at sites that get no cluster."""
+    if not layout.is_fleet or inputs.existing.configuration is not None:
+        return
+    requests = [request for request in layout.requests if request.needs_servers]
+    used = {site.name for request in requests for site in (*request.rooms, *request.answers.witnesses)}
+    known, unused = {site.name for site in (*context.answers.sites, *context.answers.witnesses)}, Counter[str]()
+    for server in inputs.existing.servers:
+        if server.site in known - used:
+            unused[server.site or ""] += server.count
+    for site, count in unused.items():
+        text = Text("{site} has no VMs, so {n:existing server is|existing servers are} not used.", site=site, n=count)
+        yield context.finding(Level.WARNING, "existing.nodes_beyond", text)

@@ -1,0 +1,33 @@
+"""The backup servers of a fleet: their locations, and how each cluster reaches them."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from wizard.engine.backup.offsite import offsite_link_mbps
+from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.demand.answers import Answers
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.requests import ClusterRequest
+from wizard.engine.demand.sites import has_mutual_standby
+
+
+def with_fleet_locations(backup: BackupPlan | None, answers: Answers) -> BackupPlan | None:
+    """Return a proposed plan with the number of locations that a fleet needs."""
+    if backup is None:
+        return None
+    # Branches already back up to headquarters, which is the single location that all sites copy to.
+    locations = 1 if answers.offsite == "many-to-one" else backup.locations
+    # To restore at the other site, that site needs its own backup with room for everything.
+    return replace(backup, locations=max(2, locations) if has_mutual_standby(answers) else locations)
+
+
+def backup_for(request: ClusterRequest, backup: BackupPlan | None, context: Context) -> BackupPlan | None:
+    """Return the project's backup servers as a cluster sees them: local at headquarters, elsewhere behind a link."""
+    if request.site is None:
+        return backup
+    if backup is None or backup.server is None:
+        return None
+    if request.is_central:
+        return backup
+    return replace(backup, remote=True, link_mbps=offsite_link_mbps("many-to-one", context))

@@ -1,0 +1,46 @@
+"""Keep the results for each site of a fleet, so that an edit repeats only the work for the sites that it affects."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+from typing import Any, TypeVar
+
+from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.choice.catalogue_cache import catalogue_cache_for
+from wizard.engine.demand.answers import Answers
+from wizard.engine.demand.context import Context
+from wizard.model.project import Backup, Keep
+
+_Result = TypeVar("_Result")
+
+
+@dataclass(frozen=True, slots=True)
+class _SiteTask:
+    key: Hashable
+    compute: Callable[[], Any] = field(compare=False)
+
+
+@lru_cache(maxsize=1024)
+def _run_once(task: _SiteTask) -> Any:
+    return task.compute()
+
+
+def cached_for_site(key: Hashable, context: Context, compute: Callable[[], _Result]) -> _Result:
+    """Return a result that depends only on ``key`` and on the catalogue, rules and date of the context."""
+    result: _Result = _run_once(
+        _SiteTask((key, catalogue_cache_for(context.catalogue, context.rules), context.on), compute)
+    )
+    return result
+
+
+def site_key(answers: Answers, plan: BackupPlan | None) -> Hashable:
+    """Return the part of a site's answers and of the shared backup that affects its cluster."""
+    backup: Hashable = None
+    if plan is not None and plan.server is not None:
+        backup = (plan.link_mbps,) if plan.remote else (plan.server.machine, plan.servers_per_location, plan.locations)
+    # The retention and the further copies of the backups do not affect a site's cluster.
+    stated, is_remote = answers.backup, plan is not None and plan.remote
+    relevant = Backup(product=stated.product, qdevice=stated.qdevice, own_network=stated.own_network and not is_remote)
+    return replace(answers, backup=relevant, keep=Keep(), offsite="none"), backup

@@ -1,0 +1,113 @@
+"""Size a project around hardware that the user gave: pins that nothing fits, or a configured server.
+
+The rest of the design follows the one that the project gets without that hardware, so that it changes nothing else.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from wizard.engine.demand.requests import ClusterRequest
+from wizard.engine.evaluation.checks import sort_by_severity
+from wizard.engine.evaluation.design import as_blockers
+from wizard.engine.search.closest_cluster import shortfall_rank
+from wizard.engine.search.fleet import ALL_METHODS, size_layout
+from wizard.engine.search.layout import Layout, SizedLayout
+from wizard.engine.search.project_search import ProjectSearch
+from wizard.engine.search.topologies import fleet_exclusion_reason, fleet_layouts, has_site_failover
+from wizard.model.assessment import JudgedTopology
+from wizard.model.design import Design
+from wizard.model.faults import InputFault
+from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.node_group import NodeGroup
+from wizard.model.pins import HARDWARE_PINS, NODE_PINS, SIZE_PINS
+from wizard.model.text import Text
+from wizard.model.topology import Topology
+
+
+def design_for_pins(judged: Sequence[JudgedTopology], search: ProjectSearch) -> Design | None:
+    """Return the closest design that keeps every pin; None if a sized topology keeps them, or none can be formed.
+
+    In a project without guests that pins only the backup server, the design is that server alone.
+    """
+    context, answers = search.context, search.context.answers
+    if not answers.has_pins(HARDWARE_PINS):
+        return None
+    if not answers.groups and not answers.has_pins(NODE_PINS):
+        return None if search.backup is None or search.backup.server is None else search.design_of([])
+    if any(topology.design is not None and answers.pinned in (None, topology.id) for topology in judged):
+        return None
+    design = size_closest(pinned_layouts(search), search).design
+    if design is None or not design.per_site or design.recovery.site_loss_survived:
+        return design
+    excluded = as_blockers(filter(None, [fleet_exclusion_reason(context, has_site_failover(judged))]))
+    return replace(design, findings=sort_by_severity((*design.findings, *excluded)))
+
+
+def size_around(
+    servers: NodeGroup,
+    topology: Topology | None,
+    layouts: Sequence[Layout],
+    search: ProjectSearch,
+    preferred: tuple[Topology, ...],
+) -> Design:
+    """Return the design in which the main cluster has these servers; raise InputFault if they cannot form it."""
+
+    def with_servers(request: ClusterRequest) -> ClusterRequest:
+        if request.role != "main":
+            return request
+        request = replace(request, fixed_nodes=servers, preferred=preferred)
+        return request if topology is None else request.narrowed([topology])
+
+    design = size_closest([layout.changed(with_servers) for layout in layouts], search).design
+    if design is None:
+        text = Text("{topology} is not possible with {n:server|servers} of this kind.", n=servers.count)
+        raise InputFault(text.filled(topology=TOPOLOGY_LABELS[topology or Topology.FLEET]))
+    return design
+
+
+def pinned_layouts(search: ProjectSearch) -> list[Layout]:
+    """Return the layouts that the pinned topology allows."""
+    context, answers = search.cache.context, search.cache.context.answers
+    layouts = [] if answers.pinned is Topology.FLEET else [Layout.of(answers, context.rules, is_fleet=False)]
+    return (
+        [*layouts, *fleet_layouts(context)]
+        if answers.pinned in (None, Topology.FLEET) and len(answers.sites) > 1
+        else layouts
+    )
+
+
+def size_closest(layouts: Sequence[Layout], search: ProjectSearch) -> SizedLayout:
+    """Return the design that keeps the pins and configured servers, with its blockers, or the reasons for none."""
+    closest = replace(search, accepts_closest=True)
+    released = [(layout, layout.changed(_released)) for layout in layouts if search.context.answers.groups]
+    references = [(layout, size_layout(other, search)) for layout, other in released if other != layout]
+    for layout, reference in sorted(references, key=lambda pair: pair[1].rank):
+        if reference.fits and (sized := _size_like(reference, layout, closest)).design is not None:
+            return sized
+    results = [size_layout(layout, closest) for layout in layouts]
+    designs = [(shortfall_rank(one.design, search.context), one) for one in results if one.design is not None]
+    return min(designs, key=lambda pair: pair[0])[1] if designs else next(iter(results), SizedLayout(None))
+
+
+def _released(request: ClusterRequest) -> ClusterRequest:
+    if request.answers.pins.pinned(SIZE_PINS):
+        request = replace(request, answers=request.answers.with_pins(**dict.fromkeys(SIZE_PINS)))
+    return replace(request, fixed_nodes=None) if request.fixed_nodes else request
+
+
+def _size_like(reference: SizedLayout, layout: Layout, search: ProjectSearch) -> SizedLayout:
+    """Size a layout with the reference's topologies as the preferred ones, and with its replication if possible."""
+    chosen = {
+        request.site: (proposal.cluster.topology,) for request, proposal in reference.clusters if proposal.cluster
+    }
+    layout = layout.changed(lambda one: replace(one, preferred=(*chosen.get(one.site, ()), *one.preferred)))
+    if reference.design is None or (standby := reference.design.standby) is None:
+        return size_layout(layout, search)
+    same = size_layout(layout, search, [standby.method])
+    if same.fits:
+        return same
+    other = size_layout(layout, search, ALL_METHODS)
+    is_replicated = any(proposal.cluster and proposal.cluster.replication for _, proposal in same.clusters)
+    return same if is_replicated and not other.fits else other

@@ -1,0 +1,99 @@
+"""The loop over the clusters of a project: propose each, then assemble and evaluate them together."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import replace
+from typing import NamedTuple
+
+from wizard.checkpoint import with_checkpoints
+from wizard.engine.choice.ranking import design_rank, judge_topology
+from wizard.engine.demand.answers import Answers
+from wizard.engine.demand.requests import ClusterRequest, plan_clusters
+from wizard.engine.search.project_search import ClusterProposal, ProjectSearch
+from wizard.engine.search.propose import propose_cluster
+from wizard.model.assessment import JudgedTopology, Verdict
+from wizard.model.design import Design
+from wizard.model.findings import Reason
+from wizard.model.progress import report_progress
+from wizard.model.rulebook import Rulebook
+from wizard.model.standby import SiteReplication
+from wizard.model.text import Text
+from wizard.model.topology import Topology
+
+
+class Layout(NamedTuple):
+    """One way to divide a project into clusters."""
+
+    answers: Answers
+    """The project's answers, with the rooms that this layout joins."""
+    requests: tuple[ClusterRequest, ...]
+
+    @classmethod
+    def of(cls, answers: Answers, rules: Rulebook, *, is_fleet: bool = True) -> Layout:
+        return cls(answers, plan_clusters(answers, rules, is_fleet=is_fleet))
+
+    @property
+    def is_fleet(self) -> bool:
+        return self.requests[0].site is not None
+
+    def changed(self, change: Callable[[ClusterRequest], ClusterRequest]) -> Layout:
+        """Return the layout with a change applied to each request."""
+        return self._replace(requests=tuple(map(change, self.requests)))
+
+
+class SizedLayout(NamedTuple):
+    """The design of a layout, which may have blockers, or the reasons for none."""
+
+    design: Design | None
+    reasons: tuple[Reason, ...] = ()
+    candidates: int = 0
+    clusters: tuple[tuple[ClusterRequest, ClusterProposal], ...] = ()
+
+    @property
+    def fits(self) -> bool:
+        return self.design is not None and not self.design.blockers
+
+    @property
+    def rank(self) -> tuple[object, ...]:
+        """A sort key: fewest blockers and missed requirements, most nodes kept as they run, then the best design."""
+        if (design := self.design) is None:
+            return (True,)
+        rebuilt = sum(proposal.plan.needs_rebuild for _, proposal in self.clusters if proposal.plan)
+        faults = len(design.blockers), len(design.missed_requirements)
+        return False, faults, -design.retained_nodes, rebuilt, design_rank(design)
+
+    def judged_as(self, topology: Topology) -> JudgedTopology:
+        """Return the verdict on the layout; a blocker excludes it."""
+        if self.design is None:
+            return JudgedTopology(topology, Verdict.EXCLUDED, self.reasons, None, candidates=self.candidates)
+        return judge_topology(topology, self.design, self.candidates)
+
+
+def size_clusters(
+    requests: Iterable[ClusterRequest], search: ProjectSearch, replication: SiteReplication | None = None
+) -> SizedLayout:
+    """Return the design with the best cluster for each request. Equal branches are sized once."""
+    needed = [request for request in requests if request.needs_servers]
+    known: dict[object, ClusterProposal] = {}
+    clusters = []
+    for number, request in enumerate(with_checkpoints(needed)):
+        if len(needed) > 1:
+            report_progress(number / len(needed))
+        has_own_hardware = request.owned is not None or request.fixed_nodes is not None
+        key = request.site if has_own_hardware else (request.workload_key, request.topologies, request.preferred)
+        if key not in known:
+            known[key] = propose_cluster(request, search)
+        if (cluster := (proposal := known[key]).cluster) is None:
+            return SizedLayout(None, prefix_reasons(request.site, proposal.reasons), proposal.candidates)
+        if request.site is not None:
+            cluster = cluster.changed(site=request.site, replication=replication if request.role == "standby" else None)
+        clusters.append((request, proposal._replace(cluster=cluster)))
+    design = search.design_of([proposal for _, proposal in clusters])
+    return SizedLayout(design, (), sum(proposal.candidates for proposal in known.values()), tuple(clusters))
+
+
+def prefix_reasons(label: Text | str | None, reasons: Iterable[Reason]) -> tuple[Reason, ...]:
+    """Return the reasons with the name of their site or method before them, if there is one."""
+    text = Text("{site}: {reason}", site=label)
+    return tuple(replace(reason, text=text.filled(reason=reason.text)) if label else reason for reason in reasons)

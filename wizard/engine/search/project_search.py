@@ -1,0 +1,113 @@
+"""What the searches for all clusters of a project share, and the assembly of their results."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import NamedTuple
+
+from wizard.engine.backup.plan import BackupPlan, backup_configuration, on_existing_switches, plan_backup, with_ports_of
+from wizard.engine.bill.companion_products import with_offline_mirror
+from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
+from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.choice.tie_breaker import with_quorum_host
+from wizard.engine.demand.answers import Answers
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.equality_cache import EqualityCache
+from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.extension.plan import ExtensionPlan
+from wizard.engine.extension.search import ExtensionSearch
+from wizard.engine.topologies.quorum import has_qdevice_vote
+from wizard.model.configuration import NO_HARDWARE, ClusterConfiguration, Configuration
+from wizard.model.design import Design
+from wizard.model.findings import Reason
+from wizard.model.project import ExtensionKind
+
+
+class ClusterProposal(NamedTuple):
+    """The hardware for one request, or the reasons for none."""
+
+    cluster: ClusterConfiguration | None
+    reasons: tuple[Reason, ...] = ()
+    candidates: int = 0
+    plan: ExtensionPlan | None = None
+    """How the owned servers are extended, if the cluster keeps them."""
+    ways: tuple[ExtensionKind, ...] = ()
+    """All ways in which they could be extended."""
+
+    @property
+    def needs_quorum_host(self) -> bool:
+        if self.plan is not None:
+            return self.plan.has_quorum_host
+        return self.cluster is not None and has_qdevice_vote(self.cluster)
+
+
+@dataclass(frozen=True)
+class ProjectSearch:
+    """The inputs that are the same for every cluster of a project."""
+
+    cache: SearchCache
+    """The project's context with the parts for new machines."""
+    backup: BackupPlan | None
+    """The backup servers to buy, or the owned ones."""
+    context: Context
+    """The context of evaluation. Its catalogue may have further parts, which only existing servers accept."""
+    owned: Configuration = NO_HARDWARE
+    """The machines outside the clusters that the customer has, with the parts to add to them."""
+    max_cents: int | None = None
+    """The price limit of an extension, and of a new cluster that is the only one."""
+    way: ExtensionKind | None = None
+    """The way to extend owned servers where it is possible; by default the cheapest."""
+    accepts_closest: bool = False
+    """Whether a cluster for which nothing fits gets the closest hardware that keeps its pins."""
+    extension_searches: dict[object, ExtensionSearch] = field(default_factory=dict)
+    """The searches that were begun, which all variants of this search share."""
+    _designs: list[tuple[Sequence[ClusterConfiguration], Design]] = field(default_factory=list, init=False)
+
+    @classmethod
+    def for_new_hardware(cls, cache: SearchCache, backup: BackupPlan | None) -> ProjectSearch:
+        return cls(cache, backup, cache.context)
+
+    def design_of(self, proposals: Sequence[ClusterProposal]) -> Design:
+        """Assemble and evaluate the proposed clusters, unless that was done to rank them."""
+        clusters = [proposal.cluster for proposal in proposals if proposal.cluster is not None]
+        if (design := next((design for known, design in self._designs if known == clusters), None)) is None:
+            design = evaluate(assemble(proposals, self), self.context, self.cache.placements)
+            self._designs.append((clusters, design))
+        return design
+
+
+def assemble(proposals: Sequence[ClusterProposal], search: ProjectSearch) -> Configuration:
+    """Return the clusters with the machines that they share: backup servers, QDevice host and Offline Mirror."""
+    context, clusters = search.context, tuple(proposal.cluster for proposal in proposals if proposal.cluster)
+    configuration = search.owned.changed(clusters=clusters)
+    if configuration.backup is None and search.backup is not None:
+        backup = _connected_backup(search.backup, clusters, search)
+        configuration = configuration.changed(backup=backup_configuration(backup, context))
+    if any(proposal.needs_quorum_host for proposal in proposals):
+        configuration = with_quorum_host(configuration, context)
+    return with_offline_mirror(configuration, context)
+
+
+def _connected_backup(
+    backup: BackupPlan, clusters: Sequence[ClusterConfiguration], search: ProjectSearch
+) -> BackupPlan | None:
+    """Return the backup servers with ports for the switches of a new cluster at their site, else the existing."""
+    central = (None, search.context.answers.headquarters.name)
+    local = next((cluster for cluster in clusters if cluster.site in central), None)
+    if local is None or any(group.owned for group in local.groups):
+        return on_existing_switches(backup, search.context)
+    return with_ports_of(local, backup, search.cache)
+
+
+_BACKUP_CACHE = EqualityCache[tuple[Answers, CatalogueCache, date], BackupPlan | None](maxsize=8)
+
+
+def planned_backup(cache: SearchCache) -> BackupPlan | None:
+    """Plan the backup servers. Cached, because stepping through the sizes of the nodes does not affect them."""
+    context = cache.context
+    pins = context.answers.pins.changed(nodes_per_site=None, sockets=None, memory_per_node=None, drives_per_node=None)
+    answers = replace(context.answers, pins=pins, shared_pins=pins)
+    key = (answers, catalogue_cache_for(context.catalogue, context.rules), context.on)
+    return _BACKUP_CACHE.get_or_compute(key, lambda: plan_backup(cache))

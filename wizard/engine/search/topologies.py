@@ -1,0 +1,102 @@
+"""Size and judge each topology with new hardware: one cluster for the whole project, or a fleet."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.sites import joinable_rooms, with_joined_rooms
+from wizard.engine.search.fleet import size_layout
+from wizard.engine.search.layout import Layout
+from wizard.engine.search.project_search import ProjectSearch
+from wizard.engine.topologies.spec import TopologySpec
+from wizard.model.assessment import JudgedTopology, Verdict
+from wizard.model.findings import Reason
+from wizard.model.text import Text
+from wizard.model.topology import Topology
+
+
+def size_topology(
+    kind: TopologySpec, cache: SearchCache, backup: BackupPlan | None, max_cents: int | None = None
+) -> JudgedTopology:
+    """Size one cluster for the whole project. With a price limit, only one within the standard counts."""
+    layout = Layout.of(cache.context.answers, cache.context.rules, is_fleet=False)
+    search = ProjectSearch(cache, backup, cache.context, max_cents=max_cents)
+    return size_layout(layout.changed(lambda request: request.narrowed([kind.id])), search).judged_as(kind.id)
+
+
+def size_fleet(cache: SearchCache, backup: BackupPlan | None, *, has_failover: bool = False) -> JudgedTopology:
+    """Size a fleet; ``has_failover`` is whether one cluster for the whole project survives the loss of a site."""
+    context, search = cache.context, ProjectSearch.for_new_hardware(cache, backup)
+    reasons: tuple[Reason, ...] = ()
+    if len(context.answers.sites) == 1:
+        return JudgedTopology(Topology.FLEET, Verdict.EXCLUDED, (_too_few_sites_reason(context),), None)
+    for layout in fleet_layouts(context):
+        if not layout.answers.rooms and (reason := fleet_exclusion_reason(context, has_failover)) is not None:
+            reasons += (reason,)
+            continue
+        judged = size_layout(layout, search).judged_as(Topology.FLEET)
+        if judged.design is not None and not layout.answers.rooms and context.answers.survive_site_loss:
+            return _exclude_for_manual_failover(replace(judged, reasons=reasons), context)
+        if judged.design is not None:
+            return judged
+        reasons += judged.reasons
+    return JudgedTopology(Topology.FLEET, Verdict.EXCLUDED, reasons, None)
+
+
+def fleet_layouts(context: Context, *, spans_rooms: bool = False) -> Iterator[Layout]:
+    """Yield the ways to form a fleet in order of preference: with one cluster across the rooms, and without.
+
+    The rooms are joined if a site loss must be survived, a stretch cluster is pinned, or ``spans_rooms`` says so.
+    """
+    answers = context.answers
+    rooms, is_pinned = joinable_rooms(answers), answers.pins.topology is Topology.STRETCH_CEPH
+    if rooms and (answers.survive_site_loss or is_pinned or spans_rooms):
+        yield Layout.of(with_joined_rooms(answers, rooms), context.rules)
+    if not (is_pinned and answers.pinned is Topology.FLEET):
+        yield Layout.of(answers, context.rules)
+
+
+def _exclude_for_manual_failover(judged: JudgedTopology, context: Context) -> JudgedTopology:
+    """Exclude a fleet that must survive a site loss, because its failover is manual; the design is kept."""
+    reason = context.reason(
+        "cluster.stretch_nodes_per_site",
+        Text("The loss of a site must be tolerated; its VMs are started manually at another site."),
+    )
+    return replace(judged, verdict=Verdict.EXCLUDED, reasons=(*judged.reasons, reason))
+
+
+def fleet_exclusion_reason(context: Context, has_failover: bool) -> Reason | None:
+    """Return the reason why the requirements rule out a fleet, if they do."""
+    answers = context.answers
+    if len(answers.sites) == 1:
+        return _too_few_sites_reason(context)
+    relies_on_backup = answers.survive_site_loss and answers.standby is None
+    if relies_on_backup and answers.backup.product:
+        text = Text("The loss of 1 site must be tolerated; in a fleet, this would depend on {product}.")
+        return context.reason("cluster.stretch_nodes_per_site", text.filled(product=answers.backup.product))
+    if relies_on_backup and not answers.backup_wanted:
+        return context.reason(
+            "cluster.stretch_nodes_per_site",
+            Text("The loss of 1 site must be tolerated; without a backup at the other site, no VM can be restored."),
+        )
+    if answers.survive_site_loss and has_failover:
+        return context.reason(
+            "cluster.stretch_nodes_per_site",
+            Text(
+                "The loss of 1 site must be tolerated; VMs do not fail over automatically between independent clusters."
+            ),
+        )
+    return None
+
+
+def _too_few_sites_reason(context: Context) -> Reason:
+    return context.reason("fleet.enterprise_share", Text("A fleet needs at least 2 sites; the project has {n}.", n=1))
+
+
+def has_site_failover(judged: Iterable[JudgedTopology]) -> bool:
+    """Return whether one of these topologies restarts the guests of a lost site automatically."""
+    return any(topology.design is not None and topology.design.recovery.site_loss_survived for topology in judged)

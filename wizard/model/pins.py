@@ -1,0 +1,105 @@
+"""Pins: choices that fix the hardware of a cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Annotated, Final, Literal, Self
+
+from pydantic import Field
+
+from wizard.model.input_model import InputModel, Name
+from wizard.model.topology import Topology
+from wizard.model.units import CapacitySize
+
+NODE_PINS: Final = (
+    "topology",
+    "nodes_per_site",
+    "platform",
+    "vendor",
+    "cpu",
+    "sockets",
+    "memory_per_node",
+    "drive",
+    "drive_kind",
+    "drives_per_node",
+    "copies",
+    "vm_gbps",
+    "storage_gbps",
+    "switch",
+)
+SIZE_PINS: Final = tuple(name for name in NODE_PINS if name not in ("topology", "vendor"))
+"""The pins that can make a cluster too small."""
+BACKUP_PINS: Final = ("backup_platform", "backup_drive")
+HARDWARE_PINS: Final = (*NODE_PINS, *BACKUP_PINS)
+"""The fields of a project's preferences that fix hardware."""
+SEARCH_LIMITS: Final = ("cpu_vendor", "max_nodes_per_site", "array")
+"""The pins that only narrow the search and describe no hardware."""
+CLUSTER_PINS: Final = (*NODE_PINS, *SEARCH_LIMITS)
+
+
+class Pins(InputModel):
+    """Choices that fix the hardware of a cluster. An unset field leaves the choice to the sizing."""
+
+    topology: Topology | None = None
+    """The topology to use instead of the recommended one. In a project's preferences, it applies to the main site."""
+    cpu_vendor: Literal["AMD", "Intel"] | None = None
+    """Processor manufacturer."""
+    max_nodes_per_site: Annotated[int, Field(ge=1, le=1000)] | None = None
+    """Maximum number of nodes per site. Default and upper limit: rule ``cluster.nodes_reported``."""
+    platform: Name | None = None
+    """Catalogue ID of the server platform."""
+    nodes_per_site: Annotated[int, Field(ge=1, le=1000)] | None = None
+    """Exact number of nodes per site."""
+    cpu: Name | None = None
+    """Catalogue ID of the processor."""
+    drive: Name | None = None
+    """Catalogue ID of the drive for VM storage."""
+    copies: Annotated[int, Field(ge=1, le=100)] | None = None
+    """Number of replicas of the VM data."""
+    sockets: Annotated[int, Field(ge=1, le=8)] | None = None
+    """Exact number of processors per node."""
+    memory_per_node: Annotated[CapacitySize, Field(gt=0)] | None = None
+    """Exact memory per node; a multiple of a module size in the catalogue."""
+    drives_per_node: Annotated[int, Field(ge=1, le=200)] | None = None
+    """Exact number of data drives per node in the first pool, which is the flash pool if there are two."""
+    drive_kind: Literal["nvme", "sata-ssd", "hdd"] | None = None
+    """Type of the nodes' drives for VM storage."""
+    vm_gbps: Annotated[int, Field(ge=1, le=10_000)] | None = None
+    """Exact port speed of the VM network in Gbit/s. Switches are added if the existing ones are slower."""
+    storage_gbps: Annotated[int, Field(ge=1, le=10_000)] | None = None
+    """Exact port speed in Gbit/s of the Ceph, replication or storage network, if the topology has one."""
+    switch: Name | None = None
+    """Catalogue ID of the switches for the storage and VM networks."""
+    vendor: Name | None = None
+    """Manufacturer of all new servers, in any letter case."""
+    array: Literal["iscsi", "fc", "sas", "nfs", "none"] | None = None
+    """The protocol of a new storage system, or ``none`` to rule out buying one."""
+
+    def pinned(self, names: tuple[str, ...] | None = None) -> tuple[str, ...]:
+        """Return the names of the pins that are set; by default of those that fix hardware."""
+        return tuple(
+            name for name in (HARDWARE_PINS if names is None else names) if getattr(self, name, None) is not None
+        )
+
+    def only(self, names: Iterable[str]) -> Pins:
+        """Return these pins alone."""
+        return Pins.model_construct(**{name: getattr(self, name) for name in self.pinned(tuple(names))})
+
+    def changed(self, **pins: object) -> Self:
+        """Return a copy with other values; None releases a pin."""
+        return self.model_copy(update=pins)
+
+    def overridden_by(self, other: Pins) -> Self:
+        """Return these pins with the set ones of ``other``, less those that they could contradict."""
+        values = {name: getattr(other, name) for name in other.pinned(CLUSTER_PINS)}
+        return self.changed(**with_contradicted_released(values)) if values else self
+
+
+NO_PINS: Final = Pins()
+_CONTRADICTED: Final = {"platform": "vendor", "vendor": "platform", "drive": "drive_kind", "drive_kind": "drive"}
+
+
+def with_contradicted_released(values: Mapping[str, object]) -> dict[str, object]:
+    """Return new values for pins, with None for each other pin that they could contradict."""
+    released = (_CONTRADICTED[name] for name, value in values.items() if value and name in _CONTRADICTED)
+    return dict.fromkeys(released) | dict(values)
