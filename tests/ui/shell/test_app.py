@@ -24,8 +24,8 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture(autouse=True)
 def _hide_earlier_windows(qapp: QApplication) -> None:
-    """A window left by a failed test would end these tests in a modal bug report."""
-    for window in _visible_windows():
+    """A window left by another test would end these tests in a bug report, or keep the application running."""
+    for window in QApplication.topLevelWidgets():
         window.hide()
 
 
