@@ -50,7 +50,7 @@ def judge_with_catalogue(catalogue: Catalogue, topology: Topology, project: Proj
     backup = plan_backup(cache)
     if topology is Topology.FLEET:
         has_stretch = size_topology(SPECS_BY_TOPOLOGY[Topology.STRETCH_CEPH], cache, backup).design is not None
-        result = size_fleet(cache.context, backup, has_failover=has_stretch)
+        result = size_fleet(cache, backup, has_failover=has_stretch)
     else:
         result = size_topology(SPECS_BY_TOPOLOGY[topology], cache, backup)
     return replace(result, design=result.design and block_omissions(result.design, backup, cache))

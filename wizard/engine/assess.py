@@ -390,10 +390,16 @@ def _assess_existing_servers(
     feasible = (topology for topology in sized.judged if not topology.reasons)
     ranked = rank_designs((other for other in feasible if context.answers.pinned in (None, other.id)), context.rules)
     best_new = next((topology.design for topology in ranked if topology.rank == 1), None)
-    assessment = _EXISTING_CACHE.get_or_compute(
-        (inputs, context.answers, catalogue_cache_for(parts, context.rules), context.on),
-        lambda: assess_existing(inputs, search_with_owned(inputs, context, parts, sized.backup), best_new),
-    )
+
+    def assess_with(inputs: ExistingInputs) -> ExistingAssessment:
+        return _EXISTING_CACHE.get_or_compute(
+            (inputs, context.answers, catalogue_cache_for(parts, context.rules), context.on),
+            lambda: assess_existing(inputs, search_with_owned(inputs, context, parts, sized.backup), best_new),
+        )
+
+    assessment = assess_with(inputs)
+    if project.existing.way not in (None, *(extension.way for extension in assessment.ways)):
+        assessment = assess_with(replace(inputs, stated=inputs.stated.model_copy(update={"way": project.existing.way})))
     # Manual edits to a bill line change the totals but never the verdict.
     assessment = select_extension(
         unedited_prices.reprice_existing(assessment),

@@ -1,5 +1,6 @@
 """A standby site. The worked examples have VMs of 4 vCPUs, 12 GiB and 150 GiB, of which 3 % change per day."""
 
+from wizard.engine.search import propose
 import random
 
 import pytest
@@ -180,12 +181,14 @@ def test_changing_one_site_sizes_and_evaluates_only_that_site(monkeypatch):
     groups = [group.model_copy(update={"vcpus": 2 + n}) for n, group in enumerate(project.workload.groups)]
     size(with_answer(project, "workload.groups", tuple(groups)))
     calls = []
-    for module, name in ((site_sizing, "size_site"), (fleet_design, "_evaluate_site")):
+    for module, name in ((propose, "_best_new_cluster"), (fleet_design, "build_design")):
         original = getattr(module, name)
         monkeypatch.setattr(module, name, lambda *args, f=original, n=name: calls.append(n) or f(*args))
     groups[2] = groups[2].model_copy(update={"vcpus": 12})
     size(with_answer(project, "workload.groups", tuple(groups)))
-    assert calls == ["size_site", "_evaluate_site"]
+    assert calls[0] == "_best_new_cluster"
+    assert calls.count("_best_new_cluster") == 1
+    assert 0 < calls.count("build_design") < len(Topology)
 
 
 @pytest.mark.slow

@@ -43,9 +43,8 @@ def describe_extension(
     plans = [plan for _, plan in owned]
     design = with_inventory_findings(design, owned, inputs, context, (*unused, *_replaced_servers(sized, context)))
     design = block_omissions(design, search.backup, search.cache)
-    ways = {plan.way for plan in plans if len(plans) == 1 or plan.new or any(map(has_additions, plan.kept))} or {
-        "parts"
-    }
+    ways = {plan.way for plan in plans if plan.new or any(map(has_additions, plan.kept))}
+    ways = ways or {"nodes" if len(plans) < len(sized.clusters) else "parts"}
     return Extension.of(
         with_first_limit(design, context),
         way=ways.pop() if len(ways) == 1 else "both",

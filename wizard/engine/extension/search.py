@@ -207,7 +207,8 @@ class ExtensionSearch:
     def _plans_with_headroom(self, needs_rebuild: bool) -> dict[ExtensionKind, ExtensionPlan]:
         """Return the plans with the standard's headroom; else with that for memory only, or else with none.
 
-        Servers whose cores and memory suffice as they are get no more of either just for the headroom.
+        Servers whose cores and memory suffice as they are get no more of either just for the headroom. A way
+        that the project asks for is kept even if it cannot reach the headroom.
         """
         unextended = [plan for plan in self.unextended_plans.values() if plan.needs_rebuild == needs_rebuild]
         if (sufficient := next((plan for plan in unextended if plan.is_sufficient), None)) is not None:
@@ -222,7 +223,8 @@ class ExtensionSearch:
             if all(replace(plan, context=context).is_sufficient for plan in plans.values()):
                 break
             if roomy := replace(self, context=context)._plans(needs_rebuild):
-                return {way: replace(plan, context=self.context) for way, plan in roomy.items()}
+                requested = {way: plan for way, plan in plans.items() if way == self.existing.way}
+                return requested | {way: replace(plan, context=self.context) for way, plan in roomy.items()}
         return plans
 
     def _plans(self, needs_rebuild: bool) -> dict[ExtensionKind, ExtensionPlan]:
