@@ -210,7 +210,6 @@ def build_services(store: _SettingsStore | None = None) -> Services:
     tender = TenderService(lambda project, on: sizer().size(project, on), run)
     return Services(
         size=lambda project, on: sizer().size(project, on),
-        preview=lambda *args: sizer().preview(*args),
         rulebook=lambda: sizer().rulebook,
         part_names=lambda language: sizer().parts(language),
         offered_parts=lambda *args: sizer().offered(*args),

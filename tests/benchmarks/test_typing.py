@@ -88,7 +88,6 @@ class Typist(QObject):
         self._guard = QTimer(self, singleShot=True, interval=10_000)
         self._guard.timeout.connect(self._loop.quit)
         window.session.assessed.connect(self._on_assessed)
-        window.session.previewed.connect(self._on_previewed)
         self.price = window.view.panel.price
         self.price.installEventFilter(self)
 
@@ -121,10 +120,6 @@ class Typist(QObject):
 
     def _on_assessed(self) -> None:
         self._assessed = self._armed and self.window.session.assessed_project is self.window.session.project
-        self.price.update()
-
-    def _on_previewed(self) -> None:
-        self._assessed = self._armed
         self.price.update()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:

@@ -169,7 +169,6 @@ def services(sizer: Callable[[Project, date], Assessment] = size) -> Services:
         sizer=bundled_sizer,
         run_task=run_in_process,
         rulebook=bundled_rulebook,
-        preview=lambda *args: None,
         part_names=lambda language: {"platform": {"p1": "Vendor P1"}, "cpu": {}, "drive": {}},
         offered_parts=lambda project, kind: (),
         unfit_reasons=lambda project, on, kind: iter(()),

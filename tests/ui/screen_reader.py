@@ -187,7 +187,7 @@ def run_scenario(reader: ScreenReader) -> dict[str, Any]:
     find_control("Undo", _BUTTON).do_action(0)
     reader.hear(" nodes")
     # A slow sizing is announced separately.
-    undone = " ".join(reader.heard)
+    undone = " ".join(reader.heard).replace("Updating … ", "")
     find_control("Save", _BUTTON).do_action(0)
     heard = {"before": before, "more": increase, "seen": seen, "undone": undone, "saved": reader.hear("Saved")}
     return {**heard, "title": title, "cells": cells, "menus": menus}

@@ -46,7 +46,7 @@ def test_screen_reader_announces_the_effect_of_a_change(tmp_path: Path) -> None:
     assert heard["more"].startswith(f"{displayed[1]} EUR, {displayed[2]} more; {count[1]} nodes")
     # An older reader without announcement events receives it too.
     assert heard["undone"].startswith(f"Undone: Node failures. {before[1]} EUR")
-    assert heard["saved"] == "Saved: heard.json."
+    assert heard["saved"].startswith("Saved: heard.json.")
     assert heard["title"] == "What needs to run?"
     # The first cell, its neighbour, the cell below, and that cell again when the focus returns.
     assert heard["cells"] == [["Name", "application servers"], ["Count", "40"], ["Count", "12"], ["Count", "12"]]

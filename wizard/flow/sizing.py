@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -11,13 +10,12 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from wizard.engine.assess import assess, preview
+from wizard.engine.assess import assess
 from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.choice.pin_validation import PART_PINS, pinnable_parts, server_makers
 from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
 from wizard.model.catalogue import Catalogue, Cpu, Drive, Part
-from wizard.model.faults import InputFault
 from wizard.model.names import short_part_name
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
@@ -60,12 +58,7 @@ class Sizer:
     def preview(
         self, project: Project, on: date, last: tuple[Project, Assessment]
     ) -> tuple[Assessment, Decimal] | None:
-        """Update only the last recommended design, with the offer's total; None if it may not be offered."""
-        total = partial(offered_total, project, on)
-        with suppress(InputFault):
-            assessment = preview(project, self.catalogue, self.rulebook, on, total, last)
-            if assessment is not None and assessment.chosen is not None:
-                return assessment, total(assessment.chosen)
+        """Return None: there are no provisional results. Kept for existing callers; use :meth:`size`."""
         return None
 
     def parts(self, language: Language = ENGLISH) -> dict[str, dict[str, str]]:

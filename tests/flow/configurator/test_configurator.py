@@ -140,32 +140,6 @@ def test_a_fleet_shows_its_largest_site():
     assert site.storage.usable_bytes < design.storage.usable_bytes
 
 
-@pytest.mark.parametrize(
-    ("path", "value"), [("workload.growth_percent_per_year", 25), ("preferences.nodes_per_site", 7), ("title", "New")]
-)
-def test_the_preview_is_the_design_that_follows(path, value):
-    changed = with_answer(example(), path, value)
-    preview, price = bundled_sizer().preview(changed, DAY, (example(), size(example())))
-    assert (preview.chosen, price) == (size(changed).chosen, total(changed))
-
-
-def test_the_preview_shows_the_new_load_on_hardware_that_still_suffices():
-    last, changed = size(example()), with_answer(example(), "workload.growth_percent_per_year", 0)
-    preview, _ = bundled_sizer().preview(changed, DAY, (example(), last))
-    assert preview.chosen.configuration == last.chosen.configuration
-    assert preview.chosen.compute.memory_needed_bytes == size(changed).chosen.compute.memory_needed_bytes
-    assert preview.chosen.compute.memory_needed_bytes < last.chosen.compute.memory_needed_bytes
-
-
-@pytest.mark.parametrize(
-    ("path", "value"),
-    [
-        ("preferences.topology", "cluster-shared"),
-        ("preferences.standard", "economy"),
-        ("preferences.nodes_per_site", 2),
-        ("preferences.cpu", "no-such-part"),
-        ("budget.net", 1000),
-    ],
-)
-def test_there_is_no_preview_of_a_design_that_will_not_be_offered(path, value):
-    assert bundled_sizer().preview(with_answer(example(), path, value), DAY, (example(), size(example()))) is None
+def test_preview_gives_no_provisional_result():
+    changed = with_answer(example(), "workload.growth_percent_per_year", 25)
+    assert bundled_sizer().preview(changed, DAY, (example(), size(example()))) is None

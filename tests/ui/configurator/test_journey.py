@@ -15,7 +15,6 @@ from tests.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.configurator.rows import design_values
 from wizard.flow.guided.steps import StepId
-from wizard.model.answers import with_answer
 from wizard.model.project import Topology
 from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.shell import change_summary
@@ -159,18 +158,6 @@ def test_keeping_an_option_during_sizing_keeps_the_new_design(person):
     person.wait()
     (option,) = person.session.project.options
     assert option.configuration.clusters[0].nodes == nodes + 1
-
-
-def test_a_large_project_shows_its_design_before_the_assessment(person):
-    project = example()
-    groups = tuple(group.model_copy(update={"count": 5 * group.count}) for group in project.workload.groups)
-    page = show(person, with_answer(project, "workload.groups", groups))
-    last, previews = person.session.assessment, []
-    person.session.previewed.connect(lambda *_: previews.append((page.price.value.text(), person.session.assessment)))
-    person.click(person.found(QPushButton, "plus-nodes_per_site"))
-    person.wait()
-    assert previews == [(page.price.value.text(), last)]
-    assert f"{round(person.session.offer_total()):,}" in page.price.value.text()
 
 
 @pytest.mark.parametrize("language", ["en", "de"])

@@ -26,6 +26,7 @@ from pytestqt.qtbot import QtBot
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.at_configurator import configurator
+from tests.ui.contrast import contrast_ratio
 from tests.ui.person import Person
 from tests.ui.screenshots import render_screenshots
 from tests.ui.window_scenes import show_step_views
@@ -76,20 +77,11 @@ _TEXT_BACKGROUND_PAIRS = [
 ]
 
 
-def _luminance(colour: str) -> float:
-    def linear(value: float) -> float:
-        return value / 12.92 if value <= 0.04045 else ((value + 0.055) / 1.055) ** 2.4
-
-    rgb = QColor(colour)
-    return 0.2126 * linear(rgb.redF()) + 0.7152 * linear(rgb.greenF()) + 0.0722 * linear(rgb.blueF())
-
-
 @pytest.mark.parametrize("mode", [ThemeMode.LIGHT, ThemeMode.DARK])
 @pytest.mark.parametrize(("ink", "ground"), _TEXT_BACKGROUND_PAIRS)
 def test_text_colours_meet_the_wcag_contrast_ratio(mode: ThemeMode, ink: str, ground: str) -> None:
     colours = load_colours(mode)
-    light, dark = sorted((_luminance(colours[ink]), _luminance(colours[ground])), reverse=True)
-    assert (light + 0.05) / (dark + 0.05) >= 4.5
+    assert contrast_ratio(colours[ink], colours[ground]) >= 4.5
 
 
 def test_both_themes_define_every_diagram_colour() -> None:

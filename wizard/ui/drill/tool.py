@@ -34,6 +34,7 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.tools.tool import ToolDialog
 from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.results.dimmer import Dimmer
 from wizard.ui.widgets.results.explanation import ExplanationPopup
 
 _MAX_NAME_LIST_LENGTH = 3_000
@@ -67,6 +68,7 @@ class DrillTool(ToolDialog):
         )
         self._pages.addWidget(self.failure_view)
         self.add_section(self._pages, 1)
+        self._dimmer = Dimmer(self.session, self._pages)
         self._tabs.idToggled.connect(self._on_tab)
         self.failure_view.board.device_toggled.connect(self._on_device_toggled)
         self.failure_view.failure_table.failure_selected.connect(lambda row: self._set_failed_devices(row.devices))
@@ -191,6 +193,7 @@ class DrillTool(ToolDialog):
         for widget in (*self._tabs.buttons(), self._repair_button):
             widget.setVisible(self.downtime_page is not None)
         self._on_tab()
+        self._dimmer.refresh()
         if not self.is_ready:
             self.mark_ready()
 

@@ -44,6 +44,10 @@ class OfferTab(QWidget):
         """Yield the tab's cards from top to bottom."""
         raise NotImplementedError
 
+    def figures_widget(self) -> QWidget:
+        """Return the part of the built tab that shows sizing figures."""
+        return self
+
     def build_in_steps(self) -> WorkSteps:
         """Add the cards to the tab, one per event-loop step."""
         for card in self.create_cards():

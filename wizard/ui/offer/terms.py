@@ -213,6 +213,10 @@ class TermsTab(OfferTab):
         self.section_terms.table.setVisible(displayed is not None)
         self.valid_until_label.setVisible(displayed is not None)
 
+    def figures_widget(self) -> QWidget:
+        """Return the sections with their sums; the other terms do not depend on the sizing."""
+        return self.section_terms
+
     def show_offer(self, displayed: DisplayedOffer) -> None:
         """Show the validity date and the sections."""
         offer = displayed.offer

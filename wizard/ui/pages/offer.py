@@ -29,6 +29,7 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import ComboBox, create_button, set_checked_silently
 from wizard.ui.widgets.graphics.preview import PdfPreview
+from wizard.ui.widgets.results.dimmer import UPDATING
 from wizard.ui.widgets.results.placeholder import MissingResultCard, explain_missing_result
 
 _VIEW_OPTIONS: Final[tuple[tuple[OfferView, Text], ...]] = (
@@ -63,6 +64,8 @@ class OfferPage(Page):
         self._displayed: DisplayedOffer | None = None
         self._saved_files: WrittenFiles | None = None
         self.tabs: dict[str, OfferTab] = {}
+        self.dim_while_outdated(self.lead)
+        session.result_outdated.connect(self._clear_outdated_preview)
         session.order_changed.connect(self._on_changed)
         session.replaced.connect(self._on_project_replaced)
 
@@ -121,6 +124,7 @@ class OfferPage(Page):
         tab.hide()
         self.column.insertWidget(self.column.count() - 1, tab)
         tab.setUpdatesEnabled(True)
+        self.dim_while_outdated(tab.figures_widget())
         if isinstance(tab, FilesTab):
             self._connect_files_tab(tab)
         return tab
@@ -209,6 +213,9 @@ class OfferPage(Page):
     def _update_preview(self, offer: Offer | None) -> None:
         """Regenerate the PDF preview if the offer, language or export options changed."""
         session = self.session
+        if session.is_result_outdated:
+            self._clear_outdated_preview()
+            return
         language, order = session.services.language(session.project.customer.language), session.order
         key = None if offer is None else (offer, language.code, order)
         if key == self._preview_key:
@@ -226,6 +233,11 @@ class OfferPage(Page):
             return services.write_pdf(complete_offer, language, with_sent_files(order, offer, project, saved_at))
 
         self.preview.show_document(generate_pdf)
+
+    def _clear_outdated_preview(self) -> None:
+        """Remove the pages instead of dimming them: their small print would be unreadable."""
+        self._preview_key = UPDATING  # differs from the key of any result
+        self.preview.clear_pages(localise(UPDATING))
 
     def _on_project_replaced(self) -> None:
         self._preview_key = None

@@ -18,6 +18,7 @@ from wizard.ui.text.i18n import localise
 from wizard.ui.theme import SCROLL_BAR_WIDTH, apply_style_sheet
 from wizard.ui.widgets.base import CARD_GAP, create_label, show_immediately
 from wizard.ui.widgets.fields.form import FieldGrid, FormField
+from wizard.ui.widgets.results.dimmer import Dimmer
 from wizard.ui.widgets.scroll import ScrollPage
 
 MAX_READABLE_WIDTH: Final = 960
@@ -47,6 +48,7 @@ class Page(ScrollPage):
         super().__init__()
         self.session = session
         self._refreshables: list[Refreshable] = []
+        self._dimmers: list[Dimmer] = []
         self.is_stale = True
         self.is_built = False
         self.scheduler = StepScheduler(self)
@@ -97,6 +99,15 @@ class Page(ScrollPage):
         """Refresh ``widget`` whenever the page refreshes."""
         self._refreshables.append(widget)
 
+    def dim_while_outdated(self, widget: QWidget) -> None:
+        """Dim a widget that shows sizing figures, from an edit until the page has drawn the new result."""
+        self._dimmers.append(Dimmer(self.session, widget))
+
+    def refresh_dimmers(self) -> None:
+        """Stop dimming, unless the result that the page now shows is outdated."""
+        for dimmer in self._dimmers:
+            dimmer.refresh()
+
     def add_field(self, grid: FieldGrid, add_field: FormField, span: int = 1) -> None:
         """Add a field to a grid and refresh it with the page."""
         grid.add(add_field, span)
@@ -128,6 +139,7 @@ class Page(ScrollPage):
         except BaseException:
             self.is_stale = True
             raise
+        self.refresh_dimmers()
 
     def refresh(self) -> None:
         """Start a refresh; its first step runs immediately."""

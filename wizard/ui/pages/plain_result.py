@@ -37,6 +37,7 @@ class PlainResultPage(ResultPage):
             session, Text("Our recommendation"), Text("A first, non-binding estimate. It is not an offer.")
         )
         self.limit_to_readable_width()
+        self.dim_while_outdated(self)
 
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the placeholder, the summary card and the price card."""

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from decimal import Decimal
 from functools import partial
 from typing import Final
 
@@ -65,8 +64,7 @@ class RecommendationPage(Page):
         self._explainer.attach(self.price)
         self.head_row.addWidget(self.price, 0, Qt.AlignmentFlag.AlignTop)
         self._shown: Assessment | None = None
-        self._previewed: Design | None = None
-        session.previewed.connect(self._show_preview)
+        self.dim_while_outdated(self)
 
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the tabs, the configurator, its notices and the links to the details."""
@@ -111,19 +109,17 @@ class RecommendationPage(Page):
         session, assessment = self.session, self.session.assessment
         design = assessment.chosen if assessment else None
         with suspend_layout(not_none(self.widget())):
-            # While sizing runs, the rows keep the values of the design that the figures show.
-            is_waiting = session.busy and assessment is not None and self._previewed is not None
-            self.hardware.show_design(self._previewed if is_waiting else design)
+            self.hardware.show_design(design)
             self._fixed_notice.setVisible(not editable_pins(session.project, design))
-            if not is_waiting and (assessment is None or assessment is not self._shown or self._previewed):
-                self._previewed = None
+            if assessment is None or assessment is not self._shown:
                 self._show_assessment(assessment, design)
                 self._shown = assessment
             self._show_prices(self.pricer.prices)
+        self._explainer.refresh()
         self.pricer.set_wanted(self.isVisible())
         yield
         yield from self.links.refresh_in_steps()
-        # The page is refreshed again when the assessment arrives; until then, this would only delay the preview.
+        # The page is refreshed again when the assessment arrives; until then, this would only delay it.
         if not (session.busy and assessment is not None):
             set_visual_tab_order(self)
 
@@ -149,21 +145,12 @@ class RecommendationPage(Page):
         self.terms_button.set_texts(*_texts_with_terms(assessment, design, findings))
         self.links.show_counts(assessment, findings)
         self._show_view()
-        self._explainer.refresh()
 
     def _show_figures(self, assessment: Assessment, design: Design) -> None:
         formatter = Formatter(i18n.current_language(), assessment.currency)
         self.load.show_design(assessment, design, formatter)
         self.capacity.show_design(design, formatter)
         self.ports.show_design(design)
-
-    def _show_preview(self, assessment: Assessment, total: Decimal) -> None:
-        if self.isVisible() and self.is_built and (design := assessment.chosen) is not None:
-            self._previewed = design
-            self.title.setText(localise(_design_title(assessment, design)))
-            self.price.show_price(assessment, design, total)
-            self.hardware.show_design(design)
-            self._show_figures(assessment, design)
 
     def _show_header(self, assessment: Assessment | None, design: Design | None) -> None:
         self.price.setVisible(design is not None)

@@ -102,6 +102,7 @@ class SitesPage(Page):
         self.choice = SiteLayoutCard(self.session)
         self.result = create_label("", "label", wrap=True)
         self.result.setObjectName("layout-result")
+        self.dim_while_outdated(self.result)
         self.register_refreshable(self.choice)
         yield self.choice
         yield self._build_options_card()
@@ -207,6 +208,7 @@ class SitesPage(Page):
         text, fits = describe_layout_result(project, assessment) if project and assessment else (None, True)
         self.result.setText(localise(text))
         self.result.setVisible(text is not None)
+        self.refresh_dimmers()
         set_style_property(self.result, "level", "" if fits else "warning")
         layout = site_layout(self.session.project)
         has_fields = layout in ("rooms", "standby") or not self._targets.isHidden()

@@ -16,7 +16,8 @@ from wizard.model.names import join_texts
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.text.screen_reader import announce
+from wizard.ui.text.screen_reader import announce, withdraw_announcement
+from wizard.ui.widgets.results.dimmer import UPDATING
 from wizard.ui.widgets.results.placeholder import explain_missing_result
 
 CHANGE_DISPLAY_MS: Final = 7_000
@@ -38,11 +39,13 @@ class ChangeMonitor(QObject):
         self.baseline: ResultSnapshot | None = None
         self.latest: ResultSnapshot | None = None
         self._announced: Text | None = None
+        self._is_update_announced = False
         self._expiry_timer = QTimer(self, singleShot=True, interval=CHANGE_DISPLAY_MS)
         self._expiry_timer.timeout.connect(self._on_expired)
         self._update_snapshots()
         self._announced = self._describe_result()
         session.assessed.connect(self._on_assessed)
+        session.result_outdated.connect(self._on_outdated)
         session.project_changed.connect(self._on_project_changed)
 
     def _update_snapshots(self) -> None:
@@ -70,7 +73,16 @@ class ChangeMonitor(QObject):
         )
         return summary if verdict is None else join_texts((summary, verdict), ". ")
 
+    def _on_outdated(self) -> None:
+        self._is_update_announced = True
+        announce(localise(UPDATING), topic="updating")
+
     def _on_assessed(self) -> None:
+        was_heard = self._is_update_announced and not withdraw_announcement("updating")
+        if was_heard and self._session.assessment is not None:
+            # The announcement of a changed result replaces this one.
+            announce(tr("The figures are up to date."), topic="sizing")
+        self._is_update_announced = False
         self._update_snapshots()
         previous, self._announced = self._announced, self._describe_result()
         # In plain mode the estimate line makes the announcement.

@@ -46,6 +46,7 @@ from wizard.ui.widgets.base import (
 from wizard.ui.widgets.glossary import GlossaryButton
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.notice import Notice
+from wizard.ui.widgets.results.dimmer import UPDATING, Dimmer
 from wizard.ui.widgets.results.explainer import FigureExplainer
 from wizard.ui.widgets.results.figure_button import FIGURE_PADDING, BudgetBar, FigureButton
 from wizard.ui.widgets.results.placeholder import explain_missing_result, is_first_result_pending
@@ -92,14 +93,16 @@ class SizingPanel(ScrollArea):
         inner.setObjectName("page")
         outer = QVBoxLayout(inner)
         outer.setContentsMargins(0, 20, 14, 16)
-        self.card = Card(tr("Live sizing"))
+        self.card = Card()
+        self.card.setAccessibleName(tr("Live sizing"))
         outer.addWidget(self.card)
         outer.addStretch(1)
         self.setWidget(inner)
         self._build_card()
+        self._dimmer = Dimmer(session, self.card)
         change_monitor.change_expired.connect(self._show_changes)
         session.assessed.connect(self.refresh)
-        session.previewed.connect(self._show_preview)
+        session.result_outdated.connect(self._show_heading)
         session.project_changed.connect(self._on_project_changed)
         self.refresh()
 
@@ -112,7 +115,9 @@ class SizingPanel(ScrollArea):
             margins.left() - FIGURE_PADDING, margins.top(), margins.right() - FIGURE_PADDING, margins.bottom()
         )
         self.card.header.setContentsMargins(FIGURE_PADDING, 0, FIGURE_PADDING, 0)
-        self.terms_button = GlossaryButton()
+        self.card.body.addLayout(self.card.header)
+        self.heading, self.terms_button = create_label("", "heading", wrap=True), GlossaryButton()
+        self.card.header.addWidget(self.heading, 1)
         self.card.header.addWidget(self.terms_button)
         self.topology = create_label("", "name", wrap=True)
         self.topology.setObjectName("panel-topology")
@@ -195,6 +200,11 @@ class SizingPanel(ScrollArea):
         """Show the newest assessment, or why there is none."""
         with suspend_layout(not_none(self.widget()), self.card, self.figures_box, self.findings_box):
             self._show_assessment()
+        self._show_heading()
+        self._dimmer.refresh()
+
+    def _show_heading(self) -> None:
+        self.heading.setText(localise(UPDATING) if self._session.is_result_outdated else tr("Live sizing"))
 
     def _show_assessment(self) -> None:
         assessment = self._session.assessment
@@ -208,11 +218,6 @@ class SizingPanel(ScrollArea):
             self._show_design(assessment, solution)
             self._show_price(assessment, solution, self._session.offer_total() or solution.price.total_net)
         self.explainer.refresh()
-
-    def _show_preview(self, assessment: Assessment, total: Decimal) -> None:
-        if self.isVisible() and (design := assessment.chosen) is not None:
-            self._show_figures(design, Formatter(i18n.current_language(), assessment.currency))
-            self._show_price(assessment, design, total)
 
     def _show_only_figures(self, keys: Container[str]) -> None:
         for key, separator in self._separators.items():

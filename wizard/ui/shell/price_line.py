@@ -14,6 +14,7 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, localise
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.widgets.base import create_label, set_style_property
+from wizard.ui.widgets.results.dimmer import Dimmer
 from wizard.ui.widgets.results.figure_button import ElidedLabel
 from wizard.ui.widgets.results.price import describe_budget_gap, format_amount, price_caption
 
@@ -28,6 +29,7 @@ class EstimateLabel(ElidedLabel):
         self.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self._session = session
         self._assessment = session.assessment
+        self._dimmer = Dimmer(session, self)
         self._expiry_timer = QTimer(self, singleShot=True, interval=CHANGE_DISPLAY_MS)
         self._expiry_timer.timeout.connect(self._update_text)
         session.assessed.connect(self._on_assessed)
@@ -40,6 +42,7 @@ class EstimateLabel(ElidedLabel):
             localise(running_estimate(self._assessment, before)),
         )
         self.setText(text)
+        self._dimmer.refresh()
         set_style_property(self, "level", "good" if text != without_change else "")
 
     def _on_assessed(self) -> None:
@@ -68,12 +71,14 @@ class OfferTotalLabel(ElidedLabel):
         self.setObjectName("offer-total")
         self.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self._session = session
+        self._dimmer = Dimmer(session, self)
         for signal in (session.assessed, session.order_changed, session.replaced):
             signal.connect(self._update_text)
         self._update_text()
 
     def _update_text(self) -> None:
         session = self._session
+        self._dimmer.refresh()
         assessment, total = session.assessment, session.offer_total()
         if assessment is None or (solution := offered_solution(assessment)) is None or total is None:
             self._price = self._remark = ""

@@ -35,6 +35,7 @@ from wizard.ui.text.i18n import escape_tooltip, localise
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import create_label
+from wizard.ui.widgets.results.dimmer import UPDATING
 from wizard.ui.widgets.results.figure_button import ElidedLabel
 from wizard.ui.widgets.stack import PageStack
 from wizard.ui.widgets.tab_order import set_visual_tab_order
@@ -163,6 +164,8 @@ class ProjectView(QWidget):
         lines.addWidget(self.status)
         self.show_status("")
         self._session.project_changed.connect(self._on_project_changed)
+        self._session.result_outdated.connect(self._update_status)
+        self._session.assessed.connect(self._update_status)
         return area
 
     # --- pages -------------------------------------------------------------------------------------------------------
@@ -349,10 +352,16 @@ class ProjectView(QWidget):
 
     def show_status(self, message: str) -> None:
         """Show a message in the status line and announce it."""
-        self.status.setText(message)
-        self.status.setToolTip(escape_tooltip(message))
-        self.status.setVisible(bool(message))
+        self._status_message = message
+        self._update_status()
         announce(message)
+
+    def _update_status(self) -> None:
+        updating = localise(UPDATING) if self._session.is_result_outdated else ""
+        text = " · ".join(filter(None, (self._status_message, updating)))
+        self.status.setText(text)
+        self.status.setToolTip(escape_tooltip(text))
+        self.status.setVisible(bool(text))
 
 
 def _focus_first_control(page: QWidget) -> bool:

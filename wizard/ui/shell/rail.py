@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 from PySide6.QtCore import QPointF, QRectF, QSize, Qt, Signal
@@ -9,7 +10,7 @@ from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPai
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.flow.guided.questions import open_question_problems
-from wizard.flow.guided.steps import WIZARD_STEPS, StepId, WizardStep
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId, StepProblem, WizardStep
 from wizard.model.text import Text
 from wizard.ui import theme
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -17,6 +18,7 @@ from wizard.ui.state import step_status
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, format_shortcuts, localise, tr
 from wizard.ui.widgets.base import create_label, draw_background
+from wizard.ui.widgets.results.dimmer import UPDATING
 from wizard.ui.widgets.results.price import format_amount
 
 _WIDTH: Final = 240
@@ -166,6 +168,7 @@ class StepRail(QWidget):
         column.addWidget(self.autosave_label)
         session.state_changed.connect(self.refresh)
         session.order_changed.connect(self.refresh)
+        session.result_outdated.connect(self.refresh)
         self.refresh()
 
     def show_autosave_status(self, message: str) -> None:
@@ -189,7 +192,15 @@ class StepRail(QWidget):
                 state = "open"
             note = localise((blocking or problems)[0].text) if problems else subtitle
             reason = "\n".join(localise(problem.text) for problem in problems)
+            if session.is_result_outdated and self._has_result_in_note(button.step, problems):
+                note, reason = localise(UPDATING), ""
             button.show_state(state, note, reason, current=index == self._current, plain=session.plain)
+
+    def _has_result_in_note(self, step: WizardStep, problems: Sequence[StepProblem]) -> bool:
+        """Return whether a step's note comes from the sizing; it is too faint already to be dimmed."""
+        if problems:
+            return step.id is StepId.RECOMMENDATION
+        return step.id in (StepId.RECOMMENDATION, StepId.OFFER) and not self._session.plain
 
     def _shows_problems(self, step: WizardStep) -> bool:
         """Return whether to show a step's problems; plain mode hides them until the step is reached."""

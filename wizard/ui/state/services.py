@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from decimal import Decimal
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
@@ -142,8 +141,6 @@ class Services:
     write_project: Callable[[Project, Path, str | None], str]
     """Overwrites a known version of the project file and returns the new version."""
     read_inventory: InventoryReader
-    preview: Callable[[Project, date, tuple[Project, Assessment]], tuple[Assessment, Decimal] | None]
-    """Sizes only the topology that the last assessment recommended, and returns the offer's total with it."""
     rulebook: Callable[[], Rulebook]
     part_names: Callable[[Language], Mapping[str, Mapping[str, str]]]
     """Returns the names of the catalogue's parts, by kind (platform, cpu, drive) and id."""

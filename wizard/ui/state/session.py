@@ -8,22 +8,20 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from functools import partial
 from pathlib import Path
-from threading import Event
 from time import monotonic
 from typing import TYPE_CHECKING, Any, Final
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
-from wizard.checkpoint import checkpoint, collection_postponed
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.ordering import DEFAULT_ORDER
 from wizard.flow.project.field_paths import describe_field_error
 from wizard.flow.project.history import UndoHistory
+from wizard.flow.project.text_edits import is_text_edit
 from wizard.flow.results.outcome import offered_solution
 from wizard.model.progress import track_progress
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui.runtime.responsiveness import mark_gui_busy
 from wizard.ui.runtime.worker import Worker, WorkResult
 from wizard.ui.state.explorer import WhatIfExplorer
 from wizard.ui.state.services import Services, error_lines
@@ -38,11 +36,9 @@ if TYPE_CHECKING:
     from wizard.model.stored_inventory import ImportNote, StoredInventory
     from wizard.model.tender import Requirement
 
-_PREVIEW_GUESTS: Final = 500
-"""Number of guests from which a complete assessment takes long enough to show the chosen design first."""
+_OUTDATED_DELAY_MS: Final = 200
+"""A result that arrives sooner replaces the last one without dimming it, which would only flicker."""
 _PROGRESS_DELAY_SECONDS: Final = 0.5
-_PREVIEW_WAIT_SECONDS: Final = 0.1
-"""Longest time that the worker waits for the GUI to take a preview; the GUI may itself be waiting for the worker."""
 
 
 @dataclass(frozen=True)
@@ -64,9 +60,8 @@ class Session(Undoable[Project, str], QObject):
     project_changed = Signal()
     order_changed = Signal()
     assessed = Signal()
-    previewed = Signal(object, object)
-    """An assessment of the recommended topology alone and its total: only for figures, until ``assessed`` follows."""
-    _preview_ready = Signal(object, object, object)
+    result_outdated = Signal()
+    """The last result is still shown although the project has changed; ``assessed`` ends this state."""
     sizing_progressed = Signal(int)
     """The percentage done of a sizing that has already taken noticeably long."""
     explored = Signal()
@@ -86,6 +81,7 @@ class Session(Undoable[Project, str], QObject):
         """The known version of the file: empty if there is no file, None if any version may be overwritten."""
         self.assessment: Assessment | None = None
         self.assessed_project: Project | None = None
+        self.is_result_outdated = False
         self.faults: tuple[str, ...] = ()
         self.drafts = {}
         self._undone_drafts: dict[str, InputDraft] = {}
@@ -103,11 +99,12 @@ class Session(Undoable[Project, str], QObject):
         self._history = UndoHistory(new_project(i18n.current_language().code))
         self._worker = Worker(services.faults, self)
         self._worker.result_ready.connect(self._on_sized)
-        self._preview_ready.connect(self._on_preview_ready)
         self._worker.busy_changed.connect(self.busy_changed)
         # Start sizing only after a change is fully applied and painted: both threads then compete for the GIL.
         self._timer = QTimer(self, singleShot=True, interval=0)
         self._timer.timeout.connect(self._start_sizing)
+        self._outdated_timer = QTimer(self, singleShot=True, interval=_OUTDATED_DELAY_MS)
+        self._outdated_timer.timeout.connect(self._mark_result_outdated)
         self.explorer = WhatIfExplorer(services, self)
         self.explorer.explored.connect(self._on_explored)
         self.explorer.bug_found.connect(self.bug_found)
@@ -133,8 +130,9 @@ class Session(Undoable[Project, str], QObject):
 
     def apply_change(self, project: Project, name: Text, key: str | None = None) -> None:
         """Make ``project`` the current one; consecutive edits with the same ``key`` form one undo step."""
+        before = self.project
         if self._history.record_change(project, name, key):
-            self._after_change()
+            self._after_change(affects_figures=not is_text_edit(before, project))
 
     def end_edit(self) -> None:
         """End the current edit, so that the next one is a separate undo step."""
@@ -215,6 +213,7 @@ class Session(Undoable[Project, str], QObject):
         self.visited.clear()
         self.imports.clear()
         self.assessment, self.faults = None, ()
+        self._clear_outdated()
         self.requirements_path = None
         self.replaced.emit()
         self._after_change()
@@ -295,6 +294,7 @@ class Session(Undoable[Project, str], QObject):
     def shut_down(self) -> None:
         """Stop all workers, before the window closes."""
         self._timer.stop()
+        self._outdated_timer.stop()
         self.explorer.shut_down()
         self.pages_worker.shut_down()
         self.changes_worker.shut_down()
@@ -372,8 +372,11 @@ class Session(Undoable[Project, str], QObject):
             currency=solution.price.currency,
         )
 
-    def _after_change(self) -> None:
+    def _after_change(self, *, affects_figures: bool = True) -> None:
         self._timer.start()
+        is_noted = self.is_result_outdated or self._outdated_timer.isActive()  # further edits do not extend the delay
+        if affects_figures and self.assessment is not None and not is_noted:
+            self._outdated_timer.start()
         self.explorer.invalidate()
         self.project_changed.emit()
         self.state_changed.emit()
@@ -381,12 +384,8 @@ class Session(Undoable[Project, str], QObject):
 
     def _start_sizing(self) -> None:
         project, size, today = self.project, self.services.size, self.services.today()
-        last_project, last = self.assessed_project, self.assessment
 
         def size_project() -> tuple[Project, Assessment]:
-            if last_project is not None and last is not None and last.demand.guests >= _PREVIEW_GUESTS:
-                with collection_postponed():
-                    self._send_preview(project, self.services.preview(project, today, (last_project, last)))
             with track_progress(partial(self._report_progress, monotonic())):
                 assessment = size(project, today)
             if offered_solution(assessment) is not None:
@@ -405,22 +404,18 @@ class Session(Undoable[Project, str], QObject):
         """Stop the running sizing; there is no result until the next change."""
         self._worker.stop()
 
-    def _send_preview(self, project: Project, preview: tuple[Assessment, Decimal] | None) -> None:
-        """Pass a preview to the GUI thread, and pause the worker while it is shown."""
-        if preview is not None:
-            self._preview_ready.emit(project, preview, received := Event())
-            received.wait(_PREVIEW_WAIT_SECONDS)
-            checkpoint()
+    def _mark_result_outdated(self) -> None:
+        self.is_result_outdated = True
+        self.result_outdated.emit()
 
-    def _on_preview_ready(self, project: Project, preview: tuple[Assessment, Decimal], received: Event) -> None:
-        mark_gui_busy()
-        received.set()
-        if project is self.project:
-            self.previewed.emit(*preview)
+    def _clear_outdated(self) -> None:
+        self._outdated_timer.stop()
+        self.is_result_outdated = False
 
     def _on_sized(self, result: WorkResult) -> None:
         if self._timer.isActive():
             return
+        self._clear_outdated()
         before = offered_solution(self.assessment)
         self.assessed_project, self.assessment = result.value or (None, None)
         self.faults = () if result.fault is None else error_lines(result.fault, i18n.current_language(), exact=True)

@@ -28,6 +28,11 @@ def announce(message: str, topic: str = "") -> None:
         _get_announcer().enqueue(message, topic or message)
 
 
+def withdraw_announcement(topic: str) -> bool:
+    """Drop the pending message of a topic; return whether there was one, which nobody has heard then."""
+    return QAccessible.isActive() and _get_announcer().withdraw(topic)
+
+
 def set_accessible_description(control: QWidget, description: str) -> None:
     """Set a control's description; an announcement placed there stays until the control loses the focus."""
     # Qt also notifies about an unchanged description, which would be read out on every keystroke.
@@ -69,6 +74,10 @@ class _Announcer(QObject):
         self._pending[topic] = message
         self._timer.start()
 
+    def withdraw(self, topic: str) -> bool:
+        """Remove a queued message; return whether there was one."""
+        return self._pending.pop(topic, None) is not None
+
     def allows_description(self, control: QWidget, description: str) -> bool:
         """Return whether a control's description may be set; restoring the old one would be read out as new."""
         if control is not self._borrowed_control:
@@ -82,7 +91,7 @@ class _Announcer(QObject):
         text = " ".join(message if message[-1] in ".!?…" else f"{message}." for message in self._pending.values())
         self._pending.clear()
         listener = QApplication.focusWidget() or QApplication.activeWindow()
-        if listener is None:
+        if listener is None or not text:
             return
         if _supports_announcements():
             QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(listener, text))

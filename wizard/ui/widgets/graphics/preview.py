@@ -110,19 +110,23 @@ class PdfPreview(QWidget):
 
         The old pages are removed immediately, because they are out of date and may belong to another customer.
         """
-        self._generate_pdf, self._pdf_bytes = generate_pdf, None
+        self.clear_pages(tr("The pages appear here.") if generate_pdf is None else tr("Rendering pages …"))
+        self._generate_pdf = generate_pdf
+        if generate_pdf is None:
+            self._scroll_position = 0
+        else:
+            self._timer.start()
+
+    def clear_pages(self, status: str) -> None:
+        """Remove the pages and stop rendering; the next document appears at the same scroll position."""
+        self._generate_pdf = self._pdf_bytes = None
         self._timer.stop()
         self._worker.cancel()
         self._scheduler.stop()
         if self._pages.count():
             self._scroll_position = self.scroll_area.verticalScrollBar().value()
             clear_layout(self._pages)
-        if generate_pdf is None:
-            self._scroll_position = 0
-            self.status.setText(tr("The pages appear here."))
-            return
-        self.status.setText(tr("Rendering pages …"))
-        self._timer.start()
+        self.status.setText(status)
 
     def _start_rendering(self, *, reuse_pdf: bool = False) -> None:
         generate_pdf, cached_pdf = self._generate_pdf, self._pdf_bytes if reuse_pdf else None

@@ -12,6 +12,7 @@ from wizard.documents.formatting import Formatter
 from wizard.flow.results.explaining import explain_figure
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
+from wizard.ui.widgets.results.dimmer import Dimmer
 from wizard.ui.widgets.results.explanation import ExplanationPopup
 from wizard.ui.widgets.results.figure_button import FigureButton
 
@@ -32,7 +33,9 @@ class FigureExplainer(QObject):
 
     def toggle(self, anchor: QWidget, key: str, title: Callable[[], str]) -> None:
         """Open the explanation of the figure with this key beside a widget, or close it if it is open there."""
-        self.popup = self.popup or ExplanationPopup(self._owner.parentWidget() or self._owner)
+        if self.popup is None:
+            self.popup = ExplanationPopup(self._owner.parentWidget() or self._owner)
+            self._dimmer = Dimmer(self._session, self.popup)
         if self._explained is not None and self._explained[0] is anchor and self.popup.isVisible():
             self.popup.dismiss()
             return
@@ -54,6 +57,7 @@ class FigureExplainer(QObject):
         if key == "price":
             explanation = replace(explanation, sentence=self._session.explain_total_difference())
         popup.show_explanation(title, explanation, Formatter(i18n.current_language(), assessment.currency))
+        self._dimmer.refresh()
 
     def _on_figure_clicked(self) -> None:
         if isinstance(figure := self.sender(), FigureButton):
