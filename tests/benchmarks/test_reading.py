@@ -14,7 +14,7 @@ from python_calamine import CalamineWorkbook
 
 from tests.importers import books
 from wizard.assets import AssetKind, asset_folder
-from wizard.importers.inventory import read
+from wizard.importers import read_inventory as read
 from wizard.persistence.catalogues import BUNDLED_CATALOGUE_FILE, read_catalogue
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project

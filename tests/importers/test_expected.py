@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from tests.imported import draft_project
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Inventory
 

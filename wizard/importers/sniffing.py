@@ -18,8 +18,9 @@ from wizard.importers.files import csvtext, prescan, xls_prescan
 from wizard.importers.files.proxmox_text import REPORT_MARKER
 from wizard.importers.files.tables import Cell, ImportSource
 from wizard.importers.files.xls_prescan import MAGIC
-from wizard.importers.formats import FormatMatch, detect_csv_sheet, detect_format, identify_sheets
+from wizard.importers.formats import detect_csv_sheet, detect_format, identify_sheets
 from wizard.importers.inventory import preview
+from wizard.importers.inventory.format_declaration import FormatMatch
 from wizard.importers.price_list import count_price_fields
 from wizard.importers.tender.columns import split_header
 from wizard.model.faults import FileFault

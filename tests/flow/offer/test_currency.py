@@ -8,7 +8,7 @@ from decimal import Decimal
 import pytest
 from pydantic import BaseModel
 
-from tests.flow.offer.test_configured_server import DAY, configured, offer_of
+from tests.flow.prices.test_configured_server import DAY, configured, offer_of
 from wizard.flow.offer.currency import change_currency, count_amounts
 from wizard.flow.offer.positions import add_position, change_terms
 from wizard.model import commercial

@@ -27,10 +27,10 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export.sending import write_sent_offer
 from wizard.flow.export.status import copy_for_new_customer
 from wizard.flow.offer import positions
-from wizard.flow.offer.configured_server import recognise, with_configured_server
 from wizard.flow.offer.customer_view import requirements_only
 from wizard.flow.offers import make_offer
 from wizard.flow.ordering import FILE_KINDS, Order
+from wizard.flow.prices.configured_server import recognise, with_configured_server
 from wizard.flow.prices.edits import apply_markup, confirm_subscription_prices
 from wizard.flow.prices.lists import import_price_list, with_prices
 from wizard.flow.project.pseudonyms import pseudonymise_project

@@ -14,8 +14,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from tests.importers import books
+from wizard.importers import read_inventory as read
 from wizard.importers.files import limits, prescan, tables, worker
-from wizard.importers.inventory import read
 from wizard.model.faults import FileFault
 from wizard.model.text import Language
 

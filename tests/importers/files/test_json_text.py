@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.importers.sniffing import sniff_kind
 from wizard.model.faults import FileFault
 

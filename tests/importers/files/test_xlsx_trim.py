@@ -20,7 +20,7 @@ from wizard.importers.files import tables
 from wizard.importers.files.xlsx_fast import FALLBACK_ERRORS, FastXlsxReader
 from wizard.importers.files.xlsx_trim import trim_workbook
 from wizard.importers.inventory.preview import preview_workbook
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 
 CELL_TEMPLATES = (
     '<c r="{place}"><v>7</v></c>',

@@ -19,7 +19,7 @@ from wizard.importers.inventory import preview
 from wizard.model.faults import FileFault
 
 FORMAT_MODULE_SOURCE = """
-from wizard.importers.formats import FormatMatch, InventoryFormat
+from wizard.importers.inventory.format_declaration import FormatMatch, InventoryFormat
 from wizard.importers.inventory.merging import ImportedGuest, InventoryPart
 from wizard.model.inventory import Guest, SourceFile
 from wizard.model.text import Text

@@ -9,7 +9,7 @@ import pytest
 
 from tests.importers import books
 from wizard.importers.files import limits
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Inventory
 from wizard.model.units import GIB, MIB, TIB

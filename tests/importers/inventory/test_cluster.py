@@ -10,7 +10,7 @@ from wizard.flow.inventory.file_drop import preview_drop
 from wizard.flow.inventory.importing import merge_existing_servers
 from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.importers.inventory.equipment import installed_memory
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.model.project import Existing, Project
 from wizard.model.units import GIB, TIB
 

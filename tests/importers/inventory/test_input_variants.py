@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from tests.importers.books import write_workbook
-from wizard.importers.inventory.read import import_files
 from wizard.importers.price_list import read_price_list
+from wizard.importers.read_inventory import import_files
 from wizard.model.faults import FileFault
 from wizard.model.text import ENGLISH
 from wizard.model.units import GIB

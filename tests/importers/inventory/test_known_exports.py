@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from tests.importers import books
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.model.inventory import Inventory
 from wizard.model.units import GIB, MIB
 

@@ -12,7 +12,7 @@ import xlsxwriter
 
 from tests.importers import books
 from wizard import cli
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.model.inventory import Inventory
 from wizard.model.understood import OpenQuestions
 from wizard.model.units import GIB, MIB, TIB

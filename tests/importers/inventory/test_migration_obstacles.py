@@ -11,7 +11,7 @@ from tests.imported import draft_project
 from tests.importers import books
 from wizard.flow.inventory.migration_obstacles import collect_obstacles
 from wizard.importers.inventory.os_names import is_legacy_os, is_windows_server
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.model.project import Obstacle
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from tests.imported import draft_project
 from tests.importers import books
 from wizard.flow.inventory.importing import merge_existing_servers
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.model.project import Existing, Server
 from wizard.model.units import GIB
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from tests.imported import draft_project
 from tests.importers import books
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.model.inventory import Guest, Inventory
 from wizard.model.units import GIB, MIB
 

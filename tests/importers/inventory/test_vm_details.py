@@ -10,7 +10,7 @@ import pytest
 from tests.importers import books
 from tests.importers.inventory.test_whole_file import TOTALS, notes, read, totals
 from wizard.importers.inventory.os_names import is_legacy_os, is_windows_server
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.importers.sniffing import sniff_kind
 from wizard.model.faults import FileFault
 from wizard.model.units import GIB

@@ -13,7 +13,7 @@ import pytest
 from tests.importers import books
 from wizard import cli
 from wizard.flow.inventory.machine_lists import MachineList, read_machine_list
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Inventory
 from wizard.model.text import ENGLISH

@@ -14,7 +14,6 @@ from tests.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.model.answers import with_answer
-from wizard.ui.configurator.compare import open_comparison
 
 pytestmark = pytest.mark.slow
 
@@ -25,7 +24,8 @@ def open_dialog(open_window, project, folder=None):
     person.session.open(with_answer(project, "customer.language", "en"), None)
     person.go(StepId.RECOMMENDATION)
     person.wait()
-    tool = open_comparison(person.session, person.window)
+    person.session.comparison_requested.emit()
+    tool = person.window.tools.current
     settle(person, tool)
     tool.activateWindow()
     person.rest()

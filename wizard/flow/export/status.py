@@ -10,7 +10,7 @@ from typing import Final, Literal
 from wizard.flow.offer.customer_view import without_vm_list
 from wizard.flow.offer.revision_labels import is_last_sent_offer
 from wizard.flow.project.answers import validated_copy, with_answer
-from wizard.flow.results.options import rename_options
+from wizard.flow.project.stored_names import rename_options
 from wizard.model.commercial import OfferOutcome, SentOffer
 from wizard.model.offer import Offer
 from wizard.model.project import Customer, Project

@@ -11,7 +11,7 @@ from pathlib import Path
 from wizard.flow.handover.comparison import compare_cluster, node_for_status
 from wizard.flow.handover.sold import find_sold_offer
 from wizard.flow.sizing import Sizer
-from wizard.importers.inventory.read import import_files
+from wizard.importers.read_inventory import import_files
 from wizard.model.as_built import RESOURCES_COMMAND, AsBuiltReport
 from wizard.model.assessment import Design
 from wizard.model.brand import Brand

@@ -9,7 +9,7 @@ from typing import Final
 
 from wizard.engine.demand.answers import Answers
 from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator
-from wizard.flow.handover.running import find_running_cluster
+from wizard.flow.project.running_cluster import find_running_cluster
 from wizard.model.assessment import Design, Network, NodeSet
 from wizard.model.cabling import CableRun
 from wizard.model.configuration import ClusterConfiguration, unowned

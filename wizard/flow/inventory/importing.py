@@ -37,7 +37,7 @@ def read_inventory(
     FileFault
         If a file cannot be used.
     """
-    from wizard.importers.inventory.read import (
+    from wizard.importers.read_inventory import (
         import_files,  # slow to import, and many windows never import an inventory
     )
 

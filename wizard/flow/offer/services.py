@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
 
-from wizard.flow.handover.running import find_running_cluster
 from wizard.flow.offer.positions import STANDARD_SERVICES, replace_offer_lists
+from wizard.flow.project.running_cluster import find_running_cluster
 from wizard.model.answers import validated_copy
 from wizard.model.commercial import OwnPosition, ServiceProposal
 from wizard.model.configuration import BackupConfiguration, ClusterConfiguration, Configuration, storage_family

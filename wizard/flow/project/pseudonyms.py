@@ -9,8 +9,13 @@ from __future__ import annotations
 from collections import Counter
 from typing import Final
 
-from wizard.flow.project.stored_names import Renamer, rename_inventory, rename_server, rename_stored_hardware
-from wizard.flow.results.options import rename_options
+from wizard.flow.project.stored_names import (
+    Renamer,
+    rename_inventory,
+    rename_options,
+    rename_server,
+    rename_stored_hardware,
+)
 from wizard.importers.inventory.os_names import guess_role, is_windows_server
 from wizard.model.commercial import OfferTerms
 from wizard.model.project import Customer, Project

@@ -1,13 +1,14 @@
-"""Rename what a project's stored configurations and its inventory refer to."""
+"""Rename what a project's options, stored configurations and inventory refer to."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from typing import TypeVar
 
+from wizard.model.answers import with_answers
 from wizard.model.configuration import Configuration
 from wizard.model.node_group import NodeGroup
-from wizard.model.project import DesignOption, Existing, Project, Server
+from wizard.model.project import ComparedDesign, DesignOption, Existing, Project, Server
 from wizard.model.stored_inventory import ExcludedLocation, ImportNote, SourceHosts, SourceVm, StoredInventory
 
 Renamer = Callable[[str, str], str]
@@ -90,3 +91,17 @@ def rename_inventory(inventory: StoredInventory, rename: Renamer) -> StoredInven
         file_notes=tuple(map(renamed_note, inventory.file_notes)),
         choice_notes=tuple(map(renamed_note, inventory.choice_notes)),
     )
+
+
+def rename_options(project: Project, rename: Callable[[str], str]) -> Project:
+    """Return the project with every option renamed, also in the choice of compared designs."""
+    if not project.options and project.comparison is None:
+        return project
+    names = {option.name: rename(option.name) for option in project.options}
+    options = tuple(option.model_copy(update={"name": names[option.name]}) for option in project.options)
+    comparison = project.comparison and tuple(
+        design if design.option is None else ComparedDesign(option=names[design.option])
+        for design in project.comparison
+        if design.option is None or design.option in names
+    )
+    return with_answers(project, {"options": options or None, "comparison": comparison})

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from itertools import count
 
 from wizard.flow.offer.revision_labels import release_hardware
+from wizard.flow.project.stored_names import rename_options
 from wizard.flow.results.pins import clear_pins
 from wizard.model.answers import with_answer, with_answers
 from wizard.model.design import Design
@@ -44,20 +44,6 @@ def rename_option(project: Project, name: str, new_name: str) -> Project:
     if new_name != name and any(option.name == new_name for option in project.options):
         raise InputFault(Text("There is already an option named “{name}”.", name=new_name))
     return rename_options(project, lambda old: new_name if old == name else old)
-
-
-def rename_options(project: Project, rename: Callable[[str], str]) -> Project:
-    """Return the project with every option renamed, also in the choice of compared designs."""
-    if not project.options and project.comparison is None:
-        return project
-    names = {option.name: rename(option.name) for option in project.options}
-    options = tuple(option.model_copy(update={"name": names[option.name]}) for option in project.options)
-    comparison = project.comparison and tuple(
-        design if design.option is None else ComparedDesign(option=names[design.option])
-        for design in project.comparison
-        if design.option is None or design.option in names
-    )
-    return with_answers(project, {"options": options or None, "comparison": comparison})
 
 
 def remove_option(project: Project, name: str) -> Project:

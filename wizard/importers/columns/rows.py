@@ -22,8 +22,6 @@ from wizard.importers.columns.headings import (
     split_unit,
 )
 from wizard.importers.files.tables import Cell, RawTable
-from wizard.importers.inventory.merging import ImportAudit
-from wizard.model.text import Text
 from wizard.model.understood import SumCompared
 
 _HEADER_SEARCH_ROWS: Final = 60
@@ -202,16 +200,3 @@ class RunningTotals:
                 closest = min(totals, key=lambda total: abs(Fraction(total) - value))
                 self.comparisons.append(SumCompared(row, heading, round(value), round(closest)))
         self._subtotals.clear()
-
-    def report_to_audit(self, sheet: str, audit: ImportAudit) -> None:
-        """Report that total rows were skipped, and whether they match the rows above them."""
-        mismatches = [comparison for comparison in self.comparisons if not comparison.fits]
-        for heading in dict.fromkeys(comparison.heading for comparison in mismatches):
-            text = Text(
-                "“{heading}”: the total below the list does not match the rows; the rows are used", heading=heading
-            )
-            audit.add(
-                "warning", sheet, text, [comparison.row for comparison in mismatches if comparison.heading == heading]
-            )
-        if self.rows and not mismatches:
-            audit.add("info", sheet, Text("skipped: totals below the rows; they match"), self.rows)

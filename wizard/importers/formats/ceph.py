@@ -14,7 +14,7 @@ from wizard.importers.columns.amounts import MAX_BYTES
 from wizard.importers.files.json_text import DAMAGED_JSON, extract_json
 from wizard.importers.files.proxmox_text import REPORT_MARKER
 from wizard.importers.files.tables import ImportSource
-from wizard.importers.formats import FormatMatch, InventoryFormat
+from wizard.importers.inventory.format_declaration import FormatMatch, InventoryFormat
 from wizard.importers.inventory.guests import sanitise_name
 from wizard.importers.inventory.merging import AuditNote, InventoryPart
 from wizard.model.cluster import Cluster, Health, Osd, Pool

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from wizard.importers.files.tables import ImportSource
-from wizard.importers.formats import FormatMatch, InventoryFormat
 from wizard.importers.inventory.detected_columns import SAMPLE_ROWS
+from wizard.importers.inventory.format_declaration import FormatMatch, InventoryFormat
 from wizard.importers.inventory.list_reading import ListOrigin, find_lists, read_lists
 from wizard.importers.inventory.merging import InventoryPart
 from wizard.importers.inventory.unknown_files import suggest_command

@@ -14,8 +14,8 @@ from wizard.importers.files.csvtext import parse_aligned_table
 from wizard.importers.files.json_text import extract_json
 from wizard.importers.files.proxmox_text import REPORT_MARKER, NodeReport, parse_guest_lists, parse_report
 from wizard.importers.files.tables import ImportSource, RawTable, build_table
-from wizard.importers.formats import FormatMatch, InventoryFormat
 from wizard.importers.inventory.equipment import MAX_SOCKETS, MAX_THREADS, installed_memory
+from wizard.importers.inventory.format_declaration import FormatMatch, InventoryFormat
 from wizard.importers.inventory.guests import (
     MachineRow,
     MachineTable,

@@ -189,7 +189,7 @@ def read_machines(columns: ColumnDetection, audit: ImportAudit) -> MachineTable:
             totals.add_row(machine.amounts, machine.count)
     for note in columns.table.notes:
         audit.add("warning", columns.table.name, note)
-    totals.report_to_audit(columns.table.name, audit)
+    audit.add_total_rows(columns.table.name, totals)
     issues.report_to_audit(columns.table.name, audit)
     _note_suspicious_rows(result, audit)
     result.sums = tuple(totals.comparisons)

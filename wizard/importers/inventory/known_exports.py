@@ -11,11 +11,11 @@ from wizard.importers.columns.amounts import bytes_per_unit
 from wizard.importers.columns.cells import FieldSheet, normalise_heading
 from wizard.importers.columns.headings import heading_variants, match_headings, normalise_all, split_unit
 from wizard.importers.files.tables import ANY_SHEET, ImportSource, RawTable
-from wizard.importers.formats import FormatMatch, InventoryFormat
 from wizard.importers.inventory.column_detection import complete_tool_columns
 from wizard.importers.inventory.detected_columns import ColumnDetection
 from wizard.importers.inventory.disk_sheets import sum_rows_by_vm
 from wizard.importers.inventory.equipment import DRIVE_COLUMNS, PORT_COLUMNS, read_host_drives, read_host_ports
+from wizard.importers.inventory.format_declaration import FormatMatch, InventoryFormat
 from wizard.importers.inventory.guests import MachineRow, MachineTable, read_machines
 from wizard.importers.inventory.host_lists import build_host
 from wizard.importers.inventory.list_reading import ListOrigin, find_lists, note_further_vms, read_lists

@@ -10,6 +10,7 @@ from fractions import Fraction
 from typing import Literal, NamedTuple
 
 from wizard.importers.columns.cells import FieldSheet, format_row_numbers
+from wizard.importers.columns.rows import RunningTotals
 from wizard.importers.inventory.cluster import describe_missing_reports, merge_cluster
 from wizard.importers.inventory.equipment import MAX_SOCKETS, MAX_THREADS, round_up_to_gib
 from wizard.model.cluster import Cluster
@@ -57,6 +58,19 @@ class ImportAudit:
         """Add a sheet's notes on how its columns were interpreted."""
         for text in sheet.notes:
             self.add("warning", sheet.table.name, text)
+
+    def add_total_rows(self, sheet: str, totals: RunningTotals) -> None:
+        """Report that total rows were skipped, and whether they match the rows above them."""
+        mismatches = [comparison for comparison in totals.comparisons if not comparison.fits]
+        for heading in dict.fromkeys(comparison.heading for comparison in mismatches):
+            text = Text(
+                "“{heading}”: the total below the list does not match the rows; the rows are used", heading=heading
+            )
+            self.add(
+                "warning", sheet, text, [comparison.row for comparison in mismatches if comparison.heading == heading]
+            )
+        if totals.rows and not mismatches:
+            self.add("info", sheet, Text("skipped: totals below the rows; they match"), totals.rows)
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,6 @@ from typing import Final
 
 from wizard.importers.columns.headings import GUEST_HEADINGS, heading_words, match_headings
 from wizard.importers.files.tables import ImportSource, RawTable
-from wizard.importers.formats import describe_formats
 from wizard.importers.inventory.column_detection import detect_columns
 from wizard.importers.inventory.detected_columns import SIZING_FIELDS
 from wizard.importers.inventory.list_reading import NO_NAMES
@@ -36,15 +35,15 @@ _READABLE_COMMANDS: Final[Mapping[str, str]] = {
 """The command that gives a readable file, by the words that identify the printed output of a similar one."""
 
 
-def explain_unknown_file(source: ImportSource) -> Text:
-    """Return the reason why a source is not an inventory."""
+def explain_unknown_file(source: ImportSource, formats: Text) -> Text:
+    """Return the reason why a source is not an inventory; ``formats`` lists those that can be read."""
     if reason := suggest_command(source):
         return reason
     for table in source.tables.values():
         if reason := _explain_list(table, source.column_overrides):
             return reason
     found = ", ".join(name[:40] for name in source.sheets[:12]) or "–"
-    return Text("has an unknown format: found {found}; expected {formats}", found=found, formats=describe_formats())
+    return Text("has an unknown format: found {found}; expected {formats}", found=found, formats=formats)
 
 
 def suggest_command(source: ImportSource) -> Text | None:

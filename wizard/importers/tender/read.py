@@ -9,10 +9,10 @@ from dataclasses import replace
 from pathlib import Path
 
 from wizard.importers.files import csvtext, limits, tables
+from wizard.importers.files.file_kind import file_kind
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.files.word import WordParagraph, WordTable, is_word_document, read_word_document
 from wizard.importers.files.xls_prescan import MAGIC
-from wizard.importers.inventory.read import file_kind
 from wizard.importers.tender.classes import ClassColumns, class_from_section_heading, class_in_text
 from wizard.importers.tender.columns import split_header
 from wizard.importers.tender.outline import has_list_markers, parse_outline, section_headings

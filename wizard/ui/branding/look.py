@@ -22,8 +22,8 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, create_button, create_label
-from wizard.ui.widgets.fields.form import LineEdit, MultilineEdit
 from wizard.ui.widgets.fields.labelled import LabelledControl
+from wizard.ui.widgets.text_edits import LineEdit, MultilineEdit
 
 _HEX_COLOUR: Final = re.compile(r"#[0-9A-Fa-f]{6}", re.ASCII)
 _COLOUR_NAMES: Final[Mapping[BrandColour, Text]] = {

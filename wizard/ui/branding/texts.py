@@ -17,7 +17,7 @@ from wizard.ui.branding.editor import BrandEditor
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, ComboBox, create_button, create_label
-from wizard.ui.widgets.fields.form import MultilineEdit
+from wizard.ui.widgets.text_edits import MultilineEdit
 
 TEXT_SLOT_LABELS: Final[Mapping[BrandTextKind, Text]] = {
     "letter": Text("Cover letter before the contents"),

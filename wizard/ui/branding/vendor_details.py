@@ -16,8 +16,8 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.vendor_labels import ADDRESS_LABEL, CONDITION_LABELS, CONTACT_LABELS, TAX_NUMBER_LABEL
 from wizard.ui.widgets.base import Card, ComboBox
 from wizard.ui.widgets.fields.address import create_address_editor
-from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.fields.labelled import LabelledControl
+from wizard.ui.widgets.text_edits import LineEdit
 
 
 class VendorDetailsCard(Card):

@@ -20,33 +20,18 @@ from wizard.model.standard import DESIGN_STANDARDS
 from wizard.model.text import Text
 from wizard.ui.configurator.compare_table import LABEL_WIDTH, ColumnActions, ComparisonTable, PriceTable
 from wizard.ui.files.dialogs import Dialogs
-from wizard.ui.files.exports import ExportController
 from wizard.ui.runtime.scheduler import WorkSteps
-from wizard.ui.shell.toolbox import ToolLauncher
 from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.tools.tool import ToolDialog
-from wizard.ui.widgets.base import clear_layout, create_button, create_label, not_none
+from wizard.ui.widgets.base import clear_layout, create_button, create_label
 
-_WINDOW_MARGIN: Final = 24
-_MAX_WIDTH: Final = 1480
 _CHOICES_PER_LINE: Final = 8
 _CHECK_BOX_WIDTH: Final = 50
 """Width of a check box with its spacing, without the name [px]."""
-
-
-def open_comparison(session: Session, parent: QWidget) -> ComparisonTool:
-    """Open the comparison over the main window that contains ``parent``."""
-    window = parent.window()
-    launcher, exports = not_none(window.findChild(ToolLauncher)), not_none(window.findChild(ExportController))
-    tool = ComparisonTool(session, launcher.dialogs, window)
-    tool.export_requested.connect(exports.export)
-    launcher.open_tool(tool)
-    tool.resize(min(window.width() - _WINDOW_MARGIN, _MAX_WIDTH), tool.height())
-    return tool
 
 
 class ComparisonTool(ToolDialog):

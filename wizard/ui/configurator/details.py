@@ -27,7 +27,6 @@ from wizard.ui.configurator.topologies import TopologyComparison
 from wizard.ui.models.grid import RECORD_ROLE
 from wizard.ui.models.records import RecordColumn
 from wizard.ui.offer.warnings import WarningRow
-from wizard.ui.pages.verdict import VerdictView
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -37,6 +36,7 @@ from wizard.ui.widgets.graphics.zoom import SceneBuilder
 from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.results.explanation import CalculationView
 from wizard.ui.widgets.results.findings import FindingList
+from wizard.ui.widgets.results.verdict import VerdictView
 from wizard.ui.widgets.tables.records import RecordsTable
 
 _MIN_RACK_WIDTH: Final = 110.0

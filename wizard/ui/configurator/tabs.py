@@ -50,7 +50,7 @@ class DesignTabs(QWidget):
         )
         self.name_field.setFixedWidth(_NAME_WIDTH)
         self.compare_button = create_button(tr("Compare"), name="compare")
-        self.compare_button.clicked.connect(self._on_compare)
+        self.compare_button.clicked.connect(session.comparison_requested)
         row = QHBoxLayout(self)
         row.setContentsMargins(0, 0, 0, 0)
         row.addWidget(self._columns, 1)
@@ -125,11 +125,6 @@ class DesignTabs(QWidget):
         if self._project_to_keep is None and session.assessment and (design := session.assessment.chosen):
             name = unused_option_name(session.project, session.services.language(session.project.customer.language))
             session.apply_change(keep_option(session.project, design, name), Text("Keep as option"))
-
-    def _on_compare(self) -> None:
-        from wizard.ui.configurator.compare import open_comparison
-
-        open_comparison(self._session, self.window())
 
 
 def _format_price(price: TabPrice | None) -> str:

@@ -20,8 +20,8 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import TextCodec
 from wizard.ui.widgets.base import create_label
-from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
+from wizard.ui.widgets.text_edits import LineEdit
 
 _WIDTHS: Final = {"id": 64, "name": 170, "wave": 72, "node": 96, "power": 116, "copy": 200, "obstacles": 190}
 _NUMERIC: Final = ("id", "wave", "copy")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Final
 
 from PySide6.QtCore import Qt, QUrl
@@ -13,12 +13,11 @@ from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.glossary import load_glossary
 from wizard.flow.guided.guide_search import GuideSection, heading_anchor, search_sections, split_sections
 from wizard.model.text import Text
-from wizard.ui.shell.actions import WindowActions
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import HEADING_PIXELS, TITLE_PIXELS, apply_style_sheet
 from wizard.ui.widgets.base import create_button
-from wizard.ui.widgets.fields.form import LineEdit
+from wizard.ui.widgets.text_edits import LineEdit
 
 _PARAGRAPH_SPACING: Final = 7
 _LIST_WIDTH: Final = 214
@@ -51,10 +50,11 @@ GUIDE_PAGES: Final = {
 class GuideDialog(QDialog):
     """Non-modal guide window: page list on the left, content on the right."""
 
-    def __init__(self, actions: WindowActions, parent: QWidget) -> None:
+    def __init__(self, shortcuts: Callable[[], Sequence[tuple[str, str]]], parent: QWidget) -> None:
         super().__init__(parent)
         apply_style_sheet(self)
-        self._actions = actions
+        self._shortcuts = shortcuts
+        """Returns the label and the keys of each shortcut."""
         self._page = ""
         self.setWindowTitle(tr("User guide"))
         self.resize(1000, 760)
@@ -234,7 +234,7 @@ class GuideDialog(QDialog):
             self.open_at(page, url.fragment())
 
     def _shortcuts_markdown(self) -> str:
-        rows = [f"| {description} | {keys} |" for description, keys in self._actions.shortcuts()]
+        rows = [f"| {description} | {keys} |" for description, keys in self._shortcuts()]
         rows += [
             f"| {localise(description)} | {i18n.format_shortcuts(*names)} |"
             for description, names in _CONTEXT_SHORTCUTS

@@ -17,7 +17,7 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import GUEST_SIZE_CODEC, FieldCodec, NumberCodec, describe_input_error
 from wizard.ui.widgets.base import create_label, set_style_property
-from wizard.ui.widgets.fields.form import LineEdit
+from wizard.ui.widgets.text_edits import LineEdit
 
 TOTALS_PATH: Final = "workload.totals"
 """Key of the drafts and of the undo step; the project stores the totals as a group of VMs."""

@@ -29,8 +29,9 @@ from wizard.ui.text.parsers import (
     describe_input_error,
 )
 from wizard.ui.widgets.base import create_button, create_label, set_style_property
-from wizard.ui.widgets.fields.form import FormField, LineEdit
+from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.search import SearchComboBox
+from wizard.ui.widgets.text_edits import LineEdit
 
 _SUBFIELDS: Final[tuple[tuple[str, Text, FieldCodec, int], ...]] = (
     ("code", Text("Code"), UpperCaseCodec(), 90),

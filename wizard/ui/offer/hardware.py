@@ -9,7 +9,7 @@ from functools import partial
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QMenu, QMessageBox, QWidget
 
-from wizard.flow.offer.hardware import (
+from wizard.flow.configurator.hardware_edits import (
     QuantityChange,
     buy_part_again,
     change_quantity,

@@ -27,8 +27,8 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.widgets.base import ComboBox, create_button, create_label
-from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter, TableView
+from wizard.ui.widgets.text_edits import LineEdit
 
 FILES_PER_BATCH: Final = 100
 _MIN_VISIBLE_ROWS: Final = 4

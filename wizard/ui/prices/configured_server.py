@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QCheckBox, QFrame, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.offer.configured_server import (
+from wizard.flow.prices.configured_server import (
     ConfiguredServer,
     draft_chassis,
     draft_content,
@@ -35,11 +35,11 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import FieldCodec, MoneyCodec, NumberCodec, TextCodec, describe_input_error
 from wizard.ui.tools.tool import ToolDialog
 from wizard.ui.widgets.base import ComboBox, clear_layout, create_button, create_label, set_checked_silently
-from wizard.ui.widgets.fields.form import LineEdit, MultilineEdit
 from wizard.ui.widgets.fields.labelled import LabelledControl
 from wizard.ui.widgets.scroll import ScrollArea
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 from wizard.ui.widgets.tables.records import RecordsTable
+from wizard.ui.widgets.text_edits import LineEdit, MultilineEdit
 
 _DEBOUNCE_MS: Final = 300
 _CHASSIS: Final = ""

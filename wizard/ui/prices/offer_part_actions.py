@@ -18,7 +18,7 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 from wizard.ui.text.parsers import INPUT_ERRORS, MoneyCodec, describe_input_error
 from wizard.ui.widgets.base import create_button, create_label
-from wizard.ui.widgets.fields.form import LineEdit
+from wizard.ui.widgets.text_edits import LineEdit
 
 
 class _Action:

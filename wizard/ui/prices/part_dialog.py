@@ -23,10 +23,10 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import MoneyCodec, describe_input_error
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import ComboBox, clear_layout, create_button, create_label
-from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.fields.labelled import LabelledControl
 from wizard.ui.widgets.scroll import ScrollArea
 from wizard.ui.widgets.tab_order import set_visual_tab_order
+from wizard.ui.widgets.text_edits import LineEdit
 
 
 class PartDialog(QDialog):

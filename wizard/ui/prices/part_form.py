@@ -21,9 +21,9 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import FieldCodec, NumberCodec, SizeCodec, TextCodec, describe_input_error
 from wizard.ui.text.screen_reader import set_accessible_description
 from wizard.ui.widgets.base import ComboBox, create_button, create_label, set_style_property
-from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.fields.labelled import LabelledControl
 from wizard.ui.widgets.tab_order import set_visual_tab_order
+from wizard.ui.widgets.text_edits import LineEdit
 
 _SIZE_CODECS: Final = {
     **dict.fromkeys(("maximum_memory", "size"), SizeCodec(binary=True, default_unit="GiB")),

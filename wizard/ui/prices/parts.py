@@ -24,9 +24,9 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import ComboBox, create_button, create_label
-from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.tables.cells import CellEditDelegate
 from wizard.ui.widgets.tables.table_view import TableView
+from wizard.ui.widgets.text_edits import LineEdit
 
 _MAX_MESSAGES: Final = 3
 _NAME_PADDING: Final = 24

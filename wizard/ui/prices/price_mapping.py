@@ -26,8 +26,9 @@ from wizard.ui.text.parsers import (
 )
 from wizard.ui.tools.column_mapping import ColumnMappingForm
 from wizard.ui.widgets.collapsible import CollapsibleSection
-from wizard.ui.widgets.fields.form import FieldGrid, LineEdit
+from wizard.ui.widgets.fields.form import FieldGrid
 from wizard.ui.widgets.fields.labelled import LabelledControl
+from wizard.ui.widgets.text_edits import LineEdit
 
 PRICE_FIELD_LABELS: Final[dict[PriceField, Text]] = {
     "part": Text("Part number"),

@@ -18,7 +18,7 @@ from wizard.ui.prices.price_assignment import AssignmentRow
 from wizard.ui.prices.price_rows import OUTCOME_LABELS, PriceRowsTable, part_names
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import ComboBox, create_button, create_label
-from wizard.ui.widgets.fields.form import LineEdit
+from wizard.ui.widgets.text_edits import LineEdit
 
 _MAX_NOTES: Final = 4
 _MAX_LISTED_UNMATCHED: Final = 10

@@ -22,8 +22,8 @@ from shiboken6 import isValid
 
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import create_button, create_label
-from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.tables.row_filter import RowFilter
+from wizard.ui.widgets.text_edits import LineEdit
 
 TextMatch = tuple[QWidget, QRect]
 

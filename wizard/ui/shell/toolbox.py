@@ -29,6 +29,8 @@ _PRELOAD_MODULES: Final = (
     "wizard.ui.handover.tool",
 )
 """Modules of the importers and tools, preloaded in the background."""
+_COMPARISON_MARGIN: Final = 24
+_COMPARISON_MAX_WIDTH: Final = 1480
 
 
 class ToolLauncher(QObject):
@@ -40,6 +42,7 @@ class ToolLauncher(QObject):
     """The active branding changed."""
     project_chosen = Signal(object)
     """The capacity calculator continues as a project; carries its answers."""
+    export_requested = Signal()
 
     def __init__(self, session: Session, dialogs: Dialogs, actions: WindowActions, window: QWidget) -> None:
         super().__init__(window)
@@ -47,6 +50,7 @@ class ToolLauncher(QObject):
         self.current: ToolDialog | None = None
         self._import_worker = Worker((), session)
         session.drill_requested.connect(self.open_drill)
+        session.comparison_requested.connect(self.open_comparison)
         session.offer_parts_requested.connect(lambda: self.open_prices(from_offer=True))
 
     def preload_modules(self) -> None:
@@ -90,6 +94,15 @@ class ToolLauncher(QObject):
         tool = DrillTool(self._session, self.dialogs, self._window)
         self.open_tool(tool)
         tool.setGeometry(self._window.geometry())
+
+    def open_comparison(self) -> None:
+        """Open the comparison of designs, almost as wide as the window."""
+        from wizard.ui.configurator.compare import ComparisonTool
+
+        tool = ComparisonTool(self._session, self.dialogs, self._window)
+        tool.export_requested.connect(self.export_requested)
+        self.open_tool(tool)
+        tool.resize(min(self._window.width() - _COMPARISON_MARGIN, _COMPARISON_MAX_WIDTH), tool.height())
 
     def open_capacity(self) -> None:
         """Open the capacity calculator."""
@@ -144,7 +157,7 @@ class ToolLauncher(QObject):
     def _on_guide(self, page: str) -> None:
         # Parent the guide to the tool: the main window is blocked while the tool is open.
         if self.current is not None:
-            GuideDialog(self._actions, self.current).open_at(page)
+            GuideDialog(self._actions.shortcuts, self.current).open_at(page)
 
     def _on_finished(self) -> None:
         tool, self.current = self.current, None

@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
-from wizard.flow.project.field_paths import describe_field_error
+from wizard.flow.guided.field_paths import describe_field_error
 from wizard.model.faults import Fault, fault_from_os_error
 
 if TYPE_CHECKING:

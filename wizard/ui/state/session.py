@@ -13,9 +13,9 @@ from typing import TYPE_CHECKING, Any, Final
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
+from wizard.flow.guided.field_paths import describe_field_error
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.ordering import DEFAULT_ORDER
-from wizard.flow.project.field_paths import describe_field_error
 from wizard.flow.project.history import UndoHistory
 from wizard.flow.project.text_edits import is_text_edit
 from wizard.flow.results.outcome import offered_solution
@@ -71,6 +71,7 @@ class Session(Undoable[Project, str], QObject):
     mode_changed = Signal()
     offer_parts_requested = Signal()
     drill_requested = Signal()
+    comparison_requested = Signal()
     bug_found = Signal(str)
 
     def __init__(self, services: Services, parent: QObject | None = None) -> None:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from wizard.flow.guided.field_paths import describe_field_error
 from wizard.flow.guided.questions import is_step_started, open_question_problems
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, StepProblem, WizardStep, step_for_field
-from wizard.flow.project.field_paths import describe_field_error
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n

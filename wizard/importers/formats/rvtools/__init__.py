@@ -13,7 +13,6 @@ from typing import Any
 from wizard.importers.columns.cells import FieldSheet, normalise_heading
 from wizard.importers.columns.headings import heading_variants
 from wizard.importers.files.tables import ImportSource
-from wizard.importers.formats import FormatMatch, InventoryFormat
 from wizard.importers.formats.rvtools import checks, hosts, migration, rows, storage
 from wizard.importers.formats.rvtools.columns import (
     convert_to_mib,
@@ -25,6 +24,7 @@ from wizard.importers.formats.rvtools.columns import (
 from wizard.importers.formats.rvtools.rows import VmRecord
 from wizard.importers.inventory.detected_columns import ColumnDetection
 from wizard.importers.inventory.equipment import PORT_COLUMNS
+from wizard.importers.inventory.format_declaration import FormatMatch, InventoryFormat
 from wizard.importers.inventory.guests import (
     location_name,
     note_excluded_rows,

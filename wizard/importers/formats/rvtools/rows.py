@@ -141,7 +141,7 @@ def read_vinfo_rows(sheet: FieldSheet, audit: ImportAudit) -> tuple[list[VmRecor
             records.append(record)
         else:
             unnamed.append(row.number)
-    totals.report_to_audit("vInfo", audit)
+    audit.add_total_rows("vInfo", totals)
     if unnamed:
         audit.add("warning", "vInfo", Text("skipped: rows without a name ({count})", count=len(unnamed)), unnamed)
     _note_invalid_cells(sheet, audit)

@@ -6,7 +6,8 @@ from wizard.model.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
-from wizard.ui.widgets.fields.form import FormField, MultilineEdit
+from wizard.ui.widgets.fields.form import FormField
+from wizard.ui.widgets.text_edits import MultilineEdit
 
 _EDITOR_HEIGHT = 76
 """Three lines [px]."""

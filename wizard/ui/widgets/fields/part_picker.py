@@ -21,8 +21,8 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.widgets.base import create_label
-from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter, TableView
+from wizard.ui.widgets.text_edits import LineEdit
 
 _POPUP_WIDTH: Final = 860
 _SCREEN_MARGIN: Final = 8

@@ -13,8 +13,8 @@ from wizard.ui.models.rules import COLUMNS, VALUE_COLUMN, RulesModel
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card, create_button, create_label
-from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
+from wizard.ui.widgets.text_edits import LineEdit
 
 _TABLE_HEIGHT: Final = 380
 _RULE_COLUMN: Final = 1

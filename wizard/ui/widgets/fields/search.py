@@ -16,7 +16,8 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import NamedCodeCodec
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import ComboBox, not_none, set_style_property
-from wizard.ui.widgets.fields.form import LineEdit, LineField
+from wizard.ui.widgets.fields.form import LineField
+from wizard.ui.widgets.text_edits import LineEdit
 
 
 class SearchComboBox(ComboBox):

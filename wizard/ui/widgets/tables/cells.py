@@ -14,8 +14,8 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise
 from wizard.ui.text.parsers import TextCodec
 from wizard.ui.widgets.base import ComboBox
-from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.tables.table_view import CellPainter
+from wizard.ui.widgets.text_edits import LineEdit
 
 
 class CellLineEdit(LineEdit):

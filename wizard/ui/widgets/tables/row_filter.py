@@ -14,7 +14,7 @@ from wizard.ui.runtime.worker import MAX_SYNCHRONOUS_ROWS, Worker, WorkResult
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import create_label
-from wizard.ui.widgets.fields.form import LineEdit
+from wizard.ui.widgets.text_edits import LineEdit
 
 _MIN_ROWS_FOR_FILTER: Final = 6
 """Row count from which the filter is shown."""

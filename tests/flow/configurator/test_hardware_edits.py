@@ -12,7 +12,7 @@ from pydantic import BaseModel
 from tests.chosen_designs import project_of
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.offer.hardware import (
+from wizard.flow.configurator.hardware_edits import (
     buy_part_again,
     change_quantity,
     install_spares,

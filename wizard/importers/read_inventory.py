@@ -12,21 +12,14 @@ from typing import NamedTuple
 
 from wizard.checkpoint import collection_postponed
 from wizard.importers.columns.rows import locate_header
-from wizard.importers.files import csvtext, limits, prescan, tables
+from wizard.importers.files import limits, prescan, tables
+from wizard.importers.files.file_kind import file_kind
 from wizard.importers.files.json_text import extract_json
-from wizard.importers.files.proxmox_text import REPORT_MARKER
 from wizard.importers.files.record_text import parse_json_records
 from wizard.importers.files.tables import ANY_SHEET, ImportSource, RawTable
-from wizard.importers.files.xls_prescan import MAGIC
-from wizard.importers.formats import (
-    FormatMatch,
-    InventoryFormat,
-    all_formats,
-    detect_csv_sheet,
-    detect_format,
-    identify_sheets,
-)
+from wizard.importers.formats import all_formats, describe_formats, detect_csv_sheet, detect_format, identify_sheets
 from wizard.importers.inventory import merging, preview
+from wizard.importers.inventory.format_declaration import FormatMatch, InventoryFormat
 from wizard.importers.inventory.list_reading import require_answers
 from wizard.importers.inventory.merging import AuditNote, InventoryPart
 from wizard.importers.inventory.overrides import check_overrides, column_answers, find_column, sheet_answer
@@ -38,10 +31,8 @@ from wizard.model.progress import map_with_progress, progress_stage
 from wizard.model.text import ENGLISH, Language, Text
 from wizard.model.understood import IGNORED_SHEET, OpenQuestions, TableInterpretation
 
-_WORKBOOK_SIGNATURES = (b"PK", MAGIC)
 _CsvSheet = tuple[Path, str, RawTable]
 """A CSV file's path, sheet name and table."""
-_HEAD_BYTES = 1 << 14
 _EXPORT_SUFFIXES = frozenset({".csv", ".xlsx", ".xls", ".xlsm", ".txt", ".json"})
 
 
@@ -117,7 +108,7 @@ def require_format(source: ImportSource) -> InventoryFormat:
     """
     source_format, _ = detect_format(source)
     if source_format is None:
-        raise FileFault(source.name, [explain_unknown_file(source)])
+        raise FileFault(source.name, [explain_unknown_file(source, describe_formats())])
     return source_format
 
 
@@ -196,29 +187,6 @@ def _plan_reading(path: Path, overrides: Mapping[str, str]) -> _ReadingPlan:
 
 def _known_sheet_names() -> frozenset[str]:
     return frozenset(sheet for entry in all_formats() for sheet in entry.sheets)
-
-
-def file_kind(path: Path) -> str:
-    """Classify a file as a ``workbook``, a text table (``csv``), or other ``text`` such as JSON.
-
-    Raises
-    ------
-    FileFault
-        If it is missing, not a regular file, or empty.
-    """
-    if not path.exists():
-        raise FileFault(path.name, [Text("does not exist: check the name and the folder")])
-    if not path.is_file():
-        raise FileFault(path.name, [Text("is not a file")])
-    with path.open("rb") as file:
-        head = file.read(_HEAD_BYTES)
-        if not head:
-            raise FileFault(path.name, [Text("is empty")])
-    if head.startswith(_WORKBOOK_SIGNATURES):
-        return "workbook"
-    if REPORT_MARKER.encode() in head.replace(b"\0", b""):
-        return "text"
-    return "text" if csvtext.looks_like_json_or_xml(head) and path.suffix.casefold() != ".csv" else "csv"
 
 
 def _open_folder(path: Path, overrides: Mapping[str, str]) -> list[ImportSource]:

@@ -13,12 +13,12 @@ from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.engine.assess import evaluation_context
 from wizard.engine.evaluation.evaluate import evaluate
+from wizard.flow.configurator.hardware_edits import change_quantity
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.handover.plan import build_handover_plan
-from wizard.flow.offer.configured_server import node_group, recognise, stored_server, with_configured_server
-from wizard.flow.offer.hardware import change_quantity
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
+from wizard.flow.prices.configured_server import node_group, recognise, stored_server, with_configured_server
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.catalogue import Platform
 from wizard.model.faults import InputFault

@@ -1,0 +1,37 @@
+"""Tell workbooks, text tables and other text apart by the start of a file."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from wizard.importers.files import csvtext
+from wizard.importers.files.proxmox_text import REPORT_MARKER
+from wizard.importers.files.xls_prescan import MAGIC
+from wizard.model.faults import FileFault
+from wizard.model.text import Text
+
+_WORKBOOK_SIGNATURES = (b"PK", MAGIC)
+_HEAD_BYTES = 1 << 14
+
+
+def file_kind(path: Path) -> str:
+    """Classify a file as a ``workbook``, a text table (``csv``), or other ``text`` such as JSON.
+
+    Raises
+    ------
+    FileFault
+        If it is missing, not a regular file, or empty.
+    """
+    if not path.exists():
+        raise FileFault(path.name, [Text("does not exist: check the name and the folder")])
+    if not path.is_file():
+        raise FileFault(path.name, [Text("is not a file")])
+    with path.open("rb") as file:
+        head = file.read(_HEAD_BYTES)
+        if not head:
+            raise FileFault(path.name, [Text("is empty")])
+    if head.startswith(_WORKBOOK_SIGNATURES):
+        return "workbook"
+    if REPORT_MARKER.encode() in head.replace(b"\0", b""):
+        return "text"
+    return "text" if csvtext.looks_like_json_or_xml(head) and path.suffix.casefold() != ".csv" else "csv"
