@@ -43,27 +43,6 @@ _SLASH_DATE = re.compile(r"(\d\d?)/(\d\d?)/")
 _MONTH_FIRST = "%m/%d/%Y"
 
 
-def read_price_list(path: Path, saved: Sequence[PriceMapping] = (), overrides: PriceMapping | None = None) -> PriceList:
-    """Read a price list.
-
-    Parameters
-    ----------
-    path
-        A workbook or a CSV file.
-    saved
-        Saved mappings; one with the same headings is used.
-    overrides
-        The user's current choices, which take precedence over saved and detected ones.
-
-    Raises
-    ------
-    FileFault
-        If the file cannot be read, or no column holds parts or prices.
-    """
-    opened = open_price_list(path, saved, overrides)
-    return read_prices(opened, opened.proposed)
-
-
 def open_price_list(
     path: Path, saved: Sequence[PriceMapping] = (), overrides: PriceMapping | None = None
 ) -> PriceTable:

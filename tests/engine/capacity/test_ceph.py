@@ -1,6 +1,7 @@
 """Ceph capacity: published examples, measured placements and invariants of every layout."""
 
 import itertools
+from collections.abc import Sequence
 from fractions import Fraction
 from math import floor
 from typing import Any
@@ -13,8 +14,9 @@ from tests.engine.capacity.shapes import RULES, TIB, ceph_layout, evaluate_formu
 from tests.examples import example_count
 from tests.measured import load_measurements
 from wizard.engine.capacity import ceph, crush
-from wizard.engine.capacity.bounds import CopyPlacement
+from wizard.engine.capacity.bounds import CopyPlacement, exact_capacity_bound
 from wizard.model.assessment import Level
+from wizard.model.units import floor_exact
 
 TB = 10**12
 SIZES = st.sampled_from([2 * TB, 4 * TB, 8 * TB])
@@ -77,10 +79,27 @@ def test_bound_matches_brute_force_placement(capacities: tuple[int, ...], copies
     assert ceph.replicated_bound(capacities, copies) == brute_force_max_blocks(capacities, copies)
 
 
-def test_bound_of_erasure_code_and_sites() -> None:
-    assert ceph.erasure_coded_bound([[4] * 4] * 6, 4, 2) == 64
-    assert ceph.erasure_coded_bound([[4] * 4] * 3, 4, 2, chunks_per_host=2) == 32
-    assert ceph.multi_site_bound([[8, 24], [16, 16]], 2, 4) == 8
+def erasure_coded_bound(hosts: Sequence[Sequence[int]], data: int, coding: int, chunks_per_host: int = 1) -> int:
+    """Return the most data that an erasure-coded pool could hold.
+
+    Parameters
+    ----------
+    hosts
+        OSD sizes of each host, shape (hosts, OSDs of the host) [bytes].
+    data, coding
+        Chunks of a block [count].
+    chunks_per_host
+        Chunks per host, each on a different OSD [count]; one unless the CRUSH rule specifies otherwise.
+    """
+    if chunks_per_host == 1:
+        return floor_exact(data * exact_capacity_bound([sum(host) for host in hosts], data + coding))
+    host_bounds = [exact_capacity_bound(host, chunks_per_host) for host in hosts]
+    return floor_exact(data * exact_capacity_bound(host_bounds, (data + coding) // chunks_per_host))
+
+
+def test_bound_of_erasure_code() -> None:
+    assert erasure_coded_bound([[4] * 4] * 6, 4, 2) == 64
+    assert erasure_coded_bound([[4] * 4] * 3, 4, 2, chunks_per_host=2) == 32
 
 
 # --- CRUSH ----------------------------------------------------------------------------------------------------------
@@ -139,7 +158,7 @@ def test_balanced_capacity_agrees_with_measurements() -> None:
 
 def test_chunks_in_one_host_agree_with_the_measured_row() -> None:
     (row,) = (row for row in load_measurements("ceph-placements") if "chunks_per_host" in row["pool"])
-    assert ceph.erasure_coded_bound(row["hosts"], **row["pool"]) == row["ideal"]
+    assert erasure_coded_bound(row["hosts"], **row["pool"]) == row["ideal"]
 
 
 # --- usable capacity -------------------------------------------------------------------------------------------------

@@ -32,27 +32,12 @@ def test_minimum_drives_per_raid_level(level: str, fewest: int) -> None:
     assert lvm.min_raid_drives(level, RULES) == fewest
 
 
-@pytest.mark.parametrize(
-    ("disk", "memory", "swap", "root", "free"),
-    [(480, 64, 8, 96, 16), (480, 2, 4, 96, 16), (480, 6, 6, 96, 16), (100, 64, 8, 37, 12.5), (56, 64, 7, 26, 7)],
-)
-def test_installer_partition_sizes(disk: int, memory: int, swap: int, root: int, free: float) -> None:
-    pool = lvm.installer_thin_pool(disk * GIB, memory * GIB, RULES)
-    assert [size / GIB for size in (pool.swap_bytes, pool.root_bytes, pool.free_bytes)] == [swap, root, free]
-
-
-@given(st.integers(49 * GIB, 200 * TB), st.integers(0, 4096 * GIB))
-def test_thin_pool_adds_up(disk: int, memory: int) -> None:
-    pool = lvm.installer_thin_pool(disk, memory, RULES)
+@given(st.integers(49 * GIB, 200 * TB))
+def test_thin_pool_adds_up(disk: int) -> None:
+    pool = lvm.dedicated_thin_pool(disk, RULES)
     assert GIB <= pool.metadata_bytes <= 16 * GIB
     assert 0 < pool.usable_bytes < pool.pool_bytes < disk
     assert all(evaluate_formula(step) == step.result for step in pool.calculations)
-    assert lvm.dedicated_thin_pool(disk, RULES).pool_bytes > pool.pool_bytes
-
-
-def test_a_small_disk_is_refused() -> None:
-    with pytest.raises(ValueError, match="disk: "):
-        lvm.installer_thin_pool(48 * GIB, 8 * GIB, RULES)
 
 
 @given(st.sampled_from(["nfs", "cifs", "ceph", "iscsi", "fc", "sas"]), st.integers(0, 100 * TB), st.integers(0, 5))

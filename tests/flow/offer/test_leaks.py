@@ -20,6 +20,7 @@ import pypdfium2
 import pytest
 
 from tests.flow.prices.distributor_list import SERVER_PARTS, write_distributor_list
+from tests.flow.prices.test_configured_server import recognise
 from tests.server_quotes import quote
 from wizard import cli
 from wizard.flow.export.preparing import build_full_offer, complete_offer, with_additions_of
@@ -30,7 +31,7 @@ from wizard.flow.offer import positions
 from wizard.flow.offer.customer_view import requirements_only
 from wizard.flow.offers import make_offer
 from wizard.flow.ordering import FILE_KINDS, Order
-from wizard.flow.prices.configured_server import recognise, with_configured_server
+from wizard.flow.prices.configured_server import with_configured_server
 from wizard.flow.prices.edits import apply_markup, confirm_subscription_prices
 from wizard.flow.prices.lists import import_price_list, with_prices
 from wizard.flow.project.pseudonyms import pseudonymise_project

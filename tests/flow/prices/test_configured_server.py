@@ -18,7 +18,14 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.configured_server import node_group, recognise, stored_server, with_configured_server
+from wizard.flow.prices.configured_server import (
+    ConfiguredServer,
+    draft_chassis,
+    draft_content,
+    node_group,
+    stored_server,
+    with_configured_server,
+)
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.catalogue import Platform
 from wizard.model.faults import InputFault
@@ -34,6 +41,12 @@ pytestmark = pytest.mark.slow
 
 DAY = date(2026, 11, 22)
 SIZER = bundled_sizer()
+
+
+def recognise(server_quote, catalogue):
+    """Return a quote with everything that its texts reveal."""
+    parts = {row.text: draft_content(row.text, server_quote.name, catalogue) for row in server_quote.contents}
+    return ConfiguredServer(server_quote, draft_chassis(server_quote, parts, catalogue), parts)
 
 
 def configured(example="small-company-ha", topology=None, **changes):

@@ -6,12 +6,12 @@ from decimal import Decimal
 import pytest
 import xlsxwriter
 
+from tests.importers.price_lists import read_price_list
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.lists import apply_price_list, import_price_list
 from wizard.flow.prices.report import price_report_lines, price_report_rows
 from wizard.flow.sizing import Sizer, own_sizer
-from wizard.importers.price_list import read_price_list
 from wizard.model.mappings import PriceMapping
 from wizard.model.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, write_catalogue

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.importers.books import Rows, write_workbook
-from wizard.importers.price_list import read_price_list
+from tests.importers.price_lists import read_price_list
 from wizard.importers.read_inventory import import_files
 from wizard.importers.tender.read import read_requirements
 from wizard.model.units import GIB

@@ -12,7 +12,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from tests.examples import EXAMPLES_OVERRIDE, example_count
-from wizard.importers.price_list import read_price_list
+from tests.importers.price_lists import read_price_list
 from wizard.importers.read_inventory import import_files
 from wizard.importers.tender.read import read_requirements
 from wizard.model.faults import FileFault

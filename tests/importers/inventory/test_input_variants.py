@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.importers.books import write_workbook
-from wizard.importers.price_list import read_price_list
+from tests.importers.price_lists import read_price_list
 from wizard.importers.read_inventory import import_files
 from wizard.model.faults import FileFault
 from wizard.model.text import ENGLISH

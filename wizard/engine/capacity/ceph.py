@@ -58,54 +58,6 @@ def replicated_bound(capacities: Sequence[int], copies: int) -> int:
     return floor_exact(exact_capacity_bound(capacities, copies))
 
 
-def erasure_coded_bound(hosts: Sequence[Sequence[int]], data: int, coding: int, chunks_per_host: int = 1) -> int:
-    """Return the most data that an erasure-coded pool could hold.
-
-    Parameters
-    ----------
-    hosts
-        OSD sizes of each host, shape (hosts, OSDs of the host) [bytes].
-    data, coding
-        Chunks of a block [count].
-    chunks_per_host
-        Chunks per host, each on a different OSD [count]; one unless the CRUSH rule specifies otherwise.
-
-    Examples
-    --------
-    Four data and two coding chunks on three hosts, two in each:
-
-    >>> erasure_coded_bound([[4, 4, 4, 4]] * 3, 4, 2, chunks_per_host=2)
-    32
-    """
-    if chunks_per_host == 1:
-        return floor_exact(data * exact_capacity_bound([sum(host) for host in hosts], data + coding))
-    host_bounds = [exact_capacity_bound(host, chunks_per_host) for host in hosts]
-    return floor_exact(data * exact_capacity_bound(host_bounds, (data + coding) // chunks_per_host))
-
-
-def multi_site_bound(sites: Sequence[Sequence[int]], copies_per_site: int, copies: int) -> int:
-    """Return the most data that a pool with a number of copies in each site could hold.
-
-    Parameters
-    ----------
-    sites
-        Host capacities of each site, shape (sites, hosts of the site) [bytes].
-    copies_per_site, copies
-        Copies in each site that holds the block, and in total [count].
-
-    Examples
-    --------
-    One large host in a site adds no capacity. Hosts of 8 and 24 in one site, 16 and 16 in the other, two copies in
-    each:
-
-    >>> multi_site_bound([[8, 24], [16, 16]], 2, 4)
-    8
-    """
-    return floor_exact(
-        exact_capacity_bound([exact_capacity_bound(site, copies_per_site) for site in sites], copies // copies_per_site)
-    )
-
-
 @lru_cache(maxsize=65536)
 def homogeneous_usable_bytes(
     hosts: int, osds: int, osd_bytes: int, copies: int, sites: int, rules: Rulebook, failures: int = 1

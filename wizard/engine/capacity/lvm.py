@@ -1,4 +1,4 @@
-"""Capacity of hardware RAID with LVM-thin: RAID set size, installer partitioning and space for guests."""
+"""Capacity of hardware RAID with LVM-thin: RAID set size and space for guests."""
 
 from dataclasses import dataclass
 from functools import lru_cache
@@ -14,11 +14,8 @@ RAID_LEVELS = ("raid0", "raid1", "raid5", "raid6", "raid10", "raid50", "raid60")
 
 @dataclass(frozen=True, slots=True)
 class ThinPool:
-    """The installer's layout of one disk or RAID set; sizes in bytes."""
+    """A thin pool on one disk or RAID set; sizes in bytes."""
 
-    swap_bytes: int
-    root_bytes: int
-    free_bytes: int
     metadata_bytes: int
     """Size of one metadata volume."""
     pool_bytes: int
@@ -68,57 +65,6 @@ def raid_data_drives(level: str, drives: int, groups: int = 2) -> int:
     return drives // 2 if level == "raid10" else drives - parity[level]
 
 
-def installer_thin_pool(disk_bytes: int, memory_bytes: int, rules: Rulebook) -> ThinPool:
-    """Return the Proxmox VE installer's layout of a disk or RAID set, with the thin pool's usable size.
-
-    Parameters
-    ----------
-    disk_bytes
-        Size of the disk or RAID set [bytes].
-    memory_bytes
-        Memory of the node [bytes]; it determines the swap size.
-    rules
-        Rulebook with the installer's sizes and the fill limit.
-
-    Raises
-    ------
-    ValueError
-        If the disk is so small that the installer uses a different layout.
-
-    Notes
-    -----
-    Proxmox VE Administration Guide, "Installation", Advanced LVM Configuration Options; pve-installer Install.pm.
-
-    Examples
-    --------
-    >>> from wizard.persistence.rulebook import bundled_rulebook
-    >>> layout = installer_thin_pool(3840755982336, 256 * 2**30, bundled_rulebook())
-    >>> [round(size / 2**30) for size in (layout.swap_bytes, layout.root_bytes, layout.free_bytes)]
-    [8, 96, 16]
-    """
-    if disk_bytes <= rules.whole("lvm.installer.min_disk"):
-        raise ValueError("disk: too small for the installer's usual layout with a thin pool for guests")
-    swap = min(
-        max(memory_bytes, rules.whole("lvm.installer.swap_min")),
-        rules.whole("lvm.installer.swap_max"),
-        disk_bytes // rules.whole("lvm.installer.swap_divisor"),
-    )
-    root = min(
-        disk_bytes // rules.whole("lvm.installer.root_divisor") + rules.whole("lvm.installer.root_extra"),
-        rules.whole("lvm.installer.root_max"),
-    )
-    is_large = disk_bytes > rules.whole("lvm.installer.free_from")
-    free = rules.whole("lvm.installer.free") if is_large else disk_bytes // rules.whole("lvm.installer.free_divisor")
-    volume = disk_bytes - rules.whole("lvm.boot.esp") - swap - root - free
-    metadata = min(
-        max(floor_exact(volume * rules("lvm.thin.metadata_share")), rules.whole("lvm.thin.metadata_min")),
-        rules.whole("lvm.thin.metadata_max"),
-    )
-    pool = _pool_calculation(disk_bytes, swap, root, free, metadata, rules)
-    usable = _usable_calculation(pool, rules)
-    return ThinPool(swap, root, free, metadata, int(pool.figure), int(usable.figure), (pool, usable))
-
-
 @lru_cache(maxsize=4096)
 def dedicated_thin_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
     """Return a thin pool on a dedicated disk or RAID set, with the installer's metadata size.
@@ -151,26 +97,7 @@ def dedicated_thin_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
         ("lvm.thin.metadata_share", "lvm.thin.metadata_min", "lvm.thin.metadata_max"),
     )
     usable = _usable_calculation(pool, rules)
-    return ThinPool(0, 0, 0, metadata, int(pool.figure), int(usable.figure), (pool, usable))
-
-
-def _pool_calculation(disk: int, swap: int, root: int, free: int, metadata: int, rules: Rulebook) -> Calculation:
-    return build_calculation(
-        "storage.pool",
-        Text("Installer’s thin pool: the disk minus boot partitions, swap, root, free space and metadata"),
-        "disk-boot-swap-root-free-volumes*metadata",
-        "bytes",
-        {
-            "disk": (disk, "bytes"),
-            "boot": (rules.whole("lvm.boot.esp"), "bytes"),
-            "swap": (swap, "bytes"),
-            "root": (root, "bytes"),
-            "free": (free, "bytes"),
-            "volumes": (rules.whole("lvm.thin.metadata_volumes"), ""),
-            "metadata": (metadata, "bytes"),
-        },
-        ("lvm.boot.esp", "lvm.installer.swap_max", "lvm.installer.root_max", "lvm.installer.free"),
-    )
+    return ThinPool(metadata, int(pool.figure), int(usable.figure), (pool, usable))
 
 
 def _usable_calculation(pool: Calculation, rules: Rulebook) -> Calculation:

@@ -119,12 +119,6 @@ def _chassis_words(text: str) -> str:
     return " ".join(words)
 
 
-def recognise(quote: ServerQuote, catalogue: Catalogue) -> ConfiguredServer:
-    """Return a quote with everything that its texts reveal."""
-    parts = {row.text: draft_content(row.text, quote.name, catalogue) for row in quote.contents}
-    return ConfiguredServer(quote, draft_chassis(quote, parts, catalogue), parts)
-
-
 def stored_server(project: Project) -> ConfiguredServer | None:
     """Return the configured server that a project offers, so that it can be changed."""
     groups = _configured_groups(project)
