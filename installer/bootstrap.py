@@ -3,7 +3,7 @@
 
     python3 installer/bootstrap.py start        opens the wizard; without a display, sizes the example project
     python3 installer/bootstrap.py test         runs lint, types and the quick tests; with --slow, the other tests
-    python3 installer/bootstrap.py benchmark    measures, and prints the figures
+    python3 installer/bootstrap.py benchmark    measures speed; with --against CHECKOUT, compares only the sizing
 
 The first run creates ``.venv`` from the locked requirements; later runs skip this if nothing changed. Every error is
 reported in one sentence. The output of pip and apt goes to ``build/bootstrap.log``.
@@ -377,10 +377,14 @@ def check_commands(*, slow: bool = False) -> dict[str, list[str]]:
     }
 
 
-def benchmark_command() -> list[str]:
-    """Return the benchmark command: a single process, which should have the machine to itself."""
+def benchmark_command(against: Path | None = None) -> list[str]:
+    """Return the benchmark command, which should have the machine to itself.
+
+    With ``against``, it runs only the benchmarks that compare the sizing with that checkout.
+    """
     quick = ["--benchmark-max-time=0.3", "--benchmark-min-rounds=3", "--benchmark-columns=min,median,rounds"]
-    return [str(venv_program("python")), "-m", "pytest", "-s", *quick, "tests/benchmarks"]
+    comparison = [] if against is None else [f"--against={against.resolve()}", "-k", "against_the_baseline"]
+    return [str(venv_program("python")), "-m", "pytest", "-s", *quick, "tests/benchmarks", *comparison]
 
 
 def run_step(name: str, command: list[str], *, buffered: bool = False) -> bool:
@@ -435,11 +439,11 @@ def run_tests(*, slow: bool = False) -> int:
     return 0
 
 
-def run_benchmarks() -> int:
+def run_benchmarks(against: Path | None = None) -> int:
     """Run the benchmarks and print the results. There are no thresholds: a failure means a measurement failed."""
     ensure_system_dependencies(testing=True)
     sync_venv(DEV_LOCK)
-    if not run_step("benchmarks", benchmark_command()):
+    if not run_step("benchmarks", benchmark_command(against)):
         raise SetupError("Not everything could be measured.")
     return 0
 
@@ -457,13 +461,20 @@ def main(arguments: list[str] | None = None) -> int:
     help_text = "; ".join(f"{name}: {description}" for name, (_, description) in COMMANDS.items())
     parser.add_argument("command", choices=tuple(COMMANDS), help=help_text)
     parser.add_argument("--slow", action="store_true", help="with test: run the slow tests instead")
+    parser.add_argument(
+        "--against", type=Path, metavar="CHECKOUT", help="with benchmark: compare the sizing with another checkout"
+    )
     options = parser.parse_args(arguments)
     if options.slow and options.command != "test":
         parser.error("--slow belongs to the command test")
+    if options.against is not None and options.command != "benchmark":
+        parser.error("--against belongs to the command benchmark")
     try:
         fault = python_version_error((sys.version_info[0], sys.version_info[1]))
         if fault is not None:
             raise SetupError(fault)
+        if options.against is not None:
+            return run_benchmarks(options.against)
         return run_tests(slow=True) if options.slow else COMMANDS[options.command][0]()
     except (SetupError, OSError) as fault:
         print(f"bootstrap: {fault}", file=sys.stderr)

@@ -18,7 +18,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from tests.benchmarks.gui import StallMonitor, wait_for_sizing
-from tests.benchmarks.test_typing import inventory_project
+from tests.benchmarks.typist import inventory_project
 from tests.importers import books
 from tests.ui.person import has_pending_steps
 from wizard.app import build_services

@@ -3,16 +3,14 @@
 import os
 import random
 
-import pytest
-
-from tests.benchmarks.test_sites import run_command
+from tests.benchmarks.commands import needs_peak_memory, run_command
 from tests.flow.prices.test_recognition import LABELLED
 
 ROWS = int(os.environ.get("RACKWRIGHT_ROWS", "500000"))
 _OTHERS = ("Toner {n} schwarz 9.000 Seiten", "Monitor 27 Zoll WQHD Modell {n}", "Notebook 14 {n} 16GB DDR5 512GB SSD")
 
 
-@pytest.mark.posix
+@needs_peak_memory
 def test_a_long_price_list(tmp_path, monkeypatch):
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "config"))
     rng, path = random.Random(1), tmp_path / "list.csv"

@@ -1,29 +1,23 @@
-"""Time and peak memory of ``size`` and ``quote`` for fleets of unequal sites, each in a process of its own."""
+"""Time and peak memory of ``size`` and ``quote`` for fleets, each command in a process of its own."""
 
-import os
-import subprocess
-import sys
-from time import perf_counter
+import json
 
 import pytest
 
-from tests.sites import unequal_sites
+from tests.benchmarks.commands import needs_peak_memory, run_command
+from tests.sites import shops, unequal_sites
 from wizard.persistence.projects import project_text
+
+pytestmark = needs_peak_memory
 
 _ROUNDS = 3
 
 
-def run_command(*arguments):
-    """Return the wall-clock time [s] and the peak memory [MB] of a command."""
-    started = perf_counter()
-    process = subprocess.Popen([sys.executable, "-m", "wizard.cli", *arguments], stdout=subprocess.DEVNULL)
-    _, status, usage = os.wait4(process.pid, 0)
-    process.returncode = os.waitstatus_to_exitcode(status)
-    assert process.returncode == 0
-    return perf_counter() - started, usage.ru_maxrss / 1000
+def test_peak_memory_excludes_that_of_the_parent():
+    ballast = b"x" * 400_000_000
+    assert 5 < run_command("--version").megabytes < len(ballast) / 2e6
 
 
-@pytest.mark.posix
 @pytest.mark.parametrize("count", [20, 200])
 def test_quote_against_size(count, tmp_path):
     path = tmp_path / "fleet.rackwright"
@@ -33,3 +27,28 @@ def test_quote_against_size(count, tmp_path):
     ]
     (size, _), (quote, memory) = map(min, zip(*rounds, strict=True))
     print(f"\n{count} sites: size {size:.1f} s, quote {quote:.1f} s and {memory:.0f} MB; ratio {quote / size:.2f}")
+
+
+def write_branches(folder, count):
+    """Write a project with a head office and identical branches, whose VM group describes one of them."""
+    project = json.loads(project_text(shops({}, count=1)))
+    (branch,) = (site for site in project["sites"] if site.get("role") == "branch")
+    branch["count"] = count
+    path = folder / f"branches-{count}.rackwright"
+    path.write_text(json.dumps(project), encoding="utf-8")
+    return path
+
+
+@pytest.mark.parametrize("command", ["size", "quote"])
+def test_200_identical_branches_against_one(command, tmp_path):
+    def run(path, number):
+        return run_command(command, path, *(("--out", tmp_path / f"{path.stem}-{number}") * (command == "quote")))
+
+    paths = [write_branches(tmp_path, count) for count in (200, 1)]
+    rounds = [[run(path, number) for path in paths] for number in range(_ROUNDS)]
+    many, one = map(min, zip(*rounds, strict=True))
+    print(
+        f"\n{command}, 200 identical branches against one: {many.seconds:.2f} s and {one.seconds:.2f} s,"
+        f" ratio {many.seconds / one.seconds:.2f}; {many.megabytes:.0f} MB and {one.megabytes:.0f} MB,"
+        f" ratio {many.megabytes / one.megabytes:.2f}"
+    )

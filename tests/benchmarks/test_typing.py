@@ -1,252 +1,57 @@
-"""Latency from a keystroke to the updated panel, and GUI thread stalls, in the real window.
+"""Time from a keystroke to the final figures with 2,000 VMs, in this checkout and in the baseline.
 
-``pytest tests/benchmarks/test_typing.py -s`` prints the figures; ``RACKWRIGHT_KEYS=400`` types more keys. Wall-clock
-times need an idle machine; CPU time per key is meaningful on any. No timing is asserted.
-Each field is measured at an earlier commit right afterwards, because the speed of a shared machine drifts.
+Each has a window in its own process, and they take turns key by key, because the speed of a shared machine drifts.
+``RACKWRIGHT_KEYS=400`` types more keys. Wall-clock times need an idle machine. No timing is asserted.
 """
 
-from __future__ import annotations
-
+import json
 import os
-import random
-import re
-import subprocess
-import sys
-from collections.abc import Iterator
-from fractions import Fraction
-from itertools import count
-from pathlib import Path
-from time import perf_counter, process_time
 
 import pytest
-from PySide6.QtCore import QEvent, QEventLoop, QObject, Qt, QTimer
-from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
-from tests.benchmarks.gui import StallMonitor, quantile, wait_for_sizing
-from tests.benchmarks.test_examples import BASELINE_COMMIT, baseline  # noqa: F401 - a fixture
-from tests.ui.person import wait_for_pending_steps
-from wizard.app import build_services
-from wizard.flow.guided.steps import WIZARD_STEPS, StepId
-from wizard.model.answers import with_answers
-from wizard.model.project import Project
-from wizard.model.text import ENGLISH, Text
-from wizard.ui.runtime.responsiveness import prioritise_gui
-from wizard.ui.shell.window import MainWindow
-from wizard.ui.text import i18n
-from wizard.ui.theme import Theme, ThemeMode, load_fonts
-from wizard.ui.widgets.fields.form import FormField
+from tests.benchmarks.checkouts import ROOT, print_ratios, start_script
+from tests.benchmarks.gui import quantile
 
-GUESTS = 2_000
 KEYS = int(os.environ.get("RACKWRIGHT_KEYS", "40"))
-_PAUSE_MS = 120
-"""Pause between keys, as for a fast typist."""
+_WARM_UP_KEYS = 4
 
 
-def inventory_project(groups: int = GUESTS) -> Project:
-    """Return a project of 2,000 guests as from an inventory, each with its own name and disk size."""
-    rng = random.Random(4)
-    rows = [
-        {
-            "name": f"vm{number:04}",
-            "count": max(GUESTS // groups, 1),
-            "vcpus": rng.choice([1, 2, 2, 4, 4, 8]),
-            "memory": f"{rng.choice([2, 4, 8, 8, 16, 32])} GiB",
-            "disk": f"{rng.randint(20, 400)} GiB",
-        }
-        for number in range(groups)
-    ]
-    return Project.model_validate(
-        {
-            "format": "rackwright-project/1",
-            "title": "2,000 guests",
-            "workload": {"groups": rows, "growth_percent_per_year": 10, "years": 3},
-            "availability": {"node_failures": 1},
-            "backup": {"wanted": True},
-            "budget": {"net": "2500000"},
-        }
-    )
+def press_key(typist):
+    print(file=typist.stdin, flush=True)
+    return json.loads(typist.stdout.readline())
 
 
-class Typist(QObject):
-    """Presses keys in a running event loop and measures the time until the panel is repainted.
-
-    Every measured key produces a project that has not been sized before.
-    """
-
-    def __init__(self, window: MainWindow, target: QWidget, start: str) -> None:
-        super().__init__()
-        self.window, self.target, self.start = window, target, start
-        self.milliseconds: list[float] = []
-        self.work: list[float] = []
-        """CPU time of all threads per key [ms]."""
-        self.numbers = (number for number in count(11) if number % 10)
-        self.key = Qt.Key.Key_0
-        self._pressed = self._worked = 0.0
-        self._assessed = self._armed = False
-        self._loop = QEventLoop()
-        self._guard = QTimer(self, singleShot=True, interval=10_000)
-        self._guard.timeout.connect(self._loop.quit)
-        window.session.assessed.connect(self._on_assessed)
-        self.price = window.view.panel.price
-        self.price.installEventFilter(self)
-
-    def press(self) -> None:
-        """Type all but the last key, then press it and run the event loop until the result is displayed."""
-        self.prepare(next(self.numbers))
-        wait_for_sizing(self.window)
-        self._assessed = False
-        QTimer.singleShot(_PAUSE_MS, self._press)
-        self._guard.start()
-        self._loop.exec()
-        self._guard.stop()
-
-    def prepare(self, number: int) -> None:
-        assert isinstance(self.target, QLineEdit)
-        self.target.selectAll()
-        *first, last = f"{self.start}.{number}"
-        self.write("".join(first))
-        self.key = Qt.Key(ord(last))
-
-    def write(self, text: str) -> None:
-        """Type one character at a time, processing events in between as with real typing."""
-        for letter in text:
-            QTest.keyClicks(self.target, letter)
-            QApplication.processEvents()
-
-    def _press(self) -> None:
-        self._armed, self._pressed, self._worked = True, perf_counter(), process_time()
-        QTest.keyClick(self.target, self.key)
-
-    def _on_assessed(self) -> None:
-        self._assessed = self._armed and self.window.session.assessed_project is self.window.session.project
-        self.price.update()
-
-    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        if event.type() == QEvent.Type.Paint and self._assessed:
-            self._assessed = self._armed = False
-            # The rest of the panel is painted in the same pass as the price.
-            QTimer.singleShot(0, self._on_drawn)
-        return False
-
-    def _on_drawn(self) -> None:
-        self.milliseconds.append((perf_counter() - self._pressed) * 1000)
-        self.work.append((process_time() - self._worked) * 1000)
-        self._loop.quit()
+def summarise(keys):
+    """Return the statistics of the measured keys [s]."""
+    statistics = {
+        "median": ("time", 0.5),
+        "p95": ("time", 0.95),
+        "CPU, median": ("CPU", 0.5),
+        "CPU, p95": ("CPU", 0.95),
+        "longest stall of the window": ("longest stall", 1),
+    }
+    return {
+        name: quantile([key[figure] for key in keys], fraction) / 1000
+        for name, (figure, fraction) in statistics.items()
+    }
 
 
-@pytest.fixture
-def window(qapp: QApplication, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[MainWindow]:
-    monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "config"))
-    load_fonts(qapp)
-    i18n.set_language(ENGLISH)
-    restore = prioritise_gui()
-    main_window = MainWindow(build_services(), Theme(qapp, ThemeMode.LIGHT))
-    main_window.session.open(inventory_project(), None)
-    main_window.show()
-    yield main_window
-    main_window.session.open(inventory_project(), None)
-    main_window.session.shut_down()
-    main_window.files.shut_down()
-    main_window.close()
-    main_window.deleteLater()
-    QApplication.processEvents()
-    restore()
-
-
-class CellTypist(Typist):
-    """Types memory into one row of the table after another; the measured key is Enter."""
-
-    def __init__(self, window: MainWindow) -> None:
-        self.table = window.view.stack.currentWidget().table.view  # type: ignore[attr-defined]
-        self.column = [column.key for column in self.table.model().columns].index("memory")
-        super().__init__(window, self.table, "")
-        self.key = Qt.Key.Key_Return
-
-    def prepare(self, number: int) -> None:
-        self.table.setFocus()
-        self.table.setCurrentIndex(self.table.model().index(number, self.column))
-        QTest.keyClick(self.table, Qt.Key.Key_F2)
-        editor = next(line for line in self.table.findChildren(QLineEdit) if line.property("cell"))
-        editor.selectAll()
-        self.target = editor
-        self.write(f"{number} GiB")
-
-
-class PlusClicker(Typist):
-    """Clicks plus on the number of nodes of the configurator."""
-
-    def __init__(self, window: MainWindow) -> None:
-        self.page = window.view.stack.currentWidget()
-        super().__init__(window, self.page.hardware.fields["nodes_per_site"].plus_button, "")
-        self.price = self.page.price.value
-        self.price.installEventFilter(self)
-
-    def prepare(self, number: int) -> None:
-        """Pin the nodes, with a growth that has not been sized before."""
-        changes = {"preferences.nodes_per_site": 20, "workload.growth_percent_per_year": 3 + Fraction(number, 100)}
-        self.window.session.apply_change(with_answers(self.window.session.project, changes), Text("Nodes"))
-
-    def _press(self) -> None:
-        self._armed, self._pressed, self._worked = True, perf_counter(), process_time()
-        QTest.mouseClick(self.target, Qt.MouseButton.LeftButton)
-
-
-def create_typist(window: MainWindow, step: StepId, path: str, start: str) -> Typist:
-    window.view.go_to([spec.id for spec in WIZARD_STEPS].index(step))
-    wait_for_pending_steps(window)
-    if path == "workload.groups":
-        return CellTypist(window)
-    if step is StepId.RECOMMENDATION:
-        wait_for_sizing(window)
-        wait_for_pending_steps(window)
-        return PlusClicker(window)
-    line = window.findChild(FormField, path).findChild(QLineEdit)
-    line.setFocus()
-    return Typist(window, line, start)
-
-
-def p95_at_baseline(source: Path, path: str) -> float:
-    command = [sys.executable, "-m", "pytest", "-q", "-s", "tests/benchmarks/test_typing.py", "-k", path]
-    environment = os.environ | {"PYTHONPATH": str(source)}
-    result = subprocess.run(command, cwd=source, env=environment, capture_output=True, text=True, check=True)
-    return float(re.findall(r"'p95 \[ms\]': ([\d.]+)", result.stdout)[0])
-
-
-@pytest.mark.benchmark(group=f"keystroke to the updated panel, {GUESTS} guests")
 @pytest.mark.parametrize(
     ("step", "path", "start"),
     [
-        (StepId.WORKLOAD, "workload.growth_percent_per_year", "3"),
-        (StepId.BUDGET, "budget.net", "2500000"),
-        (StepId.AVAILABILITY, "availability.rto_minutes", "60"),
-        (StepId.WORKLOAD, "workload.groups", ""),
-        (StepId.RECOMMENDATION, "preferences.nodes_per_site", ""),
+        ("workload", "workload.growth_percent_per_year", "3"),
+        ("budget", "budget.net", "2500000"),
+        ("availability", "availability.rto_minutes", "60"),
+        ("workload", "workload.groups", ""),
+        ("recommendation", "preferences.nodes_per_site", ""),
     ],
 )
-def test_typing(benchmark, window, baseline, step, path, start):  # noqa: F811
-    typist = create_typist(window, step, path, start)
-    wait_for_sizing(window)
-    for _ in range(4):
-        typist.press()
-    typist.milliseconds.clear()
-    typist.work.clear()
-    monitor = StallMonitor()
-    benchmark.pedantic(typist.press, rounds=KEYS)
-    monitor.stop()
-    typist.deleteLater()
-    figures = {
-        "median [ms]": round(quantile(typist.milliseconds, 0.5), 1),
-        "p95 [ms]": round(quantile(typist.milliseconds, 0.95), 1),
-        "processor, median [ms]": round(quantile(typist.work, 0.5), 1),
-        "processor, p95 [ms]": round(quantile(typist.work, 0.95), 1),
-        "held at most [ms]": round(max(monitor.gaps), 1),
-        "held, p99.9 [ms]": round(quantile(monitor.gaps, 0.999), 1),
-    }
-    benchmark.extra_info.update(figures)
-    print(f"\n{path}: {figures}")
-    if step is not StepId.RECOMMENDATION:
-        earlier = p95_at_baseline(baseline, path)
-        print(f"p95 at {BASELINE_COMMIT}: {earlier} ms; ratio {figures['p95 [ms]'] / earlier:.2f}")
-    assert len(typist.milliseconds) == KEYS
-    assert window.view.panel.price.text() != "–"
+def test_typing_against_the_baseline(baseline, tmp_path, step, path, start):
+    with (
+        start_script(ROOT, tmp_path / "current", "typist.py", step, path, start) as current,
+        start_script(baseline, tmp_path / "baseline", "typist.py", step, path, start) as earlier,
+    ):
+        rounds = [(press_key(current), press_key(earlier)) for _ in range(_WARM_UP_KEYS + KEYS)]
+    title = f"Keystroke in {path} until the final figures, now and in {baseline.name}"
+    print_ratios(title, *map(summarise, zip(*rounds[_WARM_UP_KEYS:], strict=True)))
+    assert (current.returncode, earlier.returncode) == (0, 0)

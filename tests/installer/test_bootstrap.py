@@ -361,6 +361,18 @@ def test_benchmarks_are_excluded_from_the_checks(boot: ModuleType) -> None:
     assert "tests/benchmarks" in boot.benchmark_command()
 
 
+def test_benchmarks_can_be_compared_with_another_checkout(
+    boot: ModuleType, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    commands = []
+    monkeypatch.setattr(boot, "run_benchmarks", lambda against: commands.append(boot.benchmark_command(against)))
+    monkeypatch.chdir(tmp_path)
+    boot.main(["benchmark", "--against", "earlier"])
+    assert f"--against={tmp_path.resolve() / 'earlier'}" in commands[0]
+    with pytest.raises(SystemExit):
+        boot.main(["test", "--against", "earlier"])
+
+
 def test_steps_always_cache_bytecode(
     boot: ModuleType, monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:

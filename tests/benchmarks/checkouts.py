@@ -1,0 +1,26 @@
+"""Run a benchmark script with the code of any checkout, and compare the results."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+ROOT = Path(__file__).parents[2]
+BASELINE_COMMIT = "029217c1"
+"""Version 0.2.0: the baseline unless ``--against`` names a checkout."""
+
+
+def start_script(checkout, settings_folder, name, *arguments):
+    """Start a script of this folder that imports ``wizard`` and ``tests`` from a checkout."""
+    environment = os.environ | {"PYTHONPATH": str(checkout), "RACKWRIGHT_CONFIG": str(settings_folder)}
+    command = [sys.executable, Path(__file__).with_name(name), *arguments]
+    return subprocess.Popen(
+        command, cwd=checkout, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    )
+
+
+def print_ratios(title, measured, reference):
+    """Print two sets of durations in seconds, by name, and their ratios."""
+    print(f"\n{title}")
+    for name, seconds in measured.items():
+        print(f"{name:28} {seconds * 1000:7.1f} ms {reference[name] * 1000:7.1f} ms {seconds / reference[name]:5.2f}")
