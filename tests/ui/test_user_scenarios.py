@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QComboBox, QPushButton
 
 from tests.importers.books import VINFO_HEADER, guest_row, write_workbook
 from tests.ui import fakes
-from tests.ui.pages.test_modes import choose_answer, choose_application_size
+from tests.ui.guided.test_modes import choose_answer, choose_application_size
 from tests.ui.pages.test_start import drop_files
 from tests.ui.person import Person
 from wizard.app import build_services

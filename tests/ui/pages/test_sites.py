@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QCheckBox, QPushButton
 
 from tests import sites
 from tests.ui.fakes import Answers
-from tests.ui.pages.test_modes import choose_answer, switch_to_plain_mode, tab_to
+from tests.ui.guided.test_modes import choose_answer, switch_to_plain_mode, tab_to
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.site_layout import site_layout

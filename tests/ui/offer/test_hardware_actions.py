@@ -8,7 +8,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMessageBox, QPushButton
 
 from tests.ui.at_configurator import configurator
-from tests.ui.offering.test_offer_page import bill_editor, cell_text, edit_cell, total_text
+from tests.ui.offer.test_offer_page import bill_editor, cell_text, edit_cell, total_text
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
 

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QAbstractButton, QLineEdit, QPushButton
 from tests.flow.prices.distributor_list import part_number, write_distributor_list
 from tests.ui.at_offer import DAY
 from tests.ui.fakes import Answers
-from tests.ui.tools.test_prices import choose_by_data, open_prices_tool, part_cell_text, report_rows
+from tests.ui.prices.test_prices import choose_by_data, open_prices_tool, part_cell_text, report_rows
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.positions import change_terms

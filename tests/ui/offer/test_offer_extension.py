@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QTableView
 
 from tests.flow.offer.test_extension_offer import CASES, SERVER, extension_project
 from tests.ui.at_offer import click_tab, current_offer_page
-from tests.ui.offering.test_offer_terms import assert_totals_match_json, edit_cell, switch_to_internal_view
+from tests.ui.offer.test_offer_terms import assert_totals_match_json, edit_cell, switch_to_internal_view
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.model.project import Project

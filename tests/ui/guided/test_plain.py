@@ -16,7 +16,7 @@ from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from tests.documents.helpers import pdf_text
 from tests.ui import fakes
-from tests.ui.pages.test_modes import choose_answer, choose_application_size
+from tests.ui.guided.test_modes import choose_answer, choose_application_size
 from tests.ui.person import Person
 from wizard.app import build_services
 from wizard.flow.export.revisions import freeze_revision

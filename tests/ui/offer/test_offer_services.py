@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 
-from tests.ui.offering.test_offer_page import bill_editor
+from tests.ui.offer.test_offer_page import bill_editor
 from tests.ui.person import Person
 
 pytestmark = pytest.mark.slow

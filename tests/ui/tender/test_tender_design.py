@@ -12,7 +12,7 @@ from tests.flow.tender.test_fitting import EMPTY, PRESCRIBED, write_list
 from tests.flow.tender.test_wording import DAY, PROJECT
 from tests.ui import fakes
 from tests.ui.person import Person
-from tests.ui.tools.test_tender import cell_text, choose_status, current_tool, open_requirement_list, wait_until_idle
+from tests.ui.tender.test_tender import cell_text, choose_status, current_tool, open_requirement_list, wait_until_idle
 from wizard.app import build_services
 from wizard.model.answers import with_answer
 from wizard.model.project import Project
