@@ -64,7 +64,7 @@ class Sizer:
     def preview(
         self, project: Project, on: date, last: tuple[Project, Assessment]
     ) -> tuple[Assessment, Decimal] | None:
-        """Update only the last recommended design, with the offer's total; None if it may not be offered."""
+        """Return None: there are no provisional results. Kept for existing callers; use :meth:`size`."""
         return None
 
     def parts(self, language: Language = ENGLISH) -> dict[str, dict[str, str]]:

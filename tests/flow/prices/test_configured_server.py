@@ -13,12 +13,19 @@ from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.engine.assess import evaluation_context
 from wizard.engine.evaluation.evaluate import evaluate
+from wizard.flow.configurator.hardware_edits import change_quantity
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.handover.plan import build_handover_plan
-from wizard.flow.offer.configured_server import node_group, recognise, stored_server, with_configured_server
-from wizard.flow.offer.hardware import change_quantity
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
+from wizard.flow.prices.configured_server import (
+    ConfiguredServer,
+    draft_chassis,
+    draft_content,
+    node_group,
+    stored_server,
+    with_configured_server,
+)
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.catalogue import Platform
 from wizard.model.faults import InputFault
@@ -34,6 +41,12 @@ pytestmark = pytest.mark.slow
 
 DAY = date(2026, 11, 22)
 SIZER = bundled_sizer()
+
+
+def recognise(server_quote, catalogue):
+    """Return a quote with everything that its texts reveal."""
+    parts = {row.text: draft_content(row.text, server_quote.name, catalogue) for row in server_quote.contents}
+    return ConfiguredServer(server_quote, draft_chassis(server_quote, parts, catalogue), parts)
 
 
 def configured(example="small-company-ha", topology=None, **changes):
