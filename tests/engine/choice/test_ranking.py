@@ -47,8 +47,7 @@ def rank_offers(*offers, budget=None, pinned=None, lost=False, then=(), **pins):
         pinned=pinned,
         survive_site_loss=lost,
         currency="EUR",
-        **pins,
-    )
+    ).with_pins(**pins)
     ranked = ranking.rank_designs(offers, bundled_rulebook())
     ranked = tuple(map(with_total_price, ranked, then)) if then else ranked
     judged = tuple(ranking.apply_budget(offer, money) for offer in ranking.explain_ranking(ranked, answers))

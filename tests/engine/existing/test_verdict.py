@@ -83,13 +83,14 @@ def test_one_large_host_does_not_help_three_copies():
 def test_growth_sets_the_runway_and_memory_fills_free_slots():
     """250 VMs of 1,250 MiB, 305.2 GiB, grow to 347.2 in ln(347.2 / 305.2) / ln(1.1) = 1.35 years.
 
-    After three years they are 406.2 GiB: 29.5 GiB more on each of two surviving servers.
+    After three years they are 406.2 GiB: 29.5 GiB more on each of two surviving servers, and
+    with the standard's headroom 64 GiB more.
     """
     small = vm_group(250, vcpus=1, memory=1, disk=1, vcpus_per_core=20)
     result = existing_assessment([existing_server(free_memory_slots=2)], small, growth=10)
     assert (result.verdict, result.lasts_until) == ("extend", date(2028, 3, 22))
     assert str(result.answer).startswith("Yes, until March 2028, if the topology is")
-    assert [kept.memory for kept in result.extension.kept] == [288 * GIB]
+    assert [kept.memory for kept in result.extension.kept] == [320 * GIB]
     assert [(line.quantity, line.net) for line in result.extension.bill if line.group == "kept"] == [(3, 0)]
     assert existing_assessment([existing_server(free_memory_slots=0)], small, growth=10).extension.way == "nodes"
 
@@ -158,9 +159,10 @@ def test_extension_is_offered_only_if_servers_are_kept():
 
     assert (offered_way(), offered_way(keep_nodes=True), offered_way(keep_nodes=True, way="nodes")) == (
         None,
-        "parts",
+        "both",
         "nodes",
     )
+    assert offered_way(keep_nodes=True, way="parts") == "parts", "although parts alone cannot reach the headroom"
 
 
 @pytest.mark.parametrize(("runs", "count"), [("single-zfs", 1), ("cluster-replicated", 3), ("hci-ceph", 3)])

@@ -1,6 +1,5 @@
 """A standby site. The worked examples have VMs of 4 vCPUs, 12 GiB and 150 GiB, of which 3 % change per day."""
 
-from wizard.engine.search import propose
 import random
 
 import pytest
@@ -8,7 +7,9 @@ import pytest
 from tests.engine.sites.helpers import machines, reasons, site_failures, size, with_hardware
 from tests.examples import example_count
 from tests.sites import project_with_sites, servers, shops, standby
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.evaluation import fleet_design
+from wizard.engine.search import propose
 from wizard.model.answers import with_answer
 from wizard.model.faults import InputFault
 from wizard.model.project import Topology
@@ -181,14 +182,14 @@ def test_changing_one_site_sizes_and_evaluates_only_that_site(monkeypatch):
     groups = [group.model_copy(update={"vcpus": 2 + n}) for n, group in enumerate(project.workload.groups)]
     size(with_answer(project, "workload.groups", tuple(groups)))
     calls = []
-    for module, name in ((propose, "_best_new_cluster"), (fleet_design, "build_design")):
+    for module, name in ((propose, "search_new_cluster"), (fleet_design, "build_design")):
         original = getattr(module, name)
-        monkeypatch.setattr(module, name, lambda *args, f=original, n=name: calls.append(n) or f(*args))
+        monkeypatch.setattr(module, name, lambda *args, f=original: calls.append(args) or f(*args))
     groups[2] = groups[2].model_copy(update={"vcpus": 12})
     size(with_answer(project, "workload.groups", tuple(groups)))
-    assert calls[0] == "_best_new_cluster"
-    assert calls.count("_best_new_cluster") == 1
-    assert 0 < calls.count("build_design") < len(Topology)
+    contexts = (args[1].context if isinstance(args[1], SearchCache) else args[2] for args in calls)
+    sites = {tuple(group.site for group in context.answers.groups) for context in contexts}
+    assert sites == {(groups[2].site,), tuple(group.site for group in groups)}, "that site, and one cluster for all"
 
 
 @pytest.mark.slow

@@ -135,7 +135,7 @@ def test_next_revision_names_the_replacement_solution(first, then):
     after = build_offer_for(sent.model_copy(update={"existing": extension_project(**then).existing}))
     (change,) = after.changes
     assert change.net == after.total_net - before.total_net
-    assert ("nodes +1" if "way" in then else "instead of") in str(change.effect)
+    assert ("nodes +2" if "way" in then else "instead of") in str(change.effect)
 
 
 @pytest.mark.slow

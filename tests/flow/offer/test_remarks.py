@@ -103,13 +103,13 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     ),
     (
         "blocker",
-        f"The price has expired; update it in “Prices and parts”: {POSITION}",
+        f"{POSITION}: the price has expired.",
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY - timedelta(days=1))),
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY)),
     ),
     (
         "note",
-        f"The price has expired; update it in “Prices and parts”: {POSITION}",
+        "1 price has expired. Enter current ones in “Prices and parts”.",
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY - timedelta(days=1)), mode="indication"),
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY), mode="indication"),
     ),

@@ -24,6 +24,7 @@ from wizard.model.pin_table import describe_pinned_properties
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
+PIN_RULE = "choice.pins_missed"
 SHARED_STORAGE_TOPOLOGIES = (Topology.SINGLE_EXTERNAL, Topology.TWO_NODE_SHARED, Topology.CLUSTER_SHARED)
 
 

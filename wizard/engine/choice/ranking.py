@@ -7,6 +7,7 @@ from dataclasses import replace
 from decimal import Decimal
 from fractions import Fraction
 
+from wizard.engine.choice.pins import PIN_RULE
 from wizard.engine.demand.answers import Answers
 from wizard.model.assessment import Design, JudgedTopology, Level, Reason, Verdict
 from wizard.model.names import TOPOLOGY_LABELS, join_labels
@@ -78,7 +79,7 @@ def _with_fewest_warnings(first: JudgedTopology, by_price: Sequence[JudgedTopolo
     """Move on to the near tie with the fewest warnings, until no near tie has fewer."""
     max_price = Fraction(_total_net(first)) * (1 + rules("standard.near_tie"))
     ties = (other for other in by_price if Fraction(_total_net(other)) <= max_price)
-    best = min(ties, key=lambda topology: len(_design_of(topology).warnings))
+    best = min(ties, key=_warning_count)
     return first if best is first else _with_fewest_warnings(best, by_price, rules)
 
 
@@ -100,6 +101,11 @@ def _design_of(topology: JudgedTopology) -> Design:
     return topology.design
 
 
+def _warning_count(topology: JudgedTopology) -> int:
+    """Return the number of warnings, without the one that another topology is pinned."""
+    return sum(finding.rule != PIN_RULE for finding in _design_of(topology).warnings)
+
+
 def _missed_weight(topology: JudgedTopology) -> int:
     return design_rank(_design_of(topology))[0]
 
@@ -110,7 +116,7 @@ def _equally_compliant(first: JudgedTopology, judged: Iterable[JudgedTopology]) 
 
 def _wins_near_tie(first: JudgedTopology, judged: Iterable[JudgedTopology]) -> bool:
     cheapest = min(_equally_compliant(first, judged), key=rank_key)
-    return len(_design_of(first).warnings) < len(_design_of(cheapest).warnings)
+    return _warning_count(first) < _warning_count(cheapest)
 
 
 def _total_net(topology: JudgedTopology) -> Decimal:
@@ -148,7 +154,7 @@ def _describe_rank(
         return Text(
             "{amount:number} {currency} less, but outside the design standard: {rules}.", rules=labels, **amount
         )
-    if len(design.warnings) > len(_design_of(first).warnings):
+    if _warning_count(topology) > _warning_count(first):
         return Text("{amount:number} {currency} less, but with more warnings.", **amount)
     return Text("{amount:number} {currency} less than the first choice.", **amount)  # prices were edited manually
 

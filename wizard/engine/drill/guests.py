@@ -16,7 +16,9 @@ from typing import Literal, NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.compute.placement import GuestSet, NodeSize, Placement, place
+from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.horizon import GuestClass, is_restarted_by_ha
+from wizard.engine.demand.media import classify_by_medium
 from wizard.engine.demand.overhead import memory_overhead
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys
 from wizard.model.project import GuestGroup
@@ -171,7 +173,7 @@ def pool_index_lookup(model: ClusterModel) -> Callable[[GuestGroup], int]:
     pools = [pool.medium for pool in model.design.storage.pools][: len(model.pool_nodes)]
     if len(pools) <= 1 or not model.groups:
         return lambda _: 0
-    hdd_groups = set(model.answers.by_medium.disk.groups)
+    hdd_groups = set(classify_by_medium(summarise_guests(model.groups), model.rules).disk.groups)
     return lambda group: pools.index("disk" if group in hdd_groups else "flash")
 
 

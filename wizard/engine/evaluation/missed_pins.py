@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from wizard.engine.choice.pins import PIN_RULE
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.model.configuration import Configuration
@@ -12,8 +13,6 @@ from wizard.model.judgement import Level
 from wizard.model.pin_table import PINS, PinnedHardware, describe_pin
 from wizard.model.pins import CLUSTER_PINS
 from wizard.model.text import Text
-
-PIN_RULE = "choice.pins_missed"
 
 
 def check_pins(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:

@@ -19,7 +19,7 @@ from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.topologies import fleet_exclusion_reason, fleet_layouts
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.catalogue import Catalogue
-from wizard.model.configuration import NO_HARDWARE, Configuration
+from wizard.model.configuration import NO_HARDWARE, Configuration, allows_node_count, storage_family
 from wizard.model.findings import Finding
 from wizard.model.hardware import Hardware
 from wizard.model.judgement import Level
@@ -28,7 +28,7 @@ from wizard.model.text import Text
 from wizard.model.topology import Topology
 
 _RUNNING_CLUSTER = {"topology": None, "replication": None, "ceph_pools": (), "storage_used": None}
-"""The fields that describe the one cluster that runs today, with their values for servers elsewhere."""
+"""The fields that describe the running cluster, with their values for servers at another site that cannot form one."""
 
 
 @dataclass(frozen=True)
@@ -128,10 +128,17 @@ def with_owned_servers(
 
     def with_servers(request: ClusterRequest, own: list[Server]) -> ClusterRequest:
         described = {} if request is running else {**_RUNNING_CLUSTER, "hypervisor": hypervisor}
+        if existing.topology is not None and _can_form(existing.topology, own, context):
+            described = {}
         stated = existing.model_copy(update={"servers": tuple(own), **described})
         return replace(request, owned=owned_servers(stated, inputs, context.catalogue)) if own else request
 
     return tuple(map(with_servers, requests, servers))
+
+
+def _can_form(topology: Topology, servers: Sequence[Server], context: Context) -> bool:
+    count, is_ceph = sum(server.count for server in servers), storage_family(topology) == "ceph"
+    return allows_node_count(topology, count) and not (is_ceph and count < context.rules("cluster.nodes_minimum"))
 
 
 def _servers_of(request: ClusterRequest, servers: Sequence[Server], context: Context) -> Iterator[Server]:

@@ -7,12 +7,12 @@ from dataclasses import replace
 from decimal import Decimal
 from itertools import chain
 
+from wizard.engine.choice.pins import PIN_RULE
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.requests import ClusterRequest, requests_of
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.evaluate import evaluate
-from wizard.engine.evaluation.missed_pins import PIN_RULE
 from wizard.engine.evaluation.runway import last_fitting_month
 from wizard.engine.existing.compatibility import check_compatibility
 from wizard.engine.existing.conditions import qualify_answer

@@ -1,0 +1,128 @@
+"""Features combine: every pair, and seeded triples. Add a new feature to ``tests.features``."""
+
+import random
+from collections import Counter
+from functools import cache
+
+import pytest
+
+from tests.engine.drill.test_promises import check_promises
+from tests.examples import example_count
+from tests.features import DAY, MAIN, SIZER, combinations_of, project_with, seeded_triples
+from wizard.documents.handover.folder import handover_text_files
+from wizard.documents.offer.document import offer_document
+from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.offers import make_offer
+from wizard.flow.results.drill import offer_with_drill_results
+from wizard.model.project import Project
+from wizard.model.text import ENGLISH
+
+pytestmark = pytest.mark.slow
+PAIRS, TRIPLES = combinations_of(2), seeded_triples(example_count(30))
+OWNED = {"running": 4, "running short": 4, "vmware": 4, "old standby": 3}
+
+
+def each(cases):
+    return pytest.mark.parametrize("names", cases, ids=" + ".join)
+
+
+@cache
+def assessment_of(*names):
+    return SIZER.size(project_with(*names), DAY)
+
+
+def hardware_by_role(design):
+    """Return the topology and nodes of each cluster, by its role and site."""
+    return {
+        (cluster.role, cluster.site): (hardware.topology, [group.changed(site=None) for group in hardware.groups])
+        for cluster, hardware in zip(design.clusters, design.configuration.clusters, strict=True)
+    }
+
+
+@each(PAIRS + TRIPLES)
+def test_the_design_has_everything_that_was_asked_for(names):
+    project, design = project_with(*names), assessment_of(*names).chosen
+    is_too_small = "small pin" in names and not design.keeps_servers and "configured" not in names
+    assert {finding.rule for finding in design.blockers} <= ({"host.memory"} if is_too_small else set())
+    assert bool(design.blockers) == is_too_small
+    assert not design.missed_requirements
+    hosts = {site.name: site.count for site in project.sites if site.role != "witness"}
+    assert {room: one.count for one in design.clusters for room in one.rooms or [one.site]} == hosts
+    assert design.recovery.site_loss_survived == ("rooms" in names)
+    assert (design.standby is not None) == any("standby" in name for name in names)
+    assert (design.configuration.mirror_host is not None) == ("air gap" in names)
+    assert (design.licence_cost_net > 0) == ("licences" in names)
+    assert "off-site" not in names or design.configuration.backup.locations == 2
+    assert ("configured" in names) == any("ThinkSystem" in nodes.platform_text for nodes in design.clusters[0].nodes)
+
+
+@each([names for names in PAIRS + TRIPLES if {*OWNED, "delivered"} & set(names)])
+def test_owned_servers_are_kept(names):
+    design, built = assessment_of(*names).chosen, project_with(*names).existing.configuration
+    assert design.retained_nodes == sum(OWNED.get(name, 0) for name in names) + (
+        built.clusters[0].nodes if built else 0
+    )
+
+
+@each([names for names in PAIRS + TRIPLES if any("pin" in name for name in names)])
+def test_a_pin_is_kept_or_reported(names):
+    project, design = project_with(*names), assessment_of(*names).chosen
+    for cluster, hardware in zip(design.clusters, design.configuration.clusters, strict=True):
+        site = next(site for site in project.sites if site.name == cluster.site)
+        new = [group for group in hardware.groups if not group.owned]
+        pins = site.preferences if cluster.role == "standby" else project.preferences.overridden_by(site.preferences)
+        nodes, gbps = (new or hardware.groups)[0], cluster.design.networks[0].gbps
+        values = {"sockets": nodes.sockets, "memory_per_node": nodes.memory_bytes, "vm_gbps": gbps}
+        values["nodes_per_site"] = hardware.nodes // hardware.rooms
+        values |= {"topology": hardware.topology} if cluster.role == "main" else {}
+        missed = [name for name, value in values.items() if getattr(pins, name) not in (None, value)]
+        assert len(missed) == sum(found.rule == "choice.pins_missed" for found in cluster.design.findings)
+        assert not missed or len(new) < len(hardware.groups) or "configured" in names
+
+
+@each([names for names in PAIRS + TRIPLES if "branch" in names and "budget" not in names])
+def test_a_branch_changes_no_other_cluster(names):
+    before = hardware_by_role(assessment_of(*(name for name in names if name != "branch")).chosen)
+    after = hardware_by_role(assessment_of(*names).chosen)
+    unchanged = [key for key in before if key[0] != "standby"]
+    assert {key: after[key] for key in unchanged} == {key: before[key] for key in unchanged}
+
+
+@each([names for names in PAIRS + TRIPLES if "small pin" in names and "budget" not in names])
+def test_a_pin_that_is_too_small_changes_nothing_else(names):
+    designs = [assessment_of(*chosen).chosen for chosen in ([name for name in names if name != "small pin"], names)]
+    before, after = map(hardware_by_role, designs)
+    assert before.pop(("main", MAIN))[0] == after.pop(("main", MAIN))[0]
+    assert before == after
+    assert len({design.standby and design.standby.method for design in designs}) == 1
+
+
+@each(PAIRS + TRIPLES)
+def test_the_stored_configuration_gives_the_same_design(names):
+    project, design = project_with(*names), assessment_of(*names).chosen
+    stored = Project.model_validate_json(
+        project.model_copy(update={"configuration": design.configuration}).model_dump_json()
+    )
+    again = SIZER.size(stored, DAY).chosen
+    assert (again.nodes, again.price, again.blockers) == (design.nodes, design.price, design.blockers)
+
+
+@each(PAIRS + TRIPLES)
+def test_offer_drill_and_handover_agree(names):
+    project = project_with(*names)
+    offer = offer_with_drill_results(make_offer(project, assessment_of(*names), on=DAY))
+    design = offer.design
+    nodes = sum(nodes.count for nodes in design.nodes if nodes.role == "compute")
+    sold = Counter()
+    for line in offer.lines:
+        sold[line.part] += line.quantity
+    for platform in {nodes.platform for nodes in design.nodes if not nodes.owned}:
+        assert sold[platform] == sum(one.count for one in design.nodes if one.platform == platform and not one.owned)
+    assert offer_document(offer, ENGLISH).blocks
+    if design.blockers:
+        return
+    check_promises(random.Random(1), project, design)
+    plan = build_handover_plan(offer, project.handover, SIZER)
+    assert sum(len(installation.nodes) for installation in plan.installations) == nodes
+    assert len({machine.name for machine in plan.machines}) == len(plan.machines)
+    assert handover_text_files(plan, ENGLISH)["runbook.md"]
