@@ -12,6 +12,7 @@ from wizard.model.assessment import Assessment, Design, DesignPrice, Finding, Ju
 from wizard.model.existing import ExistingAssessment
 from wizard.model.licence_notes import separate_licence_note
 from wizard.model.loads import used_share
+from wizard.model.location import location_label
 from wizard.model.measured import total_measured_use
 from wizard.model.names import LEVEL_LABELS, POOL_LABELS, ROLE_LABELS, VERDICT_LABELS
 from wizard.model.pools import stated_pools
@@ -191,15 +192,11 @@ def _describe_hardware(design: Design) -> Iterator[Text]:
 
 
 def _node_lines(design: Design, language: Language) -> Iterator[str]:
-    backups = [nodes for nodes in design.nodes if nodes.role == "backup"]
-    offsite = () if design.backup is None else backups[design.backup.side_by_side :]
     for nodes in design.nodes:
-        site = (
-            f"{nodes.site}, {ROLE_LABELS['standby'].render(language)}" if nodes in design.standby_nodes else nodes.site
-        )
+        site = location_label(nodes.site).render(language) if nodes.site else ""
+        if nodes in design.standby_nodes:
+            site = f"{site}, {ROLE_LABELS['standby'].render(language)}"
         location = f" ({site})" if site else ""
-        if not location and any(nodes is other for other in offsite):
-            location = f" ({Text('off site').render(language)})"
         if not nodes.sockets:  # a small machine sold as a complete unit
             yield Text(
                 "{count} × {role}{place}: {platform}",

@@ -12,14 +12,15 @@ from textwrap import wrap
 from wizard.flow.configurator.notices import main_findings
 from wizard.flow.results import verdict
 from wizard.flow.results.outcome import describe_misses, offered_solution_name
-from wizard.model.assessment import Assessment, Design, Finding, Level, NodeSet
+from wizard.model.assessment import Assessment, Design, Finding, Level, NodeSet, SiteDesign
 from wizard.model.cabling import BMC_NETWORK
 from wizard.model.licence_notes import separate_licence_note
 from wizard.model.loads import resource_loads, used_share
-from wizard.model.names import LEVEL_LABELS, NETWORK_LABELS, ROLE_LABELS, abbreviate_names, join_texts
+from wizard.model.names import LEVEL_LABELS, NETWORK_LABELS, ROLE_LABELS, cluster_label, join_texts
 from wizard.model.pools import describe_capacity, stated_pools, with_pool_name
 from wizard.model.ports import NodePorts, node_ports
 from wizard.model.project import Project
+from wizard.model.site_loss import site_failovers
 from wizard.model.standby import describe_bandwidth, describe_coverage, describe_replication
 from wizard.model.text import Language, Text
 from wizard.model.units import TB
@@ -176,11 +177,12 @@ def _cluster_rows(design: Design) -> Iterator[_LabelledText]:
     for label, describe in ((Text("Capacity:"), _describe_pools), (Text("Ports:"), _describe_ports)):
         if not design.per_site:
             yield from ((label, text) for text in describe(design))
-        sites_by_texts: dict[tuple[Text, ...], list[str]] = {}
+        sites_by_texts: dict[tuple[Text, ...], list[SiteDesign]] = {}
         for site in design.active_sites:
-            sites_by_texts.setdefault(tuple(describe(site.design)), []).append(site.site)
+            sites_by_texts.setdefault(tuple(describe(site.design)), []).append(site)
         for texts, sites in list(sites_by_texts.items())[:_MAX_SITE_TYPES]:
-            name = abbreviate_names(sites) if len(sites) == 1 else Text("each of {n:site|sites}", n=len(sites))
+            count = sum(site.count for site in sites)
+            name = cluster_label(sites[0]) if count == 1 else Text("each of {n:site|sites}", n=count)
             yield label, Text("{sites}: {text}", sites=name, text=join_texts(texts, "; "))
         if (omitted := len(sites_by_texts) - _MAX_SITE_TYPES) > 0:
             yield label, Text("and {n:more site type|more site types}", n=omitted)
@@ -188,12 +190,12 @@ def _cluster_rows(design: Design) -> Iterator[_LabelledText]:
 
 def _site_loss_rows(design: Design) -> Iterator[_LabelledText]:
     """Yield the failover to another site and the replication, with the link that has the most traffic."""
-    recovery, standby = design.recovery, design.standby
-    if recovery.site_rto_minutes is not None and not design.blockers:
+    standby = design.standby
+    for failover in site_failovers(design):
         text = Text("manual failover in {time:minutes}, data loss {lost:minutes}")
-        if recovery.site_loss_survived:
+        if failover.is_automatic:
             text = Text("automatic failover in {time:minutes}, data loss {lost:minutes}")
-        yield Text("Site loss:"), text.filled(time=recovery.site_rto_minutes, lost=recovery.site_rpo_minutes)
+        yield Text("Site loss:"), failover.at_rooms(text.filled(time=failover.rto_minutes, lost=failover.rpo_minutes))
     if standby is not None:
         parts = [describe_replication(standby), describe_coverage(standby)]
         if link := max(standby.links, key=lambda link: link.mbps_needed, default=None):

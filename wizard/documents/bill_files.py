@@ -54,6 +54,7 @@ _COLUMN_TITLES: dict[str, Text] = {
     "manufacturer_number": Text("Manufacturer’s number"),
     "ean": Text("EAN"),
     "included": Text("Comes with"),
+    "location": Text("Location"),
 }
 """The CSV column headings."""
 
@@ -160,6 +161,7 @@ def _line_row(source: DocumentSource, line: OfferLine, title: str) -> BillRow:
         ean=line.article.ean,
         included=" · ".join(article_texts(source, line)),
         currency=source.offer.currency,
+        location=line.location,
     )
     if not line.priced:
         return row.model_copy(update={"net": line.net if line.kind == "subtotal" and not line.dropped else None})
@@ -294,6 +296,7 @@ def _build_position(source: DocumentSource, line: OfferLine) -> BillPosition:
         contents=line.article.contents,
         warranty=line.article.warranty or None,
         response=line.article.response or None,
+        location=line.location,
     )
 
 

@@ -16,7 +16,7 @@ from pathlib import Path
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.bill_files import bill_source, escape_formula
-from wizard.documents.offer.bill import article_texts, discount_label, part_number_texts
+from wizard.documents.offer.bill import article_texts, discount_label, line_location, part_number_texts
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.commercial import KEPT_HEADING
 from wizard.model.faults import FileFault
@@ -41,6 +41,7 @@ class _ExportLine:
     ean: str = ""
     unit: str = ""
     service: str = "1"
+    location: str = ""
 
 
 LAYOUT_FIELDS = (
@@ -150,7 +151,15 @@ def _export_line(source: DocumentSource, line: OfferLine) -> _ExportLine:
     if to_cents(quantity * unit_net) != line.net * years:  # the offer rounds each year separately
         quantity, unit_net, unit = Decimal(years), line.net, "year"
     term = render(Text("{n:number} × {years:year|years}", n=line.quantity, years=years)) if yearly else ""
-    details = (render(line.text), term, line.note, *part_number_texts(source, line), *article_texts(source, line))
+    location = line_location(source, line)
+    details = (
+        render(line.text),
+        location,
+        term,
+        line.note,
+        *part_number_texts(source, line),
+        *article_texts(source, line),
+    )
     return _ExportLine(
         description=render(line.text),
         details=" · ".join(filter(None, (*details, *source.support_terms(line)))),
@@ -162,4 +171,5 @@ def _export_line(source: DocumentSource, line: OfferLine) -> _ExportLine:
         ean=line.article.ean,
         unit=source.formatter.label_for(SALES_UNIT_LABELS, unit),
         service="0" if line.goods else "1",
+        location=location,
     )

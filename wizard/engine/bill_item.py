@@ -24,3 +24,11 @@ class BillItem:
     """The description of an item that no catalogue lists; its part then has the price, or none if on request."""
     is_included: bool = False
     """Whether the price of a configured server covers the item, which then draws power but has no line."""
+    location: str | None = None
+    """The site or room; None for an item that stands nowhere."""
+    location_count: int = 1
+    """Number of identical branches over which ``quantity`` is divided."""
+    installed_in: tuple[Text, ...] = ()
+    """The customer's machines that the parts go into."""
+    is_upgrade: bool = False
+    """Whether ``purpose`` already names such machines."""

@@ -65,8 +65,9 @@ from wizard.model.offer import (
 )
 from wizard.model.project import Project, Revision, Topology
 from wizard.model.revisions import is_unchanged_since_sent
-from wizard.model.selling import line_keys
+from wizard.model.selling import line_edits
 from wizard.model.sent_result import stored_offer
+from wizard.model.shares import line_keys
 from wizard.model.text import Text
 
 
@@ -174,10 +175,10 @@ def _has_sent_positions(project: Project, assessment: Assessment, topology: Topo
     design = (
         None if solution is None or topology not in (None, sent.topology) else sizing_result_for(assessment, solution)
     )
-    removed = {edit.key for edit in project.offer.edits if edit.removed}
-    return design is not None and set(line_keys(design.bill)) - removed == {
-        position.key for position in sized_positions(sent)
-    }
+    if design is None:
+        return False
+    removed = {key for key, edit in line_edits(design.bill, project.offer).items() if edit.removed}
+    return set(line_keys(design.bill)) - removed == {position.key for position in sized_positions(sent)}
 
 
 def _build_offer(
@@ -216,12 +217,11 @@ def _build_offer(
         *check_omitted_comparisons(assessment, skeleton.sized),
     )
     at_cost = any(priced.at_cost and priced.line.priced for priced in lines)
-    keys = line_keys(skeleton.sized.bill)
     public_remarks = (
         *(Remark("blocker", finding.text) for finding in skeleton.sized.blockers),
         *check_vendor_and_terms(terms, lines, brand_texts),
         *check_customer_prices(terms, assessment, lines, valid),
-        *check_edits_against_sizing(terms, keys, lines),
+        *check_edits_against_sizing(terms, skeleton.sized.bill, lines),
         *check_remedy_options(offer),
         *check_glyphs(offer),
         *check_survey_answers(project, skeleton.licensable_cores, lines),

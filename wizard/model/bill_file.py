@@ -104,6 +104,12 @@ class BillPosition(_BillRecord):
     warranty: str | None = None
     response: str | None = None
     """Response time of a subscription."""
+    location: str | None = None
+    """The site or room, or ``main site``, ``off-site`` or ``third site`` for one that the project does not name.
+
+    Null if the design has only one location, or the item stands nowhere. For identical branches, ``quantity`` is that
+    of all of them.
+    """
 
 
 class BillHeading(_BillRecord):
@@ -203,3 +209,5 @@ class BillRow(_BillRecord):
     ean: str | None = None
     included: str | None = None
     """Description of the included accessories, warranty and response time."""
+    location: str | None = None
+    """The site or room, as in the JSON bill; empty if the design has only one, or the item stands nowhere."""

@@ -42,6 +42,7 @@ class NodeSet:
     """Identical nodes at one site. Roles: compute, tie-breaker, backup, qdevice."""
 
     site: str | None
+    """The name of one of the design's ``locations``."""
     role: Literal["compute", "tie-breaker", "backup", "qdevice"]
     count: int
     platform: str
@@ -87,7 +88,7 @@ class Power:
     heat_btu_per_hour: IntOrUnknown
     rack_units: IntOrUnknown
     sites: tuple[SitePower, ...] = ()
-    """What each site supplies, if one cluster has machines at several. A fleet has this in its site designs."""
+    """What each site supplies, if one cluster has machines at several. The design's ``locations`` say more."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,6 +115,11 @@ class PartSource:
     count: int
     sites: int = 1
     """Number of identical branches over which ``machines`` are divided."""
+
+    @property
+    def is_pooled(self) -> bool:
+        """Whether the field counts the parts of all rooms of a cluster together, as it does switches and cables."""
+        return self.path[0] == "clusters" and self.path[2] in ("switch_sets", "cables")
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,6 +164,12 @@ class BillLine:
     """The key that edits refer to, if it does not follow from the order of the lines."""
     sized_quantity: Annotated[int | None, Field(exclude=True)] = None
     """The quantity before the offer's edits reduced the hardware, if they did."""
+    location: str | None = None
+    """The name of one of the design's ``locations``; null if it has only one, or the item stands nowhere."""
+    location_count: Annotated[int, Field(exclude=True)] = 1
+    """Number of identical branches over which ``quantity`` is divided."""
+    is_upgrade: Annotated[bool, Field(exclude=True)] = False
+    """Whether the parts go into machines that the customer has, which ``because`` names."""
 
     @property
     def usual_net(self) -> Money:

@@ -127,6 +127,9 @@ class SizedEdit(PositionTerms):
     """Key of the item: heading and catalogue ID, such as ``nodes/ram-rdimm-16``.
 
     Repeats end in ``#2``, ``#3`` and so on, and the spares of an item in ``#spares``.
+
+    With a location, as in ``nodes/ram-rdimm-16@Cork`` or ``nodes/ram-rdimm-16@Cork#spares``, the edit applies only
+    there. Without one, it applies everywhere, and ``quantity`` and ``spares`` are those of all locations together.
     """
     text: FreeText | None = None
     """Description that replaces the generated one."""
@@ -146,6 +149,12 @@ class SizedEdit(PositionTerms):
     def has_price(self) -> bool:
         """Whether a price was entered, which replaces the catalogue's."""
         return self.unit_net is not None or self.purchase_net is not None or self.list_net is not None
+
+    @property
+    def sets_price_terms(self) -> bool:
+        """Whether the edit sets anything that the selling price follows from."""
+        percentages = (self.discount_percent, self.markup_percent, self.margin_percent)
+        return self.has_price or any(percent is not None for percent in percentages)
 
     @property
     def changes_quantity(self) -> bool:
@@ -424,6 +433,8 @@ class SentPosition(_FrozenModel):
     """Whether the total includes the item."""
     terms: SentTerms | None = None
     """What the offer stated beside the price. Missing in revisions from before configurations were stored."""
+    location: FreeText | None = None
+    """The site or room of the item, if the design had several."""
 
 
 class SentFile(_FrozenModel):

@@ -17,6 +17,7 @@ from wizard.model.configuration import NO_HARDWARE, Configuration
 from wizard.model.failures import Downtime, DriveGroups, Failure
 from wizard.model.findings import Finding
 from wizard.model.judgement import Level
+from wizard.model.location import Location
 from wizard.model.money import ZERO, Money
 from wizard.model.pools import Storage
 from wizard.model.runway import ResourceRunway, first_limit
@@ -205,6 +206,8 @@ class Design:
     """The stated requirements for the loss of a site that the design does not meet; each is also a warning."""
     is_rebuilt: Annotated[bool, Field(exclude=True)] = False
     """Whether this is a sent revision that stored no result, so that its hardware was evaluated again."""
+    locations: tuple[Location, ...] = ()
+    """Every site and room with what it must provide, in the order of the bill. Empty in an older stored result."""
 
     @field_serializer("compute", "storage", "power", mode="wrap")
     def _with_unknown_as_null(self, record: object, serialise: SerializerFunctionWrapHandler):  # type: ignore[no-untyped-def]
@@ -240,6 +243,22 @@ class Design:
         """The sites that one cluster spans; empty for a single site and for a fleet."""
         names = dict.fromkeys(nodes.site or "" for nodes in self.nodes if nodes.role == "compute")
         return tuple(names) if len(names) > 1 and not self.per_site else ()
+
+    @property
+    def failover_rooms(self) -> tuple[str, ...]:
+        """The sites that a cluster spans, also if it is one of a fleet's."""
+        return next((cluster.rooms for cluster in self.clusters if cluster.rooms), ())
+
+    @property
+    def has_several_locations(self) -> bool:
+        """Whether the equipment stands in more than one place, so that each bill line has a location."""
+        return sum(location.count for location in self.locations) > 1
+
+    @property
+    def active_site_count(self) -> int:
+        """Number of sites that run VMs in normal operation, including each room and each identical branch."""
+        active = (cluster for cluster in self.clusters if not self.is_standby_site(cluster.site))
+        return sum(cluster.count * max(1, len(cluster.rooms)) for cluster in active)
 
     @property
     def active_sites(self) -> tuple[SiteDesign, ...]:

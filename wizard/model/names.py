@@ -12,7 +12,7 @@ from wizard.model.text import Text, VmNames
 
 if TYPE_CHECKING:
     from wizard.model.catalogue import Part, PartsByKind
-    from wizard.model.design import Design
+    from wizard.model.design import Design, SiteDesign
 
 TOPOLOGY_LABELS: Mapping[str, Text] = {
     Topology.SINGLE_DISK: Text("Single node, ZFS on a single drive"),
@@ -252,7 +252,7 @@ def design_label(design: Design) -> Text:
     """Return the name of a design's topology, with the rooms that it spans or its standby site."""
     if design.standby is not None and design.standby.site is not None:
         active = design.active_sites
-        topology = TOPOLOGY_LABELS[active[0].topology if len(active) == 1 else Topology.FLEET]
+        topology = TOPOLOGY_LABELS[Topology.FLEET] if design.is_fleet or not active else design_label(active[0].design)
         return Text("{topology}, with a standby site", topology=topology)
     if design.topology is None:
         return ROLE_LABELS["backup"]
@@ -286,3 +286,8 @@ def describe_budget_excess(total: Decimal, budget: Decimal, currency: str) -> Te
 def site_label(name: str, count: int) -> str:
     """Return the name of a site, with the number of identical branches that it stands for."""
     return name if count == 1 else f"{count} × {name}"
+
+
+def cluster_label(site: SiteDesign) -> str:
+    """Return the name of a fleet's cluster: its rooms, or its site with the number of identical branches."""
+    return " + ".join(site.design.rooms) or site_label(site.site, site.count)

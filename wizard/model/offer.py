@@ -35,7 +35,7 @@ from wizard.model.option_comparison import OptionComparison
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import AcceptedWarning, Remedy
 from wizard.model.running import Expansion, YearlyCosts
-from wizard.model.selling import missing_subscriptions
+from wizard.model.selling import InheritedAmounts, missing_subscriptions
 from wizard.model.survey_answers import cores_to_license
 from wizard.model.text import Text
 
@@ -135,6 +135,22 @@ class OfferLine:
     """Whether a package price covers the position. If so, its amounts are zero in customer documents."""
     surplus: Annotated[Decimal, Field(exclude=True)] = Decimal(0)
     """For spares, how many of them result from a quantity above the design's."""
+    location: str | None = None
+    """The site or room; null if the design has only one, or the item stands nowhere."""
+    location_count: Annotated[int, Field(exclude=True)] = 1
+    """Number of identical branches over which ``quantity`` is divided."""
+    is_upgrade: Annotated[bool, Field(exclude=True)] = False
+    """Whether the parts go into machines that the customer has, which ``because`` names."""
+    part_keys: Annotated[tuple[str, ...], Field(exclude=True)] = ()
+    """The base keys of this part under this heading, if it is sold at several locations."""
+    inherited: Annotated[InheritedAmounts | None, Field(exclude=True)] = None
+    further_bases: Annotated[tuple[str, ...], Field(exclude=True)] = ()
+    """Numbers of the positions that this alternative also replaces: the same line at other locations."""
+
+    @property
+    def bases(self) -> tuple[str, ...]:
+        """Numbers of all positions that this alternative replaces."""
+        return () if self.base is None else (self.base, *self.further_bases)
 
     @property
     def goods(self) -> bool:

@@ -12,6 +12,7 @@ from wizard.model.design import Design
 from wizard.model.money import to_cents
 
 LICENCE_COST_PATH = "licence_cost_net"
+RACK_UNITS_PATH = "power.rack_units"
 _PATHS = (
     "compute.failures_tolerated",
     "compute.cores_available",
@@ -29,6 +30,7 @@ _PATHS = (
     "backup.usable_bytes",
     "power.typical_watts",
     "power.maximum_watts",
+    RACK_UNITS_PATH,
 )
 
 
@@ -51,6 +53,8 @@ def with_promised_figures(design: Design, promised: Mapping[str, str]) -> Design
         value = Fraction(promised[path])
         number = to_cents(value) if path == LICENCE_COST_PATH else value if path.endswith("rpo_minutes") else int(value)
         design = _write(design, path.split("."), number)
+        if path.startswith("power.") and not design.has_several_locations:
+            design = _write(design, ["locations", "0", *path.split(".")], number)
     return design
 
 

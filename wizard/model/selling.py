@@ -2,20 +2,37 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
+from itertools import starmap
+from typing import NamedTuple, TypeVar
 
 from wizard.model.assessment import BillLine
 from wizard.model.commercial import OfferTerms, PositionTerms, Pricing, SizedEdit
 from wizard.model.money import to_cents
+from wizard.model.shares import (
+    SPARES_SUFFIX,
+    base_key,
+    distribute_total,
+    line_keys,
+    merge_shares,
+    share_key,
+    shares_by_base,
+)
 from wizard.model.text import Text
 
 NO_EDIT = SizedEdit(key="-")
 """The edit that applies to an unedited position."""
-SPARES_SUFFIX = "#spares"
-"""Follows the key of a line in the key of its spares."""
+SHARE_FIELDS = frozenset(("quantity", "sized_quantity", "spares", "kind", "base", "removed", "note"))
+"""The fields of an edit that the window sets for one location; it sets the others for all."""
+_Terms = TypeVar("_Terms", bound=PositionTerms)
+_EXCLUSIVE_TERMS = {
+    "unit_net": "discount_percent",
+    "markup_percent": "margin_percent",
+    "margin_percent": "markup_percent",
+}
+"""For each term that spares or one location can have of their own, the one that they then no longer inherit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,21 +47,87 @@ class SellingPrice:
     """Whether the price was derived from the purchase price."""
 
 
-def line_keys(bill: Iterable[BillLine]) -> list[str]:
-    """Return a key for each bill line that survives resizing: heading and part, numbered if repeated."""
-    seen: Counter[str] = Counter()
-    keys = []
-    for line in bill:
-        name = f"{line.group}/{line.part}"
-        seen[name] += 1
-        keys.append(line.key or (name if seen[name] == 1 else f"{name}#{seen[name]}"))
-    return keys
+class InheritedAmounts(NamedTuple):
+    """What one share gets of the quantity and the spares that an edit gives for all locations together."""
+
+    quantity: Decimal | None = None
+    spares: Decimal | None = None
+
+
+def overlay_edit(edit: SizedEdit, own: SizedEdit | None, **changes: object) -> SizedEdit:
+    """Return an edit with the fields that a more specific one sets, and then with ``changes``."""
+    fields = {name: value for name, value in own or NO_EDIT if value != getattr(NO_EDIT, name)}
+    for name, replaced in _EXCLUSIVE_TERMS.items():
+        if name in fields:
+            fields.setdefault(replaced, None)
+    return edit.model_copy(update=fields | changes)
+
+
+def inherited_amounts(bill: Sequence[BillLine], terms: OfferTerms) -> dict[str, InheritedAmounts]:
+    """Divide each quantity that is stored under a base key among the shares without a quantity of their own.
+
+    Spares, like any surplus, go to the first location.
+    """
+    stored, amounts = {edit.key: edit for edit in terms.edits}, dict[str, InheritedAmounts]()
+    totals = {key: edit for key, edit in stored.items() if edit.quantity is not None or edit.spares}
+    for base, shares in shares_by_base(bill).items() if totals else ():
+        if (total := totals.get(base)) is None or base in shares:
+            continue
+        needs = {
+            key: line.quantity if total.is_counted else line.sized_quantity or line.quantity
+            for key, line in shares.items()
+            if stored.get(key, NO_EDIT).quantity is None
+        }
+        if needs and total.quantity is not None:
+            quantities = distribute_total(total.quantity, list(needs.values()))
+            amounts |= zip(needs, map(InheritedAmounts, quantities), strict=True)
+        if total.spares:
+            first = next(iter(shares))
+            amounts[first] = amounts.get(first, InheritedAmounts())._replace(spares=total.spares)
+    return amounts
+
+
+def line_edits(bill: Sequence[BillLine], terms: OfferTerms) -> dict[str, SizedEdit]:
+    """Return the edits by the keys of a bill's lines and their spares.
+
+    An edit of a base key applies at every location, except for what the edit of one location sets.
+    """
+    stored = {edit.key: edit for edit in terms.edits}
+    if not stored or all(line.location is None for line in bill):
+        return stored
+    edits, amounts = dict(stored), inherited_amounts(bill, terms)
+    for base, shares in shares_by_base(bill).items():
+        for key, line in shares.items():
+            common = stored.get(base)
+            if common is not None and key != base:
+                changes = {"sized_quantity": None, **amounts.get(key, InheritedAmounts())._asdict()}
+                if base in shares:  # the edit was made for that line, so only its terms are shared
+                    changes = {name: getattr(NO_EDIT, name) for name in SHARE_FIELDS}
+                common = common.model_copy(update=changes)
+            for own_key, inherited in ((key, common), (key + SPARES_SUFFIX, stored.get(base + SPARES_SUFFIX))):
+                local = None if line.location is None else stored.get(share_key(own_key, line.location))
+                if inherited is not None or local is not None:
+                    edits[own_key] = overlay_edit(inherited or NO_EDIT, local, key=own_key)
+    return edits
 
 
 def edited_lines(bill: Sequence[BillLine], terms: OfferTerms) -> list[tuple[BillLine, SizedEdit]]:
     """Return the lines of a bill that an offer edits, each with its edit."""
-    edits = {edit.key: edit for edit in terms.edits}
+    edits = line_edits(bill, terms)
     return [(line, edits[key]) for key, line in zip(line_keys(bill), bill, strict=True) if key in edits]
+
+
+def sold_quantities(bill: Sequence[BillLine], terms: OfferTerms) -> list[tuple[str, BillLine, Decimal]]:
+    """Return the key, the line and the sold quantity of each edit; shares whose total it sets are one line."""
+    own = {edit.key for edit in terms.edits if edit.changes_quantity or edit.kind}
+    by_key: dict[str, list[tuple[BillLine, SizedEdit]]] = {}
+    for line, edit in edited_lines(bill, terms):
+        is_whole = line.location is not None and edit.changes_quantity and edit.key not in own
+        by_key.setdefault(base_key(edit.key) if is_whole else edit.key, []).append((line, edit))
+    return [
+        (key, merge_shares([line for line, _ in shares]), sum(starmap(sold_quantity, shares), Decimal(0)))
+        for key, shares in by_key.items()
+    ]
 
 
 def sold_quantity(line: BillLine, edit: SizedEdit) -> Decimal:
@@ -67,8 +150,8 @@ def missing_subscriptions(bill: Sequence[BillLine], terms: OfferTerms) -> list[T
     )
     return [
         text.filled(part=line.text, sold=sold, n=line.quantity)
-        for line, edit in edited_lines(bill, terms)
-        if line.group == "subscriptions" and (sold := sold_quantity(line, edit)) < line.quantity
+        for _, line, sold in sold_quantities(bill, terms)
+        if line.group == "subscriptions" and sold < line.quantity
     ]
 
 
@@ -129,3 +212,20 @@ def markup_ratio(pricing: Pricing) -> tuple[Decimal, Decimal] | None:
     if pricing.margin_percent is not None:
         return Decimal(100), 100 - pricing.margin_percent
     return None
+
+
+def with_renamed_location(terms: OfferTerms, old: str, new: str) -> OfferTerms:
+    """Return the terms with every key of one location under its new name."""
+
+    def renamed(position: _Terms, *fields: str) -> _Terms:
+        keys = {name: getattr(position, name) for name in fields}
+        return position.model_copy(
+            update={name: share_key(key, new) for name, key in keys.items() if key and key == share_key(key, old)}
+        )
+
+    edits = {edit.key: edit for edit in (renamed(edit, "key", "base") for edit in terms.edits)}
+    lists = {
+        "edits": tuple(edits.values()),
+        "positions": tuple(renamed(own, "after", "base") for own in terms.positions),
+    }
+    return terms.model_copy(update={name: items for name, items in lists.items() if items != getattr(terms, name)})

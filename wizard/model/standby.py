@@ -41,6 +41,8 @@ class StandbyLink:
     mbps_stated: Exact | None
     first_copy_hours: int
     """Duration of the first copy at the stated bandwidth, or else at the required one."""
+    count: int = 1
+    """Number of identical branches, each with such a link."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,7 +66,7 @@ class Standby:
     @property
     def total_mbps_needed(self) -> int:
         """The bandwidth that all links need together."""
-        return sum(link.mbps_needed for link in self.links)
+        return sum(link.mbps_needed * link.count for link in self.links)
 
 
 def describe_interval(standby: Standby) -> Text:

@@ -10,6 +10,7 @@ from wizard.documents.drawings.scene import Label, Line, Rect, TextMeasurer, eli
 from wizard.documents.drawings.site_layout import SiteLayout
 from wizard.documents.drawings.topology_graph import DiagramSite
 from wizard.documents.formatting import Formatter
+from wizard.documents.locations import location_name
 from wizard.model.text import Text
 
 _GAP, _SPINE_WIDTH, _HEADER_HEIGHT, _INSET, _ROW_GAP = 8.0, 12.0, 16.0, 7.0, 15.0
@@ -46,7 +47,7 @@ def lay_out_fleet(
         kept = kept[: max(min(len(kept) - 1, int(len(kept) * (max_height - _LEGEND_HEIGHT) / bottom)), 1)]
         layouts, bottom = _lay_out_grid(kept, formatter, measure, line_styles, width, min(max_columns, len(kept)))
     if len(kept) < len(shown):
-        omitted = sum(1 + len(site.represented_names) for site in shown[len(kept) :])
+        omitted = sum(site.count for site in shown[len(kept) :])
         more = formatter.render(Text("and {n:more independent site|more independent sites}", n=omitted))
         bottom += LEADING + 4
         text = elide_text(more, width - _SPINE_WIDTH, SMALL_FONT_SIZE, "regular", measure)
@@ -60,15 +61,12 @@ def _merge_identical_sites(sites: Sequence[DiagramSite], formatter: Formatter) -
     for site in sites:
         devices = [(device.kind, device.title, device.parts, device.units) for device in site.devices]
         wires = [(w.start.title, w.end.title, w.network, w.count, w.gbps) for w in site.wires]
-        groups.setdefault((site.note, site.replication, *devices, *wires), []).append(site)
+        groups.setdefault((site.note, site.replication, site.cluster and site.name, *devices, *wires), []).append(site)
     merged = []
     for first, *others in groups.values():
-        name = (
-            formatter.render(Text("{n:site|sites} like {site}", n=len(others) + 1, site=first.name))
-            if others
-            else first.name
-        )
-        merged.append(replace(first, name=name, represented_names=tuple(site.name for site in others)))
+        count = first.count + sum(site.count for site in others)
+        like = Text("{n:site|sites} like {site}", n=count, site=location_name(first.location, formatter))
+        merged.append(replace(first, name=formatter.render(like) if others else first.name, count=count))
     return merged
 
 
@@ -100,20 +98,35 @@ def _lay_out_grid(
             header.lines.append(Line(((5, y - 7), (middle, y - 7), (middle, y)), "accent", 0.9))
         for layout, x, site_width in row:
             layout.background.append(Rect(x, y, site_width, bottom - y, "surface", "line", 4))
-        bottom = _draw_replication(row, bottom, width)
+        bottom = _draw_replication(row, bottom, _draw_cluster_link(row, bottom, width), width)
         layouts += [layout for layout, *_ in row]
         spine, y = y - 7, bottom + _ROW_GAP
     header.lines.insert(0, Line(((5, _HEADER_HEIGHT), (5, spine)), "accent", 0.9))
     return [header, *layouts], y - _ROW_GAP
 
 
-def _draw_replication(row: Sequence[tuple[SiteLayout, float, float]], bottom: float, width: float) -> float:
-    """Draw a labelled arrow below a row that has the standby site; return the row's new bottom edge."""
+def _draw_cluster_link(row: Sequence[tuple[SiteLayout, float, float]], bottom: float, width: float) -> float:
+    """Join the rooms and the witness of one cluster by a labelled line below their row; return its bottom edge."""
+    members = [(layout, x + _INSET) for layout, x, _ in row if layout.site.cluster]
+    if not members:
+        return bottom
+    (first, left), level = members[0], bottom + _ARROW_DEPTH / 2
+    first.lines += (Line(((x, bottom), (x, level), (left, level)), "slate", 1.4) for _, x in members)
+    text = elide_text(first.site.cluster, width - left, SMALL_FONT_SIZE, "semibold", first.measure)
+    first.boxes.append(Rect(left, level + 2, first.measure(text, SMALL_FONT_SIZE, "semibold"), LEADING, "paper"))
+    first.foreground.append(Label(left, level + LEADING, text, SMALL_FONT_SIZE, "slate", "semibold"))
+    return level + LEADING + 2
+
+
+def _draw_replication(
+    row: Sequence[tuple[SiteLayout, float, float]], bottom: float, free_from: float, width: float
+) -> float:
+    """Draw a labelled arrow below ``free_from`` if the row has the standby site; return the row's new bottom edge."""
     middles = [(layout, x + site_width / 2) for layout, x, site_width in row]
     standby, end = next(((layout, x) for layout, x in middles if layout.site.replication), (None, 0.0))
     if standby is None:
-        return bottom
-    level = bottom + _ARROW_DEPTH
+        return free_from
+    level = free_from + _ARROW_DEPTH
     starts = [((x, bottom), (x, level)) for layout, x in middles if layout.site.is_replicated]
     for start in starts or [((_SPINE_WIDTH, level), (_SPINE_WIDTH, level))]:
         standby.lines.append(Line((*start, (end, level), (end, bottom + 1)), "blue", 1.4))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from wizard.documents.drawings.scene import (
     ColourRole,
@@ -18,12 +18,14 @@ from wizard.documents.drawings.scene import (
     first_fitting_text,
 )
 from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
+from wizard.documents.locations import MAX_RACK_UNITS, location_title, rack_contents
 from wizard.model.assessment import Design
-from wizard.model.names import ENDPOINT_LABELS, ROLE_LABELS
-from wizard.model.standby import standby_site_label
+from wizard.model.location import RackDevices
+from wizard.model.names import ENDPOINT_LABELS, ROLE_LABELS, abbreviate_names
 from wizard.model.text import Text
 
-MAX_DRAWN_RACKS, MAX_RACK_UNITS = 4, 42
+MAX_DRAWN_RACKS = 4
+_DEVICE_LABELS = {**ROLE_LABELS, "switch": Text("Switch"), "array": ENDPOINT_LABELS["array"]}
 _UNIT_HEIGHT, _GAP, _RAIL_WIDTH, _FONT_SIZE, _HEADER_HEIGHT = 11.0, 14.0, 16.0, 7.0, 16.0
 _SPARE_UNITS = 2
 """Empty units drawn above the highest machine."""
@@ -44,7 +46,6 @@ class RackElevation:
 
     location: str
     machines: tuple[MountedDevice, ...]
-    site: str = ""
 
     @property
     def units(self) -> int:
@@ -53,91 +54,35 @@ class RackElevation:
 
 
 def build_rack_elevations(design: Design, formatter: Formatter) -> list[RackElevation]:
-    """Return the racks with the purchased equipment: switches on top, backup below, nodes between.
+    """Return the racks of each location with the purchased equipment: switches on top, backup below, nodes between."""
+    racks = []
+    for location in design.locations:
+        mounted, contents = (
+            [_mounted_device(devices, formatter) for devices in location.devices],
+            rack_contents(location),
+        )
+        site = location_title(location, design, formatter)
+        for number, indexes in enumerate(contents, start=1):
+            name = Text("{site}, rack {n}", site=site, n=number) if site else Text("Rack {n}", n=number)
+            title = site if len(contents) == 1 else formatter.render(name)
+            racks.append(RackElevation(title, tuple(mounted[index] for index in indexes)))
+    return racks
 
-    Machines are mounted at their site; those without a site go to the first one.
-    """
-    rack_lines = {line.part: line for line in design.bill if line.rack_units}
-    unmounted = {line.part: line.quantity for line in rack_lines.values()}
-    sites = list(dict.fromkeys(nodes.site or "" for nodes in design.nodes)) or [""]
-    mounted: dict[str, list[MountedDevice]] = {site: [] for site in sites}
-    for nodes in sorted(design.nodes, key=lambda node_set: node_set.role == "compute"):
-        if nodes.owned or (line := rack_lines.get(nodes.platform)) is None:
-            continue
-        role = formatter.label_for(ROLE_LABELS, nodes.role)
-        name = f"{role}: {formatter.part_name(nodes.platform_text)[:MAX_NAME_LENGTH]}"
-        colour: ColourRole = "accent-soft" if nodes.role == "compute" else "amber-soft"
-        mounted[nodes.site or ""] += [MountedDevice(name, line.rack_units, colour)] * nodes.count
-        unmounted[nodes.platform] -= nodes.count
-    arrays: dict[str, list[str]] = {}
-    for site_name, site_design in [(site.site, site.design) for site in design.per_site] or [(sites[0], design)]:
-        if site_design.storage_system is not None:
-            arrays.setdefault(site_design.storage_system.part, []).append(site_name)
-    for part, line in rack_lines.items():
-        name, part_sites = formatter.render(line.text), _sites_of_part(part, design, sites)
-        if line.group == "network":
-            name = f"{formatter.render(Text('Switch'))}: {name}"
-        elif part in arrays:
-            name, part_sites = f"{formatter.label_for(ENDPOINT_LABELS, 'array')}: {name}", arrays[part]
-        for number in range(max(unmounted[part], 0)):
-            mounted[part_sites[number % len(part_sites)]].append(MountedDevice(name, line.rack_units, "copies"))
-    rack_counts = {site.site: site.design.racks for site in design.per_site} or {sites[0]: design.racks}
-    racks = [
-        rack
-        for site, devices in mounted.items()
-        for rack in _fill_racks(site, devices, rack_counts.get(site, 1), formatter)
-    ]
-    return [
-        replace(rack, location=formatter.render(standby_site_label(rack.location)))
-        if design.is_standby_site(rack.site)
-        else rack
-        for rack in racks
-    ]
+
+def _mounted_device(devices: RackDevices, formatter: Formatter) -> MountedDevice:
+    name, label = formatter.part_name(devices.name)[:MAX_NAME_LENGTH], _DEVICE_LABELS.get(devices.kind)
+    colour: ColourRole = (
+        "accent-soft" if devices.kind == "compute" else "amber-soft" if devices.kind in ROLE_LABELS else "copies"
+    )
+    return MountedDevice(f"{formatter.render(label)}: {name}" if label else name, devices.rack_units, colour)
 
 
 def merge_identical_racks(racks: Sequence[RackElevation], formatter: Formatter) -> list[RackElevation]:
     """Merge the racks of a fleet that hold the same machines."""
     locations: dict[tuple[MountedDevice, ...], list[str]] = {}
     for rack in racks:
-        locations.setdefault(rack.machines, []).append(rack.location or formatter.render(Text("For all sites")))
-    return [
-        RackElevation(
-            formatter.render(Text("{text} and {n} more", text=first, n=len(others))) if others else first, machines
-        )
-        for machines, (first, *others) in locations.items()
-    ]
-
-
-def _fill_racks(
-    site: str, machines: Sequence[MountedDevice], min_racks: int, formatter: Formatter
-) -> list[RackElevation]:
-    """Distribute a site's machines bottom-up over at least ``min_racks`` racks, numbered if there are several."""
-    groups: list[list[MountedDevice]] = []
-    for first in range(min_racks):
-        for number, machine in enumerate(machines[first::min_racks]):
-            if not number or sum(mounted.units for mounted in groups[-1]) + machine.units > MAX_RACK_UNITS:
-                groups.append([])
-            groups[-1].append(machine)
-    location = site[:MAX_NAME_LENGTH]
-    if len(groups) == 1:
-        return [RackElevation(location, tuple(machines), site)]
-    racks = []
-    for number, group in enumerate(groups, start=1):
-        name = Text("{site}, rack {n}", site=location, n=number) if site else Text("Rack {n}", n=number)
-        racks.append(RackElevation(formatter.render(name), tuple(group), site))
-    return racks
-
-
-def _sites_of_part(part: str, design: Design, sites: Sequence[str]) -> list[str]:
-    """Return the site of each unit of a part, according to the cabling."""
-    device_sites: dict[tuple[str, str], str] = {}
-    for site_name, runs in (("", design.cabling), *((site.site, site.design.cabling) for site in design.per_site)):
-        for run in runs:
-            for end in (run.start, run.end):
-                if end.device.startswith(part):
-                    device_sites.setdefault((site_name, end.device), site_name or run.site or "")
-    known = [device_sites[device] for device in sorted(device_sites) if device_sites[device] in sites]
-    return known or list(sites)
+        locations.setdefault(rack.machines, []).append(rack.location)
+    return [RackElevation(formatter.render(abbreviate_names(names)), machines) for machines, names in locations.items()]
 
 
 def rack_scene(

@@ -5,7 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from wizard.documents.drawings.lines import network_styles
-from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer
+from wizard.documents.drawings.scene import (
+    ColourRole,
+    Label,
+    Line,
+    Rect,
+    Scene,
+    Shape,
+    TextMeasurer,
+    first_fitting_text,
+)
 from wizard.documents.drawings.topology_graph import (
     DiagramDevice,
     DiagramSite,
@@ -180,10 +189,13 @@ def _fleet_sketch(design: Design, measure: TextMeasurer, width: float) -> Scene:
         )
         dash = (2, 2) if is_standby else ()
         shapes.append(Rect(x, _MACHINE_Y, box_width, _MACHINE_HEIGHT, "paper", "accent", 3, 0.9, dash))
-        count = str(sum(nodes.count for nodes in site.design.nodes if nodes.role == "compute"))
+        nodes = sum(nodes.count for nodes in site.design.nodes if nodes.role == "compute")
+        places = len(site.design.rooms) or site.count
+        texts = (f"{places}×{nodes // (len(site.design.rooms) or 1)}",) * (places > 1) + (str(nodes * site.count),)
+        count = first_fitting_text(texts, box_width - 2, 9, "semibold", measure) if places > 1 else texts[0]
         shapes.append(Label(middle, _MACHINE_Y + 19, count, 9, "ink", "semibold", "middle"))
         x += box_width + _GAP
-    rest = len(design.per_site) - len(shown)
+    rest = sum(site.count for site in design.per_site) - sum(site.count for site in shown)
     if rest:
         text = f"+ {rest}"
         shapes.append(Label(width - measure(text, 8, "semibold"), _SWITCH_HEIGHT + 1.5, text, 8, "quiet", "semibold"))

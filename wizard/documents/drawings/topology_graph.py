@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import count, pairwise
 from typing import Literal
 
 from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
-from wizard.model.assessment import Design, NodeSet
+from wizard.documents.locations import location_name
+from wizard.model.assessment import Design, NodeSet, SiteDesign
 from wizard.model.cabling import DiagramLink
-from wizard.model.names import ENDPOINT_LABELS, ROLE_LABELS, TOPOLOGY_LABELS
+from wizard.model.names import ENDPOINT_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, cluster_label
 from wizard.model.standby import describe_replication, standby_site_label
 from wizard.model.text import Text
 
@@ -76,12 +76,15 @@ class DiagramSite:
     node_sets: tuple[NodeSet, ...] = ()
     devices: list[DiagramDevice] = field(default_factory=list)
     wires: list[Wire] = field(default_factory=list)
-    represented_names: tuple[str, ...] = ()
-    """Names of the other sites that this one represents."""
     replication: str = ""
     """For the standby site, the label of the replication to it."""
     is_replicated: bool = False
     """Whether the site's VMs are replicated to the standby site."""
+    cluster: str = ""
+    """For a room or the witness of a cluster in a fleet, the label of that cluster."""
+    count: int = 1
+    """Number of identical sites that this one represents."""
+    location: str | None = None
 
     @property
     def top_devices(self) -> list[DiagramDevice]:
@@ -113,17 +116,30 @@ def build_topology_graph(design: Design, formatter: Formatter) -> TopologyGraph:
     """Return the sites, devices and cables of a design, with one device per machine."""
     if design.per_site:
         return TopologyGraph(tuple(_fleet_sites(design, formatter)))
+    sites = _machine_sites(design.nodes, design, formatter) or {None: DiagramSite("")}
+    homes = {}
+    for location in design.locations:
+        if location.role == "witness" and location.name not in sites:  # the customer provides the QDevice
+            homes["qdevice"] = sites[location.name] = DiagramSite(
+                location_name(location.name, formatter), location=location.name
+            )
+    if len(sites) == 1:
+        next(iter(sites.values())).name = ""
+    return _connect_devices(design, list(sites.values()), formatter, homes)
+
+
+def _machine_sites(node_sets: Iterable[NodeSet], design: Design, formatter: Formatter) -> dict[str | None, DiagramSite]:
+    """Return the locations of some machines, with a device for each and the nodes first."""
     heights = _rack_units_by_part(design)
-    multi_site = len({nodes.site for nodes in design.nodes}) > 1
     sites: dict[str | None, DiagramSite] = {}
     numbers: dict[str, Iterator[int]] = {}
-    for nodes in design.nodes:
-        site = sites.setdefault(nodes.site, DiagramSite((nodes.site or "")[:MAX_NAME_LENGTH] if multi_site else ""))
+    for nodes in node_sets:
+        site = sites.setdefault(nodes.site, DiagramSite(location_name(nodes.site, formatter), location=nodes.site))
         site.node_sets = (*site.node_sets, nodes)
         site.devices += _machine_devices(nodes, numbers.setdefault(nodes.role, count(1)), design, heights, formatter)
     for site in sites.values():
         site.devices.sort(key=lambda device: device.kind != "node")
-    return _connect_devices(design, list(sites.values()) or [DiagramSite("")], formatter)
+    return sites
 
 
 def _rack_units_by_part(design: Design) -> dict[str, int]:
@@ -164,9 +180,11 @@ def node_part_lines(nodes: NodeSet, formatter: Formatter) -> tuple[str, ...]:
     return tuple(lines)
 
 
-def _connect_devices(design: Design, sites: list[DiagramSite], formatter: Formatter) -> TopologyGraph:
-    """Add switches and existing equipment to the sites of their machines, and create the cables."""
-    site_by_key = {key: site for site in sites for device in site.devices for key in device.keys}
+def _connect_devices(
+    design: Design, sites: list[DiagramSite], formatter: Formatter, homes: dict[str, DiagramSite]
+) -> TopologyGraph:
+    """Add switches and existing equipment to the sites of their machines, or to ``homes``, and create the cables."""
+    site_by_key = homes | {key: site for site in sites for device in site.devices for key in device.keys}
     by_key = {key: device for site in sites for device in site.devices for key in device.keys}
     existing: dict[tuple[str, int], DiagramDevice] = {}
     purchased = {
@@ -254,35 +272,46 @@ def _inter_site_wires(
 
 
 def _fleet_sites(design: Design, formatter: Formatter) -> Iterator[DiagramSite]:
-    """Yield each site of a fleet as its own design, plus the shared machines located there."""
-    site_nodes = Counter(nodes for site in design.per_site for nodes in site.design.nodes)
-    shared = [nodes for nodes in design.nodes if nodes.role != "compute" and not site_nodes[nodes]]
-    buys_qdevice = any(nodes.role == "qdevice" for nodes in shared)
-    heights = _rack_units_by_part(design)
-    numbers: dict[str, Iterator[int]] = {}
-    shared_sites: dict[str | None, DiagramSite] = {}
-    for nodes in shared:
-        diagram_site = shared_sites.setdefault(nodes.site, DiagramSite(formatter.render(Text("For all sites"))))
-        diagram_site.node_sets = (*diagram_site.node_sets, nodes)
-        diagram_site.devices += _machine_devices(
-            nodes, numbers.setdefault(nodes.role, count(1)), design, heights, formatter
-        )
-    cabled_sites = _connect_devices(design, list(shared_sites.values()), formatter).sites if shared_sites else ()
+    """Yield each site and room of a fleet with the shared machines there, then the locations that have only those."""
+    shared = [nodes for nodes in design.nodes if nodes.role in ("backup", "qdevice")]
+    shared_sites = _machine_sites(shared, design, formatter)
+    if shared_sites:
+        _connect_devices(design, list(shared_sites.values()), formatter, {})
     first, *others = design.per_site
     for site in (first, *sorted(others, key=lambda site: not design.is_standby_site(site.site))):
-        diagram_site, *_ = build_topology_graph(site.design, formatter).sites
-        diagram_site.name, diagram_site.note = (
-            site.site[:MAX_NAME_LENGTH],
-            formatter.label_for(TOPOLOGY_LABELS, site.topology),
-        )
-        _mark_replication(diagram_site, site.site, design, formatter)
-        if buys_qdevice:  # The QDevice host is drawn with the shared machines.
-            diagram_site.wires = [wire for wire in diagram_site.wires if wire.network != "qdevice"]
-            diagram_site.devices = [device for device in diagram_site.devices if "qdevice" not in device.keys]
-        if (shared_here := shared_sites.pop(site.site, None)) is not None:
-            _merge_into(diagram_site, shared_here)
-        yield diagram_site
-    yield from (cabled for cabled in cabled_sites if cabled in shared_sites.values())
+        for room in _cluster_sites(site, formatter):
+            if room.note:
+                _mark_replication(room, site.site, design, formatter)
+            if any(nodes.role == "qdevice" for nodes in shared):  # The QDevice host is drawn with the shared machines.
+                _remove_device(room, "qdevice")
+            if site.count == 1 and (shared_here := shared_sites.pop(room.location, None)) is not None:
+                _merge_into(room, shared_here)
+            if room.machines:
+                yield room
+    yield from shared_sites.values()
+
+
+def _cluster_sites(site: SiteDesign, formatter: Formatter) -> Iterator[DiagramSite]:
+    """Yield the locations of one cluster of a fleet: its site, or its rooms and its witness."""
+    rooms = build_topology_graph(site.design, formatter).sites
+    for room in rooms:
+        room.location, room.count = room.location or site.site, site.count
+        room.name = location_name(room.location, formatter, site.count)
+        if any(machine.kind == "node" for machine in room.machines):
+            room.note = formatter.label_for(TOPOLOGY_LABELS, site.topology)
+        if site.design.rooms:
+            text = Text("One cluster in {sites}; automatic failover", sites=cluster_label(site)[:MAX_NAME_LENGTH])
+            room.cluster = formatter.render(text)
+        yield room
+
+
+def _remove_device(site: DiagramSite, key: str) -> None:
+    """Remove a device with its cables, and the existing network if nothing else is connected to it."""
+    site.wires = [wire for wire in site.wires if key not in wire.start.keys]
+    connected = {device for wire in site.wires for device in wire.ends}
+    site.devices = [
+        device for device in site.devices if key not in device.keys and (device.kind != "given" or device in connected)
+    ]
 
 
 def _mark_replication(site: DiagramSite, name: str, design: Design, formatter: Formatter) -> None:
@@ -291,12 +320,10 @@ def _mark_replication(site: DiagramSite, name: str, design: Design, formatter: F
     site.is_replicated = any(link.site == name for link in standby.links)
     if design.is_standby_site(name):
         text = Text("{replication}; manual failover")
-        if len(standby.links) > 1:
+        if (sources := sum(link.count for link in standby.links)) > 1:
             text = Text("From {n:site|sites}: {replication}; manual failover")
         site.name = formatter.render(standby_site_label(site.name))
-        site.replication = formatter.render(
-            text.filled(replication=describe_replication(standby), n=len(standby.links))
-        )
+        site.replication = formatter.render(text.filled(replication=describe_replication(standby), n=sources))
 
 
 def _merge_into(site: DiagramSite, other: DiagramSite) -> None:

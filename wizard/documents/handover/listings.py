@@ -11,6 +11,7 @@ from wizard.documents.handover.steps import RunbookTable
 from wizard.model.assessment import Design
 from wizard.model.cabling import CableRun, PortEnd
 from wizard.model.handover import HandoverPlan, Machine, Port
+from wizard.model.location import location_label
 from wizard.model.names import DRIVE_USE_LABELS, ENDPOINT_LABELS, NETWORK_LABELS, join_labels, join_texts
 from wizard.model.text import Text
 
@@ -32,7 +33,7 @@ def machine_listing(plan: HandoverPlan, formatter: Formatter) -> RunbookTable:
     """List each machine and switch with its location and hardware."""
     rows = []
     for machine in plan.machines:
-        location = [_literal_text(truncate_line(machine.site, 60))] if machine.site else []
+        location = [location_label(truncate_line(machine.site, 60))] if machine.site else []
         location += [Text("Rack {n}", n=machine.rack)] if machine.rack else []
         location = location or [
             ENDPOINT_LABELS["site"]

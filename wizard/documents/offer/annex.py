@@ -31,7 +31,7 @@ from wizard.documents.offer.source_urls import source_url
 from wizard.model.assessment import Finding, JudgedTopology, Level, Reason
 from wizard.model.calculation import Calculation
 from wizard.model.licence_notes import separate_licence_note
-from wizard.model.names import VERDICT_LABELS, abbreviate_names
+from wizard.model.names import VERDICT_LABELS, abbreviate_names, cluster_label
 from wizard.model.offer import solution_title
 from wizard.model.text import Text
 
@@ -251,9 +251,10 @@ def calculation_chapter(source: DocumentSource) -> Iterable[Block]:
     for number, calculations in by_site.items():
         if number is None or source.representative_sites.get(number, number) != number:
             continue
-        names = [truncate_line(name, MAX_NAME_LENGTH) for name in source.identical_site_names(number)]
+        sites = source.identical_sites(number)
+        names = [truncate_line(cluster_label(site), MAX_NAME_LENGTH) for site in sites]
         yield Heading(2, render(abbreviate_names(names)), f"calculations-{number}")
-        if len(names) > 1:
+        if sum(site.count for site in sites) > 1:
             yield Paragraph(source.identical_sites_note(names))
         yield from _derivation_blocks(calculations, titles, source)
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from decimal import Decimal
+from itertools import groupby
 
 from wizard.documents.blocks import (
     Block,
@@ -22,12 +23,13 @@ from wizard.documents.blocks import (
     truncate_line,
 )
 from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP
+from wizard.documents.locations import location_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.package_price import PACKAGE_TITLE
 from wizard.model.article import ACCESSORIES
 from wizard.model.commercial import KEPT_HEADING
 from wizard.model.money import ZERO
-from wizard.model.names import POSITION_KIND_LABELS, SALES_UNIT_LABELS, SHORT_POSITION_KIND_LABELS
+from wizard.model.names import POSITION_KIND_LABELS, SALES_UNIT_LABELS, SHORT_POSITION_KIND_LABELS, abbreviate_names
 from wizard.model.offer import PACKAGE_HEADING, BillGroup, Discount, OfferLine
 from wizard.model.text import Text
 
@@ -65,9 +67,13 @@ def bill_table(source: DocumentSource) -> Table:
     render = source.formatter.render
     rows: list[Row] = []
     for group in (group for group in source.offer.groups if group.key != PACKAGE_HEADING):
-        title = " · ".join(filter(None, (group_title(source, group), source.shared_support.get(group.key))))
-        rows.append(Row(_arrange_cells(_BILL_COLUMNS, {"position": title}), "group", group_anchor(group.key)))
-        rows += _line_rows(source, group)
+        for number, (location, lines) in enumerate(_lines_by_location(source, group)):
+            title = _join_with_dots((group_title(source, group), location, source.shared_support.get(group.key, "")))
+            anchor = None if number else group_anchor(group.key)
+            rows += (
+                Row(_arrange_cells(_BILL_COLUMNS, {"position": title}), "group", anchor),
+                *_line_rows(source, lines),
+            )
         rows += discount_rows(source, group.discounts)
         subtotals = (
             (group.once_net, Text("Subtotal {number}, one-off", number=group.number)),
@@ -92,21 +98,54 @@ def bill_table(source: DocumentSource) -> Table:
     )
 
 
-def _line_rows(source: DocumentSource, group: BillGroup) -> Iterator[Row]:
-    """Yield a row with a note for each line of a group, omitting a reason that repeats the previous one."""
+def _lines_by_location(source: DocumentSource, group: BillGroup) -> Iterator[tuple[str, Iterable[OfferLine]]]:
+    """Yield each run of a group's lines at one location with its title, which is empty if the group has no location."""
+    is_located = any(line.location is not None for line in group.lines)
+    everywhere = source.formatter.render(Text("For all sites")) if is_located else ""
+    return groupby(group.lines, lambda line: line_location(source, line) or everywhere)
+
+
+def line_location(source: DocumentSource, line: OfferLine) -> str:
+    """Return the location of a line, with the number of identical branches; empty if it has none."""
+    if line.location is not None and line.location not in source.location_names:  # merged branches, or a former site
+        return truncate_line(line.location, 2 * MAX_NAME_LENGTH)
+    return location_name(line.location, source.formatter, line.location_count)
+
+
+def grouped_branches_notice(source: DocumentSource) -> Iterator[str]:
+    """Yield a notice if identical branches are listed together."""
+    repeated = [line for line in source.offer.lines if line.location_count > 1]
+    if repeated:
+        yield source.formatter.render(Text("Quantities for identical sites are those of all of them together."))
+    if any(line.location not in source.location_names for line in repeated):
+        yield source.formatter.render(Text("Their item numbers are the first site’s; the workbook lists every site."))
+
+
+def _quantity_per_site(source: DocumentSource, line: OfferLine) -> str:
+    if line.location_count == 1 or line.unit != "piece" or not line.priced or line.quantity % line.location_count:
+        return ""
+    return source.formatter.render(Text("{n:number} at each site", n=line.quantity / line.location_count))
+
+
+def _line_rows(source: DocumentSource, lines: Iterable[OfferLine]) -> Iterator[Row]:
+    """Yield a row with a note for each line, omitting a reason that repeats the previous one."""
     previous_reason = ""
-    for line in group.lines:
+    for line in lines:
         if line.priced and not line.counted:
             kind = source.formatter.render(
                 Text("{kind}: not included in the total, see below", kind=line_kind_label(source, line))
             )
             yield replace(_line_row(source, line), note=kind)
             continue
-        # A machine's reason identifies it, so even the short edition shows it.
-        show_reason = line.priced and (source.edition != "short" or line.article.machine)
+        # The reason identifies a machine, or the one that a part goes into, so even the short edition shows it.
+        show_reason = line.priced and (source.edition != "short" or line.article.machine or line.is_upgrade)
         reason = source.format_sentence(line.because) if show_reason else ""
         details = _line_details(source, replace(line, article=replace(line.article, contents=())))
-        notes = (*details, "" if reason == previous_reason else reason)
+        notes = (
+            _quantity_per_site(source, line),
+            *details,
+            "" if reason == previous_reason and not line.is_upgrade else reason,
+        )
         yield replace(_line_row(source, line), note=_join_with_dots(notes))
         yield from _content_rows(source, line)
         previous_reason = reason or previous_reason
@@ -203,7 +242,9 @@ def options_section(source: DocumentSource) -> Iterable[Block]:
                 },
             ),
             links=() if line.in_package else _arrange_links(_OPTION_COLUMNS, each=price_anchor(line.position)),
-            note=_join_with_dots((line_kind_label(source, line), *_line_details(source, line))),
+            note=_join_with_dots(
+                (line_kind_label(source, line), line_location(source, line), *_line_details(source, line))
+            ),
         )
         for line in excluded
     )
@@ -295,7 +336,7 @@ def line_kind_label(source: DocumentSource, line: OfferLine) -> str:
     """Return the kind of a bill line and, for an alternative, the line it replaces."""
     kind = source.formatter.label_for(POSITION_KIND_LABELS, line.kind)
     if line.kind == "alternative" and line.base:
-        return source.formatter.render(Text("{kind} to {base}", kind=kind, base=line.base))
+        return source.formatter.render(Text("{kind} to {base}", kind=kind, base=abbreviate_names(line.bases)))
     return kind
 
 

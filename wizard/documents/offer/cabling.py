@@ -9,8 +9,9 @@ from typing import NamedTuple
 from wizard.documents.blocks import Block, Column, Fact, FactList, Figure, Heading, Paragraph, Row, Table, truncate_line
 from wizard.documents.drawings.cables import cable_alt_text, cable_scene
 from wizard.documents.drawings.topology_graph import switch_devices
+from wizard.documents.locations import location_name
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.assessment import Design, Traffic
+from wizard.model.assessment import Design, SiteDesign, Traffic
 from wizard.model.cabling import CableRun, PortEnd
 from wizard.model.names import ENDPOINT_LABELS, NETWORK_LABELS, ROLE_LABELS, abbreviate_names
 from wizard.model.text import Text
@@ -86,13 +87,11 @@ def _port_load_facts(figures: Traffic, source: DocumentSource) -> Iterable[Fact]
         yield Fact(render(Text("Required between sites")), render(needed), link(figures.site_gbps_needed))
 
 
-def cable_runs_by_site(source: DocumentSource) -> list[tuple[str, tuple[CableRun, ...]]]:
+def cable_runs_by_site(source: DocumentSource) -> list[tuple[SiteDesign | None, tuple[CableRun, ...]]]:
     """Return the cable runs by site; a fleet has one entry per site and one for shared equipment."""
     design = source.offer.design
-    designs = [*((site.site, site.design) for site in design.per_site), ("", design)]
-    return [
-        (name, _runs_with_switch_names(site_design, source)) for name, site_design in designs if site_design.cabling
-    ]
+    designs = [*((site, site.design) for site in design.per_site), (None, design)]
+    return [(site, _runs_with_switch_names(own, source)) for site, own in designs if own.cabling]
 
 
 def _runs_with_switch_names(design: Design, source: DocumentSource) -> tuple[CableRun, ...]:
@@ -172,12 +171,13 @@ def cabling_chapter(source: DocumentSource) -> Iterable[Block]:
     if source.offer.design.has_assumed_cabling:
         yield Paragraph(render(Text("Existing cables are not known and are not listed.")))
     rows_left = MAX_CABLE_ROWS
-    for number, (names, runs) in enumerate(_group_identical_sites(by_site, source), start=1):
-        name = render(abbreviate_names([source.site_label(site, _MAX_NAME_LENGTH) for site in names]))
+    for number, (sites, runs) in enumerate(_group_identical_sites(by_site, source), start=1):
+        names = [source.site_label(site, _MAX_NAME_LENGTH) for site in sites]
+        name = render(abbreviate_names(names))
         if source.offer.design.per_site:
-            yield Heading(2, name or render(Text("For all sites")), f"cabling-{number}")
-        if len(names) > 1:
-            yield Paragraph(source.identical_sites_note([truncate_line(site, _MAX_NAME_LENGTH) for site in names]))
+            yield Heading(2, name or render(Text("Shared machines")), f"cabling-{number}")
+        if sum(site.count for site in sites) > 1:
+            yield Paragraph(source.identical_sites_note(names))
         if number <= _MAX_DRAWN_SITES:
             yield from _cabling_figures(name, runs, source)
         if rows_left > 0:
@@ -189,16 +189,15 @@ def cabling_chapter(source: DocumentSource) -> Iterable[Block]:
 
 
 def _group_identical_sites(
-    by_site: Sequence[tuple[str, tuple[CableRun, ...]]], source: DocumentSource
-) -> Iterable[tuple[list[str], tuple[CableRun, ...]]]:
-    """Yield the names of identically cabled sites with the cable runs of one of them."""
+    by_site: Sequence[tuple[SiteDesign | None, tuple[CableRun, ...]]], source: DocumentSource
+) -> Iterable[tuple[list[SiteDesign], tuple[CableRun, ...]]]:
+    """Yield identically cabled sites with the cable runs of one of them."""
     numbers = {site.site: number for number, site in enumerate(source.offer.design.per_site, start=1)}
-    for name, runs in by_site:
-        number = numbers.get(name)
-        if number is None:
-            yield [name] if name else [], runs
-        elif source.representative_sites[number] == number:
-            yield source.identical_site_names(number), runs
+    for site, runs in by_site:
+        if site is None:
+            yield [], runs
+        elif source.representative_sites[number := numbers[site.site]] == number:
+            yield source.identical_sites(number), runs
 
 
 def _cabling_figures(site_name: str, runs: Sequence[CableRun], source: DocumentSource) -> Iterable[Block]:
@@ -209,7 +208,7 @@ def _cabling_figures(site_name: str, runs: Sequence[CableRun], source: DocumentS
         scene = cable_scene(site_runs, lambda key: _device_label(key, source), formatter, source.measure)
         if scene is None:
             continue
-        name = truncate_line(site_name or site or "", _MAX_NAME_LENGTH)
+        name = truncate_line(location_name(site, formatter) or site_name, _MAX_NAME_LENGTH)
         caption = (
             Text("Cabling at {site}: one line per cable", site=name) if name else Text("Cabling: one line per cable")
         )
@@ -233,6 +232,6 @@ def _cabling_table(runs: Sequence[CableRun], source: DocumentSource) -> Table:
     rows = []
     for run in runs:
         number, network, gbps, *rest = cable_cells(run, source)
-        site = (truncate_line(run.site or "–", _MAX_NAME_LENGTH),) if len(sites) > 1 else ()
+        site = (location_name(run.site, source.formatter) or "–",) if len(sites) > 1 else ()
         rows.append(Row((number, network, gbps, *site, *rest)))
     return Table(columns, tuple(rows), heading_column=0)

@@ -9,6 +9,7 @@ from string import ascii_uppercase
 
 from wizard.documents.blocks import CHECKBOX, UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table, truncate_line
 from wizard.documents.formatting import MAX_NAME_LENGTH, round_to_two_digits
+from wizard.documents.offer.bill import line_location
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import OfferLine
@@ -70,7 +71,8 @@ def _option_choice(source: DocumentSource, line: OfferLine) -> OfferChoice:
     offer, formatter, render = source.offer, source.formatter, source.formatter.render
     title, change = truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH), line.difference_net or ZERO
     base = next((other for other in offer.lines if other.position == line.base), None)
-    notes = [render(Text("Item {number}", number=line.position)), truncate_line(line.note, MAX_NAME_LENGTH)]
+    item = filter(None, (render(Text("Item {number}", number=line.position)), line_location(source, line)))
+    notes = [", ".join(item), truncate_line(line.note, MAX_NAME_LENGTH)]
     if base is not None:
         notes[1] = render(
             Text("instead of: {item}", item=truncate_line(source.format_sentence(base.text), MAX_NAME_LENGTH))

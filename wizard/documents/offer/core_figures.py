@@ -12,7 +12,7 @@ from wizard.documents.offer.network import MAX_SITE_TYPES
 from wizard.documents.offer.site_figures import short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.design import Design
-from wizard.model.names import NETWORK_LABELS, STORAGE_LABELS, abbreviate_names
+from wizard.model.names import NETWORK_LABELS, STORAGE_LABELS, abbreviate_names, cluster_label
 from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, Storage, describe_capacity, stated_pools, with_pool_name
 from wizard.model.ports import NetworkPorts, NodePorts, node_ports
 from wizard.model.text import Text
@@ -43,13 +43,11 @@ def _cluster_types(source: DocumentSource) -> list[tuple[str, Design]]:
     """Return each distinct active cluster with the names of its sites, which are empty unless it is in a fleet."""
     design, clusters = source.offer.design, []
     for number in dict.fromkeys(source.representative_sites.values()):
-        names = [
-            short_site_name(name) for name in source.identical_site_names(number) if not design.is_standby_site(name)
-        ]
-        if not names:
+        sites = [site for site in source.identical_sites(number) if not design.is_standby_site(site.site)]
+        if not sites:
             continue
-        sites = abbreviate_names(names)
-        label = sites if len(names) == 1 else Text("{sites}, each", sites=sites)
+        names = abbreviate_names([short_site_name(cluster_label(site)) for site in sites])
+        label = names if sum(site.count for site in sites) == 1 else Text("{sites}, each", sites=names)
         clusters.append((source.formatter.render(label), design.per_site[number - 1].design))
     return clusters or [("", design)]
 

@@ -72,7 +72,7 @@ def datacenter_manager_section(source: DocumentSource) -> Iterator[Block]:
     In the short offer, a standby cluster does not count.
     """
     design = source.offer.design
-    if len(design.active_sites if source.edition == "short" else design.per_site) <= 1:
+    if not (design.is_fleet or (source.edition != "short" and len(design.clusters) > 1)):
         return
     render = source.formatter.render
     functions = (_OFFLINE_UPDATES if source.offer.project.air_gapped else _UPDATES, *_OTHER_FUNCTIONS)

@@ -9,14 +9,15 @@ from wizard.documents.blocks import Block, Figure, Paragraph, truncate_line
 from wizard.documents.drawings.overview import MachineGroup, overview_scene
 from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.documents.offer.existing_servers import describe_addition, describe_existing_verdict, describe_service_life
-from wizard.documents.offer.site_figures import describe_site_capacity
+from wizard.documents.offer.site_figures import describe_site_capacity, short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.loads import growth_parameters
+from wizard.model.location import location_label
+from wizard.model.names import abbreviate_names, join_with_and
 from wizard.model.offer import Offer
 from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, describe_room
 from wizard.model.text import Text
 
-_MAX_NAMED_SITES = 2
 _GroupEntry = tuple[int, Text, Text]
 
 
@@ -68,16 +69,24 @@ def _describe_design(source: DocumentSource) -> Iterator[Text]:
 def _describe_nodes(offer: Offer) -> Iterator[Text]:
     design = offer.design
     count = sum(nodes.count for nodes in design.active_nodes)
-    if design.main_cluster.per_site:
+    if design.is_fleet and design.failover_rooms:
+        yield Text(
+            "Your applications run on {n:server|servers} at {sites:site|sites}, all managed centrally. {rooms} form "
+            "one failover cluster; every other site operates independently.",
+            n=count,
+            sites=design.active_site_count,
+            rooms=join_with_and([Text("{name}", name=short_site_name(room)) for room in design.failover_rooms]),
+        )
+    elif design.is_fleet:
         yield Text(
             "Your applications run on {n:server|servers} at {sites:site|sites}. Each site operates independently, and "
             "all are managed centrally.",
             n=count,
-            sites=len(design.active_sites),
+            sites=design.active_site_count,
         )
-    elif design.rooms:
+    elif design.failover_rooms:
         text = Text("Your applications run on a failover cluster of {n:server|servers} across {sites:site|sites}.")
-        yield text.filled(n=count, sites=len(design.rooms))
+        yield text.filled(n=count, sites=design.active_site_count)
     elif design.compute.plans_failure:
         yield Text("Your applications run on a failover cluster of {n:server|servers}.", n=count)
     elif count == 1:
@@ -120,44 +129,58 @@ def _describe_capacity(offer: Offer) -> Iterator[Text]:
 
 def _kept_server_groups(offer: Offer) -> Iterator[_GroupEntry]:
     if offer.design.keeps_servers:
-        count = offer.design.retained_nodes
+        kept = [nodes for nodes in offer.design.active_nodes if nodes.owned]
+        count, purpose = sum(nodes.count for nodes in kept), Text("still in use")
+        if offer.design.is_fleet:
+            purpose = abbreviate_names(list(dict.fromkeys(short_site_name(nodes.site or "") for nodes in kept)))
         name = Text("{n:existing server|existing servers}", n=count) if count else Text("Your servers")
-        yield count or 1, name, Text("still in use")
+        yield count if offer.design.has_nodes else 1, name, purpose
 
 
 def _new_server_groups(offer: Offer) -> Iterator[_GroupEntry]:
-    sites = _count_nodes_by_site(offer)
-    if len(sites) <= 1:
+    """Yield the new servers at the rooms of a cluster or the largest sites, and one group for all other sites."""
+    design, sites = offer.design, _count_nodes_by_site(offer)
+    if not design.is_fleet and len(sites) <= 1:
         yield sites.total(), Text("{n:new server|new servers}", n=sites.total()), Text("for your applications")
         return
-    named_sites = sites.most_common(None if len(sites) <= _MAX_NAMED_SITES or offer.design.rooms else 1)
-    for site, count in named_sites:
-        yield (
-            count,
-            Text("{n:new server|new servers}", n=count),
-            Text("{name}", name=truncate_line(site, MAX_NAME_LENGTH)),
-        )
-    rest = sites.total() - sum(count for _, count in named_sites)
-    yield rest, Text("{n:new server|new servers}", n=rest), Text("at {n:more site|more sites}", n=len(sites) - 1)
+    branches = {site.site: site.count for site in design.per_site}
+    by_size = sorted(sites, key=lambda site: -sites[site] // branches.get(site, 1))
+    named = [room for room in design.failover_rooms if room in sites] or by_size[:1]
+    others = [site for site in by_size if site not in named]
+    for site in named + others if len(others) <= 1 else named:
+        name = location_label(truncate_line(site, MAX_NAME_LENGTH), branches.get(site, 1))
+        yield sites[site], Text("{n:new server|new servers}", n=sites[site]), name
+    if len(others) > 1:
+        rest, more = sum(sites[site] for site in others), sum(branches.get(site, 1) for site in others)
+        yield rest, Text("{n:new server|new servers}", n=rest), Text("at {n:more site|more sites}", n=more)
 
 
 def _standby_groups(offer: Offer) -> Iterator[_GroupEntry]:
     if count := sum(nodes.count for nodes in offer.design.standby_nodes):
         site = truncate_line(offer.design.standby_nodes[0].site or "", MAX_NAME_LENGTH)
-        yield count, Text("{n:standby server|standby servers}", n=count), Text("{name}", name=site)
+        is_kept = all(nodes.owned for nodes in offer.design.standby_nodes)
+        purpose = Text("{role} (existing)", role=site) if is_kept else Text("{name}", name=site)
+        yield count, Text("{n:standby server|standby servers}", n=count), purpose
 
 
 def _auxiliary_groups(offer: Offer) -> Iterator[_GroupEntry]:
     roles = Counter(nodes.role for nodes in offer.sized.nodes for _ in range(nodes.count))
-    stores = [site.design.storage for site in offer.design.per_site] or [offer.design.storage]
+    clusters = offer.design.clusters
+    stores = [cluster.design.storage for cluster in clusters for _ in range(cluster.count)]
     if external := [storage for storage in stores if storage.kind == "external"]:
         name = Text("Your storage system") if all(storage.existing for storage in external) else Text("Storage system")
-        if rooms := len(offer.design.rooms):
+        if rooms := sum(len(cluster.rooms) for cluster in clusters if cluster.design.storage.kind == "external"):
             yield rooms, Text("Your storage"), Text("mirrored")
         else:
             yield len(external), name, Text("for your data")
     # Count a QDevice even if none is bought.
-    roles["qdevice"] = roles["qdevice"] or int(offer.design.quorum.qdevice)
-    purpose = Text("decides on failover") if offer.design.standby is None else Text("extra cluster vote")
+    roles["qdevice"] = roles["qdevice"] or int(
+        any(cluster.design.quorum.qdevice and not cluster.design.quorum.tie_breaker for cluster in clusters)
+    )
+    purpose = (
+        Text("decides on failover")
+        if offer.design.standby is None or offer.design.failover_rooms
+        else Text("extra cluster vote")
+    )
     yield roles["qdevice"] + roles["tie-breaker"], Text("Witness"), purpose
     yield roles["backup"], Text("{n:backup server|backup servers}", n=roles["backup"]), Text("for daily backups")

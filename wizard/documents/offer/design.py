@@ -105,13 +105,13 @@ def _fleet_table(source: DocumentSource) -> Table:
     formatter, render = source.formatter, source.formatter.render
     rows = []
     for number, site in enumerate(source.offer.design.per_site[:MAX_DESIGN_ROWS], start=1):
-        count = sum(nodes.count for nodes in site.design.nodes if nodes.role == "compute")
+        count = site.count * sum(nodes.count for nodes in site.design.nodes if nodes.role == "compute")
         cells: tuple[Cell, ...] = (
-            source.site_label(site.site, _MAX_NAME_LENGTH),
+            source.site_label(site, _MAX_NAME_LENGTH),
             formatter.label_for(TOPOLOGY_LABELS, site.topology),
             count,
-            _usable_cell(site.design.storage, source),
-            source.money_cell(site.design.price.total_net),
+            _usable_cell(site.design.storage, source, site.count),
+            source.money_cell(site.design.price.total_net * site.count),
         )
         site_source, design = source.for_site(number), site.design
         figure_links = (
@@ -132,20 +132,21 @@ def _fleet_table(source: DocumentSource) -> Table:
     return Table(columns, tuple(rows))
 
 
-def _usable_cell(storage: Storage, source: DocumentSource) -> Cell:
-    """Return the usable capacity of a site or fleet, by pool if the fleet has several kinds."""
+def _usable_cell(storage: Storage, source: DocumentSource, sites: int = 1) -> Cell:
+    """Return the usable capacity of identical sites or a fleet, by pool if the fleet has several kinds."""
     if not storage.specified:
         return None
     if not source.offer.design.storage.pools:
-        return storage.usable_bytes
-    return source.formatter.render(describe_pools(pool_sizes(storage), Text("{size:size}")))
+        return storage.usable_bytes if sites == 1 else storage.usable_bytes * sites
+    pools = [replace(pool, usable_bytes=pool.usable_bytes * sites) for pool in pool_sizes(storage)]
+    return source.formatter.render(describe_pools(pools, Text("{size:size}")))
 
 
 def _fleet_total_rows(source: DocumentSource) -> Iterable[Row]:
     """Yield rows for shared equipment, such as the backup server, and the total that the sizing compares."""
     design, render = source.offer.design, source.formatter.render
     total, total_link = design.price.total_net, source.link_to(design.price.total_net)
-    shared = total - sum((site.design.price.total_net for site in design.per_site), ZERO)
+    shared = total - sum((site.design.price.total_net * site.count for site in design.per_site), ZERO)
     if len(design.per_site) > MAX_DESIGN_ROWS:
         yield Row(
             (render(Text("and {n:more row|more rows}", n=len(design.per_site) - MAX_DESIGN_ROWS)), "", None, None, "")
@@ -289,7 +290,11 @@ def _describe_failure_reserve(source: DocumentSource) -> str:
     placement = source.format_sentence(_PLACEMENT_TEXTS.get(placed.template, placed)).rstrip(".")
     placement = placement[:1].upper() + placement[1:]
     design = source.offer.design
-    site_reserves = [site.design.compute.plans_failure for site in design.main_cluster.active_sites]
+    site_reserves = [
+        site.design.compute.plans_failure
+        for site in design.main_cluster.active_sites
+        for _ in range(site.count * max(1, len(site.design.rooms)))
+    ]
     if any(site_reserves) and not all(site_reserves):
         text = Text(
             "Totals for all sites. The post-failure figures include only sites with a failover reserve: {n} of {all}. "
@@ -299,6 +304,8 @@ def _describe_failure_reserve(source: DocumentSource) -> str:
             placed=placement,
         )
         return render(text)
+    if site_reserves and not any(site_reserves):
+        return render(Text("Totals for all sites. No site has a failover reserve."))
     if site_reserves:
         return render(Text("Totals for all sites; each site has its own failover reserve. {placed}.", placed=placement))
     if not source.plans_failure:

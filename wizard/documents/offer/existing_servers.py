@@ -14,8 +14,9 @@ from wizard.model.design import Design
 from wizard.model.existing import ResourceRunway, has_ended
 from wizard.model.licence_notes import separate_licence_note
 from wizard.model.loads import growth_parameters
-from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS
+from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS, site_label
 from wizard.model.project import Server, Topology
+from wizard.model.site_settings import branch_count
 from wizard.model.text import Text
 from wizard.model.units import TB
 
@@ -148,16 +149,17 @@ def _servers_table(servers: Sequence[Server], source: DocumentSource) -> Table:
     )
     rows = []
     for server in servers:
+        branches = branch_count(source.offer.project, server.site)
         name = ", ".join(
             truncate_line(str(part), MAX_NAME_LENGTH)
-            for part in (server.name, server.cpu, server.year, server.site)
+            for part in (server.name, server.cpu, server.year, server.site and site_label(server.site, branches))
             if part
         )
         drives = truncate_line(_format_server_drives(server, source.formatter), MAX_NAME_LENGTH) or UNKNOWN_MARK
         rows.append(
             Row(
                 (
-                    server.count,
+                    server.count * branches,
                     name or render(Text("Server")),
                     server.cores,
                     server.memory,

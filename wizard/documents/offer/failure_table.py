@@ -12,9 +12,11 @@ from wizard.documents.offer.plain_language import approximate_duration
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import Design
 from wizard.model.failures import NO_PROMISE_NOTICE
-from wizard.model.names import abbreviate_names, unchecked_backup_notice
+from wizard.model.names import abbreviate_names, cluster_label, join_with_and, unchecked_backup_notice
 from wizard.model.offer import Offer
 from wizard.model.remedy import RemedyKey
+from wizard.model.site_loss import describe_either_room, site_failovers, survives_loss_of_any_site
+from wizard.model.site_settings import with_site_settings_in_groups
 from wizard.model.text import Text
 from wizard.model.units import Exact
 
@@ -72,8 +74,8 @@ def failure_scenarios(offer: Offer) -> Iterator[FailureScenario]:
         yield from _hardware_scenarios(offer)
     if offer.design.relies_on_existing_backup:
         event = Text("Deletion, fire, ransomware")
-        if offer.design.recovery.site_rto_minutes is not None:
-            yield _fire_scenario(offer)
+        yield from _site_failover_scenarios(offer.design)
+        if _has_failover_for_every_site(offer.design):
             event = Text("Deletion, ransomware")
         yield FailureScenario(NOT_COVERED, event, (unchecked_backup_notice(offer.design.backup_product),), "backup")
     else:
@@ -86,12 +88,12 @@ def _hardware_scenarios(offer: Offer) -> Iterator[FailureScenario]:
     yield from _server_scenarios(offer, designs)
     if any(design.storage.kind == "external" for design in designs):
         consequence = Text("The servers that use it are down until it is repaired.")
-        event = Text("The storage fails in both rooms") if offer.design.rooms else Text("The storage fails completely")
+        is_mirrored = all(design.rooms for design in designs if design.storage.kind == "external")
+        event = Text("The storage fails in both rooms") if is_mirrored else Text("The storage fails completely")
         yield FailureScenario(WORK_STOPS, event, (consequence,))
-    if not offer.design.recovery.site_loss_survived:
-        yield FailureScenario(
-            WORK_STOPS, Text("The power fails"), (Text("Without a UPS, work stops until power is restored."),)
-        )
+    if not survives_loss_of_any_site(offer.design):
+        event = Text("The power fails at another site") if offer.design.failover_rooms else Text("The power fails")
+        yield FailureScenario(WORK_STOPS, event, (Text("Without a UPS, work stops until power is restored."),))
 
 
 def _drive_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[FailureScenario]:
@@ -113,15 +115,19 @@ def _server_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failu
         matching = [design for design in designs if design.compute.plans_failure == reserve]
         if not matching:
             continue
-        sites = [site.site for site in offer.design.active_sites if site.design.compute.plans_failure == reserve]
+        clusters = [site for site in offer.design.active_sites if site.design.compute.plans_failure == reserve]
+        sites = [name for site in clusters for name in site.design.rooms or (site.site,)]
         event = _SERVER_FAILS
         if len(matching) < len(designs):
             event = Text(
                 "A server fails ({sites})",
-                sites=abbreviate_names([truncate_line(site, _MAX_SITE_NAME_LENGTH) for site in sites]),
+                sites=abbreviate_names(
+                    [truncate_line(cluster_label(site), _MAX_SITE_NAME_LENGTH) for site in clusters]
+                ),
             )
         follows = [_describe_downtime(matching, reserve=reserve), _describe_data_loss(offer, matching)]
-        groups = [group for group in offer.project.workload.groups if not sites or group.site in (None, *sites)]
+        workload = with_site_settings_in_groups(offer.project).workload
+        groups = [group for group in workload.groups if not sites or group.site in (None, *sites)]
         if reserve and (waiting := sum(group.count for group in groups if group.ha is False)):
             follows.append(
                 Text("{n:less critical system|less critical systems} may have to wait for the repair.", n=waiting)
@@ -158,7 +164,9 @@ def _describe_lost_work(minutes: Exact | int) -> Text:
 
 def _data_loss_scenarios(offer: Offer) -> Iterator[FailureScenario]:
     backup, deleted, attack = offer.sized.backup, Text("Files are deleted"), Text("Ransomware attack")
-    yield _fire_scenario(offer)
+    yield from _site_failover_scenarios(offer.design)
+    if not _has_failover_for_every_site(offer.design):
+        yield _branch_fire_scenario(offer) if offer.design.recovery.site_loss_survived else _fire_scenario(offer)
     if backup is None:
         yield FailureScenario(NOT_COVERED, deleted, (Text("Backup is not included."),), "backup")
     else:
@@ -171,25 +179,47 @@ def _data_loss_scenarios(offer: Offer) -> Iterator[FailureScenario]:
             yield FailureScenario(NOT_COVERED, attack, (Text("An attacker could delete the backups too."),), "offline")
 
 
-def _site_failover_scenario(design: Design, minutes: int) -> FailureScenario:
-    """Return the loss of a site whose VMs run elsewhere after ``minutes``."""
-    event, time, standby = Text("A whole site fails"), approximate_duration(minutes), design.standby
-    lost = _describe_lost_work(design.recovery.site_rpo_minutes or 0)
-    if standby is None:
-        return FailureScenario(WORK_CONTINUES, event, (Text("Another site takes over after {time}.", time=time), lost))
-    failover = Text("Failover is manual: work resumes on the standby servers after {time}.")
-    if standby.site is None:
-        failover = Text("Failover is manual: work resumes at another site after {time}.")
-    consequences = [failover.filled(time=time), lost]
-    if standby.unprotected_guests:
-        consequences.append(Text("{n:VM is|VMs are} not covered.", n=standby.unprotected_guests))
-    return FailureScenario(WORK_STOPS, event, tuple(consequences))
+def _has_failover_for_every_site(design: Design) -> bool:
+    return survives_loss_of_any_site(design) or any(not failover.rooms for failover in site_failovers(design))
+
+
+def _site_failover_scenarios(design: Design) -> Iterator[FailureScenario]:
+    """Yield the loss of a site whose VMs then run elsewhere: in another room, or at the standby site."""
+    standby, event = design.standby, Text("A whole site fails")
+    for failover in site_failovers(design):
+        time, lost = approximate_duration(failover.rto_minutes), _describe_lost_work(failover.rpo_minutes or 0)
+        if failover.rooms:
+            rooms = tuple(truncate_line(room, _MAX_SITE_NAME_LENGTH) for room in failover.rooms)
+            takeover = Text("Another of these sites takes over after {time}.", time=time)
+            yield FailureScenario(
+                WORK_CONTINUES, Text("{site} fails", site=describe_either_room(rooms)), (takeover, lost)
+            )
+            together = join_with_and([Text("{name}", name=room) for room in rooms])
+            event = Text("{sites} fail together, or another site") if design.is_fleet else Text("{sites} fail together")
+            event = event.filled(sites=together)
+        elif failover.is_automatic or standby is None:
+            yield FailureScenario(
+                WORK_CONTINUES, event, (Text("Another site takes over after {time}.", time=time), lost)
+            )
+        else:
+            manual = Text("Failover is manual: work resumes on the standby servers after {time}.")
+            if standby.site is None:
+                manual = Text("Failover is manual: work resumes at another site after {time}.")
+            uncovered = [Text("{n:VM is|VMs are} not covered.", n=standby.unprotected_guests)]
+            consequences = (manual.filled(time=time), lost, *(uncovered if standby.unprotected_guests else ()))
+            yield FailureScenario(WORK_STOPS, event, consequences)
+
+
+def _branch_fire_scenario(offer: Offer) -> FailureScenario:
+    """Return the loss of a site beside a cluster that spans rooms; the backup servers are in those rooms."""
+    event = Text("Fire or theft at another site")
+    if offer.sized.backup is None:
+        return FailureScenario(NOT_COVERED, event, (Text("The data is lost along with the servers."),))
+    return FailureScenario(WORK_STOPS, event, (Text("You need new servers. A backup is safe off site."),))
 
 
 def _fire_scenario(offer: Offer) -> FailureScenario:
     backup, recovery, fire = offer.sized.backup, offer.design.recovery, Text("Fire or theft")
-    if recovery.site_rto_minutes is not None:
-        return _site_failover_scenario(offer.design, recovery.site_rto_minutes)
     if backup is None:
         return FailureScenario(NOT_COVERED, fire, (Text("The data is lost along with the servers."),))
     if backup.copy_rule is not None and backup.copy_rule.offsite:
@@ -200,6 +230,6 @@ def _fire_scenario(offer: Offer) -> FailureScenario:
             WORK_STOPS, fire, (Text("You need new servers. Only backups that you keep off site are safe."),), "offsite"
         )
     consequence = Text("Both data and backups are lost.")
-    if len({nodes.site for nodes in offer.sized.nodes if nodes.role == "compute"}) > 1:
+    if offer.design.active_site_count > 1 or offer.design.standby_nodes:
         consequence = Text("At the backup server’s site, both data and backups are lost.")
     return FailureScenario(NOT_COVERED, fire, (consequence,), "offsite")

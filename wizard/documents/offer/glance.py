@@ -27,7 +27,7 @@ from wizard.documents.offer.core_figures import core_figure_blocks
 from wizard.documents.offer.existing_servers import describe_existing_verdict, describe_work
 from wizard.documents.offer.price import SUMS_ANCHOR
 from wizard.documents.offer.replication import replication_section
-from wizard.documents.offer.site_figures import highest_site_power, short_site_name, sites_by_capacity
+from wizard.documents.offer.site_figures import short_cluster_name, sites_by_capacity
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import Level
 from wizard.model.design import Design
@@ -43,6 +43,7 @@ from wizard.model.names import (
 from wizard.model.offer import SPECIFIED_NOTICE, BillGroup, solution_title
 from wizard.model.pools import describe_pools, stated_pools
 from wizard.model.project import Topology
+from wizard.model.site_settings import with_site_settings_in_groups
 from wizard.model.text import Text
 from wizard.model.units import Exact
 
@@ -87,7 +88,8 @@ def glance_chapter(source: DocumentSource) -> Iterable[Block]:
                 "Checked against {n:VM|VMs} as you described them. The technical annex is available on request.",
                 n=offer.assessment.demand.guests,
             )
-        if stopped := sum(group.count for group in offer.project.workload.groups if group.disks_only):
+        groups = with_site_settings_in_groups(offer.project).workload.groups
+        if stopped := sum(group.count for group in groups if group.disks_only):
             text = Text("For {n:powered-off VM|powered-off VMs}, only storage is planned.", n=stopped)
             basis = join_texts((basis, text), " ")
         yield Paragraph(render(basis), "small")
@@ -178,7 +180,7 @@ def _key_figures(source: DocumentSource, *, brief: bool) -> Iterable[Block]:
 def _node_figure(source: DocumentSource) -> KeyFigure:
     design, formatter, render = source.offer.design, source.formatter, source.formatter.render
     count = sum(nodes.count for nodes in design.active_nodes)
-    sites = len({nodes.site for nodes in design.active_nodes})
+    sites = design.active_site_count
     notes = [Text("at {n:site|sites}", n=sites) if sites > 1 else Text("at one site")]
     if standby := sum(nodes.count for nodes in design.standby_nodes):
         notes.append(Text("plus {n} on standby", n=standby))
@@ -193,7 +195,7 @@ def _stated_site(source: DocumentSource) -> tuple[str, DocumentSource]:
     design = source.offer.design
     if design.storage.specified and (sites := sites_by_capacity(design)):
         number = [site.site for site in design.per_site].index(sites[-1].site) + 1
-        return short_site_name(sites[-1].site), source.for_site(number)
+        return short_cluster_name(sites[-1]), source.for_site(number)
     return "", source
 
 
@@ -286,10 +288,10 @@ def _power_figures(source: DocumentSource) -> Iterable[KeyFigure]:
     design, formatter, render = source.offer.design, source.formatter, source.formatter.render
     watts, units = design.power.typical_watts, design.power.rack_units
     note = formatter.quantity(units, "U") if units else ""
-    if (highest := highest_site_power(design)) is not None:
-        watts = highest.typical_watts
+    if design.rooms and design.locations:
+        watts = max(location.power.typical_watts for location in design.locations)
         note = render(Text("per site, highest value"))
-    elif len(design.per_site) > 1:
+    elif design.has_several_locations or design.per_site:
         note = render(Text("all sites together"))
     if watts:
         title = Text("Additional power draw") if design.keeps_servers else Text("Typical power draw")

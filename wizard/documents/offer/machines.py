@@ -14,8 +14,10 @@ from wizard.documents.blocks import (
     Table,
     truncate_line,
 )
+from wizard.documents.locations import location_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import DriveSet, NodeSet, StorageSystem
+from wizard.model.design import Cluster
 from wizard.model.names import (
     DRIVE_USE_LABELS,
     ENDPOINT_LABELS,
@@ -49,15 +51,13 @@ def machine_blocks(source: DocumentSource) -> Iterable[Block]:
         yield Paragraph(render(Text("and {n:more row|more rows}", n=len(groups) - MAX_DESIGN_ROWS)), "small")
 
 
-def _storage_systems(source: DocumentSource) -> dict[StorageSystem, list[str]]:
-    """Return each purchased storage system with its sites."""
+def _storage_systems(source: DocumentSource) -> dict[StorageSystem, list[Cluster]]:
+    """Return each purchased storage system with the clusters that have one."""
     design = source.offer.design
-    sites_by_system: dict[StorageSystem, list[str]] = {}
-    for site_design in [entry.design for entry in design.per_site] or [design]:
-        if site_design.storage_system is not None:
-            sites_by_system.setdefault(site_design.storage_system, []).append(
-                truncate_line(site_design.nodes[0].site or "–", _MAX_NAME_LENGTH)
-            )
+    sites_by_system: dict[StorageSystem, list[Cluster]] = {}
+    for cluster in design.clusters:
+        if (system := cluster.design.storage_system) is not None:
+            sites_by_system.setdefault(system, []).append(cluster)
     return sites_by_system
 
 
@@ -66,9 +66,13 @@ def _storage_system_name(system: StorageSystem, source: DocumentSource) -> str:
     return f"{source.formatter.label_for(ENDPOINT_LABELS, 'array')}: {name}"
 
 
-def _storage_system_row(system: StorageSystem, sites: list[str], source: DocumentSource) -> Row:
-    site = (source.formatter.render(abbreviate_names(sites)),) if has_sites(source) else ()
-    return Row((len(sites), _storage_system_name(system, source), *site, None, None), links=("storage",))
+def _storage_system_row(system: StorageSystem, clusters: list[Cluster], source: DocumentSource) -> Row:
+    names = [location_name(cluster.nodes[0].site, source.formatter, cluster.count) or "–" for cluster in clusters]
+    site = (source.formatter.render(abbreviate_names(names)),) if has_sites(source) else ()
+    return Row(
+        (sum(cluster.count for cluster in clusters), _storage_system_name(system, source), *site, None, None),
+        links=("storage",),
+    )
 
 
 def _drives_table(owners: Iterable[tuple[Cell, tuple[DriveSet, ...]]], source: DocumentSource) -> Table:
@@ -107,9 +111,9 @@ def _machine_row(group: list[NodeSet], source: DocumentSource) -> Row:
         role = formatter.render(Text("{role} (existing)", role=role))
     name = ": ".join(filter(None, (role, truncate_line(formatter.part_name(nodes.platform_text), _MAX_NAME_LENGTH))))
     memory = nodes.memory_bytes or None  # An unspecified size is unknown, not zero.
-    sites = formatter.render(
-        abbreviate_names([truncate_line(node_set.site or "–", _MAX_NAME_LENGTH) for node_set in group])
-    )
+    counts = {site.site: site.count for site in source.offer.design.per_site if nodes.role == "compute"}
+    names = (location_name(one.site, formatter, counts.get(one.site or "", 1)) or "–" for one in group)
+    sites = formatter.render(abbreviate_names(list(dict.fromkeys(names))))
     site = (sites,) if has_sites(source) else ()
     count_link, memory_link = _machine_links(nodes, source)
     links = (count_link, None, *([None] * len(site)), None, memory_link)
@@ -121,7 +125,8 @@ def _machine_links(nodes: NodeSet, source: DocumentSource) -> tuple[str | None, 
     design = source.offer.design
     match nodes.role:
         case "compute":
-            site = next((n for n, entry in enumerate(design.per_site, 1) if entry.site == nodes.site), None)
+            numbered = enumerate(design.per_site, start=1)
+            site = next((n for n, entry in numbered if nodes.site in (entry.site, *entry.design.rooms)), None)
             site_source = source if site is None else source.for_site(site)
             cores = site_source.link_to(site_source.offer.design.compute.cores_after_failure)
             return cores, site_source.link_to(nodes.guest_memory_bytes) or cores

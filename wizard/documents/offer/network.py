@@ -6,14 +6,15 @@ from collections.abc import Callable, Iterable
 
 from wizard.documents.blocks import Block, Column, Fact, FactList, Heading, Paragraph, Row, Table
 from wizard.documents.formatting import NBSP
+from wizard.documents.locations import equal_locations_title
 from wizard.documents.offer.cabling import traffic_section
 from wizard.documents.offer.replication import replication_section, site_loss_facts
-from wizard.documents.offer.site_figures import short_site_name
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.assessment import Power, Quorum, Recovery
-from wizard.model.bought import SitePower
+from wizard.model.assessment import Quorum, Recovery
+from wizard.model.bought import Power
 from wizard.model.cabling import Contention
 from wizard.model.failures import NO_PROMISE_NOTICE
+from wizard.model.location import Location
 from wizard.model.names import NETWORK_LABELS, TRAFFIC_LABELS, abbreviate_names, join_labels
 from wizard.model.text import Text
 
@@ -83,7 +84,7 @@ def _contention_fact(contention: Contention, source: DocumentSource) -> Fact:
 
 
 def recovery_chapter(source: DocumentSource) -> Iterable[Block]:
-    """Yield the quorum, recovery and power chapter; for a fleet, worst case and totals, then each site type."""
+    """Yield the quorum, recovery and power chapter; for a fleet, worst case and power, then each site type."""
     design, render = source.offer.design, source.formatter.render
     standalone = all(part.quorum.votes < 2 for part in (design, *(site.design for site in design.per_site)))
     title = Text("Recovery and power") if standalone else Text("Quorum, recovery and power")
@@ -92,7 +93,7 @@ def recovery_chapter(source: DocumentSource) -> Iterable[Block]:
         yield from _recovery_blocks(source)
         return
     yield _recovery_summary(source)
-    yield FactList((*_recovery_facts(design.recovery, source), *_power_facts(design.power, source)))
+    yield FactList((*_recovery_facts(design.recovery, source), *_power_facts(source)))
     yield from replication_section(source)
     yield from _site_sections(source, "recovery", _recovery_blocks)
 
@@ -109,7 +110,7 @@ def _recovery_blocks(source: DocumentSource) -> Iterable[Block]:
         (
             *_quorum_facts(design.quorum, source),
             *_recovery_facts(design.recovery, source),
-            *_power_facts(design.power, source),
+            *(_power_facts(source) if source.site is None else ()),
         )
     )
 
@@ -125,9 +126,10 @@ def _site_sections(
         if source.representative_sites.get(number, number) == number
     ]
     for number in numbers[:MAX_SITE_TYPES]:
-        names = [source.site_label(name, _MAX_NAME_LENGTH) for name in source.identical_site_names(number)]
+        sites = source.identical_sites(number)
+        names = [source.site_label(site, _MAX_NAME_LENGTH) for site in sites]
         yield Heading(2, render(abbreviate_names(names)), f"{anchor}-{number}")
-        if len(names) > 1:
+        if sum(site.count for site in sites) > 1:
             yield Paragraph(source.identical_sites_note(names))
         yield from build_blocks(source.for_site(number))
     if len(numbers) > MAX_SITE_TYPES:
@@ -182,27 +184,38 @@ def _recovery_facts(recovery: Recovery, source: DocumentSource) -> Iterable[Fact
             details = (f"{render(part.text)}: {formatter.seconds(part.seconds)}" for part in parts)
             yield Fact(render(title), "; ".join(details), anchor)
     if len(source.offer.project.sites) > 1 and source.site is None:
-        yield Fact(render(Text("Automatic failover if a site is lost")), formatter.yes_no(recovery.site_loss_survived))
+        answer = formatter.yes_no(recovery.site_loss_survived)
+        if recovery.site_loss_survived and source.offer.design.is_fleet:
+            answer = source.format_sentence(
+                Text("only for {sites}", sites=", ".join(source.offer.design.failover_rooms))
+            )
+        yield Fact(render(Text("Automatic failover if a site is lost")), answer)
     if source.site is None and source.offer.design.standby is None:  # A standby site has its own section.
         yield from site_loss_facts(source)
 
 
-def _power_facts(power: Power, source: DocumentSource) -> Iterable[Fact]:
-    render, number = source.formatter.render, source.formatter.number
-    if source.offer.design.keeps_servers:
+def _power_facts(source: DocumentSource) -> Iterable[Fact]:
+    """Yield power, heat and rack space at each location, equal ones together; for a fleet, the totals first."""
+    design, formatter, render = source.offer.design, source.formatter, source.formatter.render
+    if design.keeps_servers:
         yield Fact(render(Text("Existing servers")), render(Text("not included in power, heat and rack space")))
-    if not power.maximum_watts:
-        return
-    draws: tuple[Power | SitePower, ...] = power.sites or (power,)
-    for draw in draws:
-        titles = [Text("Power, typical and maximum"), Text("Heat output")]
-        if isinstance(draw, SitePower):
-            site = short_site_name(draw.site or "") or Text("Shared machines")
-            titles = [Text("{site}: {text}", site=site, text=title) for title in titles]
-        watts = f"{number(draw.typical_watts)}\u00a0W, {number(draw.maximum_watts)}\u00a0W"
-        yield Fact(render(titles[0]), watts, source.link_to(draw.typical_watts))
-        heat = source.formatter.heat(draw.maximum_watts, draw.heat_btu_per_hour)
-        yield Fact(render(titles[1]), heat, source.link_to(draw.heat_btu_per_hour))
-    if power.rack_units:
-        height = source.formatter.quantity(power.rack_units, "U")
-        yield Fact(render(Text("Rack space")), height, source.link_to(power.rack_units))
+    if design.per_site or not design.has_several_locations:
+        yield from _draw_facts(design.power, "", source)
+    by_power: dict[Power, list[Location]] = {}
+    for location in design.locations if design.has_several_locations else ():
+        by_power.setdefault(location.power, []).append(location)
+    for power, locations in list(by_power.items())[:MAX_SITE_TYPES]:
+        yield from _draw_facts(power, equal_locations_title(locations, design, formatter), source)
+
+
+def _draw_facts(power: Power, place: str, source: DocumentSource) -> Iterable[Fact]:
+    formatter, number = source.formatter, source.formatter.number
+    watts = f"{number(power.typical_watts)}{NBSP}W, {number(power.maximum_watts)}{NBSP}W"
+    for title, value, figure in (
+        (Text("Power, typical and maximum"), watts, power.typical_watts),
+        (Text("Heat output"), formatter.heat(power.maximum_watts, power.heat_btu_per_hour), power.heat_btu_per_hour),
+        (Text("Rack space"), formatter.quantity(power.rack_units, "U"), power.rack_units),
+    ):
+        if figure:
+            label = Text("{site}: {text}", site=place, text=title) if place else title
+            yield Fact(formatter.render(label), value, source.link_to(figure))

@@ -22,6 +22,7 @@ from wizard.model.names import unchecked_backup_notice
 from wizard.model.offer import blocker_notice
 from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, describe_room
 from wizard.model.project import Topology
+from wizard.model.site_loss import describe_either_room, survives_loss_of_any_site
 from wizard.model.text import Text
 
 _TOPOLOGY_DESCRIPTIONS: Final[Mapping[str, Text]] = {
@@ -77,6 +78,8 @@ def describe_design_plainly(design: Design) -> Text:
     if design.topology is None:
         return Text("Items as sent") if design.has_items_only else Text("Your existing servers stay as they are.")
     description = describe_topology_plainly(design.main_cluster.topology or design.topology)
+    if design.is_fleet and any(cluster.design.quorum.votes > 1 for cluster in design.clusters):
+        description = Text("Separate servers or clusters at the sites, all managed centrally.")
     if design.standby_nodes:
         return Text("{description} Standby servers at another site can take over.", description=description)
     if design.rooms and design.topology is not Topology.STRETCH_CEPH:
@@ -123,9 +126,12 @@ def describe_consequences(design: Design) -> list[Text]:
     if design.has_items_only:
         return []
     statements = _describe_server_failure(design) if design.has_nodes else []
-    if design.recovery.site_loss_survived:
+    if design.recovery.site_loss_survived and design.is_fleet:
+        text = Text("If {site} is lost, work is only briefly interrupted. This does not apply to the other sites.")
+        statements.append(text.filled(site=describe_either_room(design.failover_rooms)))
+    if survives_loss_of_any_site(design):
         statements.append(Text("Even if a whole site is lost, work is only briefly interrupted."))
-    elif (minutes := design.recovery.site_rto_minutes) is not None:
+    elif design.standby is not None and (minutes := design.recovery.site_rto_minutes) is not None:
         text = Text("If a site is lost, failover is manual: work resumes at another site after {time}.")
         statements.append(text.filled(time=approximate_duration(minutes)))
     elif design.relies_on_existing_backup:

@@ -16,7 +16,14 @@ from wizard.documents.blocks import (
     group_anchor,
     truncate_line,
 )
-from wizard.documents.offer.bill import bill_table, discount_label, group_title, open_items_notice, options_section
+from wizard.documents.offer.bill import (
+    bill_table,
+    discount_label,
+    group_title,
+    grouped_branches_notice,
+    open_items_notice,
+    options_section,
+)
 from wizard.documents.offer.source import ESTIMATED_MARK, STALE_MARK, DocumentSource
 from wizard.model.licence_notes import licence_note
 from wizard.model.offer import Offer
@@ -34,6 +41,7 @@ def price_chapters(source: DocumentSource) -> Iterable[Block]:
     notes = (
         render(Text("All prices in {currency}, net of VAT.", currency=source.offer.currency)),
         *totals_scope_notes(source),
+        *grouped_branches_notice(source),
         *price_mark_legend(source),
         *open_items_notice(source),
     )

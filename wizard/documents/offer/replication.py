@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.documents.blocks import Block, Fact, FactList, Heading, Paragraph
-from wizard.documents.offer.site_figures import short_site_name
+from wizard.documents.locations import location_name
 from wizard.documents.offer.source import DocumentSource
+from wizard.model.site_loss import site_failovers
 from wizard.model.standby import Standby, StandbyLink, describe_bandwidth, describe_coverage, describe_replication
 from wizard.model.text import Text
 
@@ -36,7 +37,9 @@ def replication_facts(source: DocumentSource, standby: Standby, max_links: int |
 
 
 def _link_facts(source: DocumentSource, link: StandbyLink) -> Iterator[Fact]:
-    render, site = source.formatter.render, short_site_name(link.site)
+    render, site = source.formatter.render, location_name(link.site, source.formatter, link.count)
+    if link.count > 1:
+        site = render(Text("{sites}, each", sites=site))
     yield source.linked_fact(Text("Line from {site}", site=site), render(describe_bandwidth(link)), link.mbps_needed)
     hours = render(Text("about {n:hour|hours}", n=link.first_copy_hours))
     yield source.linked_fact(Text("First copy from {site}", site=site), hours, link.first_copy_hours)
@@ -44,12 +47,16 @@ def _link_facts(source: DocumentSource, link: StandbyLink) -> Iterator[Fact]:
 
 def site_loss_facts(source: DocumentSource) -> Iterator[Fact]:
     """Yield the data loss and recovery time after the loss of a site, as far as they are known."""
-    recovery, formatter = source.offer.design.recovery, source.formatter
-    if source.has_blockers:
-        return
-    if (lost := recovery.site_rpo_minutes) is not None:
+    design, formatter = source.offer.design, source.formatter
+    failovers = site_failovers(design)
+    if not failovers and not source.has_blockers and (lost := design.recovery.site_rpo_minutes) is not None:
         yield source.linked_fact(Text("Data loss on site failure"), formatter.minutes(lost), lost)
-    if (time := recovery.site_rto_minutes) is not None:
-        text = Text("{time}, automatic failover") if recovery.site_loss_survived else Text("{time}, manual failover")
+    for failover in failovers:
+        lost, time = failover.rpo_minutes, failover.rto_minutes
+        if lost is not None:
+            yield source.linked_fact(
+                failover.at_rooms(Text("Data loss on site failure")), formatter.minutes(lost), lost
+            )
+        text = Text("{time}, automatic failover") if failover.is_automatic else Text("{time}, manual failover")
         value = formatter.render(text.filled(time=formatter.minutes(time)))
-        yield source.linked_fact(Text("Recovery after site failure"), value, time)
+        yield source.linked_fact(failover.at_rooms(Text("Recovery after site failure")), value, time)

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 
 from wizard.documents.blocks import (
+    UNKNOWN_MARK,
     Block,
     Column,
     Fact,
@@ -19,17 +20,17 @@ from wizard.documents.blocks import (
     truncate_line,
 )
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH
+from wizard.documents.offer.same_sites import MIN_BRANCHES_TO_MERGE
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.measured import total_measured_use
-from wizard.model.names import OFFSITE_LABELS, ROLE_LABELS, STORAGE_LABELS, abbreviate_names
-from wizard.model.pin_table import describe_pinned_properties
-from wizard.model.project import Availability, Backup, ExternalStorage, GuestGroup, Keep, SiteLink
+from wizard.model.names import OFFSITE_LABELS, ROLE_LABELS, STORAGE_LABELS, abbreviate_names, join_texts, site_label
+from wizard.model.pin_table import PINS, describe_pin, describe_pinned_properties
+from wizard.model.project import Availability, Backup, ExternalStorage, GuestGroup, Keep, Site, SiteLink
+from wizard.model.site_settings import branch_count, with_site_settings_in_groups
 from wizard.model.standard import STANDARD_LABELS
 from wizard.model.text import Text
 
 MAX_GROUP_ROWS = 40
-MIN_BRANCHES_TO_MERGE = 3
-"""From this count on, branches share one row."""
 _MAX_NAME_LENGTH = 80
 
 
@@ -67,7 +68,11 @@ def _workload_table(source: DocumentSource) -> Table:
             *((_format_measured_use(group, source),) if measured else ()),
         )
         rows.append(Row((*cells, _format_sites(members, source)) if has_sites else cells))
-    rest = [group for members in merged[MAX_GROUP_ROWS:] for group in members]
+    rest = [
+        group.model_copy(update={"count": group.count * branch_count(source.offer.project, group.site)})
+        for members in merged[MAX_GROUP_ROWS:]
+        for group in members
+    ]
     if rest:
         label = render(Text("and {n:more group|more groups}, combined", n=len(rest)))
         cells = (
@@ -129,10 +134,11 @@ def _merge_identical_groups(groups: Sequence[GuestGroup]) -> list[list[GuestGrou
 def _format_sites(members: Sequence[GuestGroup], source: DocumentSource) -> str:
     """Return a group's site, or the number and names of its sites."""
     names = [truncate_line(group.site or "–", _MAX_NAME_LENGTH) for group in members]
-    if len(names) == 1:
+    count = sum(branch_count(source.offer.project, group.site) for group in members)
+    if count == 1:
         return names[0]
     render = source.formatter.render
-    return render(Text("at each of {n:site|sites}: {sites}", n=len(names), sites=abbreviate_names(names)))
+    return render(Text("at each of {n:site|sites}: {sites}", n=count, sites=abbreviate_names(names)))
 
 
 def _demand_paragraph(source: DocumentSource) -> Block:
@@ -158,7 +164,7 @@ def _demand_paragraph(source: DocumentSource) -> Block:
 def _measured_use_blocks(source: DocumentSource) -> Iterable[Block]:
     """Yield the measured use of the VMs, and whether they are sized by use or by allocation."""
     use, reserve = (
-        total_measured_use(source.offer.project.workload.groups),
+        total_measured_use(with_site_settings_in_groups(source.offer.project).workload.groups),
         source.offer.assessment.demand.reserve_percent,
     )
     if use is None:
@@ -208,7 +214,13 @@ def _sites_section(source: DocumentSource) -> Iterable[Block]:
     if not project.sites:
         return
     yield Heading(2, render(Text("Sites")), "sites")
-    yield Table((Column(render(Text("Site")), weight=2), Column(render(Text("Role")))), tuple(_site_rows(source)))
+    rows = list(_site_rows(source))
+    titles = (Text("Site"), Text("Role"), Text("High availability"), Text("Specified hardware"))
+    shown = [number for number in range(len(titles)) if any(row[number] for row in rows)]
+    yield Table(
+        tuple(Column(render(titles[number]), weight=2 if number in (0, 3) else 1) for number in shown),
+        tuple(Row(tuple(row[number] or UNKNOWN_MARK for number in shown)) for row in rows),
+    )
     if project.site_links:
         links = tuple(_link_rows(source))
         columns = (
@@ -221,19 +233,29 @@ def _sites_section(source: DocumentSource) -> Iterable[Block]:
             yield Paragraph(render(Text("and {n:more row|more rows}", n=len(links) - MAX_GROUP_ROWS)), "small")
 
 
-def _site_rows(source: DocumentSource) -> Iterator[Row]:
-    """Yield a row per site, merging many branches into one row with their count."""
+def _site_rows(source: DocumentSource) -> Iterator[tuple[str, ...]]:
+    """Yield name, role, HA setting and pins of each site; many branches with the same settings share a row."""
     formatter, sites = source.formatter, source.offer.project.sites
-    branches = [site for site in sites if site.role == "branch"]
-    merged = len(branches) >= MIN_BRANCHES_TO_MERGE
+    alike: dict[Site, list[Site]] = {}
     for site in sites:
-        if not merged or site.role != "branch":
-            yield Row((truncate_line(site.name, _MAX_NAME_LENGTH), formatter.label_for(ROLE_LABELS, site.role)))
-        elif site is branches[0]:
-            names = truncate_line(
-                ", ".join(truncate_line(branch.name, _MAX_NAME_LENGTH) for branch in branches), MAX_SENTENCE_LENGTH
+        alike.setdefault(
+            site.model_copy(update={"name": "", "count": 1}) if site.role == "branch" else site, []
+        ).append(site)
+    parts = source.offer.design.configuration.parts()
+    for group in alike.values():
+        for members in [group] if len(group) >= MIN_BRANCHES_TO_MERGE else ([site] for site in group):
+            first, count = members[0], sum(site.count for site in members)
+            names = ", ".join(truncate_line(site.name, _MAX_NAME_LENGTH) for site in members)
+            pins = [
+                describe_pin(name, getattr(first.preferences, name), parts)
+                for name in first.preferences.pinned(tuple(PINS))
+            ]
+            yield (
+                truncate_line(names, MAX_SENTENCE_LENGTH),
+                site_label(formatter.label_for(ROLE_LABELS, first.role), count),
+                "" if first.ha is None else formatter.yes_no(first.ha),
+                source.format_sentence(join_texts(pins)),
             )
-            yield Row((names, f"{len(branches)} × {formatter.label_for(ROLE_LABELS, site.role)}"))
 
 
 def _link_rows(source: DocumentSource) -> Iterator[Row]:

@@ -95,7 +95,8 @@ def _excluded_items(source: DocumentSource) -> Iterator[Text]:
         yield Text("Other licences, including CALs")
     else:
         yield Text("Licences for operating systems and applications")
-    yield Text("Changes to your network")
+    has_links = any(location.links for location in source.offer.design.locations)
+    yield Text("Changes to your network, and links between locations") if has_links else Text("Changes to your network")
     for group, label in (
         (
             "services",

@@ -1,11 +1,13 @@
-"""Capacity and power per site: one site can use neither the storage nor the power supply of another."""
+"""Capacity per site: one site cannot use the storage of another."""
 
 from __future__ import annotations
+
+from dataclasses import replace
 
 from wizard.documents.blocks import truncate_line
 from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.model.assessment import Design, SiteDesign
-from wizard.model.bought import Power, SitePower
+from wizard.model.names import cluster_label
 from wizard.model.pools import describe_room
 from wizard.model.text import Text
 
@@ -15,10 +17,14 @@ def short_site_name(name: str) -> str:
     return truncate_line(name, MAX_NAME_LENGTH // 2)
 
 
+def short_cluster_name(site: SiteDesign) -> str:
+    """Return the name of a fleet's site, or of the rooms that its cluster spans, for running text."""
+    return short_site_name(cluster_label(replace(site, count=1)))
+
+
 def sites_by_capacity(design: Design) -> list[SiteDesign]:
     """Return the active sites of a fleet whose storage is known, smallest first; none unless there are several."""
-    sites = design.active_sites
-    known = (site for site in sites if site.design.storage.specified and len(sites) > 1)
+    known = (site for site in design.active_sites if site.design.storage.specified and design.is_fleet)
     return sorted(known, key=lambda site: site.design.storage.usable_bytes)
 
 
@@ -27,25 +33,11 @@ def describe_site_capacity(design: Design) -> Text | None:
     if not (sites := sites_by_capacity(design)):
         return None
     least, most = (describe_room(site.design.storage) for site in (sites[0], sites[-1]))
-    if str(least) == str(most):
+    if str(least) == str(most) and not design.failover_rooms:
         return Text("Each site has its own storage, with room for about {room}.", room=most)
-    return Text(
-        "Each site has its own storage, from about {least} ({smallest}) to {most} ({largest}).",
-        least=least,
-        smallest=short_site_name(sites[0].site),
-        most=most,
-        largest=short_site_name(sites[-1].site),
+    text = Text("Each site has its own storage, from about {least} ({smallest}) to {most} ({largest}).")
+    if design.failover_rooms:
+        text = Text("Storage is separate, from about {least} ({smallest}) to {most} ({largest}).")
+    return text.filled(
+        least=least, smallest=short_cluster_name(sites[0]), most=most, largest=short_cluster_name(sites[-1])
     )
-
-
-def power_by_site(design: Design) -> dict[str, Power | SitePower]:
-    """Return the power by site name; empty for one site. The shared machines of a fleet are not included."""
-    if design.per_site:
-        return {site.site: site.design.power for site in design.per_site}
-    return {power.site or "": power for power in design.power.sites}
-
-
-def highest_site_power(design: Design) -> SitePower | None:
-    """Return the site that draws the most power, if one cluster has equipment at several named sites."""
-    named = [power for power in design.power.sites if power.site]
-    return max(named, key=lambda power: power.typical_watts) if len(named) > 1 else None

@@ -13,13 +13,14 @@ from wizard.documents.blocks import UNKNOWN_MARK, Fact, calculation_anchor, trun
 from wizard.documents.drawings.scene import TextMeasurer
 from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS, OFFER_EDITIONS, Edition
-from wizard.documents.offer.same_sites import find_representative_sites, represented_site_names, split_site_key
-from wizard.model.assessment import JudgedTopology
+from wizard.documents.offer.same_sites import find_representative_sites, split_site_key
+from wizard.model.assessment import JudgedTopology, SiteDesign
 from wizard.model.calculation import Calculation, TracedNumber, calculation_of, rename_provenance
 from wizard.model.existing import ExistingAssessment, Extension
 from wizard.model.failures import Downtime, Failure
 from wizard.model.faults import InputFault
-from wizard.model.names import BILL_GROUP_LABELS
+from wizard.model.location import UNNAMED_LOCATIONS
+from wizard.model.names import BILL_GROUP_LABELS, cluster_label
 from wizard.model.offer import Offer, OfferLine, solution_title
 from wizard.model.standby import standby_site_label
 from wizard.model.text import Text
@@ -200,6 +201,11 @@ class DocumentSource:
             else {n: n for n in range(1, len(design.per_site) + 1)}
         )
 
+    @cached_property
+    def location_names(self) -> frozenset[str | None]:
+        """The names of the design's locations, and the fixed ones that a removed item may still have."""
+        return frozenset((*(location.name for location in self.offer.design.locations), *UNNAMED_LOCATIONS))
+
     def for_site(self, number: int) -> DocumentSource:
         """Return a copy restricted to one site of a fleet."""
         design = self.offer.design.per_site[number - 1].design
@@ -207,16 +213,15 @@ class DocumentSource:
             self, offer=replace(self.offer, sized=design), site=self.representative_sites.get(number, number)
         )
 
-    def identical_site_names(self, representative: int) -> list[str]:
-        """Return the names of the sites that ``representative`` stands for."""
-        return represented_site_names(
-            self.representative_sites, representative, [site.site for site in self.offer.design.per_site]
-        )
+    def identical_sites(self, representative: int) -> list[SiteDesign]:
+        """Return the sites that ``representative`` stands for, including itself."""
+        sites = self.offer.design.per_site
+        return [sites[number - 1] for number, first in self.representative_sites.items() if first == representative]
 
-    def site_label(self, name: str, max_length: int) -> str:
-        """Return the shortened name of a site, marked if it is the standby site."""
-        short = truncate_line(name, max_length)
-        return self.formatter.render(standby_site_label(short)) if self.offer.design.is_standby_site(name) else short
+    def site_label(self, site: SiteDesign, max_length: int) -> str:
+        """Return the shortened name of a fleet's cluster, marked if it is at the standby site."""
+        short, is_standby = truncate_line(cluster_label(site), max_length), self.offer.design.is_standby_site(site.site)
+        return self.formatter.render(standby_site_label(short)) if is_standby else short
 
     def identical_sites_note(self, names: list[str]) -> str:
         """Return a sentence that lists identical sites."""

@@ -37,6 +37,8 @@ from wizard.model.configuration import unowned
 from wizard.model.offer import Offer
 from wizard.model.project import Keep
 from wizard.model.selling import missing_subscriptions
+from wizard.model.site_loss import site_failovers, survives_loss_of_any_site
+from wizard.model.site_settings import with_site_settings_in_groups
 from wizard.model.standard import SUBSCRIPTION_LEVELS
 from wizard.model.tender import Amount, Proof
 from wizard.model.text import Text
@@ -71,7 +73,7 @@ def collect_proofs(offer: Offer) -> tuple[Proof, ...]:
 
 
 def _failure_proofs(offer: Offer) -> Iterator[Proof]:
-    design, groups = offer.design, offer.project.workload.groups
+    design, groups = offer.design, with_site_settings_in_groups(offer.project).workload.groups
     all_protected = all(group.ha is not False and group.migratable for group in groups)
     if any(design.is_standby_site(group.site) for group in groups):
         return  # The figures do not cover the standby site's own VMs.
@@ -92,9 +94,8 @@ def _failure_proofs(offer: Offer) -> Iterator[Proof]:
         label = Text("Minimum time to live-migrate all VMs off a server")
         time, amount = duration_value(traffic.evacuation_minutes)
         yield Proof("move", "failure", label, time, amount, scopes=CLUSTER_SCOPES, kinds=frozenset(("live",)))
-    covers_all = all_protected if design.standby is None else not design.standby.unprotected_guests
-    if covers_all and knows_network:
-        yield from _site_proofs(design)
+    if knows_network:
+        yield from _site_proofs(design, all_protected=all_protected)
     drive_states = [
         failure.state for failure in design.failures if failure.what == "drive" and knows_drive_layout(offer)
     ]
@@ -102,20 +103,25 @@ def _failure_proofs(offer: Offer) -> Iterator[Proof]:
         yield Proof("drive failure", "failure", Text("All VMs keep running when a drive fails"), Text("yes"))
 
 
-def _site_proofs(design: Design) -> Iterator[Proof]:
-    """Yield the figures for the loss of a site; only automatic failover tolerates it."""
-    recovery = design.recovery
-    has_unknown_line = design.standby is not None and any(link.mbps_stated is None for link in design.standby.links)
-    if recovery.site_rto_minutes is None or recovery.site_rpo_minutes is None or has_unknown_line:
+def _site_proofs(design: Design, *, all_protected: bool) -> Iterator[Proof]:
+    """Yield the figures for the loss of any one site, if they cover all VMs; only automatic failover tolerates it."""
+    standby, is_automatic = design.standby, survives_loss_of_any_site(design) and all_protected
+    has_full_standby = (
+        standby is not None
+        and not standby.unprotected_guests
+        and all(link.mbps_stated is not None for link in standby.links)
+    )
+    failover = next((one for one in site_failovers(design) if one.is_automatic == is_automatic), None)
+    if failover is None or failover.rpo_minutes is None or not (is_automatic or has_full_standby):
         return
     label = Text("VM recovery time after the loss of a site, with manual failover")
-    if recovery.site_loss_survived:
+    if is_automatic:
         yield Proof("site", "failure", Text("Tolerates the loss of a site"), Text("yes"))
         label = Text("Time until VMs restart automatically after the loss of a site")
-    kinds = frozenset(["automatic"] * recovery.site_loss_survived)
-    yield Proof("site restart", "failure", label, *duration_value(recovery.site_rto_minutes), "at most", kinds=kinds)
+    kinds = frozenset(["automatic"] * is_automatic)
+    yield Proof("site restart", "failure", label, *duration_value(failover.rto_minutes), "at most", kinds=kinds)
     label = Text("Maximum data loss if a site is lost")
-    yield Proof("site loss", "failure", label, *duration_value(recovery.site_rpo_minutes), "at most")
+    yield Proof("site loss", "failure", label, *duration_value(failover.rpo_minutes), "at most")
 
 
 def _restart_proofs(design: Design, *, all_protected: bool) -> Iterator[Proof]:

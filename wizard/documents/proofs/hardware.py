@@ -84,8 +84,12 @@ def core_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
     yield count_proof("cores", "compute", label, design.compute.cores_available, scopes=("guests",))
     if groups and all(server.threads for server in (*stated, *inventory_servers(design))):
         yield per_server_proof("threads", "compute", Text("Threads per server"), [group.threads for group in groups])
-        active = (cluster for cluster in design.configuration.clusters if not design.is_standby_site(cluster.site))
-        total = sum(group.count * group.threads for cluster in active for group in cluster.groups)
+        total = sum(
+            cluster.count * group.count * group.threads
+            for cluster, hardware in zip(design.clusters, design.configuration.clusters, strict=True)
+            for group in hardware.groups
+            if not design.is_standby_site(cluster.site)
+        )
         yield count_proof("threads", "compute", Text("Total threads"), total)
     if all(server.sockets for server in stated) and all(node_set.sockets for node_set in nodes):
         per_socket = [node_set.cores // node_set.sockets for node_set in nodes]
@@ -189,10 +193,14 @@ def _pool_proofs(
         )
 
 
+def _has_external_storage(design: Design) -> bool:
+    return any(cluster.design.storage.kind == "external" for cluster in design.clusters)
+
+
 def _flash_pool_kinds(design: Design, nodes: list[NodeSet]) -> frozenset[str]:
     """Return the attributes of the flash pool of a design that also has hard disks."""
     kinds = frozenset(("flash", "ssd"))
-    if any(site.storage.kind == "external" for site in [site.design for site in design.per_site] or [design]):
+    if _has_external_storage(design):
         return kinds
     names = [name for name in _guest_drive_types(design, nodes) if "nvme" in name or "ssd" in name]
     return kinds | ({"local", "nvme"} if names and all("nvme" in name for name in names) else {"local"})
@@ -225,7 +233,7 @@ def _storage_paths_proof(network: Network, layout: str) -> Proof:
 
 def _drive_medium(design: Design, nodes: list[NodeSet]) -> tuple[frozenset[str], Text | None]:
     """Return the drive type shared by all guest drives."""
-    if design.storage.kind == "external":
+    if _has_external_storage(design):
         return frozenset(), None
     has_hard_disks = any(pool.medium == "disk" for pool in stated_pools(design.storage))
     names = [] if has_hard_disks else _guest_drive_types(design, nodes)

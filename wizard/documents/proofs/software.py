@@ -34,7 +34,7 @@ def software_proofs() -> Iterator[Proof]:
 
 def storage_feature_proofs(design: Design) -> Iterator[Proof]:
     """Yield the features of Ceph or ZFS. Those of a storage system depend on its model and set-up."""
-    storages = [site.design.storage for site in design.per_site] or [design.storage]
+    storages = [cluster.design.storage for cluster in design.clusters]
     kinds = {storage.kind for storage in storages}
     if len(kinds) > 1 or (kind := kinds.pop()) not in _STORAGE_TYPES or any(one.existing for one in storages):
         return

@@ -13,7 +13,7 @@ from functools import partial
 from typing import NamedTuple
 
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.offer.bill import describe_line, group_title, line_kind_label, unit_label
+from wizard.documents.offer.bill import describe_line, group_title, line_kind_label, line_location, unit_label
 from wizard.documents.offer.price import price_mark_legend, tax_notes, totals_scope_notes, with_vat_country
 from wizard.documents.workbook.bill_columns import BillColumn
 from wizard.documents.workbook.writer import (
@@ -136,7 +136,8 @@ def write_bill_sheet(sheet: Worksheet, book: WorkbookWriter) -> BillReferences:
         _write_group(sheet, book, group, rows)
     bill_refs = _write_totals(sheet, book, rows)
     last = _write_footnotes(sheet, book, rows.next_row + 1)
-    sheet.print_area(0, 0, last, BillColumn.VAT)
+    has_locations = any(line.location for line in source.offer.lines)
+    sheet.print_area(0, 0, last, BillColumn.LOCATION if has_locations else BillColumn.VAT)
     sheet.protect("", PROTECTION_OPTIONS)
     return bill_refs
 
@@ -253,6 +254,7 @@ def write_line_prices(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, r
     book.write_text(sheet, row, BillColumn.PART, line.part)
     book.write_text(sheet, row, BillColumn.PART_NUMBER, line.article.number)
     book.write_text(sheet, row, BillColumn.EAN, line.article.ean)
+    book.write_text(sheet, row, BillColumn.LOCATION, line_location(book.source, line))
     book.write_number(
         sheet, row, BillColumn.QUANTITY, line.quantity, NUMBER_FORMAT, **({} if line.in_package else INPUT_STYLE)
     )

@@ -37,3 +37,4 @@ class BillColumn(IntEnum):
     MARK = Text("Mark"), 8.5
     PART_NUMBER = Text("Manufacturer’s number"), 20
     EAN = Text("EAN"), 16
+    LOCATION = Text("Location"), 20

@@ -24,6 +24,7 @@ from wizard.documents.workbook.capacity import write_capacity_sheet
 from wizard.documents.workbook.costing import write_costing_sheet
 from wizard.documents.workbook.drill import write_drill_sheets
 from wizard.documents.workbook.existing_servers import write_existing_server_sheets
+from wizard.documents.workbook.locations import write_locations_sheet
 from wizard.documents.workbook.network import write_network_sheets
 from wizard.documents.workbook.option_comparison import write_option_comparison_sheet
 from wizard.documents.workbook.options import OPTION_WIDTHS, write_options_sheet
@@ -81,6 +82,7 @@ def workbook(offer: Offer, language: Language, tell: ProgressCallback | None = N
     write_summary_sheet(summary, book, bill_refs)
     write_option_comparison_sheet(book)
     write_capacity_sheet(book)
+    write_locations_sheet(book)
     write_network_sheets(book)
     write_drill_sheets(book)
     write_existing_server_sheets(book)

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections import Counter
 
+from wizard.documents.locations import location_name
 from wizard.documents.offer.cabling import cable_cells, cable_runs_by_site
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, cell_ref
 from wizard.model.assessment import Network
 from wizard.model.calculation import with_site_prefix
-from wizard.model.names import NETWORK_LABELS
+from wizard.model.names import NETWORK_LABELS, cluster_label
 from wizard.model.text import Text
 
 _HEADER_ROW = 2
@@ -82,7 +83,7 @@ def _networks_with_sites(source: DocumentSource) -> list[tuple[Network, dict[int
         return [(network, {}) for network in design.networks]
     sites_by_networks: dict[tuple[Network, ...], dict[int, str]] = {}
     for number, site in enumerate(design.per_site, start=1):
-        sites_by_networks.setdefault(site.design.networks, {})[number] = site.site
+        sites_by_networks.setdefault(site.design.networks, {})[number] = cluster_label(site)
     return [(network, sites) for networks, sites in sites_by_networks.items() for network in networks]
 
 
@@ -93,7 +94,15 @@ def _write_cabling_sheet(book: WorkbookWriter) -> None:
     sheet = book.add_sheet(Text("Cabling"), (8, 24, 10, 24, 40, 40, 30, 4, 30, 12))
     titles = (Text("No."), Text("Network"), Text("Gbit/s"), Text("Site"), Text("From"), Text("To"), Text("Cable"))
     book.write_header_row(sheet, _HEADER_ROW, [book.render(title) for title in titles], (0, 2))
-    cables = [(site or run.site or "–", cable_cells(run, book.source)) for site, runs in by_site for run in runs]
+    cables = [
+        (
+            location_name(run.site or (site.site if site else None), book.source.formatter, site.count if site else 1)
+            or "–",
+            cable_cells(run, book.source),
+        )
+        for site, runs in by_site
+        for run in runs
+    ]
     rows = [
         (cable.number, cable.network, cable.gbps, site, cable.start, cable.end, cable.description)
         for site, cable in cables
@@ -108,9 +117,15 @@ def _write_cabling_sheet(book: WorkbookWriter) -> None:
     sheet.autofilter(_HEADER_ROW, 0, last, len(titles) - 1)
     for column, title in ((8, Text("Cable")), (9, Text("Count"))):
         book.write_text(sheet, _HEADER_ROW, column, book.render(title), book.header_format(right=column == 9))
-    if book.source.offer.design.has_assumed_cabling:
-        notice = book.render(Text("Existing cables are not known and are not listed."))
-        book.write_text(sheet, 1, 0, notice, book.cell_format())
+    notices = (
+        (book.source.offer.design.has_assumed_cabling, Text("Existing cables are not known and are not listed.")),
+        (
+            any(site and site.count > 1 for site, _ in by_site),
+            Text("The cables of identical sites are listed and counted once."),
+        ),
+    )
+    if shown := [book.render(text) for applies, text in notices if applies]:
+        book.write_text(sheet, 1, 0, " ".join(shown), book.cell_format())
     kinds = Counter(cable.description for _, cable in cables)
     cable_range = f"{cell_ref(_HEADER_ROW + 1, 6, True, True)}:{cell_ref(last, 6, True, True)}"
     for row, (kind, count) in enumerate(kinds.items(), start=_HEADER_ROW + 1):

@@ -31,6 +31,7 @@ OPTION_WIDTHS = (
     2,
     BillColumn.PART_NUMBER.width,
     BillColumn.EAN.width,
+    BillColumn.LOCATION.width,
 )
 _OPTION_ONCE, _OPTION_YEAR, _OPTION_VAT, _OPTION_CHANGE = 9, 10, 11, 12
 _AMOUNT_COLUMNS = ((_OPTION_ONCE, BillColumn.ONCE), (_OPTION_YEAR, BillColumn.YEAR))
@@ -97,7 +98,7 @@ def _write_header(sheet: Worksheet, book: WorkbookWriter) -> None:
         _OPTION_CHANGE,
     )
     book.write_header_row(sheet, BILL_HEADER_ROW, [book.render(title) for title in titles], numeric_columns)
-    for bill_column in (BillColumn.PART_NUMBER, BillColumn.EAN):
+    for bill_column in (BillColumn.PART_NUMBER, BillColumn.EAN, BillColumn.LOCATION):
         book.write_text(sheet, BILL_HEADER_ROW, bill_column, book.render(bill_column.title), book.header_format())
 
 
@@ -125,7 +126,7 @@ def _write_change(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: 
     same_terms = base is None or (
         base.counted and (base.group, base.vat_percent, base.per) == (line.group, line.vat_percent, line.per)
     )
-    if book.source.offer.packaged or not same_terms:
+    if book.source.offer.packaged or line.further_bases or not same_terms:
         book.write_number(sheet, row, _OPTION_CHANGE, line.difference_net, "#,##0.00")
         return
     if base is not None:

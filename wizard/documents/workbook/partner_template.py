@@ -22,7 +22,7 @@ from openpyxl.utils.cell import range_boundaries
 from openpyxl.worksheet.table import Table
 from openpyxl.worksheet.worksheet import Worksheet
 
-from wizard.documents.offer.bill import describe_line, unit_label
+from wizard.documents.offer.bill import describe_line, line_location, unit_label
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.faults import FileFault
 from wizard.model.offer import OfferLine
@@ -173,6 +173,7 @@ _COLUMNS: tuple[tuple[Text, _ColumnGetter], ...] = (
     (Text("Net"), lambda source, line: line.net if line.counted and not line.in_package else None),
     (Text("VAT"), lambda source, line: line.vat_percent),
     (Text("Reason"), lambda source, line: source.formatter.render(line.because)),
+    (Text("Location"), line_location),
 )
 """The table's columns by heading, which may be in English or in the document's language."""
 _LEGACY_HEADINGS = {"position": Text("Item"), "because": Text("Reason"), "weil": Text("Reason")}

@@ -66,6 +66,8 @@ class BackupPlan:
     """Bandwidth of the link to that site, if known [Mbit/s]."""
     hosted: HostedBackup | None = None
     """Storage rented from a provider instead of a second server."""
+    is_copy_remote: bool = False
+    """Whether the second location is the standby site, and so not a room of the cluster that has the first."""
 
     @property
     def server_count(self) -> int:

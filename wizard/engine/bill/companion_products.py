@@ -8,10 +8,12 @@ from math import ceil
 from wizard.engine.bill_item import BillItem
 from wizard.engine.choice.search_cache import cheapest_subscription
 from wizard.engine.demand.context import Context
+from wizard.engine.topologies.site_pairs import backup_location
 from wizard.model.assessment import BillLine, Finding, Level
 from wizard.model.bought import PartSource
 from wizard.model.catalogue import MirrorHost, Part, PortableDrive
 from wizard.model.configuration import Configuration, MirrorHosts, PortableDrives
+from wizard.model.location import MAIN_SITE
 from wizard.model.text import Text
 from wizard.model.topology import Topology
 
@@ -99,13 +101,12 @@ def _subscription_on_request(part_id: str, name: Text, quantity: int, purpose: T
 
 
 def _mirror_hardware_items(configuration: Configuration, context: Context) -> Iterator[BillItem]:
-    storage = mirror_storage_bytes(configuration, context)
+    storage, location = mirror_storage_bytes(configuration, context), backup_location(0, context) or MAIN_SITE
     for field, purpose in _MIRROR_PURPOSES.items():
         if (component := getattr(configuration, field)) is not None and not component.owned:
             source = PartSource((field,), 1, component.count)
-            yield BillItem(
-                "network", component.part, component.count, purpose.filled(storage=storage), "once", (source,)
-            )
+            text = purpose.filled(storage=storage)
+            yield BillItem("network", component.part, component.count, text, "once", (source,), location=location)
 
 
 def check_companion_products(configuration: Configuration, context: Context) -> tuple[Finding, ...]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
@@ -13,27 +14,35 @@ from wizard.engine.bill_item import BillItem
 from wizard.engine.cluster import ClusterPool, NodeKind, ResolvedCluster
 from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.demand.context import Context
-from wizard.engine.network.patching import cluster_links, find_cable
+from wizard.engine.network.patching import cluster_links, cluster_site_names, find_cable
+from wizard.engine.network.switching import PortClass
 from wizard.engine.storage.pool_capacity import pool_usable_bytes, replicable_node_bytes
+from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.bought import ConfigurationPath, PartSource
-from wizard.model.configuration import BackupConfiguration, Configuration, unowned
-from wizard.model.names import NETWORK_LABELS, join_labels
+from wizard.model.catalogue import Part
+from wizard.model.configuration import Configuration, unowned
+from wizard.model.location import MAIN_SITE
+from wizard.model.names import NETWORK_LABELS, join_labels, short_part_name
 from wizard.model.node_group import BootDevices, Cables, Cards, NodeGroup, PoolLayout, StorageMedium, total_count
 from wizard.model.servers import ASSUMED_SOCKETS
+from wizard.model.shares import distribute_total
 from wizard.model.text import Text
 from wizard.model.units import MONTHS_PER_YEAR
 
 
 class _Owner(NamedTuple):
-    """A part of a configuration that has components."""
+    """A part of a configuration that has components, at one location."""
 
     model: Any
     places: Mapping[ConfigurationPath, int]
     """The number of machines at each path where it occurs."""
+    location: str | None
+    installed_in: tuple[Text, ...] = ()
+    """Its machines, if the customer has them."""
 
     def child(self, model: object, *path: str) -> _Owner:
-        return _Owner(model, {(*place, *path): machines for place, machines in self.places.items()})
+        return self._replace(model=model, places={(*place, *path): n for place, n in self.places.items()})
 
     def pools(self) -> Iterator[_Owner]:
         return (self.child(pool, "pools", pool.medium) for pool in self.model.pools)
@@ -45,9 +54,24 @@ class _Owner(NamedTuple):
             value = getattr(self.model, field)
             for component in value if isinstance(value, tuple) else (value,):
                 if component is not None and not component.owned:
-                    count, text = component.count, purpose if isinstance(purpose, Text) else purpose(component)
-                    sources = tuple(PartSource((*path, field), n, count) for path, n in self.places.items())
-                    yield BillItem(heading, component.part, count * sum(self.places.values()), text, per, sources)
+                    yield BillItem(
+                        heading,
+                        component.part,
+                        component.count * sum(self.places.values()),
+                        purpose if isinstance(purpose, Text) else purpose(component),
+                        per,
+                        tuple(PartSource((*path, field), n, component.count) for path, n in self.places.items()),
+                        location=self.location or MAIN_SITE,
+                        installed_in=self.installed_in if per == "once" else (),
+                    )
+
+
+def _machine_owner(machine: NodeGroup, places: Mapping[ConfigurationPath, int], location: str | None) -> _Owner:
+    if not machine.owned:
+        return _Owner(machine, places, location)
+    name = machine.server.name if machine.server else short_part_name(machine.chassis.part) if machine.chassis else ""
+    text = Text("{n} × {name:part}", name=name) if name else Text("{n:server|servers}")
+    return _Owner(machine, places, location, (text.filled(n=sum(places.values())),))
 
 
 _CLUSTER = ("clusters", 0)
@@ -59,22 +83,27 @@ def cluster_items(cluster: ResolvedCluster, context: Context) -> list[BillItem]:
     hardware = cluster.hardware
     usable = {pool.medium: _stored_bytes(cluster, pool, context) for pool in cluster.pools}
     items: list[BillItem] = []
-    root, owners = _Owner(hardware, {_CLUSTER: 1}), [_owner_of(kind.group, hardware.groups) for kind in cluster.kinds]
-    for kind, nodes in zip(cluster.kinds, owners, strict=True):
+    rooms = cluster_site_names(cluster, context)
+    root = _Owner(hardware, {_CLUSTER: 1}, rooms[0])
+    owners = [(kind, nodes) for kind in cluster.kinds for nodes in _owners_of(kind.group, hardware.groups, rooms)]
+    for kind, nodes in owners:
         parts = _added_items(nodes) if kind.group.owned else _new_node_items(cluster, kind, nodes, usable, context)
         cards = nodes.items("nodes", ["cards"], partial(_card_purpose, kind.group))
         items += _mark_included((*parts, *cards), nodes)
     if hardware.array is not None:
         items += _array_items(root.child(hardware.array, "array"), usable)
-    items += _network_items(cluster, root, context)
-    for nodes in owners:
+    items += _network_items(cluster, root, rooms, context)
+    for _, nodes in owners:
         purpose = Text("One key per node, for {n:socket|sockets}", n=nodes.model.sockets or ASSUMED_SOCKETS)
         items += nodes.items("subscriptions", ["subscription"], purpose)
     if hardware.tie_breaker is not None:
         purpose = Text("Tie-breaker node at the third location: a vote and a monitor, no VMs")
         if cluster.shape.far_tie_breaker:
             purpose = Text("Machine at the third location, outside the cluster: QDevice and Ceph monitor, no VMs")
-        items += _machine_items("quorum", hardware.tie_breaker, (*_CLUSTER, "tie_breaker"), purpose)
+        places: dict[ConfigurationPath, int] = {(*_CLUSTER, "tie_breaker"): hardware.tie_breaker.count}
+        items += _machine_items(
+            "quorum", _machine_owner(hardware.tie_breaker, places, witness_location(context)), purpose
+        )
     return items
 
 
@@ -93,14 +122,17 @@ def _mark_included(items: Iterable[BillItem], nodes: _Owner) -> Iterator[BillIte
             yield replace(item, quantity=item.quantity - covered, sources=())
 
 
-def _owner_of(merged: NodeGroup, groups: Sequence[NodeGroup]) -> _Owner:
-    """Return a kind of node with the groups that it was merged from."""
-    places: dict[ConfigurationPath, int] = {
-        (*_CLUSTER, "groups", index): group.count
-        for index, group in enumerate(groups)
-        if group is merged or group.changed(site=merged.site, count=merged.count) == merged
-    }
-    return _Owner(merged, places)
+def _owners_of(merged: NodeGroup, groups: Sequence[NodeGroup], rooms: Sequence[str | None]) -> Iterator[_Owner]:
+    """Yield a kind of node in each room, with the groups that it was merged from."""
+    for room in rooms:
+        places: dict[ConfigurationPath, int] = {
+            (*_CLUSTER, "groups", index): group.count
+            for index, group in enumerate(groups)
+            if len(rooms) == 1 or (group.site or None) == room
+            if group is merged or group.changed(site=merged.site, count=merged.count) == merged
+        }
+        if places:
+            yield _machine_owner(merged, places, room)
 
 
 def _stored_bytes(cluster: ResolvedCluster, pool: ClusterPool, context: Context) -> int:
@@ -115,6 +147,8 @@ def _new_node_items(
 ) -> Iterator[BillItem]:
     (group, capacity), sites = kind, context.answers.sites
     site = Text(" at {site}", site=sites[0].name) if len(sites) == 1 and sites[0].name else Text("")
+    if cluster.shape.sites > 1:
+        site = Text(" in all rooms together")
     host_threads = host_reservation(cluster.shape.storage, group, context.rules).threads.value(context.rules)
     cores = Text("{cores:core|cores} per node for VMs, {threads:thread|threads} for the host")
     memory = Text("{total:size} per node, including {host:size} for the host")
@@ -186,28 +220,47 @@ def _array_items(array: _Owner, usable: Mapping[StorageMedium, int]) -> Iterator
         yield from owner.items("nodes", _DRIVE_FIELDS, purpose)
 
 
-def _network_items(cluster: ResolvedCluster, root: _Owner, context: Context) -> Iterator[BillItem]:
+def _network_items(
+    cluster: ResolvedCluster, root: _Owner, rooms: Sequence[str | None], context: Context
+) -> Iterator[BillItem]:
     hardware = cluster.hardware
     for switch_set in hardware.switch_sets:
         purpose = Text("Ports for: {networks}", networks=join_labels(NETWORK_LABELS, *switch_set.networks))
         owner = root.child(switch_set, "switch_sets", switch_set.networks[0])
-        yield from owner.items("network", ["switches"], purpose)
-    uses = dict.fromkeys((link.kind, link.network) for link in cluster_links(cluster, context))
+        for item in owner.items("network", ["switches"], purpose):
+            yield from _divide_among_rooms(item, dict.fromkeys(rooms, item.quantity))
+    uses = Counter((link.kind, link.network, link.site) for link in cluster_links(cluster, context))
+
+    def uses_of(cable: Part) -> list[tuple[PortClass, str, str | None]]:
+        return [use for use in uses if find_cable(use[0], hardware.cables) == cable]
 
     def cable_purpose(cable: Cables) -> Text:
-        names = dict.fromkeys(network for kind, network in uses if find_cable(kind, hardware.cables) == cable.part)
+        names = dict.fromkeys(network for _, network, _ in uses_of(cable.part))
         return (
             Text("Cables for: {networks}", networks=join_labels(NETWORK_LABELS, *names))
             if names
             else Text("Spare cables")
         )
 
-    yield from root.items("network", ["cables"], cable_purpose)
+    for item in root.items("network", ["cables"], cable_purpose):
+        own = uses_of(item.part) if len(rooms) > 1 else ()
+        yield from _divide_among_rooms(item, {room: sum(uses[use] for use in own if use[2] == room) for room in rooms})
 
 
-def _machine_items(heading: str, machine: NodeGroup, path: ConfigurationPath, purpose: Text) -> Iterator[BillItem]:
-    owner = _Owner(machine, {path: machine.count})
-    yield from _mark_included(_machine_parts(heading, owner, purpose), owner)
+def _divide_among_rooms(item: BillItem, needs: Mapping[str | None, int]) -> Iterator[BillItem]:
+    """Yield a cluster's switches or cables by room, in proportion to the needs if there are fewer than those."""
+    if len(needs) == 1:
+        yield item
+        return
+    total = max(item.quantity, sum(needs.values()))
+    counts = distribute_total(item.quantity, [need * item.quantity // total for need in needs.values()])
+    for room, count in zip(needs, counts, strict=True):
+        sources = tuple(replace(source, count=count) for source in item.sources)
+        yield replace(item, quantity=count, sources=sources, location=room or MAIN_SITE)
+
+
+def _machine_items(heading: str, owner: _Owner, purpose: Text) -> Iterator[BillItem]:
+    return _mark_included(_machine_parts(heading, owner, purpose), owner)
 
 
 def _machine_parts(heading: str, owner: _Owner, purpose: Text) -> Iterator[BillItem]:
@@ -220,30 +273,38 @@ def _machine_parts(heading: str, owner: _Owner, purpose: Text) -> Iterator[BillI
     yield from owner.items(heading, ["controller"], _controller_purpose(owner.model))
 
 
-def auxiliary_items(configuration: Configuration, plan: BackupPlan | None) -> Iterator[BillItem]:
+def auxiliary_items(configuration: Configuration, plan: BackupPlan | None, context: Context) -> Iterator[BillItem]:
     """Yield the items of the QDevice host, the backup servers, hosted backup and backup media."""
     purpose = Text("Extra vote (QDevice) outside the cluster; no existing machine was specified")
-    yield from _Owner(configuration, {(): 1}).items("quorum", ["quorum_host", "quorum_cable"], purpose)
+    if configuration.quorum_host is not None or configuration.quorum_cable is not None:
+        root = _Owner(configuration, {(): 1}, qdevice_location(configuration, context))
+        yield from root.items("quorum", ["quorum_host", "quorum_cable"], purpose)
     if (backup := configuration.backup) is None or plan is None or plan.server is None:
         return
     purpose = Text("Backup server with {usable:size} of backup capacity", usable=plan.server.usable_bytes)
-    yield from _machine_items("backup", backup.servers, ("backup", "servers"), purpose)
-    yield from _media_items(backup, backup.servers.count // backup.locations, plan.media)
+    # The servers that are listed first, which may be owned, go to the locations in turn; the added ones fill up.
+    first = [len(range(index, backup.servers.count, backup.locations)) for index in range(backup.locations)]
+    batches = [(backup, first, backup.servers.count)]
     if backup.added_servers:
-        bought = unowned(backup)
-        yield from _machine_items(
-            "backup", bought.servers.changed(count=backup.added_servers), ("backup", "servers"), purpose
-        )
-        yield from _media_items(bought, backup.added_servers // backup.locations, plan.media)
+        batches.append((unowned(backup), [backup.servers_per_location - n for n in first], backup.added_servers))
+    for hardware, counts, total in batches:
+        for index, count in enumerate(counts):
+            if count:
+                servers = _machine_owner(
+                    hardware.servers, {("backup", "servers"): count}, backup_location(index, context)
+                )
+                yield from _machine_items("backup", servers, purpose)
+        holders = _Owner(hardware, {("backup",): total // backup.locations}, backup_location(0, context))
+        yield from _media_items(holders, plan.media)
     for hosted in (units for units in backup.hosted if not units.owned):
         purpose = Text("Backup copy at a provider: {size:sold} for 12 months", size=hosted.count * hosted.part.bytes)
         source = PartSource(("backup", "hosted"), MONTHS_PER_YEAR, hosted.count)
         yield BillItem("backup", hosted.part, hosted.count * MONTHS_PER_YEAR, purpose, "year", (source,))
 
 
-def _media_items(backup: BackupConfiguration, servers: int, media: BackupMedia) -> Iterator[BillItem]:
-    """Yield the tape and removable-disk items, for this many backup servers at the first location."""
-    owner = _Owner(backup, {("backup",): servers})
+def _media_items(owner: _Owner, media: BackupMedia) -> Iterator[BillItem]:
+    """Yield the tape and removable-disk items of some backup servers at the first location."""
+    backup, servers = owner.model, sum(owner.places.values())
     if backup.tape is not None and media.tape is not None:
         tape = owner.child(backup.tape, "tape")
         yield from tape.items("backup", ["device"], Text("Tape copies"))

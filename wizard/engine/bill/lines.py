@@ -2,52 +2,80 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
 from wizard.engine.bill_item import BillItem
 from wizard.engine.demand.context import Context
+from wizard.engine.topologies.site_pairs import witness_location
 from wizard.model.assessment import BillLine
 from wizard.model.catalogue import NO_PRICE
 from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING
-from wizard.model.configuration import Configuration
+from wizard.model.configuration import ClusterConfiguration, Configuration
+from wizard.model.location import MAIN_SITE
 from wizard.model.money import ZERO, to_cents
+from wizard.model.names import join_texts
+from wizard.model.node_group import NodeGroup
+from wizard.model.shares import numbered_key, share_key
 from wizard.model.text import Text
 
 BILL_GROUP_ORDER = ("nodes", "network", "quorum", "backup", "subscriptions", KEPT_HEADING, LICENCE_HEADING)
 """Bill headings in order; a position number starts with the number of its heading."""
 
 
-def build_bill(items: Iterable[BillItem], context: Context) -> tuple[BillLine, ...]:
+def build_bill(items: Iterable[BillItem], context: Context, locations: Sequence[str] = ()) -> tuple[BillLine, ...]:
     """Number and price the items of a design.
 
-    Items with the same part and purpose are merged into one line. A position number consists of the heading number and
-    the line number, in steps of ten. A line's net price is quantity times unit price, rounded to the cent.
+    Items with the same part and purpose are merged into one line, which has a share for each location. A position
+    number consists of the heading number and the line number, in steps of ten. A line's net price is quantity times
+    unit price, rounded to the cent.
+
+    Parameters
+    ----------
+    locations
+        The names of the design's locations; empty if it has only one.
 
     Returns
     -------
     tuple of BillLine
-        In the order of :data:`BILL_GROUP_ORDER`.
+        In the order of :data:`BILL_GROUP_ORDER`, and of the locations within each heading.
     """
-    merged: dict[tuple[str, str, str, Text], BillItem] = {}
-    for item in (item for item in items if not item.is_included):
-        key = (item.group, item.part.id, item.per, item.purpose)
-        if (previous := merged.get(key)) is not None:
-            merged[key] = replace(
-                item, quantity=previous.quantity + item.quantity, sources=previous.sources + item.sources
-            )
-        else:
-            merged[key] = item
+    order = {name: number for number, name in enumerate(locations)}
+    keyed = sorted(
+        _merge_items(items, by_location=bool(locations)), key=lambda pair: order.get(pair[1].location or "", len(order))
+    )
     lines = []
     for group_number, group in enumerate(BILL_GROUP_ORDER, start=1):
-        members = [item for item in merged.values() if item.group == group and item.quantity]
-        for line_number, item in enumerate(members, start=1):
-            lines.append(_build_line(f"{group_number:02}.{line_number:03}0", item, context))
+        members = (pair for pair in keyed if pair[1].group == group)
+        for line_number, (key, item) in enumerate(members, start=1):
+            lines.append(_build_line(f"{group_number:02}.{line_number:03}0", key, item, context))
     return tuple(lines)
 
 
-def _build_line(position: str, item: BillItem, context: Context) -> BillLine:
+def _merge_items(items: Iterable[BillItem], *, by_location: bool) -> Iterator[tuple[str, BillItem]]:
+    """Yield the merged items, with their keys if they have a location. Keys are numbered before the bill is sorted."""
+    merged: dict[tuple[str, str, str, Text], dict[str | None, BillItem]] = {}
+    for item in (item for item in items if not item.is_included):
+        shares = merged.setdefault((item.group, item.part.id, item.per, item.purpose), {})
+        if (previous := shares.get(location := item.location if by_location else None)) is not None:
+            item = replace(
+                item,
+                quantity=previous.quantity + item.quantity,
+                sources=previous.sources + item.sources,
+                installed_in=previous.installed_in + item.installed_in,
+            )
+        if item.quantity:
+            shares[location] = item
+    seen = Counter[str]()
+    for (group, part, *_), shares in merged.items():
+        seen[name := f"{group}/{part}"] += bool(shares)
+        key = numbered_key(name, seen[name]) if by_location else ""
+        yield from ((share_key(key, at) if len(shares) > 1 else key, item) for at, item in shares.items())
+
+
+def _build_line(position: str, key: str, item: BillItem, context: Context) -> BillLine:
     """Return an item at its catalogue price; a part that the catalogue does not list is priced on request."""
     part = item.part
     listed = part if item.text and part.price is not NO_PRICE else context.catalogue.parts.get(part.id)
@@ -61,7 +89,7 @@ def _build_line(position: str, item: BillItem, context: Context) -> BillLine:
         net=to_cents(item.quantity * price.net),
         per=item.per,
         rack_units=part.rack_units,
-        because=item.purpose,
+        because=_describe_purpose(item),
         group=item.group,
         price_date=price.date,
         price_valid_until=price.valid_until,
@@ -76,25 +104,36 @@ def _build_line(position: str, item: BillItem, context: Context) -> BillLine:
         on_request=listed is None,
         article=part.article,
         sources=item.sources,
+        key=key,
+        location=item.location if key else None,
+        location_count=item.location_count,
+        is_upgrade=item.is_upgrade or bool(item.installed_in),
     )
 
 
-def retained_server_lines(configuration: Configuration, context: Context) -> Iterator[BillLine]:
+def _describe_purpose(item: BillItem) -> Text:
+    if not item.installed_in:
+        return item.purpose
+    servers = join_texts(dict.fromkeys(item.installed_in))
+    return Text("{purpose}; goes into the existing {servers}", purpose=item.purpose, servers=servers)
+
+
+def retained_server_lines(configuration: Configuration, context: Context, *, by_location: bool) -> Iterator[BillLine]:
     """Yield an unpriced line for each group of existing servers that remains in use."""
     branches = {site.name: site.count for site in context.answers.sites}
     servers = [
-        (group.server, group.count * branches.get(cluster.site or "", 1))
+        (group.server, group.count, _group_location(group, cluster, context), branches.get(cluster.site or "", 1))
         for cluster in configuration.clusters
         for group in (*cluster.groups, cluster.tie_breaker)
         if group is not None and group.server is not None
     ]
-    for number, (server, count) in enumerate(servers, start=1):
+    for number, (server, count, location, sites) in enumerate(servers, start=1):
         name = server.name or Text("Server")
         yield BillLine(
             position=f"{BILL_GROUP_ORDER.index(KEPT_HEADING) + 1:02}.{number:03}0",
             part=f"kept-{number}",
             text=Text("{name}, {n:core|cores}, {size:size}", name=name, n=server.cores, size=server.memory),
-            quantity=count,
+            quantity=count * sites,
             unit_net=ZERO,
             net=ZERO,
             per="once",
@@ -106,4 +145,12 @@ def retained_server_lines(configuration: Configuration, context: Context) -> Ite
             price_confidence="A",
             price_stale=False,
             price_estimated=False,
+            location=location if by_location else None,
+            location_count=sites,
         )
+
+
+def _group_location(group: NodeGroup, cluster: ClusterConfiguration, context: Context) -> str:
+    if group is cluster.tie_breaker:
+        return witness_location(context)
+    return (group.site if cluster.rooms > 1 else cluster.site or context.answers.sites[0].name) or MAIN_SITE

@@ -2,19 +2,15 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from fractions import Fraction
-from functools import partial
-from itertools import cycle, islice
 
 from wizard.engine.bill_item import BillItem
 from wizard.engine.demand.ledger import Ledger
-from wizard.model.bought import ConfigurationPath, Power, SitePower
+from wizard.model.bought import Power
 from wizard.model.catalogue import Cpu, Platform
-from wizard.model.design import Design
-from wizard.model.rulebook import Rulebook
+from wizard.model.location import location_label
 from wizard.model.text import Text
 
 WALL_POWER_FORMULA = "ceil((tdp * cpu_share + board * board_share + parts) / efficiency)"
@@ -56,67 +52,19 @@ def estimate_power(items: Iterable[BillItem], ledger: Ledger) -> Power:
     A planning model: a share of the processors' TDP and of the boards' draw, plus memory, drives, cards and switches,
     divided by the power supply efficiency. The vendor's own tool gives binding values.
     """
-    total = sum_power_load(items)
-    draw = _record_draw(total, ledger, "power", lambda title: title)
-    height = ledger.record_figure(
-        "power.rack_units", Text("Rack space"), "units", "U", {"units": (total.rack_units, "U")}
-    )
-    return Power(*draw, height)
+    return _record_power(sum_power_load(items), ledger, "power", lambda title: title)
 
 
-def with_site_power(design: Design, rules: Rulebook) -> Design:
-    """Return the design of one cluster with the power at each site, if it has machines at several."""
-    items: dict[str | None, list[BillItem]] = {nodes.site: [] for nodes in design.nodes}
-    if len(items) <= 1:
-        return design
-    parts, ledger, sites = design.configuration.parts(), Ledger(rules), []
-    for line in design.bill:
-        for source in line.sources:
-            units = islice(cycle(_sites_of(source.path, design)), source.machines * source.count)
-            for site, quantity in Counter(units).items():
-                items[site].append(BillItem(line.group, parts[line.part], quantity, line.because))
-                items[site] += (
-                    BillItem(line.group, parts[row.part], quantity * row.count * row.pieces, line.because)
-                    for row in getattr(parts[line.part], "contents", ())
-                    if row.part in parts
-                )
-    for number, (site, own) in enumerate(items.items()):
-        if own:
-            title = partial(_title_at_site, site)
-            sites.append(SitePower(site, *_record_draw(sum_power_load(own), ledger, f"power.sites.{number}", title)))
-    power = replace(design.power, sites=tuple(sites))
-    return replace(design, power=power, calculations=(*design.calculations, *ledger.calculations))
+def estimate_location_power(items: Iterable[BillItem], name: str, number: int, ledger: Ledger) -> Power:
+    """Return power at the wall, heat and rack units of the items at one of several locations."""
+    load, text = sum_power_load(items), Text("{site}: {text}", site=location_label(name))
+    if not (load.tdp or load.board or load.maximum or load.rack_units):
+        return Power(0, 0, 0, 0)
+    return _record_power(load, ledger, f"power.sites.{number}", lambda title: text.filled(text=title))
 
 
-def _title_at_site(site: str | None, title: Text) -> Text:
-    return Text("{site}: {text}", site=site or Text("Shared machines"), text=title)
-
-
-def _sites_of(path: ConfigurationPath, design: Design) -> list[str | None]:
-    """Return the sites that receive the units of a component in turn."""
-
-    def sites(role: str) -> list[str | None]:
-        return [nodes.site for nodes in design.nodes if nodes.role == role]
-
-    data_sites = list(dict.fromkeys(sites("compute")))
-    match path:
-        case ("clusters", _, "groups", int(index), *_) if len(data_sites) > 1:
-            return [design.configuration.clusters[0].groups[index].site]
-        case ("clusters", _, "tie_breaker", *_):
-            return sites("tie-breaker")
-        case ("clusters", *_):
-            return data_sites
-        case ("backup", "servers", *_):
-            return [nodes.site for nodes in design.nodes if nodes.role == "backup" and not nodes.owned] or sites(
-                "backup"
-            )
-        case ("backup", *_):
-            return sites("backup")[:1]
-    return sites("qdevice") or data_sites[:1]
-
-
-def _record_draw(load: PowerLoad, ledger: Ledger, key: str, title: Callable[[Text], Text]) -> tuple[int, int, int]:
-    """Record and return the typical and maximum power [watts] and the heat output [BTU/h]."""
+def _record_power(load: PowerLoad, ledger: Ledger, key: str, title: Callable[[Text], Text]) -> Power:
+    """Record and return the typical and maximum power [watts], the heat output [BTU/h] and the rack units."""
     inputs = {"tdp": (load.tdp, "watts"), "board": (load.board, "watts")}
     typical = ledger.record_figure(
         f"{key}.typical_watts",
@@ -146,4 +94,10 @@ def _record_draw(load: PowerLoad, ledger: Ledger, key: str, title: Callable[[Tex
         {"maximum": maximum},
         btu="power.btu_per_watt_hour",
     )
-    return typical, maximum, heat
+    units = {"units": (load.rack_units, "U")}
+    return Power(
+        typical,
+        maximum,
+        heat,
+        ledger.record_figure(f"{key}.rack_units", title(Text("Rack space")), "units", "U", units),
+    )

@@ -6,7 +6,7 @@ reveals a purchase price. A price entered manually for one bill line affects onl
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
@@ -20,7 +20,8 @@ from wizard.model.commercial import LICENCE_HEADING, OfferTerms, SizedEdit
 from wizard.model.existing import ExistingAssessment
 from wizard.model.money import ZERO, to_cents
 from wizard.model.promised import LICENCE_COST_PATH
-from wizard.model.selling import NO_EDIT, line_keys, markup_ratio, selling_price
+from wizard.model.selling import NO_EDIT, line_edits, markup_ratio, selling_price
+from wizard.model.shares import line_keys
 from wizard.model.text import Text
 
 _BILL_GROUP_BY_PART_LIST = {
@@ -186,26 +187,28 @@ class OfferPrices:
 
     def reprice_design(self, design: Design) -> Design:
         """Return a design at these prices, with updated totals and calculations."""
-        lines = self._reprice_lines(design.bill, design.price.currency)
+        stored = line_edits(design.bill, self.terms) if self.apply_edits else {}
+        return self._reprice(design, [stored.get(key, NO_EDIT) for key in line_keys(design.bill)])
+
+    def _reprice(self, design: Design, edits: Sequence[SizedEdit]) -> Design:
+        """Return a design at these prices, given the edit of each line of its bill."""
+        edited = list(zip(design.bill, edits, strict=True))
+        lines = tuple(self._reprice_line(line, edit, design.price.currency) for line, edit in edited)
         if (
             all(new is old for new, old in zip(lines, design.bill, strict=True))
             and self.offer_currency == design.price.currency
         ):
             return design
-        sites = tuple(replace(site, design=self.reprice_design(site.design)) for site in design.per_site)
+        sites = tuple(
+            replace(site, design=self._reprice(site.design, site_edits))
+            for site, site_edits in zip(design.per_site, _edits_by_site(design.per_site, edited), strict=True)
+        )
         licences = tuple(self._reprice_line(line, NO_EDIT, design.price.currency) for line in design.separate_licences)
         return with_bill(replace(design, separate_licences=licences), lines, self.offer_currency, sites)
 
     def reprice_existing(self, assessment: ExistingAssessment) -> ExistingAssessment:
         """Return an assessment of existing servers with its extensions at these prices."""
         return assessment.with_designs(self.reprice_design)
-
-    def _reprice_lines(self, bill: tuple[BillLine, ...], currency: str) -> tuple[BillLine, ...]:
-        edits = {edit.key: edit for edit in self.terms.edits} if self.apply_edits else {}
-        return tuple(
-            self._reprice_line(line, edits.get(key, NO_EDIT), currency)
-            for key, line in zip(line_keys(bill), bill, strict=True)
-        )
 
     def _reprice_line(self, line: BillLine, edit: SizedEdit, currency: str) -> BillLine:
         """Return a line at these prices; ``currency`` is the line's own, which may already be the offer's."""
@@ -238,3 +241,17 @@ class OfferPrices:
             at_cost=at_cost,
             on_request=line.on_request and not unit_net,
         )
+
+
+def _edits_by_site(
+    sites: Sequence[SiteDesign], fleet_lines: Sequence[tuple[BillLine, SizedEdit]]
+) -> Iterator[list[SizedEdit]]:
+    """Yield for each site of a fleet the edits of its own lines: those of the fleet's lines for the same parts."""
+    edits = {
+        (line.part, source.path): edit for line, edit in fleet_lines if edit is not NO_EDIT for source in line.sources
+    }
+    for index, site in enumerate(sites):
+        yield [
+            edits.get((line.part, ("clusters", index, *line.sources[0].path[2:])), NO_EDIT) if line.sources else NO_EDIT
+            for line in site.design.bill
+        ]

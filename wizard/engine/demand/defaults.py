@@ -12,7 +12,7 @@ from wizard.engine.demand.existing_availability import availability_from_existin
 from wizard.engine.demand.guests import GuestSummary, summarise_guests
 from wizard.engine.demand.limits import enforced_limits
 from wizard.engine.demand.media import GuestsByMedium, average_write_share, classify_by_medium
-from wizard.engine.demand.sites import overall_topology, resolve_sites, with_site_settings_in_groups
+from wizard.engine.demand.sites import overall_topology, resolve_sites
 from wizard.engine.demand.usage_sizing import size_by_usage
 from wizard.model.assessment import Assumption
 from wizard.model.measured import total_measured_use
@@ -30,6 +30,7 @@ from wizard.model.project import (
 )
 from wizard.model.revisions import existing_as_sized, keeps_hardware_without_standard
 from wizard.model.rulebook import Rulebook
+from wizard.model.site_settings import with_site_settings_in_groups
 from wizard.model.standard import DEFAULT_STANDARD, SUBSCRIPTION_LEVELS, DesignStandard, StandardRule
 from wizard.model.text import Text, VmNames
 from wizard.model.units import percent_to_share

@@ -42,24 +42,6 @@ def _standby_site(sites: tuple[Site, ...], occupied: set[str], availability: Ava
     return empty[0] if is_needed and empty and len(data_sites) - len(empty) == 1 else None
 
 
-def with_site_settings_in_groups(project: Project) -> Project:
-    """Return a project whose groups have the HA setting of their site, and the VMs of all identical branches."""
-    sites = {site.name: site for site in project.sites if site.count > 1 or site.ha is not None}
-    if not sites:
-        return project
-    hosts = [site for site in project.sites if site.role != "witness"] or project.sites
-    default_site = min(hosts, key=lambda site: (site.role != "data", site.role == "standby")).name
-
-    def apply(group: GuestGroup) -> GuestGroup:
-        if (site := sites.get(default_site if group.site is None else group.site)) is None:
-            return group
-        ha = site.ha and group.migratable if group.ha is None else group.ha
-        return group.model_copy(update={"count": group.count * site.count, "ha": ha})
-
-    workload = project.workload.model_copy(update={"groups": tuple(map(apply, project.workload.groups))})
-    return project.model_copy(update={"workload": workload})
-
-
 def overall_topology(answers: Answers) -> Topology | None:
     """Return the pinned topology, or a fleet if the project needs further clusters beside the pinned one."""
     pinned, sites = answers.pins.topology, answers.sites

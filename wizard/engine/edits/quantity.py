@@ -13,11 +13,12 @@ from wizard.engine.edits.nodes import cluster_context, with_node_counts
 from wizard.engine.edits.paths import value_at, with_value
 from wizard.engine.edits.pools import resize_pool, share_database_drives
 from wizard.engine.evaluation.wiring import connect_cluster, with_cables
+from wizard.engine.topologies.site_pairs import backup_location
 from wizard.model.answers import validated_copy
 from wizard.model.assessment import BillLine
 from wizard.model.bought import ConfigurationPath, PartSource
 from wizard.model.catalogue import Part, Subscription
-from wizard.model.configuration import Configuration, map_components
+from wizard.model.configuration import ClusterConfiguration, Configuration, map_components
 from wizard.model.node_group import MAX_POOL_DRIVES, Component, NodeGroup, PoolLayout, total_count
 
 _SINGLE_FIELDS = ("chassis", "device", "quorum_host", "quorum_cable", "mirror_host", "subscription")
@@ -32,6 +33,9 @@ def set_quantity(configuration: Configuration, line: BillLine, quantity: int, co
     Every machine of the line gains or loses the same number, and drives form complete groups; the rest is left out.
     Too few or too many parts are not refused, because the evaluation reports them. The configuration stays as it is
     only if the result cannot be described, such as a backup server without any drive.
+
+    The rooms of a cluster have equally many nodes, and both backup locations have the same servers. A change to one
+    location's share of these therefore changes the other locations too.
 
     Parameters
     ----------
@@ -51,7 +55,7 @@ def set_quantity(configuration: Configuration, line: BillLine, quantity: int, co
             return _set_servers(configuration, line, quantity, context)
         changed = configuration
         for path, count in _distribute(line.sources, quantity).items():
-            changed = _set_count(changed, path, line.part, count, context)
+            changed = _set_count(changed, path, line.part, count + _bought_elsewhere(changed, line, path), context)
         return changed
     return configuration
 
@@ -62,6 +66,15 @@ def is_server_line(line: BillLine) -> bool:
         source.path[-1] == "chassis" and ("groups" in source.path or "servers" in source.path)
         for source in line.sources
     )
+
+
+def _bought_elsewhere(configuration: Configuration, line: BillLine, path: ConfigurationPath) -> int:
+    """Return how many of a cluster's switches or cables of this line's part are bought for its other rooms."""
+    own = [source for source in line.sources if source.path == path]
+    if line.location is None or not own[0].is_pooled:
+        return 0
+    bought = total_count(parts for parts in value_at(configuration, path) or () if _is_bought(parts, line.part))
+    return max(0, bought - sum(source.count for source in own))
 
 
 def _distribute(sources: Sequence[PartSource], quantity: int) -> dict[ConfigurationPath, int]:
@@ -86,27 +99,52 @@ def _distribute(sources: Sequence[PartSource], quantity: int) -> dict[Configurat
 
 def _set_servers(configuration: Configuration, line: BillLine, quantity: int, context: Context) -> Configuration:
     if line.sources[0].path[0] == "backup":
-        return _set_backup_servers(configuration, quantity, context)
+        return _set_backup_servers(configuration, line, quantity, context)
     groups = [PartSource(source.path[:-1], source.sites, source.machines // source.sites) for source in line.sources]
     counts = _distribute(groups, quantity)
     for index, cluster in enumerate(configuration.clusters):
         before = [group.count for group in cluster.groups]
         after = [counts.get(("clusters", index, "groups", number), count) for number, count in enumerate(before)]
         if after != before:
-            configuration = with_node_counts(configuration, index, after, context)
+            configuration = with_node_counts(configuration, index, _in_every_room(cluster, after), context)
     return configuration
 
 
-def _set_backup_servers(configuration: Configuration, quantity: int, context: Context) -> Configuration:
+def _in_every_room(cluster: ClusterConfiguration, counts: Sequence[int]) -> list[int]:
+    """Return the node counts of a cluster's groups, with a change in only one of its rooms made in the others too."""
+    result = list(counts)
+    changed = [(group, count) for group, count in zip(cluster.groups, counts, strict=True) if count != group.count]
+    if cluster.rooms == 1 or len({group.site for group, _ in changed}) > 1:
+        return result
+    model, step = changed[0][0], sum(count - group.count for group, count in changed)
+    for room in {group.site for group in cluster.groups} - {model.site}:
+        bought = [
+            (group.chassis == model.chassis, n)
+            for n, group in enumerate(cluster.groups)
+            if group.site == room and not group.owned
+        ]
+        if bought:
+            result[max(bought)[1]] = max(0, counts[max(bought)[1]] + step)
+    return result
+
+
+def _set_backup_servers(configuration: Configuration, line: BillLine, quantity: int, context: Context) -> Configuration:
     """Set the number of bought backup servers; a single one leaves no second location."""
     backup = configuration.backup
     assert backup is not None
     owned = backup.servers.count if backup.servers.owned else 0
     locations = min(backup.locations, owned + quantity)
+    if line.location is not None and backup.locations > 1:
+        each, locations = backup.servers_per_location + quantity - line.quantity, backup.locations
+        if not each:  # without the first location, there is nothing to copy to the second
+            each, locations = backup.servers_per_location, int(line.location == backup_location(1, context))
+        quantity = max(0, each * locations - owned)
     if not locations:
         changed = None
     elif owned:
-        changed = validated_copy(backup, added_servers=quantity - quantity % locations)
+        changed = validated_copy(
+            backup, added_servers=max(0, quantity - (owned + quantity) % locations), locations=locations
+        )
     else:
         servers = validated_copy(backup.servers, count=quantity - quantity % locations)
         changed = validated_copy(backup, servers=servers, added_servers=0, locations=locations)

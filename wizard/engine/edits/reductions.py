@@ -18,7 +18,8 @@ from wizard.model.commercial import OfferTerms
 from wizard.model.configuration import Configuration
 from wizard.model.money import to_cents
 from wizard.model.names import join_texts
-from wizard.model.selling import edited_lines, line_keys, sold_quantity
+from wizard.model.selling import NO_EDIT, line_edits, sold_quantities
+from wizard.model.shares import line_keys, numbered_key, share_key, shares_by_base
 from wizard.model.text import Text
 
 _LEADING_FIELDS = ("chassis", "device", "cpus", "drives", "switches", "quorum_host")
@@ -63,17 +64,26 @@ def apply_reductions(
         if configuration != reduced.configuration:
             reduced = evaluate_with_keys(configuration, reduced, context)
     findings = (*reduced.findings, *_check_unapplied(reduced, terms, context))
-    edited = {edit.key for edit in terms.edits if edit.changes_quantity or edit.spares}
-    bill = tuple(line for line in reduced.bill if line.quantity or line.key in edited)
+    bill = tuple(_offered_lines(reduced.bill, terms))
     reduced = replace(reduced, bill=bill, findings=sort_by_severity(findings), unedited=design.configuration)
     return prices.reprice_design(reduced)
 
 
+def _offered_lines(bill: Sequence[BillLine], terms: OfferTerms) -> Iterator[BillLine]:
+    """Yield the lines that are installed or edited. A location that gets nothing of an edited total has no line."""
+    edits, stored = line_edits(bill, terms), {edit.key for edit in terms.edits}
+    for line in bill:
+        edit = edits.get(line.key, NO_EDIT)
+        is_sold = edit.spares or not edit.is_counted or edit.quantity
+        if line.quantity or is_sold or (edit.changes_quantity and line.key in stored):
+            yield line
+
+
 def _short_lines(design: Design, terms: OfferTerms) -> Iterator[tuple[str, BillLine, int]]:
     """Yield key, line and sold quantity of each hardware line of which less is sold than the design uses."""
-    for line, edit in edited_lines(design.bill, terms):
-        if line.sources and line.group != "subscriptions" and (sold := int(sold_quantity(line, edit))) < line.quantity:
-            yield edit.key, line, sold
+    for key, line, sold in sold_quantities(design.bill, terms):
+        if line.sources and line.group != "subscriptions" and int(sold) < line.quantity:
+            yield key, line, int(sold)
 
 
 def _next_reductions(design: Design, terms: OfferTerms, applied: set[str]) -> list[tuple[str, BillLine, int]]:
@@ -98,29 +108,47 @@ def evaluate_with_keys(configuration: Configuration, original: Design, context: 
     """
     design = evaluate(configuration, context)
     originals = dict(zip(line_keys(original.bill), original.bill, strict=True))
-    shares = _shares_by_key(design.bill, originals)
+    shares = _shares_by_key(design.bill, shares_by_base(original.bill))
     lines = [_merge_shares(key, shares.get(key, []), originals.get(key)) for key in {**originals, **shares}]
     headings = list(dict.fromkeys(line.group for line in sorted(lines, key=lambda line: line.position)))
-    lines.sort(key=lambda line: headings.index(line.group))
-    return replace(design, bill=tuple(_renumber(lines)))
+    names = dict.fromkeys(location.name for location in (*original.locations, *design.locations) if location.name)
+    order = {name: number for number, name in enumerate(names)}
+    lines.sort(key=lambda line: (headings.index(line.group), order.get(line.location or "", len(order))))
+    return replace(design, bill=tuple(renumber_lines(lines)))
 
 
-def _shares_by_key(bill: Sequence[BillLine], originals: dict[str, BillLine]) -> dict[str, list[BillLine]]:
+def _shares_by_key(bill: Sequence[BillLine], originals: dict[str, dict[str, BillLine]]) -> dict[str, list[BillLine]]:
     """Split each line by the original lines that its components belonged to; new components get a new key."""
-    known = {(line.part, source.path): key for key, line in originals.items() for source in line.sources}
-    matched = {known.get((line.part, source.path)) for line in bill for source in line.sources}
+    known = {
+        (line.part, source.path): base
+        for base, lines in originals.items()
+        for line in lines.values()
+        for source in line.sources
+    }
+    taken = {known.get((line.part, source.path)) for line in bill for source in line.sources}
     shares: dict[str, list[BillLine]] = {}
-    for line in bill:
-        name = f"{line.group}/{line.part}"
-        names = (name if number == 1 else f"{name}#{number}" for number in count(1))
-        unused = next(key for key in names if key not in matched and key not in shares)
-        by_key: dict[str, list[PartSource]] = {} if line.sources else {unused: []}
-        for source in line.sources:
-            by_key.setdefault(known.get((line.part, source.path), unused), []).append(source)
-        for key, sources in by_key.items():
-            quantity = sum(source.machines * source.count for source in sources) if sources else line.quantity
-            shares.setdefault(key, []).append(replace(line, quantity=quantity, sources=tuple(sources)))
+    for lines in shares_by_base(bill).values():
+        first = next(iter(lines.values()))
+        names = (numbered_key(f"{first.group}/{first.part}", number) for number in count(1))
+        unused = next(key for key in names if key not in taken)
+        for line in lines.values():
+            by_base: dict[str, list[PartSource]] = {} if line.sources else {unused: []}
+            for source in line.sources:
+                by_base.setdefault(known.get((line.part, source.path), unused), []).append(source)
+            taken.update(by_base)
+            for base, sources in by_base.items():
+                key = _key_at(line.location, base, originals.get(base, {}), is_shared=len(lines) > 1)
+                quantity = sum(source.machines * source.count for source in sources) if sources else line.quantity
+                shares.setdefault(key, []).append(replace(line, quantity=quantity, sources=tuple(sources)))
     return shares
+
+
+def _key_at(location: str | None, base: str, originals: dict[str, BillLine], *, is_shared: bool) -> str:
+    """Return the key of a line at a location. A design with only one location left continues the first share."""
+    for key, line in originals.items():
+        if None in (location, line.location) or line.location == location:
+            return key
+    return share_key(base, location) if originals or is_shared else base
 
 
 def _merge_shares(key: str, shares: Sequence[BillLine], original: BillLine | None) -> BillLine:
@@ -130,6 +158,7 @@ def _merge_shares(key: str, shares: Sequence[BillLine], original: BillLine | Non
     return replace(
         line,
         key=key,
+        location=line.location or (original.location if original else None),
         quantity=quantity,
         net=to_cents(quantity * line.unit_net),
         because=join_texts(purposes, "; ")
@@ -140,7 +169,8 @@ def _merge_shares(key: str, shares: Sequence[BillLine], original: BillLine | Non
     )
 
 
-def _renumber(lines: Sequence[BillLine]) -> Iterator[BillLine]:
+def renumber_lines(lines: Sequence[BillLine]) -> Iterator[BillLine]:
+    """Yield the lines with the position numbers of their order within each heading."""
     numbers: dict[str, int] = {}
     for line in lines:
         numbers[line.group] = number = numbers.get(line.group, 0) + 1

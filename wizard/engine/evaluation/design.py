@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -28,6 +28,7 @@ from wizard.engine.demand.findings import check_workload_age
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.evaluation.checks import check_design, sort_by_severity
 from wizard.engine.evaluation.deviations import cluster_deviations, in_rule_order, project_deviations
+from wizard.engine.evaluation.locations import ClusterSite, LocationPlanner
 from wizard.engine.evaluation.node_sets import auxiliary_node_sets, cluster_node_sets
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.runway import backup_runway, resource_runways
@@ -35,7 +36,7 @@ from wizard.engine.licences.items import plan_licences, record_host_licences
 from wizard.engine.network.cabling import describe_redundancy
 from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
 from wizard.engine.network.links import diagram_links
-from wizard.engine.network.patching import auxiliary_cable_runs, cluster_cable_runs, number_runs
+from wizard.engine.network.patching import CablingTable, auxiliary_cable_runs, cluster_cable_runs, number_runs
 from wizard.engine.network.port_findings import check_cable_runs, check_existing_array_ports
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
 from wizard.engine.storage.figures import build_storage_figures, build_storage_system, drive_groups
@@ -60,11 +61,15 @@ from wizard.model.assessment import (
     Storage,
 )
 from wizard.model.backup import BackupDesign
+from wizard.model.bought import Power, SitePower
 from wizard.model.cabling import CableRun
 from wizard.model.calculation import traced_input
 from wizard.model.configuration import BackupConfiguration, Configuration
+from wizard.model.design import Traffic
+from wizard.model.location import MAIN_SITE, Location
 from wizard.model.runway import ResourceRunway
 from wizard.model.standard import Deviation
+from wizard.model.standby import Standby
 from wizard.model.text import Text
 
 
@@ -117,14 +122,14 @@ def build_design(
         findings=findings,
         deviations=cluster_deviations(cluster, compute, runs, context),
         runway=runway,
+        racks=shape.racks,
+        traffic=traffic,
     )
     return replace(
         complete_design(configuration, figures, own_backup, backup_design, context, ledger),
         storage_system=build_storage_system(hardware.array) if hardware.array else None,
         drive_groups=tuple(drive_groups(pool.first) for pool in cluster.pools),
-        traffic=traffic,
         contention=contention,
-        racks=shape.racks,
     )
 
 
@@ -210,6 +215,63 @@ class ClusterFigures(NamedTuple):
     per_site: tuple[SiteDesign, ...] = ()
     deviations: tuple[Deviation, ...] = ()
     runway: tuple[ResourceRunway, ...] = ()
+    racks: int = 1
+    traffic: Traffic | None = None
+    standby: Standby | None = None
+
+    def cluster_sites(self, runs: Sequence[CableRun]) -> list[ClusterSite]:
+        """Return what each cluster brings to its locations; ``runs`` are those of the only one."""
+        if self.per_site or not self.nodes:
+            return [ClusterSite.of(site, number) for number, site in enumerate(self.per_site, start=1)]
+        uses_qdevice = self.quorum.qdevice and not self.quorum.tie_breaker
+        return [
+            ClusterSite("main", 1, self.nodes, runs, self.racks, self.traffic, uses_qdevice, not self.storage.array)
+        ]
+
+
+class _Equipment(NamedTuple):
+    """All machines, items and cables of a design, with their locations."""
+
+    nodes: tuple[NodeSet, ...]
+    items: list[BillItem]
+    runs: CablingTable
+    power: Power
+    locations: tuple[Location, ...]
+    names: tuple[str, ...]
+    """The names of the locations; empty if there is only one."""
+
+
+def _locate_equipment(
+    configuration: Configuration,
+    figures: ClusterFigures,
+    backup: tuple[BackupPlan | None, BackupDesign | None],
+    context: Context,
+    ledger: Ledger,
+) -> _Equipment:
+    """Add the machines that the clusters share, and find what each location must provide."""
+    machines = tuple(auxiliary_node_sets(configuration, context))
+    shared = [*auxiliary_items(configuration, backup[0], context), *companion_items(configuration, context)]
+    cabled = (*figures.runs, *(run for site in figures.per_site for run in site.design.cabling))
+    shared_runs = list(auxiliary_cable_runs(configuration, cabled, context))
+    clusters = figures.cluster_sites([run for run in figures.runs if run.part])
+    planner = LocationPlanner(configuration, clusters, machines, context)
+    planner.add_equipment(figures.items, shared, (run for run in shared_runs if run.part))
+    planner.add_links(backup[1], figures.standby)
+    nodes, runs, items = (*figures.nodes, *machines), [*figures.runs, *shared_runs], [*figures.items, *shared]
+    power = estimate_power(items, ledger)
+    locations, names = planner.locations(power, ledger), planner.names
+    if MAIN_SITE in names:
+        nodes = tuple(one if one.site else replace(one, site=MAIN_SITE) for one in nodes)
+        runs = [run if run.site else replace(run, site=MAIN_SITE) for run in runs]
+    if names and not figures.per_site:
+        power = replace(power, sites=tuple(_site_powers(locations)))
+    return _Equipment(nodes, items, number_runs(runs), power, locations, names)
+
+
+def _site_powers(locations: Iterable[Location]) -> Iterator[SitePower]:
+    for location in locations:
+        if (power := location.power).maximum_watts:
+            yield SitePower(location.name, power.typical_watts, power.maximum_watts, power.heat_btu_per_hour)
 
 
 def complete_design(
@@ -222,26 +284,26 @@ def complete_design(
 ) -> Design:
     """Add the QDevice host, the backup servers, the bill and the project-wide checks to the clusters' figures."""
     answers, parts = context.answers, configuration.parts()
-    items = [*figures.items, *auxiliary_items(configuration, backup), *companion_items(configuration, context)]
     licence_items, licence_findings = plan_licences(figures.per_site, context, ledger) if figures.nodes else ([], ())
     licences, currency = build_bill(licence_items, context), context.catalogue.currency
     licence_cost, licence_calculations = total_licences(licences, currency, answers.subscription_years)
     ledger.add_calculations(licence_calculations)
-    lines = (*build_bill(items, context), *(licences if answers.licences.in_offer else ()))
-    auxiliary = tuple(auxiliary_node_sets(configuration, context))
-    cabled = (*figures.runs, *(run for site in figures.per_site for run in site.design.cabling))
-    runs = number_runs((*figures.runs, *auxiliary_cable_runs(configuration, cabled, context)))
     own_nodes = () if figures.per_site else figures.nodes
     node_count = sum(node_set.count for node_set in own_nodes if node_set.role == "compute")
     recovery = with_offsite_backup(figures.recovery, backup_design, context, ledger)
     runway = (*figures.runway, *([backup_runway(backup_design, context, ledger)] if backup_design else ()))
+    equipment = _locate_equipment(configuration, figures, (backup, backup_design), context, ledger)
+    runs, machines = equipment.runs, equipment.nodes[len(figures.nodes) - len(own_nodes) :]
+    lines = (*build_bill(equipment.items, context, equipment.names), *(licences if answers.licences.in_offer else ()))
+    kept = retained_server_lines(configuration, context, by_location=bool(equipment.names)) if lines else ()
+    cabled_locations = list(dict.fromkeys(nodes.site or "" for nodes in machines)) if equipment.names else ()
     findings = (
         *figures.findings,
         *check_site_targets(recovery, context),
         *licence_findings,
         *as_blockers(backup_violations(configuration.backup, backup, context)),
         *as_blockers(quorum_cable_violations(configuration, context)),
-        *check_cable_runs(runs.cables, (*own_nodes, *auxiliary), parts, context),
+        *check_cable_runs(runs.cables, machines, parts, context, cabled_locations),
         *(check_existing_array_ports(runs.cables, parts, context) if figures.storage.existing else ()),
         *check_backup(backup, backup_design, node_count, context),
         *check_companion_products(configuration, context),
@@ -249,7 +311,7 @@ def complete_design(
         *check_workload_age(context),
     )
     return Design(
-        nodes=(*figures.nodes, *auxiliary),
+        nodes=equipment.nodes,
         compute=figures.compute,
         storage=figures.storage,
         quorum=figures.quorum,
@@ -259,9 +321,9 @@ def complete_design(
         backup_product=answers.backup.product,
         recovery=recovery,
         missed_requirements=missed_site_requirements(recovery, context),
-        power=estimate_power(items, ledger),
+        power=equipment.power,
         price=total_bill(lines, currency, answers.subscription_years, ledger),
-        bill=(*lines, *retained_server_lines(configuration, context)) if lines else lines,
+        bill=(*lines, *kept),
         findings=sort_by_severity(findings),
         calculations=tuple(ledger.calculations),
         links=diagram_links(
@@ -269,7 +331,11 @@ def complete_design(
             qdevice=bool(own_nodes) and figures.quorum.qdevice and not figures.quorum.tie_breaker,
         ),
         per_site=figures.per_site,
+        traffic=figures.traffic,
         cabling=runs.cables,
+        racks=figures.racks,
+        standby=figures.standby,
+        locations=equipment.locations,
         topology=configuration.topology,
         configuration=configuration,
         assumed_cabling=runs.assumed,

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 from wizard.engine.backup.plan import resolve_backup
-from wizard.engine.bill.power import with_site_power
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.defaults import with_backup_wanted
@@ -38,5 +37,4 @@ def evaluate(configuration: Configuration, context: Context, placements: GuestPl
         return build_backup_only_design(configuration, backup, context)
     if configuration.topology is Topology.FLEET:
         return build_fleet_design(configuration, backup, context)
-    design = build_design(configuration, backup, context, placements or GuestPlacements(context))
-    return with_site_power(design, context.rules)
+    return build_design(configuration, backup, context, placements or GuestPlacements(context))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import fields, replace
 from typing import NamedTuple, TypeVar, cast
@@ -22,9 +21,10 @@ from wizard.engine.fleet.replication import with_backup_sync
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.fleet.site_cache import cached_for_site, site_key
 from wizard.engine.licences.items import LICENCE_FINDING_RULES, is_purchase_calculation
-from wizard.model.assessment import BillLine, Compute, Design, Quorum, Recovery, SiteDesign, Storage
+from wizard.model.assessment import Compute, Design, Quorum, Recovery, SiteDesign, Storage
 from wizard.model.bought import PartSource
 from wizard.model.calculation import with_site_prefix
+from wizard.model.catalogue import ConfiguredPlatform
 from wizard.model.commercial import KEPT_HEADING
 from wizard.model.configuration import BackupConfiguration, ClusterConfiguration, Configuration
 from wizard.model.existing import ResourceRunway
@@ -53,7 +53,7 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
     backup_design = build_backup_design(backup, context, ledger, gbps, is_fleet=has_branches) if backup else None
     failover = evaluate_site_failover(takeover, figures.recovery, (backup, backup_design), context, ledger)
     findings = (*failover.findings, *fleet_findings, *figures.findings)
-    figures = figures._replace(recovery=failover.recovery, findings=findings)
+    figures = figures._replace(recovery=failover.recovery, findings=findings, standby=failover.standby)
     design = complete_design(configuration, figures, backup, backup_design, context, ledger)
     site_calculations = (
         calculation.renamed(f"{number}.{{}}".format)
@@ -61,7 +61,7 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
         for calculation in site.design.calculations
         if not is_purchase_calculation(calculation)
     )
-    return replace(design, calculations=(*design.calculations, *site_calculations), standby=failover.standby)
+    return replace(design, calculations=(*design.calculations, *site_calculations))
 
 
 def _sum_sites(
@@ -89,7 +89,7 @@ def _sum_sites(
         recovery=_worst_recovery(active, context),
         networks=active[first].networks,
         ports_per_node=max(with_site_prefix(site.ports_per_node, number) for number, site in active.items()),
-        items=_merge_site_bills(per_site, configuration),
+        items=list(_site_items(per_site, configuration)),
         runs=[],
         findings=tuple(found for found in site_findings if found.rule not in LICENCE_FINDING_RULES),
         per_site=per_site,
@@ -197,42 +197,31 @@ def _shortest_runway(designs: Sequence[Design]) -> tuple[ResourceRunway, ...]:
     return tuple(runway.renamed(f"{number}.{{}}".format) for runway in design.runway)
 
 
-def _merge_site_bills(per_site: Sequence[SiteDesign], configuration: Configuration) -> list[BillItem]:
-    """Merge the bills of all sites; equal parts with the same purpose become one line."""
-    lines = [
-        (index, site.count, line)
-        for index, site in enumerate(per_site)
-        for line in site.design.bill
-        if line.group != KEPT_HEADING
-    ]
-    parts, sites = configuration.parts(), Counter[object]()
-    for _, count, line in lines:
-        sites[line.group, line.part, line.per, line.because] += count
-    return [
-        BillItem(
-            line.group,
-            parts[line.part],
-            line.quantity * count,
-            _fleet_line_purpose(
-                line, sites[line.group, line.part, line.per, line.because], configuration.clusters[index]
-            ),
-            line.per,
-            tuple(
-                PartSource(("clusters", index, *source.path[2:]), source.machines * count, source.count, count)
-                for source in line.sources
-            ),
-        )
-        for index, count, line in lines
-    ]
-
-
-def _fleet_line_purpose(line: BillLine, sites: int, cluster: ClusterConfiguration) -> Text:
-    """Return the purpose of a bill line, prefixed with the number of sites that need it."""
-    if sites == 1 and cluster.replication is not None:
-        return Text("At the standby site: {because}", because=line.because)
-    if sites == 1:
-        return Text("At one site: {because}", because=line.because)
-    return Text("At each of {sites:site|sites}: {because}", sites=sites, because=line.because)
+def _site_items(per_site: Sequence[SiteDesign], configuration: Configuration) -> Iterator[BillItem]:
+    """Yield the items of all sites, including the contents of configured servers, which only draw power."""
+    parts = configuration.parts()
+    for index, site in enumerate(per_site):
+        count = site.count
+        for line in (line for line in site.design.bill if line.group != KEPT_HEADING):
+            item = BillItem(
+                line.group,
+                parts[line.part],
+                line.quantity * count,
+                line.because,
+                line.per,
+                tuple(
+                    PartSource(("clusters", index, *source.path[2:]), source.machines * count, source.count, count)
+                    for source in line.sources
+                ),
+                location=line.location or site.site,
+                location_count=count,
+                is_upgrade=line.is_upgrade,
+            )
+            yield item
+            for row in item.part.contents if isinstance(item.part, ConfiguredPlatform) else ():
+                if row.part in parts:
+                    quantity = item.quantity * row.count * row.pieces
+                    yield replace(item, part=parts[row.part], quantity=quantity, is_included=True)
 
 
 def _sum_compute(designs: Mapping[int, Design], totals: _SiteTotals) -> Compute:

@@ -11,7 +11,7 @@ from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.demand.context import Context
 from wizard.engine.network.patching import cluster_site_names
 from wizard.engine.storage.figures import drive_groups, drive_sets
-from wizard.engine.topologies.site_pairs import qdevice_site, tie_breaker_site
+from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.bought import DriveSet, NodeSet, PortSet
 from wizard.model.configuration import Configuration
@@ -47,16 +47,14 @@ def cluster_node_sets(cluster: ResolvedCluster, context: Context) -> Iterator[No
             drive_groups=tuple(_NO_DRIVES if layout is None else drive_groups(layout) for layout in layouts),
         )
     if shape.tie_breaker and cluster.hardware.tie_breaker is not None:
-        site = tie_breaker_site(context)
-        yield _node_set(cluster.hardware.tie_breaker, "tie-breaker", None if site is None else site.name, "zfs")
+        yield _node_set(cluster.hardware.tie_breaker, "tie-breaker", witness_location(context), "zfs")
 
 
 def auxiliary_node_sets(configuration: Configuration, context: Context) -> Iterator[NodeSet]:
-    """Yield the QDevice host, then one node set per backup server; locations outside the project have no site."""
-    backup_sites = context.answers.backup_sites
+    """Yield the QDevice host, then one node set per backup server."""
     if (host := configuration.quorum_host) is not None:
         yield NodeSet(
-            qdevice_site(configuration, context),
+            qdevice_location(configuration, context),
             "qdevice",
             1,
             host.part.id,
@@ -79,7 +77,7 @@ def auxiliary_node_sets(configuration: Configuration, context: Context) -> Itera
                 server,
                 count=1,
                 owned=server.owned and position * backup.locations + location < backup.servers.count,
-                site=backup_sites[location] if location < len(backup_sites) else None,
+                site=backup_location(location, context),
             )
 
 

@@ -84,7 +84,10 @@ def _with_own_ports(group: NodeGroup, need: NetworkNeed) -> NodeGroup:
 def _choose_port_class(
     need: NetworkNeed, groups: Sequence[NodeGroup], cluster: ResolvedCluster, context: Context
 ) -> PortClass | None:
-    """Return the port type that the network already has, else the cheapest for which there are switches if needed."""
+    """Return the port type that the network already has, else the cheapest for which there are switches if needed.
+
+    Types that are as fast as the ports of the existing servers in this network come first.
+    """
     catalogue, gbps = context.catalogue, _matching_speed(need, groups, context.rules)
     for connection in (connection for group in groups for connection in group.connections_to(need.name)):
         if connection.connector is not None and (connection.gbps >= gbps or need.name not in NODE_STORAGE_NETWORKS):
@@ -96,13 +99,28 @@ def _choose_port_class(
         if fits and "pcie" in card.slots and (cable := cheapest_cable(kind, catalogue)) is not None:
             cents = -(-need.links // card.ports.count) * card.cents + need.links * cable.cents
             prices[kind] = min(cents, prices.get(kind, cents))
-    kinds = sorted(prices, key=prices.__getitem__)
+    existing_gbps = _existing_server_gbps(need, cluster)
+    kinds = sorted(prices, key=lambda kind: (kind.gbps < existing_gbps, prices[kind]))
     if _needs_switches(cluster, need, context):
         planner = SwitchPlanner(catalogue, context.rules)
         kinds = [
             kind for kind in kinds if planner.cheapest_stack(stack_request(cluster.shape, kind, [need], context.rules))
         ]
     return next(iter(kinds), None)
+
+
+def _existing_server_gbps(need: NetworkNeed, cluster: ResolvedCluster) -> int:
+    """Return the slowest link of any existing server in a network that carries data; otherwise 0."""
+    if need.gbps == 1:
+        return 0
+    speeds = (
+        link.gbps
+        for (group, _), links in zip(cluster.groups, cluster.network.links, strict=True)
+        for other, own in zip(cluster.shape.networks, links, strict=True)
+        if group.server is not None and other.name == need.name
+        for link in own
+    )
+    return min(speeds, default=0)
 
 
 def _matching_speed(need: NetworkNeed, groups: Sequence[NodeGroup], rules: Rulebook) -> int:

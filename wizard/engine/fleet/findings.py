@@ -10,7 +10,7 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.requests import ClusterRequest
 from wizard.model.assessment import Finding, Level, SiteDesign
 from wizard.model.configuration import Configuration
-from wizard.model.names import abbreviate_names
+from wizard.model.names import abbreviate_names, cluster_label
 from wizard.model.standard import Deviation
 from wizard.model.standby import MANUAL_FAILOVER_NOTICE
 from wizard.model.text import Text
@@ -159,5 +159,5 @@ def merge_site_deviations(sites: tuple[SiteDesign, ...]) -> Iterator[Deviation]:
 
 def _at_sites(text: Text, sites: Sequence[SiteDesign], site_count: int) -> Text:
     if len(sites) < site_count or len(sites) == 1:
-        return Text("{sites}: {text}", sites=abbreviate_names([site.site for site in sites]), text=text)
+        return Text("{sites}: {text}", sites=abbreviate_names([cluster_label(site) for site in sites]), text=text)
     return Text("At each of the {n:site|sites}: {text}", n=sum(site.count for site in sites), text=text)

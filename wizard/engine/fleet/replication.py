@@ -109,9 +109,12 @@ def record_links(replication: SiteReplication, context: Context, ledger: Ledger)
     sources = {name: groups_of_one_branch(groups, counts[name]) for name, groups in replicated_guests(answers).items()}
     if replication.method == "backup-sync":
         copied = replicated_groups(context) if answers.syncs_standby_only else answers.groups
-        sources = {answers.headquarters.name: copied}
+        sources, counts = {answers.headquarters.name: copied}, {answers.headquarters.name: 1}
     return tuple(
-        _record_link(f"standby.links.{number}", site, demand_of(groups, context), replication, context, ledger)
+        replace(
+            _record_link(f"standby.links.{number}", site, demand_of(groups, context), replication, context, ledger),
+            count=counts[site],
+        )
         for number, (site, groups) in enumerate(sources.items())
     )
 

@@ -29,5 +29,6 @@ def backup_for(request: ClusterRequest, backup: BackupPlan | None, context: Cont
     if backup is None or backup.server is None:
         return None
     if request.is_central:
-        return backup
+        has_remote_copy = len(request.rooms) > 1 and context.answers.standby is not None
+        return replace(backup, is_copy_remote=True) if has_remote_copy else backup
     return replace(backup, remote=True, link_mbps=offsite_link_mbps("many-to-one", context))

@@ -36,9 +36,7 @@ def resolve_network(
 ) -> ClusterNetwork:
     """Return the networks of a cluster. Switches that lack the required ports are left out."""
     lan_gbps = _lan_gbps(groups, context)
-    links = tuple(
-        tuple(machine_links(group, need, lan_gbps, context.rules) for need in shape.networks) for group in groups
-    )
+    links = tuple(machine_links(group, shape.networks, lan_gbps, context.rules) for group in groups)
     ports = tuple(
         (need, min((link for group in links for link in group[index]), key=_slowest_first))
         for index, need in enumerate(shape.networks)
@@ -75,23 +73,53 @@ def _lan_gbps(groups: Sequence[NodeGroup], context: Context) -> int:
     return max(1, floor_exact(fastest))
 
 
-def machine_links(group: NodeGroup, need: NetworkNeed, lan_gbps: int, rules: Rulebook) -> tuple[PortClass, ...]:
-    """Return the type of each of a machine's links in a network.
+def machine_links(
+    group: NodeGroup, needs: Sequence[NetworkNeed], lan_gbps: int, rules: Rulebook
+) -> tuple[tuple[PortClass, ...], ...]:
+    """Return the type of each of a machine's links in each network.
 
-    Links that the configuration does not list come first: they are assumed to use an existing server's own ports.
+    Links that the configuration does not list come first: they are assumed to use an existing server's own ports. The
+    most demanding network chooses among these first.
     """
-    listed = [
-        PortClass(connection.gbps, connection.connector)
-        for connection in group.connections_to(need.name)
-        for _ in range(connection.count)
-    ]
-    if len(listed) >= need.links:
-        return tuple(listed[: need.links])
-    gbps = need.gbps
-    if group.server is not None and need.medium == "ethernet":
-        unknown = min_storage_gbps(need, rules) if need.name in NODE_STORAGE_NETWORKS else lan_gbps
-        gbps = max(1, min(gbps, floor_exact(max((ports.gbps for ports in group.server.ports), default=unknown))))
-    return (*[PortClass(gbps, None)] * (need.links - len(listed)), *listed)
+    ports = () if group.server is None else group.server.ports
+    free = sorted(floor_exact(port.gbps) for port in ports for _ in range(port.count))
+    links: dict[str, tuple[PortClass, ...]] = {}
+    for need in sorted(needs, key=lambda need: -need.gbps) if free else needs:
+        listed = [
+            PortClass(connection.gbps, connection.connector)
+            for connection in group.connections_to(need.name)
+            for _ in range(connection.count)
+        ]
+        if (unlisted := need.links - len(listed)) > 0:
+            gbps = _own_port_gbps(group, need, _take_ports(free, need, unlisted), lan_gbps, rules)
+            listed[:0] = [PortClass(gbps, None)] * unlisted
+        links[need.name] = tuple(listed[: need.links])
+    return tuple(links[need.name] for need in needs)
+
+
+def _take_ports(free: list[int], need: NetworkNeed, count: int) -> int:
+    """Remove a network's ports from the ascending speeds of the free ones; return their speed, or 0 if none are left.
+
+    A network that carries data takes the fastest, any other the slowest.
+    """
+    if len(free) < count or need.medium != "ethernet":
+        return 0
+    taken = slice(-count, None) if need.gbps > 1 else slice(count)
+    gbps = free[taken][0]
+    del free[taken]
+    return gbps
+
+
+def _own_port_gbps(group: NodeGroup, need: NetworkNeed, port_gbps: int, lan_gbps: int, rules: Rulebook) -> int:
+    """Return the speed of an existing server's ports in a network; above the need, as far as the switches allow."""
+    if group.server is None or need.medium != "ethernet":
+        return need.gbps
+    unknown = min_storage_gbps(need, rules) if need.name in NODE_STORAGE_NETWORKS else lan_gbps
+    fastest = floor_exact(max((ports.gbps for ports in group.server.ports), default=unknown))
+    if not port_gbps and need.gbps > 1 and group.server.ports:  # it shares the fastest ports with another network
+        port_gbps = fastest
+    limit = port_gbps if need.fabric in POINT_TO_POINT else lan_gbps
+    return max(1, min(need.gbps, fastest), min(port_gbps, limit, rules.whole("network.existing_port_gbps_maximum")))
 
 
 def _arrange_switches(

@@ -17,7 +17,7 @@ from wizard.engine.network.cabling import PEER_NETWORK, is_array_on_lan, qdevice
 from wizard.engine.network.layout import POINT_TO_POINT, machine_links, planned_lan_gbps
 from wizard.engine.network.switching import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.topologies.networks import tie_breaker_networks
-from wizard.engine.topologies.site_pairs import qdevice_site, tie_breaker_site
+from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location
 from wizard.engine.topologies.spec import Fabric, NetworkNeed
 from wizard.model.cabling import BMC_NETWORK, CableRun, PortEnd
 from wizard.model.catalogue import Cable
@@ -255,34 +255,37 @@ def cluster_cable_runs(
     """Return the unnumbered runs of a cluster, its tie-breaker and the backup servers on its switches."""
     runs = list(_as_runs(cluster_links(cluster, context), cluster.hardware.cables))
     if cluster.shape.tie_breaker and (machine := cluster.hardware.tie_breaker) is not None:
-        site, lan_gbps = tie_breaker_site(context), cluster.network.lan_gbps
-        links = [
-            (need.name, machine_links(machine, need, lan_gbps, context.rules)) for need in tie_breaker_networks(context)
-        ]
-        runs += _standalone_runs("tie-breaker", machine, links, (site.name or None) if site else None, context)
+        needs = tie_breaker_networks(context)
+        kinds = machine_links(machine, needs, cluster.network.lan_gbps, context.rules)
+        links = zip((need.name for need in needs), kinds, strict=True)
+        runs += _standalone_runs("tie-breaker", machine, links, witness_location(context), context)
     if backup is not None and (stack := cluster.network.backup_stack) is not None:
         allocator = _StackPortAllocator(stack, cluster.network.switch_names(stack))
-        runs += tuple(_as_runs(_backup_network_links(backup, allocator, runs, context), backup.servers.cables))
+        sites = stack.sites if cluster.backup is None or not cluster.backup.is_copy_remote else 1
+        runs += tuple(_as_runs(_backup_network_links(backup, allocator, sites, runs, context), backup.servers.cables))
     return runs
 
 
 def _backup_server_devices(backup: BackupConfiguration, context: Context) -> Iterator[tuple[str, int, str | None]]:
     """Yield each backup server's device name, with the index and name of its site."""
-    sites = context.answers.backup_sites
     for number in range(backup.server_count):
         site_index = number // backup.servers_per_location
         device = "backup" if backup.server_count == 1 else f"backup-{number + 1}"
-        yield device, site_index, sites[site_index] if site_index < len(sites) else None
+        yield device, site_index, backup_location(site_index, context)
 
 
 def _backup_network_links(
-    backup: BackupConfiguration, allocator: _StackPortAllocator, other_runs: Sequence[CableRun], context: Context
+    backup: BackupConfiguration,
+    allocator: _StackPortAllocator,
+    sites: int,
+    other_runs: Sequence[CableRun],
+    context: Context,
 ) -> Iterator[Link]:
-    """Yield the links of the backup servers at the sites of the new switches that they use."""
+    """Yield the links of the backup servers at the first ``sites`` locations to the new switches there."""
     stack, used_ports = allocator.stack, {end for run in other_runs for end in (run.start, run.end)}
     for device, site_index, site in _backup_server_devices(backup, context):
         server = _NodePortAllocator(device, backup.servers.cards)
-        for link in range(context.rules.whole("backup.links") if site_index < stack.sites else 0):
+        for link in range(context.rules.whole("backup.links") if site_index < sites else 0):
             switch = allocator.switch_set(site_index, 0)[link % stack.width]
             while (end := switch.allocate_first(stack.kind)) in used_ports:
                 continue
@@ -294,7 +297,7 @@ def auxiliary_cable_runs(
 ) -> Iterator[CableRun]:
     """Yield the unnumbered runs of the QDevice host and of the backup servers that are not in ``cabled``."""
     if configuration.quorum_host is not None and configuration.quorum_cable is not None:
-        site = qdevice_site(configuration, context)
+        site = qdevice_location(configuration, context)
         link = Link("qdevice", qdevice_port(context), PortEnd("qdevice", port=1), PortEnd("lan", path=1), site)
         yield from _as_runs([link], [configuration.quorum_cable])
     if (backup := configuration.backup) is None:

@@ -4,18 +4,25 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import starmap
 
 from wizard.engine.demand.context import Context
 from wizard.engine.network.cabling import UPLINK_NETWORK
 from wizard.model.assessment import Finding, Level, NodeSet
 from wizard.model.cabling import BMC_NETWORK, CableRun
 from wizard.model.catalogue import Cable, Part
-from wizard.model.names import NETWORK_LABELS, join_labels
+from wizard.model.location import location_label
+from wizard.model.names import NETWORK_LABELS, join_labels, join_texts
 from wizard.model.text import Text
 
 
 def check_cable_runs(
-    runs: Sequence[CableRun], machines: Iterable[NodeSet], parts: Mapping[str, Part], context: Context
+    runs: Sequence[CableRun],
+    machines: Sequence[NodeSet],
+    parts: Mapping[str, Part],
+    context: Context,
+    locations: Sequence[str] = (),
 ) -> tuple[Finding, ...]:
     """Report the ports needed on the customer's network, and bonds that depend on a single card.
 
@@ -27,12 +34,23 @@ def check_cable_runs(
         The machines of the design, with their ports.
     parts
         The specifications of the cables, by id.
+    locations
+        The locations of these machines, if the design has several; the ports are then reported for each.
     """
-    return (
-        *_check_lan_ports(runs, parts, context),
-        *_check_bmc_ports(runs, machines, context),
-        *_check_single_card_networks(runs, context),
-    )
+    names_by_finding: dict[Finding, list[str]] = {}
+    for name in locations or (None,):
+        own = [run for run in runs if name in (None, run.site)]
+        here = [nodes for nodes in machines if name in (None, nodes.site)]
+        for finding in (*_check_lan_ports(own, parts, context), *_check_bmc_ports(own, here, context)):
+            names_by_finding.setdefault(finding, []).extend(filter(None, (name,)))
+    return (*starmap(_at_locations, names_by_finding.items()), *_check_single_card_networks(runs, context))
+
+
+def _at_locations(finding: Finding, names: Sequence[str]) -> Finding:
+    if not names:
+        return finding
+    text = Text("{site}: {text}") if len(names) == 1 else Text("{site}, each: {text}")
+    return replace(finding, text=text.filled(site=join_texts(map(location_label, names)), text=finding.text))
 
 
 def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], context: Context) -> Iterator[Finding]:
@@ -87,10 +105,14 @@ def _format_port_counts(counts: Counter[tuple[int, str]]) -> Text:
     return join_labels(kinds, *kinds)
 
 
+def uncabled_bmc_count(runs: Iterable[CableRun], machines: Iterable[NodeSet]) -> int:
+    """Return the BMC ports of new machines that no new switch serves. Such a switch serves all nodes and no more."""
+    served = ("qdevice", "compute") if any(run.network == BMC_NETWORK for run in runs) else ("qdevice",)
+    return sum(nodes.count for nodes in machines if nodes.role not in served and nodes.platform and not nodes.owned)
+
+
 def _check_bmc_ports(runs: Sequence[CableRun], machines: Iterable[NodeSet], context: Context) -> Iterator[Finding]:
-    bmc_ports = sum(node_set.count for node_set in machines if node_set.role != "qdevice" and node_set.platform)
-    uncabled = bmc_ports - sum(run.network == BMC_NETWORK for run in runs)
-    if uncabled > 0:
+    if uncabled := uncabled_bmc_count(runs, machines):
         text = Text(
             "{n:remote management port (BMC)|remote management ports (BMC)} must be connected to the existing network "
             "(1 Gbit/s); cables for this are not included.",

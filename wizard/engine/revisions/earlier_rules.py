@@ -1,4 +1,4 @@
-"""The rules and assumptions of release 0.1.0, with which its revisions keep their figures."""
+"""The rules and assumptions of releases 0.1.0 and 0.2.0, with which their revisions keep their figures."""
 
 from __future__ import annotations
 
@@ -8,10 +8,13 @@ from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.answers import with_answers
 from wizard.model.project import Project, Revision
+from wizard.model.promised import RACK_UNITS_PATH
 from wizard.model.revisions import existing_as_sized
 from wizard.model.rulebook import Rulebook
 
+_EARLIER_PORT_RULES = {"network.existing_port_gbps_maximum": 1}
 _EARLIER_RULES = {
+    **_EARLIER_PORT_RULES,
     "built.memory_share": 0,
     "built.memory_fixed": 0,
     "host.vm_memory": 0,
@@ -25,6 +28,16 @@ _EARLIER_RULES = {
 def predates_memory_overhead(revision: Revision) -> bool:
     """Return whether a revision was sized without overhead; later ones store the required memory."""
     return "compute.memory_needed_bytes" not in revision.promised
+
+
+def predates_locations(revision: Revision) -> bool:
+    """Return whether a revision has one position for all locations; later ones store the rack space."""
+    return RACK_UNITS_PATH not in revision.promised
+
+
+def with_earlier_port_speeds(context: Context) -> Context:
+    """Return the context in which the ports of existing servers are no faster than their network needs."""
+    return replace(context, rules=context.rules.with_values(_EARLIER_PORT_RULES))
 
 
 def earlier_context(context: Context, revision: Revision) -> Context:

@@ -51,7 +51,8 @@ from wizard.model.commercial import SentPosition
 from wizard.model.configuration import BackupConfiguration, ClusterConfiguration, Configuration, SwitchSet
 from wizard.model.node_group import Cables, Connection, Drives, NodeGroup, PoolLayout, StorageMedium, total_count
 from wizard.model.project import Revision, Topology
-from wizard.model.selling import NO_EDIT, SPARES_SUFFIX
+from wizard.model.selling import NO_EDIT
+from wizard.model.shares import SPARES_SUFFIX, base_key
 from wizard.model.units import MONTHS_PER_YEAR
 
 _Part = TypeVar("_Part", bound=Part)
@@ -70,7 +71,7 @@ def sized_positions(revision: Revision) -> Iterator[SentPosition]:
 
 def split_key(key: str) -> tuple[str, str]:
     """Return the heading and the part id in a position's key."""
-    heading, _, part = key.partition("/")
+    heading, _, part = base_key(key).partition("/")
     return heading, part.partition("#")[0]
 
 

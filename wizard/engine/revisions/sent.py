@@ -7,16 +7,22 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
+from itertools import chain
 
 from wizard.engine.bill.companion_products import is_mirror_hardware
 from wizard.engine.bill.lines import build_bill
 from wizard.engine.bill.pricing import OfferPrices, with_bill
 from wizard.engine.bill_item import BillItem
 from wizard.engine.demand.context import Context
-from wizard.engine.edits.reductions import apply_reductions, with_sold_hardware
+from wizard.engine.edits.reductions import apply_reductions, renumber_lines, with_sold_hardware
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.licences.items import is_purchase_calculation
-from wizard.engine.revisions.earlier_rules import earlier_context, predates_memory_overhead
+from wizard.engine.revisions.earlier_rules import (
+    earlier_context,
+    predates_locations,
+    predates_memory_overhead,
+    with_earlier_port_speeds,
+)
 from wizard.engine.revisions.fleet_positions import fleet_from_positions
 from wizard.engine.revisions.positions import (
     configuration_from_positions,
@@ -31,11 +37,13 @@ from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING, SentPosition
 from wizard.model.configuration import NO_HARDWARE, Configuration
 from wizard.model.faults import InputFault
 from wizard.model.money import ZERO, to_cents
+from wizard.model.names import abbreviate_names
 from wizard.model.offer import EXTENSION_SOLUTION
 from wizard.model.project import Project, Revision
 from wizard.model.promised import LICENCE_COST_PATH, differing_figures, with_promised_figures
 from wizard.model.revisions import is_unchanged_since_sent
-from wizard.model.selling import NO_EDIT, line_keys, quantity_edits
+from wizard.model.selling import NO_EDIT, line_edits, quantity_edits
+from wizard.model.shares import base_key, distribute_total, line_keys, merge_shares, shares_by_base
 from wizard.model.text import Text
 from wizard.model.topology import Topology
 
@@ -63,6 +71,8 @@ def with_sent_hardware(
     else:
         if is_unchanged and predates_memory_overhead(revision):
             context, proposals = earlier_context(context, revision), []
+        elif is_unchanged and predates_locations(revision) and configuration.has_owned_nodes:
+            context, proposals = with_earlier_port_speeds(context), []
         unedited = revision.unedited_configuration or configuration
         proposed = (design for design in proposals if design.configuration == unedited)
         design = next(proposed, None) or prices.reprice_design(evaluate(unedited, context))
@@ -80,20 +90,28 @@ def with_sent_hardware(
 
 def _with_sent_items(design: Design, revision: Revision, context: Context, prices: OfferPrices) -> Design:
     """Return a design that sells the items of a revision, even where this version would count them differently."""
-    today = dict(zip(line_keys(design.bill), design.bill, strict=True))
-    sent = tuple(_sent_bill(design.bill, revision))
+    merged = _bill_with_sent_keys(design, revision)
+    today, sent = dict(zip(line_keys(merged), merged, strict=True)), tuple(_sent_bill(merged, revision))
     if [(line.key, line.quantity) for line in sent] == [(key, line.quantity) for key, line in today.items()]:
         return design
+    shares = {} if merged is design.bill else shares_by_base(design.bill)
 
-    def at_todays_price(line: BillLine) -> BillLine:
+    def at_todays_price(line: BillLine) -> Iterator[BillLine]:
         if (current := today.get(line.key)) is None and line.part in context.catalogue.parts:
             item = BillItem(line.group, context.catalogue.parts[line.part], 1, line.because, line.per)
             listed = with_bill(design, build_bill([item], context), context.catalogue.currency)
             current = prices.reprice_design(listed).bill[0]
-        current = current or replace(line, unit_net=ZERO, on_request=True, as_sent=False)
-        return replace(current, key=line.key, quantity=line.quantity, net=to_cents(line.quantity * current.unit_net))
+        own = shares.get(line.key) or {
+            line.key: current or replace(line, unit_net=ZERO, on_request=True, as_sent=False)
+        }
+        quantities = distribute_total(line.quantity, [share.quantity for share in own.values()])
+        for (key, share), quantity in zip(own.items(), quantities, strict=True):
+            if quantity or not line.quantity:
+                yield replace(share, key=key, quantity=quantity, net=to_cents(quantity * share.unit_net))
 
-    return prices.reprice_design(with_bill(design, tuple(map(at_todays_price, sent)), design.price.currency))
+    order = {key: number for number, key in enumerate(line_keys(design.bill))}
+    bill = sorted(chain.from_iterable(map(at_todays_price, sent)), key=lambda line: order.get(line.key, len(order)))
+    return prices.reprice_design(with_bill(design, tuple(bill), design.price.currency))
 
 
 def _with_last_prices(design: Design, revision: Revision, context: Context) -> Design:
@@ -101,7 +119,7 @@ def _with_last_prices(design: Design, revision: Revision, context: Context) -> D
     positions = {position.key: position for position in sized_positions(revision) if position.kind != "lump-sum"}
 
     def with_last_price(key: str, line: BillLine) -> BillLine:
-        sent = positions.get(key)
+        sent = positions.get(key) or positions.get(base_key(key))
         if not line.on_request or sent is None or not sent.unit_net or design.price.currency != revision.currency:
             return line
         unit_net = (sent.terms and sent.terms.list_net) or sent.unit_net
@@ -208,7 +226,7 @@ def positions_only_design(revision: Revision, context: Context) -> Design:
 
 def as_sent(design: Design, revision: Revision, context: Context) -> Design:
     """Return a revision's design with its sent positions, prices and figures."""
-    design = replace(design, is_rebuilt=True)
+    design = replace(design, is_rebuilt=True, bill=_bill_with_sent_keys(design, revision))
     if design.separate_licences and LICENCE_COST_PATH not in revision.promised:
         design = _without_licence_cost(design)
     bill = tuple(_sent_bill(design.bill, revision))
@@ -237,6 +255,27 @@ def as_sent(design: Design, revision: Revision, context: Context) -> Design:
     return with_promised_figures(design, revision.promised)
 
 
+def _bill_with_sent_keys(design: Design, revision: Revision) -> tuple[BillLine, ...]:
+    """Return a design's bill; for a revision that was sent without locations, with the shares merged again."""
+    if not predates_locations(revision) or all(line.location is None for line in design.bill):
+        return design.bill
+    sent_order = {position.key: number for number, position in enumerate(revision.positions)}
+    lines = [_merged_line(list(shares.values()), design) for shares in shares_by_base(design.bill).values()]
+    keyed = [replace(line, key=key) for key, line in zip(line_keys(lines), lines, strict=True)]
+    keyed.sort(key=lambda line: (line.position[:2], sent_order.get(line.key, len(sent_order))))
+    return tuple(renumber_lines(keyed))
+
+
+def _merged_line(shares: Sequence[BillLine], design: Design) -> BillLine:
+    """Return a line for all locations; in a fleet, its purpose names them."""
+    line = replace(merge_shares(shares), location=None)
+    if not design.per_site or not any(source.path[0] == "clusters" for source in line.sources):
+        return line
+    sites = abbreviate_names([share.location or "" for share in shares])
+    text = Text("{site}: {text}") if len(shares) == 1 else Text("{site}, each: {text}")
+    return replace(line, because=text.filled(site=sites, text=line.because))
+
+
 def _without_licence_cost(design: Design) -> Design:
     """Return the design of a revision that stated no licence cost."""
     calculations = tuple(entry for entry in design.calculations if not is_purchase_calculation(entry))
@@ -246,7 +285,7 @@ def _without_licence_cost(design: Design) -> Design:
 def _sent_bill(bill: Sequence[BillLine], revision: Revision) -> Iterator[BillLine]:
     """Yield a line for each sized position at its sent price, and the lines that an edit had removed."""
     positions = {position.key: position for position in sized_positions(revision)}
-    edits = {edit.key: edit for edit in revision.asked.offer.edits}
+    edits = line_edits(bill, revision.asked.offer)
     lines = dict(zip(line_keys(bill), bill, strict=True))
     for key in (*lines, *(key for key in positions if key not in lines)):
         edit, sent = edits.get(key, NO_EDIT), positions.get(key)
@@ -291,4 +330,5 @@ def _line_of_position(sent: SentPosition, revision: Revision) -> BillLine:
         price_confidence="A",
         price_stale=False,
         price_estimated=False,
+        location=sent.location,
     )

@@ -9,6 +9,7 @@ from itertools import combinations
 
 from wizard.engine.demand.context import Context
 from wizard.model.configuration import Configuration
+from wizard.model.location import OFF_SITE, THIRD_SITE
 from wizard.model.project import Site, SiteLink
 
 
@@ -80,10 +81,24 @@ def slowest_site_gbps(context: Context) -> Fraction | None:
     return min(filter(None, (link_gbps(*pair, context) for pair in ends)), default=None)
 
 
-def qdevice_site(configuration: Configuration, context: Context) -> str | None:
-    """Return the site of the QDevice host; it has one only if a cluster spans rooms."""
-    witness = tie_breaker_site(context) if any(cluster.rooms > 1 for cluster in configuration.clusters) else None
-    return None if witness is None else witness.name
+def witness_location(context: Context) -> str:
+    """Return the location of a tie-breaker."""
+    site = tie_breaker_site(context)
+    return (site and site.name) or THIRD_SITE
+
+
+def qdevice_location(configuration: Configuration, context: Context) -> str | None:
+    """Return the location of the QDevice: the main one, unless there is a witness site or a need for it."""
+    is_on_backup_server = context.answers.backup.qdevice and configuration.quorum_host is None
+    has_witness = bool(context.answers.witnesses) and not is_on_backup_server
+    is_apart = has_witness or any(cluster.rooms > 1 for cluster in configuration.clusters)
+    return witness_location(context) if is_apart else backup_location(0, context)
+
+
+def backup_location(index: int, context: Context) -> str | None:
+    """Return the first or second location of the backup servers; None for a main site that has no name."""
+    sites = context.answers.backup_sites
+    return sites[index] if index < len(sites) else OFF_SITE
 
 
 def is_tie_breaker_distant(context: Context) -> bool:

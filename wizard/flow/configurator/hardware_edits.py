@@ -23,7 +23,15 @@ from wizard.model.configuration import NO_HARDWARE, map_components
 from wizard.model.node_group import Component
 from wizard.model.offer import OfferLine
 from wizard.model.project import Project
-from wizard.model.selling import NO_EDIT, SPARES_SUFFIX, edited_lines, line_keys, sold_quantity, surplus_quantity
+from wizard.model.selling import (
+    NO_EDIT,
+    inherited_amounts,
+    line_edits,
+    overlay_edit,
+    sold_quantities,
+    surplus_quantity,
+)
+from wizard.model.shares import SPARES_SUFFIX, base_key, line_keys, share_key
 
 
 class QuantityChange(NamedTuple):
@@ -71,7 +79,7 @@ def change_quantity(
         return QuantityChange(as_edit)
     spares, more = quantity - after.quantity, quantity - fixed.line.quantity
     as_spares = fixed.with_spares(fixed.design, fixed.spares + max(more, Decimal(0)))
-    if changed.configuration == fixed.design.configuration:
+    if changed.configuration == fixed.design.configuration or after.quantity == fixed.line.quantity:
         return QuantityChange(as_spares, after.quantity, spares)
     result = fixed.with_spares(changed, fixed.spares + spares)
     return QuantityChange(
@@ -167,18 +175,24 @@ def _fix_hardware(project: Project, key: str, sizer: Sizer, on: date) -> _FixedH
     design, context = sizer.size(project, on).chosen, evaluation_context(project, sizer.catalogue, sizer.rulebook, on)
     if design is None:
         return None
-    absorbed = [
-        (line, edit)
-        for line, edit in edited_lines(design.bill, project.offer)
-        if line.sources and line.per == "once" and edit.is_counted and edit.quantity is not None
-        if line.quantity <= sold_quantity(line, edit) and line.quantity
-    ]
-    terms = project.offer.model_copy(update={"edits": tuple(edit for _, edit in absorbed)})
+    edits, stored = line_edits(design.bill, project.offer), {edit.key: edit for edit in project.offer.edits}
+    absorbed = {
+        name: stored[name]
+        for name, line, sold in sold_quantities(design.bill, project.offer)
+        if line.sources and line.per == "once" and 0 < line.quantity <= sold
+        if name in stored and stored[name].is_counted and stored[name].quantity is not None
+    }
+    lines = dict(zip(line_keys(design.bill), design.bill, strict=True))
+    for name in inherited_amounts(design.bill, project.offer):
+        project = change_edit(project, base_key(name), quantity=None, sized_quantity=None, spares=None)
+        project = change_edit(project, name, quantity=edits[name].quantity, spares=edits[name].spares)
+    for name, line in lines.items():
+        if name in absorbed or (base_key(name) in absorbed and stored.get(name, NO_EDIT).quantity is None):
+            spares = (edits[name].spares or 0) + surplus_quantity(line, edits[name])
+            project = change_edit(project, name, quantity=None, sized_quantity=None, spares=spares or None)
+    terms = project.offer.model_copy(update={"edits": tuple(absorbed.values())})
     unedited = evaluate(design.unedited or design.configuration, context)
     design = apply_reductions(unedited, context, OfferPrices(terms, context.catalogue.currency))
-    for line, edit in absorbed:
-        spares = (edit.spares or 0) + surplus_quantity(line, edit)
-        project = change_edit(project, edit.key, quantity=None, sized_quantity=None, spares=spares or None)
     if (target := _line_of(design, key)) is None or not target.sources:
         return None
     project = change_edit(project, key, quantity=None, sized_quantity=None)
@@ -186,33 +200,44 @@ def _fix_hardware(project: Project, key: str, sizer: Sizer, on: date) -> _FixedH
     return _FixedHardware(project, design, key, target, edit.spares or Decimal(0), context)
 
 
-def _plain_keys(design: Design, context: Context) -> dict[str, str]:
-    """Return for each line of a changed design the key that it has once its configuration is evaluated on its own."""
+def _plain_keys(design: Design, context: Context) -> dict[str, list[str]]:
+    """Return for each key that edits a line of a changed design the keys once its hardware is evaluated on its own.
+
+    A base key has several if the shares of its line no longer have the same purpose.
+    """
     bill = evaluate(design.configuration, context).bill
-    keys = {
-        (line.part, source.path): key
+    plain = {
+        (line.part, source.path, line.location): key
         for key, line in zip(line_keys(bill), bill, strict=True)
         for source in line.sources
     }
-    return {
-        key: keys[line.part, line.sources[0].path]
-        for key, line in zip(line_keys(design.bill), design.bill, strict=True)
-        if line.sources
-    }
+    names: dict[str, list[str]] = {}
+    for old, line in zip(line_keys(design.bill), design.bill, strict=True):
+        for source in line.sources[:1]:
+            new = plain.get((line.part, source.path, line.location)) or plain[line.part, source.path, None]
+            location = line.location if (line.part, source.path, line.location) in plain else None
+            pairs = {base_key(old): base_key(new), old: new}
+            if line.location is not None:
+                pairs[share_key(old, line.location)] = share_key(new, location)
+            for before, after in pairs.items():
+                names[before] = list(dict.fromkeys((*names.get(before, ()), after)))
+    return names
 
 
-def _with_renamed_keys(project: Project, names: dict[str, str]) -> Project:
+def _with_renamed_keys(project: Project, names: dict[str, list[str]]) -> Project:
     """Return the project with edits that follow their lines; lines that merge add up their spares."""
-    names = names | {old + SPARES_SUFFIX: new + SPARES_SUFFIX for old, new in names.items()}
-    if all(old == new for old, new in names.items()):
+    names = names | {old + SPARES_SUFFIX: [key + SPARES_SUFFIX for key in new] for old, new in names.items()}
+    if all([old] == new for old, new in names.items()):
         return project
-    edits: dict[str, SizedEdit] = {}
+    edits, taken = dict[str, SizedEdit](), {key for new in names.values() for key in new}
     for edit in project.offer.edits:
-        key = names.get(edit.key, edit.key)
-        if edit.key not in names and key in names.values():
-            continue  # its line is gone, and another one now has its key
-        if (first := edits.get(key)) is None:
-            edits[key] = validated_copy(edit, key=key)
-        elif edit.spares:
-            edits[key] = validated_copy(first, spares=(first.spares or 0) + edit.spares)
+        # An edit is dropped if its line is gone and another one now has its key.
+        for key in names.get(edit.key, [] if edit.key in taken else [edit.key]):
+            if (first := edits.get(key)) is None:
+                edits[key] = validated_copy(edit, key=key)
+                continue
+            spares = {"spares": (first.spares or 0) + edit.spares} if edit.spares else {}
+            if key == base_key(edit.key) != edit.key:  # only one location is left, and its own terms prevail
+                first = overlay_edit(first, edit, key=key, spares=first.spares)
+            edits[key] = validated_copy(first, **spares)
     return replace_offer_lists(project, edits=tuple(edits.values()))

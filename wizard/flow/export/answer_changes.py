@@ -10,10 +10,17 @@ from pydantic import BaseModel
 
 from wizard.flow.offer.customer_view import VENDOR_FIELDS
 from wizard.flow.project.answer_names import ANSWER_NAMES
-from wizard.model.names import OFFER_MODE_LABELS, OFFSITE_LABELS, TOPOLOGY_LABELS
+from wizard.model.names import (
+    OFFER_MODE_LABELS,
+    OFFSITE_LABELS,
+    ROLE_LABELS,
+    TOPOLOGY_LABELS,
+    abbreviate_names,
+    join_texts,
+)
 from wizard.model.offer import OfferView
 from wizard.model.pin_table import DRIVE_KIND_LABELS
-from wizard.model.project import Project
+from wizard.model.project import Project, Site
 from wizard.model.standard import STANDARD_LABELS
 from wizard.model.text import Text
 from wizard.persistence.catalogues import bundled_catalogue
@@ -31,8 +38,12 @@ _COMPARED_PER_FIELD: Final = (
 _IGNORED_FIELDS: Final = {"title", "format", "revisions", "next_revision"}
 _PART_FIELDS: Final = ("platform", "cpu", "drive", "switch", "backup_platform", "backup_drive")
 _SIZE_FIELDS: Final = ("memory_per_node", "storage_used")
+_MAX_NAMED_SITES: Final = 10
+"""Each named site costs an assessment when the changes of a revision are priced."""
+_SITE_FIELD_NAMES: Final = {"sites.count": Text("number of identical branches"), "sites.role": Text("role")}
 _CHOICE_LABELS: Final[Mapping[str, Mapping[Any, Text]]] = {
     "topology": TOPOLOGY_LABELS,
+    "role": ROLE_LABELS,
     "standard": STANDARD_LABELS,
     "drive_kind": DRIVE_KIND_LABELS,
     "offsite": OFFSITE_LABELS,
@@ -60,6 +71,9 @@ def answer_changes(
         old, new = getattr(before, name), getattr(after, name)
         if name in _IGNORED_FIELDS or old == new:
             continue
+        if name == "sites" and [site.name for site in old] == [site.name for site in new]:
+            yield from _site_changes(old, new, part_names)
+            continue
         if name not in _COMPARED_PER_FIELD or old is None or new is None:
             yield {name: new}, _describe_change(name, old, new, part_names)
             continue
@@ -74,9 +88,38 @@ def answer_changes(
             yield {name: new}, Text("prices in this offer")
 
 
+def _site_changes(
+    before: tuple[Site, ...], after: tuple[Site, ...], part_names: Mapping[str, Text]
+) -> Iterator[tuple[dict[str, Any], Text]]:
+    """Yield an update for each site whose role, count, HA setting or pins changed; many sites share one."""
+    changed = [(index, old, new) for index, (old, new) in enumerate(zip(before, after, strict=True)) if old != new]
+    if len(changed) > _MAX_NAMED_SITES:
+        names = abbreviate_names([new.name for *_, new in changed])
+        yield (
+            {"sites": after},
+            Text("{site}: {text}", site=names, text=Text("{name} changed", name=ANSWER_NAMES["sites"])),
+        )
+        return
+    for index, old, new in changed:
+        was, now = ({**dict(site), **dict(site.preferences), "preferences": None} for site in (old, new))
+        texts = [
+            _describe_change(f"sites.{field}", was[field], now[field], part_names)
+            for field in now
+            if was[field] != now[field]
+        ]
+        yield (
+            {"sites": (*after[: index + 1], *before[index + 1 :])},
+            Text("{site}: {text}", site=new.name, text=join_texts(texts)),
+        )
+
+
 def _describe_change(path: str, old: Any, new: Any, part_names: Mapping[str, Text]) -> Text:
     field = path.rpartition(".")[2]
-    name = ANSWER_NAMES.get(path) or ANSWER_NAMES.get(field, Text("{field}", field=field.replace("_", " ")))
+    name = (
+        _SITE_FIELD_NAMES.get(path)
+        or ANSWER_NAMES.get(path)
+        or ANSWER_NAMES.get(field, Text("{field}", field=field.replace("_", " ")))
+    )
     was, now = (_format_value(field, value, part_names) for value in (old, new))
     if was is None or now is None:
         return Text("{name} changed", name=name)

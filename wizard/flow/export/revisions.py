@@ -7,7 +7,8 @@ the difference between the two offers to the cent.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import date
 from decimal import Decimal
 
@@ -24,7 +25,7 @@ from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING, SentPosition
 from wizard.model.faults import InputFault
 from wizard.model.money import ZERO
 from wizard.model.names import POOL_LABELS, SOLUTION_LABELS, join_texts
-from wizard.model.offer import EXTENSION_SOLUTION, Offer, OfferChange, OfferView, default_solution
+from wizard.model.offer import EXTENSION_SOLUTION, Offer, OfferChange, OfferLine, OfferView, default_solution
 from wizard.model.pools import pool_changes, pool_sizes
 from wizard.model.project import Project, Revision, Topology
 from wizard.model.promised import promised_figures
@@ -35,6 +36,7 @@ from wizard.model.revisions import (
     without_revisions,
 )
 from wizard.model.sent_result import result_of
+from wizard.model.shares import base_key
 from wizard.model.text import Language, Text
 from wizard.persistence import languages
 
@@ -107,6 +109,7 @@ def _sent_positions(offer: Offer, language: Language) -> Iterator[SentPosition]:
                 net=line.net,
                 counted=line.counted,
                 terms=sent_terms(line),
+                location=line.location,
             )
 
 
@@ -167,7 +170,7 @@ class _ChangeTracker:
         self._assess, self._on = assess, on
         self._total, self._solution = sent.total_net, sent.topology
         self._design: Design | None = None
-        self._parts = {position.key: position.quantity for position in sized_positions(sent)}
+        self._parts = _quantities_at_all_locations(sized_positions(sent))
         self._names = _sent_part_names(sent)
 
     def advance(self, project: Project, topology: Topology | None, cause: Text) -> OfferChange | None:
@@ -177,7 +180,7 @@ class _ChangeTracker:
         except InputFault:
             return None  # no design at this step; the next step absorbs the difference
         before, self._total = self._total, offer.total_net
-        parts = {line.key: line.quantity for line in offer.lines if not line.own and not line.dropped}
+        parts = _quantities_at_all_locations(line for line in offer.lines if not line.own and not line.dropped)
         self._names |= _part_names(offer.sized)
         effect = _describe_hardware_change(self._design, self._solution, offer) or _describe_part_changes(
             self._parts, parts, self._names
@@ -186,6 +189,13 @@ class _ChangeTracker:
         if before == offer.total_net and effect is None:
             return None
         return OfferChange(cause, effect or Text("hardware unchanged"), offer.total_net - before)
+
+
+def _quantities_at_all_locations(positions: Iterable[SentPosition | OfferLine]) -> dict[str, Decimal]:
+    quantities: defaultdict[str, Decimal] = defaultdict(Decimal)
+    for position in positions:
+        quantities[base_key(position.key)] += position.quantity
+    return dict(quantities)
 
 
 def _sent_part_names(revision: Revision) -> dict[str, Text]:

@@ -15,7 +15,7 @@ from wizard.model.faults import InputFault
 from wizard.model.offer import Offer
 from wizard.model.project import Project, Revision
 from wizard.model.revisions import project_as_sent
-from wizard.model.selling import line_keys
+from wizard.model.shares import line_keys
 from wizard.model.text import Text
 from wizard.persistence.catalogues import bundled_catalogue
 

@@ -16,9 +16,12 @@ from wizard.model.exploration import Exploration
 from wizard.model.findings import Finding
 from wizard.model.offer import EXTENSION_SOLUTION, OfferLine, Remark, Solution
 from wizard.model.project import Project, Revision
+from wizard.model.selling import NO_EDIT
+from wizard.model.shares import base_key, share_key
 from wizard.model.text import Text
 from wizard.model.vm_aliases import imported_names, vm_aliases, with_vm_aliases
 
+_KeyAndLocation = tuple[str, str | None]
 _VENDOR_PRICE_FIELDS = {
     "purchase_net": None,
     "markup_percent": None,
@@ -98,7 +101,7 @@ def _customer_revision(revision: Revision) -> Revision:
         for pricing in (terms, *terms.groups, *terms.edits, *terms.positions)
     )
     fix_prices = derived or not terms.show_discounts
-    prices = {sent.key: _sent_price_fields(sent) for sent in revision.positions if fix_prices}
+    prices = {(sent.key, sent.location): _sent_price_fields(sent) for sent in revision.positions if fix_prices}
     fixed = revision.asked.model_copy(update={"offer": _override_prices(terms, prices)})
     # The sent files and the evaluated result stay with the vendor.
     return revision.model_copy(update={"asked": _without_vendor_data(fixed), "files": (), "result": ""})
@@ -111,17 +114,41 @@ def _sent_price_fields(sent: SentPosition) -> dict[str, object]:
 
 def _fix_derived_prices(terms: OfferTerms, lines: Sequence[PricedLine]) -> OfferTerms:
     hide_discounts = not terms.show_discounts
-    prices: dict[str, dict[str, object]] = {
-        priced.line.key: {"unit_net": priced.unit_net, "list_net": None, "discount_percent": None}
+    prices: dict[_KeyAndLocation, dict[str, object]] = {
+        (priced.line.key, priced.line.location): {
+            "unit_net": priced.unit_net,
+            "list_net": None,
+            "discount_percent": None,
+        }
         for priced in lines
         if priced.from_purchase or (hide_discounts and priced.edit.discount_percent is not None)
     }
     return _override_prices(terms, prices)
 
 
-def _override_prices(terms: OfferTerms, prices: Mapping[str, dict[str, object]]) -> OfferTerms:
+def _prices_by_edit(
+    edits: Mapping[str, SizedEdit], prices: Mapping[_KeyAndLocation, dict[str, object]], *, hide_discounts: bool
+) -> dict[str, dict[str, object]]:
+    """Return each price under the base key of its line, unless its location has a price or a quantity of its own."""
+    common: dict[str, dict[str, object]] = {}
+    local: dict[str, dict[str, object]] = {}
+    for (key, location), price in prices.items():
+        own = share_key(key, location) if "/" in key else key
+        has_own_terms = location is not None and edits.get(own, NO_EDIT).sets_price_terms
+        is_lump_sum = "quantity" in price and key != base_key(key)
+        if has_own_terms or is_lump_sum or common.setdefault(base_key(key), price) != price:
+            local[own] = price
+    # A discount for all locations must not remain where every one of them overrides it.
+    hidden: dict[str, dict[str, object]] = {
+        base_key(key): {"discount_percent": None} for key in local if base_key(key) in edits and hide_discounts
+    }
+    return hidden | common | local
+
+
+def _override_prices(terms: OfferTerms, by_line: Mapping[_KeyAndLocation, dict[str, object]]) -> OfferTerms:
     """Set fixed prices on positions, regardless of how they were derived."""
     edits = {edit.key: edit for edit in terms.edits}
+    prices = _prices_by_edit(edits, by_line, hide_discounts=not terms.show_discounts)
     custom_ids = {position.id for position in terms.positions}
     for key in prices:
         if key not in custom_ids:

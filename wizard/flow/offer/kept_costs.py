@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.model.offer import Offer
+from wizard.model.site_settings import branch_count
 from wizard.model.text import Text
 
 
@@ -13,10 +14,15 @@ def kept_server_watts(offer: Offer) -> int | None:
     if not offer.design.keeps_servers:
         return None
     project = offer.project
-    kept = [group for cluster in offer.design.configuration.clusters for group in cluster.groups if group.owned]
+    kept = [
+        (group.count * branch_count(project, cluster.site), group.server)
+        for cluster in offer.design.configuration.clusters
+        for group in cluster.groups
+        if group.owned
+    ]
     if project.offer.costs.today_watts is not None and not project.existing.retire:
         return project.offer.costs.today_watts
-    draws = [group.count * group.server.typical_watts for group in kept if group.server and group.server.typical_watts]
+    draws = [count * server.typical_watts for count, server in kept if server and server.typical_watts]
     return sum(draws) if kept and len(draws) == len(kept) else None
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -25,16 +26,19 @@ from wizard.model.commercial import (
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import OfferLine
 from wizard.model.project import Project, Revision
-from wizard.model.selling import NO_EDIT, SPARES_SUFFIX, line_keys, selling_price, surplus_quantity
+from wizard.model.selling import (
+    NO_EDIT,
+    InheritedAmounts,
+    inherited_amounts,
+    line_edits,
+    overlay_edit,
+    selling_price,
+    surplus_quantity,
+)
+from wizard.model.shares import SPARES_SUFFIX, base_key, line_keys
 from wizard.model.text import Text
 
 ONE = Decimal(1)
-_EXCLUSIVE_TERMS = {
-    "unit_net": "discount_percent",
-    "markup_percent": "margin_percent",
-    "margin_percent": "markup_percent",
-}
-"""For each term that spares can have of their own, the one that they then no longer inherit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,9 +86,13 @@ def price_lines(project: Project, bill: tuple[BillLine, ...], pricing: PricingCo
 
 
 def _build_lines(revisions: Sequence[Revision], bill: Sequence[BillLine], pricing: PricingContext) -> list[PricedLine]:
-    edits = {edit.key: edit for edit in pricing.terms.edits}
+    edits, inherited, part_keys = (
+        line_edits(bill, pricing.terms),
+        inherited_amounts(bill, pricing.terms),
+        _part_keys(bill),
+    )
     sized = [
-        priced
+        _with_share_data(priced, part_keys.get((line.group, line.part), ()), inherited.get(key))
         for key, line in zip(line_keys(bill), bill, strict=True)
         for priced in _price_bill_line(key, line, edits, pricing)
     ]
@@ -98,6 +106,24 @@ def _build_lines(revisions: Sequence[Revision], bill: Sequence[BillLine], pricin
     return _resolve_accessories(_link_alternatives(lines))
 
 
+def _part_keys(bill: Sequence[BillLine]) -> dict[tuple[str, str], tuple[str, ...]]:
+    """Return the base keys of each heading and part that is sold at several locations."""
+    lines_by_part: dict[tuple[str, str], list[BillLine]] = {}
+    for line in (line for line in bill if line.location is not None):
+        lines_by_part.setdefault((line.group, line.part), []).append(line)
+    return {
+        part: tuple(dict.fromkeys(base_key(line.key) for line in lines))
+        for part, lines in lines_by_part.items()
+        if len({line.location for line in lines}) > 1
+    }
+
+
+def _with_share_data(priced: PricedLine, part_keys: tuple[str, ...], inherited: InheritedAmounts | None) -> PricedLine:
+    if not part_keys and inherited is None:
+        return priced
+    return replace(priced, line=replace(priced.line, part_keys=part_keys, inherited=inherited))
+
+
 def _resolve_accessories(lines: list[PricedLine]) -> list[PricedLine]:
     """Stop reporting an accessory as missing if it is offered as a position for each machine."""
     sold = {
@@ -105,10 +131,16 @@ def _resolve_accessories(lines: list[PricedLine]) -> list[PricedLine]:
         for priced in lines
         if isinstance(priced.edit, OwnPosition) and priced.edit.accessory and priced.line.priced
     }
+    totals: defaultdict[str, Decimal] = defaultdict(Decimal)
+    for priced in lines if sold else ():
+        totals[base_key(priced.line.key)] += priced.line.quantity
 
     def without_sold_accessories(line: OfferLine) -> OfferLine:
+        needed = {base_key(line.key): totals[base_key(line.key)], line.key: line.quantity}
         lacks = tuple(
-            accessory for accessory in line.article.lacks if sold.get((line.key, accessory), 0) < line.quantity
+            accessory
+            for accessory in line.article.lacks
+            if all(sold.get((key, accessory), 0) < quantity for key, quantity in needed.items())
         )
         return replace(line, article=replace(line.article, lacks=lacks))
 
@@ -132,10 +164,11 @@ def _insert_custom_lines(
     for priced in custom:
         if priced.line.group == group:
             after = anchors[priced.line.key]
-            index = len(order)
-            if after is not None:
-                index = next((n for n, other in enumerate(order, start=1) if other.line.key == after), index)
-            order.insert(index, priced)
+            index = next((n for n, other in enumerate(order, start=1) if other.line.key == after), 0) if after else 0
+            if index and (location := order[index - 1].line.location) is not None:
+                count = order[index - 1].line.location_count
+                priced = replace(priced, line=replace(priced.line, location=location, location_count=count))
+            order.insert(index or len(order), priced)
     return order
 
 
@@ -146,12 +179,13 @@ def _at_position(priced: PricedLine, position: str) -> PricedLine:
 def _number_lines(members: list[PricedLine], group: str, revisions: Sequence[Revision]) -> Iterator[PricedLine]:
     """Number a heading's positions. Sent positions keep their number and stay listed when dropped."""
     prefix = f"{OFFER_HEADINGS.index(group) + 1:02}"
-    sent: dict[str, SentPosition] = {
-        position.key: position
+    by_number = {
+        position.number: position
         for revision in revisions
         for position in revision.positions
         if position.number.startswith(f"{prefix}.")
     }
+    sent = _sent_by_current_key(by_number.values(), [priced.line for priced in members])
     last_revision = {position.key: revision.label for revision in revisions for position in revision.positions}
     sent_numbers = {key: int(position.number[3:]) for key, position in sent.items()}
     numbers = assign_position_numbers([priced.line.key for priced in members], sent_numbers)
@@ -165,6 +199,29 @@ def _number_lines(members: list[PricedLine], group: str, revisions: Sequence[Rev
         if key not in present
     ]
     yield from (priced for _, priced in _fill_subtotals(sorted(numbered, key=lambda pair: pair[0])))
+
+
+def _sent_by_current_key(positions: Iterable[SentPosition], lines: Sequence[OfferLine]) -> dict[str, SentPosition]:
+    """Return the sent positions by key. One continues as a line whose key differs only in the location.
+
+    That happens if it was split by location, has only one location left, or its site was renamed.
+    """
+    sent, present = {position.key: position for position in positions}, {line.key for line in lines}
+    before, now = {position.location for position in sent.values()}, {line.location for line in lines}
+    new: dict[str, list[OfferLine]] = {}
+    for line in (line for line in lines if sent and line.key not in sent):
+        new.setdefault(base_key(line.key), []).append(line)
+
+    def continues(line: OfferLine, position: SentPosition) -> bool:
+        is_renamed = position.location not in now and line.location not in before
+        return is_renamed or None in (position.location, line.location) or line.location == position.location
+
+    for key, position in [(key, position) for key, position in sent.items() if key not in present]:
+        candidates = new.get(base_key(key), [])
+        if (successor := next((line for line in candidates if continues(line, position)), None)) is not None:
+            sent[successor.key] = sent.pop(key)
+            candidates.remove(successor)
+    return sent
 
 
 def _fill_subtotals(numbered: list[tuple[int, PricedLine]]) -> Iterator[tuple[int, PricedLine]]:
@@ -181,12 +238,13 @@ def _fill_subtotals(numbered: list[tuple[int, PricedLine]]) -> Iterator[tuple[in
 
 
 def _link_alternatives(lines: list[PricedLine]) -> list[PricedLine]:
-    by_key = {priced.line.key: priced.line for priced in lines}
+    """Give each alternative the number of its base; a base key stands for that line at every location."""
     result = []
     for priced in lines:
-        base = by_key.get(priced.edit.base or "")
-        if priced.line.kind == "alternative" and base is not None:
-            priced = replace(priced, line=replace(priced.line, base=base.position))
+        if priced.line.kind == "alternative" and (key := priced.edit.base):
+            exact = [other.line.position for other in lines if other.line.key == key]
+            if bases := exact or [other.line.position for other in lines if base_key(other.line.key) == key]:
+                priced = replace(priced, line=replace(priced.line, base=bases[0], further_bases=tuple(bases[1:])))
         result.append(priced)
     return result
 
@@ -207,6 +265,7 @@ def _dropped_line(sent: SentPosition, group: str, label: str) -> PricedLine:
         vat_percent=ZERO,
         because=Text("removed since revision {label}", label=label),
         dropped=True,
+        location=sent.location,
     )
     return PricedLine(line, None, None, None, NO_EDIT)
 
@@ -236,17 +295,15 @@ def _price_bill_line(
         text = priced.line.text if edits.get(spares_key, NO_EDIT).text else Text("Spare: {part}", part=priced.line.text)
         purpose = Text("Not installed, and not included in any figure")
         yield replace(
-            priced, line=replace(priced.line, text=text, because=purpose, surplus=surplus), sized_quantity=None
+            priced,
+            line=replace(priced.line, text=text, because=purpose, surplus=surplus, is_upgrade=False),
+            sized_quantity=None,
         )
 
 
 def _spares_edit(edit: SizedEdit, own: SizedEdit | None, quantity: Decimal) -> SizedEdit:
     """Return the terms of spares: those of the installed parts, unless the spares have their own."""
-    changes = {name: value for name, value in own or NO_EDIT if value != getattr(NO_EDIT, name)}
-    for name, replaced in _EXCLUSIVE_TERMS.items():
-        if name in changes:
-            changes.setdefault(replaced, None)
-    return edit.model_copy(update={"note": "", **changes, "quantity": quantity})
+    return overlay_edit(edit.model_copy(update={"note": ""}), own, quantity=quantity)
 
 
 def _describe_purpose(line: BillLine, edit: SizedEdit) -> Text:
@@ -294,6 +351,9 @@ def _price_sized_line(key: str, line: BillLine, edit: SizedEdit, pricing: Pricin
         price_stale=pricing.on > (edit.valid_until or line.price_valid_until),
         price_estimated=line.price_estimated and not edit.has_price,
         price_indicative=line.price_indicative and not edit.has_price,
+        location=line.location,
+        location_count=line.location_count,
+        is_upgrade=line.is_upgrade,
     )
     priced = PricedLine(
         offer_line, list_net, purchase, sized, edit, price.unit_net or ZERO, price.from_purchase, line.at_cost

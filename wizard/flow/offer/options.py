@@ -33,10 +33,10 @@ class OptionCalculator:
 
     def with_difference(self, line: OfferLine, years: int) -> OfferLine:
         """Return an option or alternative line with its effect on the total over ``years``."""
-        base = self._lines.get(line.base or "")
-        if line.position not in self._lines or line.kind != ("optional" if base is None else "alternative"):
+        bases = [self._lines[position] for position in line.bases if position in self._lines]
+        if line.position not in self._lines or line.kind != ("alternative" if bases else "optional"):
             return line
-        difference = self._difference([line], [] if base is None else [base])
+        difference = self._difference([line], bases)
         return replace(line, difference_net=difference.total(years))
 
     def _difference(self, taken: Sequence[OfferLine], instead_of: Sequence[OfferLine] = ()) -> NetSums:

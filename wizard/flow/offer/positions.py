@@ -6,7 +6,7 @@ survive resizing. ``None`` reverts an edit to the sized value.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from typing import Any
 
@@ -30,11 +30,13 @@ from wizard.model.commercial import (
 from wizard.model.faults import InputFault
 from wizard.model.offer import OfferLine
 from wizard.model.project import Project
-from wizard.model.selling import NO_EDIT, SPARES_SUFFIX
+from wizard.model.selling import NO_EDIT, SHARE_FIELDS, overlay_edit
+from wizard.model.shares import SPARES_SUFFIX, base_key, share_key
 from wizard.model.text import Language, Text
 from wizard.model.units import floor_exact
 from wizard.persistence.faults import describe_validation_errors
 
+_PRICE_FIELDS = ("unit_net", "list_net", "purchase_net", "discount_percent", "markup_percent", "margin_percent")
 STANDARD_SERVICES: Mapping[str, tuple[OfferGroup, SalesUnit, Text]] = {
     "design": ("services", "day", Text("Design and project management")),
     "installation": ("services", "day", Text("Installation and commissioning")),
@@ -67,7 +69,9 @@ def change_position(project: Project, line: OfferLine, **changes: Any) -> Projec
     line
         The position as shown in the offer, sized or custom.
     changes
-        Fields of :class:`SizedEdit` or :class:`OwnPosition`; None reverts a field.
+        Fields of :class:`SizedEdit` or :class:`OwnPosition`; None reverts a field. Quantity, kind, note and removal
+        apply to the position's location. Prices and other terms apply to its part at every location, unless this one
+        has its own; see :func:`change_local_price`.
 
     Raises
     ------
@@ -80,14 +84,62 @@ def change_position(project: Project, line: OfferLine, **changes: Any) -> Projec
         value is not None for name, value in changes.items() if name not in KEPT_EDITABLE_FIELDS
     ):
         raise InputFault(Text("Retained equipment is not sold: only its text, note and support can be changed."))
+    if SHARE_FIELDS & changes.keys() - {"note"}:
+        project = _detach_share(project, line, resets_total="quantity" in changes and changes["quantity"] is None)
     if line.key.endswith(SPARES_SUFFIX) and ("quantity" in changes or changes.get("removed")):
         changes.pop("removed", None)
         project = _set_spares(project, line, changes.pop("quantity", None))
-    edits = {edit.key: edit for edit in project.offer.edits}
     if "quantity" in changes:
         quantity = changes["quantity"]
-        changes["sized_quantity"] = None if quantity is None else _sized_quantity(line, edits.get(line.key))
-    return change_edit(project, line.key, **changes)
+        changes["sized_quantity"] = None if quantity is None else _sized_quantity(line, _stored_edit(project, line.key))
+    local, by_key = _stored_edit(project, share_key(line.key, line.location)), dict[str, dict[str, Any]]()
+    for name, value in changes.items():
+        for key in _keys_to_change(line, name, local):
+            by_key.setdefault(key, {})[name] = value
+    for key, fields in by_key.items():
+        project = change_edit(project, key, **fields)
+    return project
+
+
+def _keys_to_change(line: OfferLine, field: str, local: SizedEdit) -> list[str]:
+    """Return the keys of the edits that hold a field of a position; ``local`` is the edit of its location alone."""
+    if field in local.model_fields_set or (field in _PRICE_FIELDS and local.sets_price_terms):
+        return [local.key]
+    if field in SHARE_FIELDS or line.location is None:
+        return [line.key]
+    if line.key.endswith(SPARES_SUFFIX):
+        return [base_key(line.key)]
+    return list(line.part_keys) or [base_key(line.key)]
+
+
+def change_local_price(project: Project, line: OfferLine, unit_net: Decimal | None) -> Project:
+    """Set the unit price of a sized position at its own location; None returns it to that of the others."""
+    return change_edit(project, share_key(line.key, line.location), unit_net=unit_net)
+
+
+def local_price(project: Project, line: OfferLine) -> Decimal | None:
+    """Return the unit price that was entered for a sized position's location alone."""
+    return _stored_edit(project, share_key(line.key, line.location)).unit_net
+
+
+def _stored_edit(project: Project, key: str) -> SizedEdit:
+    return next((edit for edit in project.offer.edits if edit.key == key), NO_EDIT)
+
+
+def _detach_share(project: Project, line: OfferLine, *, resets_total: bool = False) -> Project:
+    """Store with a position its part of the quantity and spares that an edit gives for all locations together."""
+    key = line.key.removesuffix(SPARES_SUFFIX)
+    total = _stored_edit(project, base_key(key))
+    if line.inherited is None:
+        return project
+    if (quantity := line.inherited.quantity) is not None and total.quantity is not None:
+        rest = None if resets_total else max(Decimal(0), total.quantity - quantity)
+        project = change_edit(
+            change_edit(project, total.key, quantity=rest, sized_quantity=None), key, quantity=quantity
+        )
+    if total.spares and line.inherited.spares:
+        project = change_edit(change_edit(project, total.key, spares=None), key, spares=total.spares)
+    return project
 
 
 def change_edit(project: Project, key: str, **changes: Any) -> Project:
@@ -104,7 +156,7 @@ def change_edit(project: Project, key: str, **changes: Any) -> Project:
 def _set_spares(project: Project, spares: OfferLine, quantity: Decimal | None) -> Project:
     """Set the quantity of a spares position, taking any surplus out of the quantity of the installed parts."""
     key = spares.key.removesuffix(SPARES_SUFFIX)
-    edit = next((edit for edit in project.offer.edits if edit.key == key), NO_EDIT)
+    edit = _stored_edit(project, key)
     installed = None if edit.quantity is None else max(Decimal(0), edit.quantity - spares.surplus)
     if installed == edit.sized_quantity:
         project, installed = change_edit(project, key, sized_quantity=None), None
@@ -113,14 +165,13 @@ def _set_spares(project: Project, spares: OfferLine, quantity: Decimal | None) -
 
 def add_spare(project: Project, line: OfferLine) -> Project:
     """Add one spare part for a hardware position."""
-    key = line.key.removesuffix(SPARES_SUFFIX)
-    edit = next((edit for edit in project.offer.edits if edit.key == key), NO_EDIT)
-    return change_edit(project, key, spares=(edit.spares or 0) + Decimal(1))
+    key, project = line.key.removesuffix(SPARES_SUFFIX), _detach_share(project, line)
+    return change_edit(project, key, spares=(_stored_edit(project, key).spares or 0) + Decimal(1))
 
 
-def _sized_quantity(line: OfferLine, edit: SizedEdit | None) -> int | None:
+def _sized_quantity(line: OfferLine, edit: SizedEdit) -> int | None:
     """Return the sized quantity, which the line shows until it is overridden."""
-    if edit is None or edit.quantity is None:
+    if edit.quantity is None:
         return None if line.kind == "lump-sum" else floor_exact(line.quantity)
     return edit.sized_quantity
 
@@ -136,8 +187,14 @@ def _change_custom_position(project: Project, id: str, changes: dict[str, Any]) 
 
 
 def reset_position(project: Project, key: str) -> Project:
-    """Revert all edits of a sized position."""
+    """Remove the edit with this key."""
     return replace_offer_lists(project, edits=tuple(edit for edit in project.offer.edits if edit.key != key))
+
+
+def edit_to_reset(project: Project, line: OfferLine) -> str | None:
+    """Return the key of the edit that a reset removes: that of the position's location, else the one for all."""
+    keys = (share_key(line.key, line.location), line.key, base_key(line.key))
+    return next((key for key in keys if _stored_edit(project, key) is not NO_EDIT), None)
 
 
 def remove_position(project: Project, line: OfferLine) -> Project:
@@ -183,10 +240,14 @@ def add_position_after(project: Project, line: OfferLine | None, kind: PositionK
     return add_position(project, NEW_POSITION_TEXTS[kind].render(language), **fields)
 
 
-def add_accessory(project: Project, machine: OfferLine, accessory: Accessory, language: Language) -> Project:
-    """Add an accessory that a machine does not include, one per machine."""
-    text = ACCESSORIES[accessory].render(language)
+def add_accessory(
+    project: Project, machine: OfferLine, accessory: Accessory, language: Language, lines: Sequence[OfferLine] = ()
+) -> Project:
+    """Add an accessory that a machine does not include, one per machine at each location that ``lines`` have it."""
+    text, key = ACCESSORIES[accessory].render(language), base_key(machine.key)
     fields: dict[str, Any] = {"group": machine.group, "after": machine.key, "quantity": machine.quantity}
+    if len(shares := [line for line in lines if base_key(line.key) == key and line.priced]) > 1:
+        fields |= {"after": key, "quantity": sum(share.quantity for share in shares)}
     return add_position(project, text[0].upper() + text[1:], accessory=accessory, **fields)
 
 
@@ -194,7 +255,10 @@ def position_terms(project: Project, line: OfferLine) -> PositionTerms:
     """Return the manually entered terms of a position."""
     if line.own:
         return next(position for position in project.offer.positions if position.id == line.key)
-    return next((edit for edit in project.offer.edits if edit.key == line.key), SizedEdit(key=line.key))
+    if line.location is None:
+        return overlay_edit(_stored_edit(project, line.key), None, key=line.key)
+    common, local = (_stored_edit(project, key) for key in (base_key(line.key), share_key(line.key, line.location)))
+    return overlay_edit(common, local, key=line.key)
 
 
 def group_terms(project: Project, group: OfferGroup) -> GroupTerms:

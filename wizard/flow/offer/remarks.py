@@ -10,10 +10,10 @@ from functools import cache
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.offer.articles import check_orderability
 from wizard.flow.offer.lines import PricedLine
-from wizard.model.assessment import Assessment
+from wizard.model.assessment import Assessment, BillLine
 from wizard.model.commercial import OfferTerms
 from wizard.model.offer import Costing, Offer, Remark, RemarkLevel
-from wizard.model.selling import SPARES_SUFFIX
+from wizard.model.shares import SPARES_SUFFIX, base_key, line_keys, share_key
 from wizard.model.text import Text
 
 EXPIRED_PRICES = Text("{n:price has|prices have} expired. Enter current ones in “Prices and parts”.")
@@ -131,10 +131,17 @@ def check_customer_prices(
         yield Remark("note", Text("The bid validity date is missing."))
 
 
-def check_edits_against_sizing(terms: OfferTerms, keys: Iterable[str], lines: Sequence[PricedLine]) -> Iterator[Remark]:
+def check_edits_against_sizing(
+    terms: OfferTerms, bill: Sequence[BillLine], lines: Sequence[PricedLine]
+) -> Iterator[Remark]:
     """Yield a note for each edit that no longer matches the sizing."""
-    known = set(keys)
+    known = {
+        name
+        for key, line in zip(line_keys(bill), bill, strict=True)
+        for name in (key, base_key(key), share_key(key, line.location))
+    }
     by_key = {priced.line.key: priced for priced in lines}
+    bases = {*by_key, *map(base_key, by_key)}
     for edit in terms.edits:
         if edit.key.removesuffix(SPARES_SUFFIX) not in known:
             yield Remark(
@@ -145,7 +152,7 @@ def check_edits_against_sizing(terms: OfferTerms, keys: Iterable[str], lines: Se
         elif edit.removed:
             yield Remark("note", Text("{key}: removed manually.", key=edit.key), edit.key)
     for position in terms.positions:
-        if position.base is not None and position.base not in by_key:
+        if position.base is not None and position.base not in bases:
             yield Remark(
                 "note",
                 Text("{position}: its base item no longer exists.", position=by_key[position.id].line.position),

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import Final, Literal
@@ -14,6 +15,7 @@ from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import Offer, OfferLine, Remark
 from wizard.model.project import Project
 from wizard.model.remedy import Remedy, RemedyKey
+from wizard.model.shares import base_key
 from wizard.model.text import Language, Text
 
 _Period = Literal["once", "year"]
@@ -45,8 +47,15 @@ def remedy_option_lines(offer: Offer, key: RemedyKey) -> list[OfferLine]:
 
 def added_lines(before: Offer, after: Offer) -> list[OfferLine]:
     """Return the positions that are new in ``after`` or have a higher amount there."""
-    previous = {line.key: line.net for line in before.lines}
-    return [line for line in after.lines if line.counted and line.net > previous.get(line.key, ZERO)]
+    old, new = _amounts_by_base_key(before.lines), _amounts_by_base_key(after.lines)
+    return [line for line in after.lines if line.counted and new[base_key(line.key)] > old[base_key(line.key)]]
+
+
+def _amounts_by_base_key(lines: Iterable[OfferLine]) -> defaultdict[str, Decimal]:
+    amounts: defaultdict[str, Decimal] = defaultdict(Decimal)
+    for line in lines:
+        amounts[base_key(line.key)] += line.net
+    return amounts
 
 
 def without_remedy_option(project: Project, key: RemedyKey) -> Project:
@@ -119,7 +128,8 @@ def _purchase_cost(offer: Offer, per: _Period) -> tuple[Decimal, Decimal]:
 def _bill_digest(offer: Offer) -> str:
     """Return a hash of the sized positions and their prices, using only data that the customer may see."""
     project = offer.project
-    lines = [f"{line.key} {line.net:.2f}" for line in offer.lines if line.counted and not line.own]
+    amounts = _amounts_by_base_key(line for line in offer.lines if line.counted and not line.own)
+    lines = [f"{key} {net:.2f}" for key, net in amounts.items()]
     discounts = [
         f"{group.group} {group.discount_percent:.2f}" for group in project.offer.groups if group.discount_percent
     ]

@@ -16,6 +16,7 @@ from wizard.model.handover import RunningCluster
 from wizard.model.money import to_cents
 from wizard.model.project import GuestGroup, Project
 from wizard.model.rulebook import Rulebook
+from wizard.model.site_settings import branch_count, with_site_settings_in_groups
 from wizard.model.text import Language
 from wizard.model.units import floor_exact
 
@@ -38,7 +39,9 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
     """
     clusters = [(cluster, find_running_cluster(cluster, project.existing)) for cluster in hardware.clusters]
     installation: Fraction | int = sum(
-        days for cluster, running in clusters for days in _cluster_days(cluster, running, rules)
+        days * branch_count(project, cluster.site)
+        for cluster, running in clusters
+        for days in _cluster_days(cluster, running, rules)
     )
     installation += sum(_backup_days(hardware.backup, project, rules))
     is_new_to_proxmox = any(running is None for _, running in clusters)
@@ -46,9 +49,12 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
         installation += rules("services.backup_days")
     if not installation:
         return {}
-    moved_sites = {cluster.site for cluster, running in clusters if running is None or running.converts}
+    rebuilt = [cluster for cluster, running in clusters if running is None or running.converts]
+    rooms = (group.site for cluster in rebuilt if cluster.rooms > 1 for group in cluster.groups)
+    moved_sites = {*(cluster.site for cluster in rebuilt), *rooms}
     main_site = next((site.name for site in project.sites if site.role == "data"), None)
-    moved = [group for group in project.workload.groups if {None, group.site or main_site} & moved_sites]
+    groups = with_site_settings_in_groups(project).workload.groups
+    moved = [group for group in groups if {None, group.site or main_site} & moved_sites]
     days = {
         "installation": _round_to_half(installation),
         "migration": _round_to_half(_migration_days(moved, rules)),

@@ -18,6 +18,7 @@ from wizard.model.commercial import Particulars
 from wizard.model.faults import InputFault
 from wizard.model.offer import OfferLine
 from wizard.model.project import Project
+from wizard.model.selling import line_edits
 from wizard.model.text import Text
 
 MissingDetail = OrderDetail | Literal["price", "selling-price"]
@@ -58,7 +59,7 @@ def check_readiness(project: Project, sizer: Sizer, on: date, vendor_details: Pa
         offer = make_offer(project, assessment, on=on, view="internal", usual=vendor_details)
     except InputFault as fault:
         return Readiness(other_blockers=fault.faults)
-    priced = {edit.key for edit in project.offer.edits if edit.has_price}
+    priced = {key for key, edit in line_edits(offer.sized.bill, project.offer).items() if edit.has_price}
     missing: dict[str, tuple[MissingDetail, ...]] = {}
     explained = set()
     for line in offer.lines:

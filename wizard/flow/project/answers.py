@@ -8,6 +8,7 @@ from wizard.model.answers import is_answered as is_answered
 from wizard.model.answers import validated_copy as validated_copy
 from wizard.model.answers import with_answer as with_answer
 from wizard.model.project import Project, SiteLink
+from wizard.model.selling import with_renamed_location
 
 
 def rename_site(project: Project, row: int, name: str) -> Project:
@@ -21,6 +22,7 @@ def rename_site(project: Project, row: int, name: str) -> Project:
     project = rename_stored_hardware(project, lambda kind, stored: renamed(stored) if kind == "site" else stored)
     return validated_copy(
         _reassign_servers(project, {old}, name),
+        offer=with_renamed_location(project.offer, old, name),
         sites=(*project.sites[:row], site, *project.sites[row + 1 :]),
         site_links=tuple(
             validated_copy(link, between=(renamed(link.between[0]), renamed(link.between[1])))

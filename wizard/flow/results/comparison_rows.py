@@ -17,6 +17,8 @@ from wizard.model.names import POOL_LABELS, join_texts, short_part_name
 from wizard.model.offer import Offer
 from wizard.model.option_comparison import ComparisonCell, ComparisonRow
 from wizard.model.pools import pool_sizes, stated_pools
+from wizard.model.site_loss import site_failovers
+from wizard.model.site_settings import branch_count
 from wizard.model.text import Text
 
 _Value = Text | Decimal | None
@@ -185,19 +187,22 @@ def _describe_ports(nodes: NodeSet) -> Text | None:
 def _describe_switches(offer: Offer) -> Text | None:
     counts: Counter[str] = Counter()
     for cluster in offer.sized.configuration.clusters:
+        branches = branch_count(offer.project, cluster.site)
         for switch_set in cluster.switch_sets:
-            counts[short_part_name(switch_set.model)] += sum(switches.count for switches in switch_set.switches)
+            counts[short_part_name(switch_set.model)] += branches * sum(
+                switches.count for switches in switch_set.switches
+            )
     texts = (Text("{n} × {name:part}", n=count, name=name) for name, count in counts.items())
     return _list_distinct(texts) or Text("existing switches")
 
 
 def _describe_site_loss(offer: Offer) -> Text | None:
-    recovery = offer.sized.recovery
-    if recovery.site_rto_minutes is None or offer.sized.blockers:
-        return None
-    times = Text("{lost:minutes} / {time:minutes}", lost=recovery.site_rpo_minutes, time=recovery.site_rto_minutes)
-    text = Text("{time}, automatic failover") if recovery.site_loss_survived else Text("{time}, manual failover")
-    return text.filled(time=times)
+    texts = []
+    for failover in site_failovers(offer.sized):
+        times = Text("{lost:minutes} / {time:minutes}", lost=failover.rpo_minutes, time=failover.rto_minutes)
+        text = Text("{time}, automatic failover") if failover.is_automatic else Text("{time}, manual failover")
+        texts.append(failover.at_rooms(text.filled(time=times)))
+    return join_texts(texts, "; ") if texts else None
 
 
 def _describe_backup_times(offer: Offer) -> Text | None:

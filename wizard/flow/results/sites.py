@@ -8,19 +8,25 @@ from wizard.flow.project.site_layout import site_layout, site_names
 from wizard.model.assessment import Assessment, Design
 from wizard.model.names import TOPOLOGY_LABELS, design_label, join_texts
 from wizard.model.project import Project, Topology
+from wizard.model.site_loss import describe_either_room, site_failovers
 from wizard.model.standby import REPLICATION_LABELS
 from wizard.model.text import Text
 
 
 def describe_site_recovery(design: Design) -> Text | None:
     """Return the data loss and recovery time after the loss of a site, if another site takes over."""
-    rpo, rto = design.recovery.site_rpo_minutes, design.recovery.site_rto_minutes
-    if rpo is None or rto is None or design.blockers:
-        return None
-    text = Text("If a site is lost: data loss up to {rpo:minutes}, VMs run again within {rto:minutes}.")
-    if rpo == 0:
-        text = Text("If a site is lost: no data loss, VMs run again within {rto:minutes}.")
-    return text.filled(rpo=rpo, rto=rto)
+    texts: list[Text] = []
+    for failover in (failover for failover in site_failovers(design) if failover.rpo_minutes is not None):
+        text = Text("If {site} is lost: data loss up to {rpo:minutes}, VMs run again within {rto:minutes}.")
+        if failover.rpo_minutes == 0:
+            text = Text("If {site} is lost: no data loss, VMs run again within {rto:minutes}.")
+        site = describe_either_room(failover.rooms) if failover.rooms else Text("a site")
+        if texts:
+            text = Text(
+                "With failover to the standby site: data loss up to {rpo:minutes}, VMs run again within {rto:minutes}."
+            )
+        texts.append(text.filled(site=site, rpo=failover.rpo_minutes, rto=failover.rto_minutes))
+    return join_texts(texts, " ") if texts else None
 
 
 def describe_standby(design: Design) -> Text | None:
@@ -45,7 +51,9 @@ def describe_layout_result(project: Project, assessment: Assessment) -> tuple[Te
         return design.blockers[0].text, False
     summary = Text("{name}.", name=design_label(design))
     if design.per_site:
-        counts = Counter(site.topology for site in design.per_site)
+        counts = Counter(
+            cluster.topology for cluster in design.clusters for _ in range(cluster.count * max(1, len(cluster.rooms)))
+        )
         text = Text("{topology}: {n:site|sites}.")
         summary = join_texts((text.filled(topology=TOPOLOGY_LABELS[kind], n=n) for kind, n in counts.items()), " ")
     if design.standby is not None and (links := design.standby.links):

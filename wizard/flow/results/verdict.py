@@ -14,6 +14,7 @@ from wizard.model.existing import Extension, Resource, ResourceRunway
 from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS
 from wizard.model.project import ExtensionKind, Project
 from wizard.model.runway import first_limit
+from wizard.model.site_settings import branch_count
 from wizard.model.text import Text
 
 RESOURCE_LABELS: Final[Mapping[Resource, Text]] = {
@@ -39,7 +40,7 @@ class UpgradeOption:
 
 def verdict_question(project: Project) -> Text:
     """Return the question that the verdict answers."""
-    count = sum(server.count for server in project.existing.servers)
+    count = sum(server.count * branch_count(project, server.site) for server in project.existing.servers)
     if not count:
         return Text("What happens to your servers?")
     return (

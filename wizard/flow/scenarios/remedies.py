@@ -26,7 +26,7 @@ from wizard.model.project import Project, Topology
 from wizard.model.remedy import Remedy
 from wizard.model.revisions import is_unchanged_since_sent
 from wizard.model.scenario import Comparison, ScenarioRunner
-from wizard.model.selling import line_keys
+from wizard.model.shares import base_key, shares_by_base
 from wizard.model.text import Text
 from wizard.model.units import ceil_exact
 
@@ -129,15 +129,15 @@ def _binding_offer(comparison: Comparison, on: date) -> Offer | None:
 def _is_comparable(before: Offer, after: Offer) -> bool:
     """Return whether the price difference covers everything the sizing adds and reveals no purchase price."""
     old, new = (
-        dict(zip(line_keys(bill), (line.quantity for line in bill), strict=True))
+        {key: sum(line.quantity for line in shares.values()) for key, shares in shares_by_base(bill).items()}
         for bill in (before.sized.bill, after.sized.bill)
     )
-    counted = {line.key for line in after.lines if line.counted and not line.on_request}
-    auto_sized = counted - {edit.key for edit in after.project.offer.edits if edit.quantity is not None}
+    counted = {base_key(line.key) for line in after.lines if line.counted and not line.on_request}
+    auto_sized = counted - {base_key(edit.key) for edit in after.project.offer.edits if edit.quantity is not None}
     return (
         not after.at_cost
-        and {line.key for line in after.lines if line.on_request}
-        <= {line.key for line in before.lines if line.on_request}
+        and {base_key(line.key) for line in after.lines if line.on_request}
+        <= {base_key(line.key) for line in before.lines if line.on_request}
         and before.design.keeps_servers == after.design.keeps_servers
         and all(key in auto_sized for key, quantity in new.items() if quantity > old.get(key, 0))
     )

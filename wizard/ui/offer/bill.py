@@ -13,6 +13,7 @@ from wizard.model.names import BILL_GROUP_LABELS, SHORT_POSITION_KIND_LABELS
 from wizard.model.offer import BillGroup, Offer
 from wizard.model.text import Text
 from wizard.ui.offer.items import OfferItemsEditor
+from wizard.ui.offer.locations import LocationsCard
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card, create_label
@@ -69,7 +70,7 @@ class BillTab(OfferTab):
     title = Text("Bill of materials")
 
     def create_cards(self) -> Iterator[QWidget]:
-        """Yield the card with the items and totals."""
+        """Yield the card with the items and totals, and that of the locations."""
         card = Card(
             tr("Bill of materials"),
             tr("Edit text, quantity, price and discount in the table. All figures follow the hardware quantities."),
@@ -90,11 +91,14 @@ class BillTab(OfferTab):
         card.body.addLayout(totals_row)
         card.add(self.remarks)
         yield card
+        self.locations = LocationsCard()
+        yield self.locations
 
     def show_offer(self, displayed: DisplayedOffer) -> None:
         """Show the items and totals."""
         offer, formatter = displayed.offer, displayed.formatter
         self.bill.show_offer(offer, formatter)
+        self.locations.show_design(offer.design, formatter)
         self.total_caption.setText(_term_total_label(offer.years))
         self.total_label.setText(formatter.money(offer.total_net))
         self.section_totals.show_totals(_section_total(group, formatter) for group in offer.groups)

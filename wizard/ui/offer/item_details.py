@@ -7,7 +7,7 @@ from typing import Any
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.offer.positions import change_position, position_terms
+from wizard.flow.offer.positions import change_local_price, change_position, local_price, position_terms
 from wizard.model.names import SALES_UNIT_LABELS
 from wizard.model.offer import Offer, OfferLine
 from wizard.model.project import Project
@@ -54,7 +54,7 @@ class OfferItemDetails(QWidget):
             return
         # Only an alternative refers to other items; otherwise their changes must not rebuild the form and lose input.
         others = tuple((other.key, other.position) for other in offer.lines) if line.kind == "alternative" else ()
-        form_key = (line.key, line.kind, offer.view, others)
+        form_key = (line.key, line.kind, line.location, line.part_keys, offer.view, others)
         if form_key != self._form_key:
             self._form_key = form_key
             clear_layout(self.section.body)
@@ -85,6 +85,8 @@ class OfferItemDetails(QWidget):
         yield self._create_line_field(
             line, "number", Text("Manufacturer’s number"), TextCodec(optional=True), "", line.article.number
         )
+        if line.part_keys:
+            yield self._create_local_price_field(line, net_unit)
         yield self._create_line_field(line, "list_net", Text("List price"), MoneyCodec(), net_unit)
         if offer.view == "internal":
             yield from self._create_cost_fields(line, net_unit)
@@ -98,6 +100,19 @@ class OfferItemDetails(QWidget):
         yield self._create_line_field(line, "lead_weeks", Text("Lead time"), NumberCodec(whole=True), tr("weeks"))
         until = DateCodec().to_text(line.price_valid_until, language)
         yield self._create_line_field(line, "valid_until", Text("Price valid until"), DateCodec(), "", until)
+
+    def _create_local_price_field(self, line: OfferLine, net_unit: str) -> FormField:
+        return LineField(
+            self._session,
+            f"offer.position.{line.key}.local_price",
+            Text("Unit price at this location only"),
+            MoneyCodec(),
+            unit=net_unit,
+            placeholder=tr("as at the other locations"),
+            accessor=ValueAccessor(
+                lambda project: local_price(project, line), lambda project, net: change_local_price(project, line, net)
+            ),
+        )
 
     def _create_cost_fields(self, line: OfferLine, net_unit: str) -> Iterator[FormField]:
         """Yield the fields that only the vendor may see."""

@@ -11,6 +11,7 @@ from wizard.flow.offer.positions import (
     add_accessory,
     add_position_after,
     add_service,
+    edit_to_reset,
     remove_position,
     reset_position,
 )
@@ -39,6 +40,7 @@ class OfferItemsEditor(QWidget):
         super().__init__()
         self._session = session
         self._pending_item_id: str | None = None
+        self._lines: tuple[OfferLine, ...] = ()
         self.hardware_menu = HardwareMenu(session, self._current_line, self)
         self.fixed_notice = FixedHardwareNotice(session)
         self.model = OfferItemsModel(session, self.hardware_menu.edit_quantity)
@@ -93,7 +95,7 @@ class OfferItemsEditor(QWidget):
 
     def show_offer(self, offer: Offer, formatter: Formatter) -> None:
         """Show an offer's items, and focus a newly added one for editing."""
-        lines = offer.lines
+        lines = self._lines = offer.lines
         self.fixed_notice.refresh()
         self.services.show_offer(offer)
         self.model.show_lines(lines, formatter)
@@ -118,8 +120,7 @@ class OfferItemsEditor(QWidget):
     def _on_current_changed(self) -> None:
         line = self._current_line()
         self.remove_button.setEnabled(line is not None and not line.dropped)
-        edited = {edit.key for edit in self._session.project.offer.edits}
-        self.reset_button.setEnabled(line is not None and line.key in edited)
+        self.reset_button.setEnabled(line is not None and edit_to_reset(self._session.project, line) is not None)
         self.details.show_line(line)
         for accessory, action in self._accessory_actions.items():
             action.setVisible(line is not None and accessory in line.article.lacks)
@@ -130,7 +131,7 @@ class OfferItemsEditor(QWidget):
         if choice in STANDARD_SERVICES:
             project, name = add_service(session.project, choice, language), Text("Service added")
         elif choice in ACCESSORIES and (machine := self._current_line()) is not None:
-            project, name = add_accessory(session.project, machine, choice, language), Text("Item added")
+            project, name = add_accessory(session.project, machine, choice, language, self._lines), Text("Item added")
         else:
             kind: PositionKind = choice
             line = self._current_line()
@@ -147,6 +148,6 @@ class OfferItemsEditor(QWidget):
 
     def _on_reset(self) -> None:
         line = self._current_line()
-        if line is not None:
-            project = reset_position(self._session.project, line.key)
+        if line is not None and (key := edit_to_reset(self._session.project, line)) is not None:
+            project = reset_position(self._session.project, key)
             self._session.apply_change(project, Text("Item {n} reset", n=line.position))

@@ -9,7 +9,9 @@ from typing import Any, Final
 from PySide6.QtCore import QObject
 
 from wizard.documents.formatting import Formatter
+from wizard.documents.locations import location_name
 from wizard.flow.offer.positions import change_position
+from wizard.model.names import abbreviate_names
 from wizard.model.offer import OfferLine
 from wizard.model.project import Project
 from wizard.model.text import Text
@@ -104,6 +106,8 @@ class OfferItemsModel(EditableRecordsModel[OfferLine]):
                 yearly = tr("per year") if record.per == "year" and record.priced else ""
                 drop_reason = localise(record.because) if record.dropped else ""
                 details = (
+                    location_name(record.location, formatter, record.location_count),
+                    localise(record.because) if record.is_upgrade else "",
                     record.article.number or record.article.ean,
                     record.note,
                     _format_alternative_note(record, formatter),
@@ -130,7 +134,8 @@ def _format_alternative_note(line: OfferLine, formatter: Formatter) -> str:
     """Describe which item an alternative replaces, and the price difference."""
     if line.kind != "alternative" or line.base is None:
         return ""
+    bases = abbreviate_names(line.bases)
     if line.difference_net is None:
-        return tr("instead of {position}", position=line.base)
+        return tr("instead of {position}", position=bases)
     difference = formatter.language.money(line.difference_net, signed=True)
-    return tr("instead of {position}: {more}", position=line.base, more=difference)
+    return tr("instead of {position}: {more}", position=bases, more=difference)

@@ -14,6 +14,7 @@ from wizard.flow.export.status import OFFER_STATE_LABELS, revision_state, with_r
 from wizard.flow.offer.remarks import needs_part_details
 from wizard.flow.offer.revision_labels import is_last_sent_offer, is_renewable, with_next_revision
 from wizard.model.commercial import OfferOutcome, SentPosition
+from wizard.model.location import location_label
 from wizard.model.money import ZERO
 from wizard.model.names import OFFER_MODE_LABELS, POSITION_KIND_LABELS
 from wizard.model.offer import Offer, OfferChange
@@ -313,7 +314,10 @@ def _sent_item_columns() -> tuple[RecordColumn[SentPosition], ...]:
 
     def format_description(item: SentPosition) -> str:
         kind = "" if item.counted else tr("not in the total: {kind}", kind=POSITION_KIND_LABELS[item.kind])
-        return "\n".join(part for part in (item.text, tr("per year") if item.per == "year" else "", kind) if part)
+        location = localise(location_label(item.location)) if item.location else ""
+        return "\n".join(
+            part for part in (item.text, location, tr("per year") if item.per == "year" else "", kind) if part
+        )
 
     return (
         RecordColumn(Text("Item"), lambda item: item.number, 80),

@@ -1,0 +1,228 @@
+"""The locations of a design, with the rack space, power, ports and links that each must provide."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, fields, replace
+
+from wizard.engine.bill.power import estimate_location_power
+from wizard.engine.bill_item import BillItem
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.ledger import Ledger
+from wizard.engine.network.port_findings import uncabled_bmc_count
+from wizard.engine.topologies.site_pairs import backup_location, qdevice_location
+from wizard.model.backup import BackupDesign
+from wizard.model.bought import NodeSet, Power
+from wizard.model.cabling import CableRun
+from wizard.model.calculation import with_site_prefix
+from wizard.model.catalogue import Array, Platform, QuorumHost, Switch
+from wizard.model.configuration import Configuration
+from wizard.model.design import SiteDesign, Traffic
+from wizard.model.location import MAIN_SITE, DeviceKind, FreePorts, Location, LocationLink, LocationRole, RackDevices
+from wizard.model.names import short_part_name
+from wizard.model.standby import Standby
+from wizard.model.topology import ClusterRole
+from wizard.model.units import GB, MB, ceil_exact
+
+_MACHINE_KINDS: dict[str, DeviceKind] = {"nodes": "compute", "quorum": "tie-breaker", "backup": "backup"}
+_BMC_GBPS = 1
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterSite:
+    """What one cluster, or each of several identical ones, brings to its locations."""
+
+    role: ClusterRole
+    count: int
+    nodes: Sequence[NodeSet]
+    runs: Sequence[CableRun]
+    racks: int = 1
+    traffic: Traffic | None = None
+    uses_qdevice: bool = False
+    has_existing_storage: bool = False
+    powers: Sequence[tuple[str, Power]] = ()
+    """The power at each of its locations, if that is already calculated."""
+
+    @classmethod
+    def of(cls, site: SiteDesign, number: int) -> ClusterSite:
+        """Return the part of a fleet's site, whose calculations have this number."""
+        design = site.design
+        powers = [
+            (location.name or site.site, _with_site_provenance(location.power, number)) for location in design.locations
+        ]
+        uses_qdevice, is_existing = design.quorum.qdevice and not design.quorum.tie_breaker, not design.storage.array
+        runs, racks, traffic = design.cabling, design.racks, design.traffic
+        return cls(site.role, site.count, design.nodes, runs, racks, traffic, uses_qdevice, is_existing, powers)
+
+    @property
+    def rooms(self) -> list[str]:
+        """The locations of its nodes."""
+        return list(dict.fromkeys(nodes.site or MAIN_SITE for nodes in self.nodes if nodes.role == "compute"))
+
+
+def _with_site_provenance(power: Power, number: int) -> Power:
+    return Power(*(with_site_prefix(getattr(power, one.name), number) for one in fields(Power) if one.name != "sites"))
+
+
+@dataclass
+class _Contents:
+    """What stands at one location."""
+
+    role: LocationRole
+    racks: int = 1
+    power: Power | None = None
+    items: list[BillItem] = field(default_factory=list)
+    machines: list[NodeSet] = field(default_factory=list)
+    runs: list[CableRun] = field(default_factory=list)
+    has_existing_storage: bool = False
+    links: list[LocationLink] = field(default_factory=list)
+
+
+class LocationPlanner:
+    """Collects what stands at each location.
+
+    A location is identified by its name and count: shared machines at one of several identical branches are apart from
+    what each of them has.
+    """
+
+    def __init__(
+        self, configuration: Configuration, clusters: Sequence[ClusterSite], shared: Sequence[NodeSet], context: Context
+    ) -> None:
+        self._clusters, self._context = clusters, context
+        self._places: dict[tuple[str, int], _Contents] = {}
+        self._main = backup_location(0, context) or MAIN_SITE
+        self._qdevice = qdevice_location(configuration, context) or MAIN_SITE
+        for cluster in clusters:
+            self._add_cluster(cluster)
+        for nodes in sorted(shared, key=lambda nodes: (nodes.site or MAIN_SITE) != self._main):
+            self._place(nodes.site, "backup" if nodes.role == "backup" else "witness").machines.append(nodes)
+        if configuration.mirror_host is not None or configuration.mirror_medium is not None or not self._places:
+            self._place(self._main, "main")
+        if self._qdevice != self._main and any(cluster.uses_qdevice for cluster in clusters):
+            self._place(self._qdevice, "witness")
+
+    def _place(self, name: str | None, role: LocationRole, count: int = 1) -> _Contents:
+        key = (name or MAIN_SITE, count)
+        if (place := self._places.get(key)) is None:
+            is_main = role in ("backup", "witness") and key[0] == self._main
+            place = self._places[key] = _Contents("main" if is_main else role)
+        return place
+
+    def _add_cluster(self, cluster: ClusterSite) -> None:
+        for nodes in cluster.nodes:
+            is_compute = nodes.role == "compute"
+            place = self._place(nodes.site, cluster.role if is_compute else "witness", cluster.count)
+            place.machines.append(nodes)
+            if is_compute:
+                place.racks, place.has_existing_storage = cluster.racks, cluster.has_existing_storage
+        for run in cluster.runs:
+            self._place(run.site or cluster.rooms[0], "witness", cluster.count).runs.append(run)
+        for name, power in cluster.powers:
+            if (name, cluster.count) in self._places:
+                self._places[name, cluster.count].power = power
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        """The names of the locations in order; empty if there is only one."""
+        is_single = sum(count for _, count in self._places) == 1
+        return () if is_single else tuple(dict.fromkeys(name for name, _ in self._places))
+
+    def add_equipment(self, own: Iterable[BillItem], shared: Iterable[BillItem], runs: Iterable[CableRun]) -> None:
+        """Add the items of the clusters, and the items and cables of the machines that they share."""
+        for item in own:
+            self._place(item.location, "witness", item.location_count).items.append(item)
+        for item in (item for item in shared if item.location is not None):
+            place = self._place(item.location, "witness")
+            place.items.append(item)
+            place.power = None
+        for run in runs:
+            self._place(run.site, "witness").runs.append(run)
+
+    def add_links(self, backup: BackupDesign | None, standby: Standby | None) -> None:
+        """Give each link between two locations to the one that depends on it."""
+        voters = []
+        for cluster in self._clusters:
+            first, *others = rooms = cluster.rooms
+            gbps = cluster.traffic.site_gbps_needed if cluster.traffic else None
+            for number, room in enumerate(others, start=1):
+                link = LocationLink("cluster", tuple(rooms[:number]), ceil_exact(gbps * GB / MB) if gbps else None)
+                self._places[room, cluster.count].links.append(link)
+            for nodes in (nodes for nodes in cluster.nodes if nodes.role == "tie-breaker"):
+                self._place(nodes.site, "witness", cluster.count).links.append(LocationLink("witness", tuple(rooms)))
+            voters += [room for room in rooms if cluster.uses_qdevice and room != self._qdevice]
+            if backup is not None and self._main not in rooms and cluster.role != "standby":
+                copy = backup.offsite_copy
+                mbps = copy.mbps_needed if copy is not None and copy.mode == "many-to-one" else None
+                self._places[first, cluster.count].links.append(LocationLink("backup", (self._main,), mbps))
+        if voters and (place := self._places.get((self._qdevice, 1))) is not None:
+            place.links.append(LocationLink("witness", tuple(voters)))
+        if standby is not None:
+            self._add_replication_links(standby)
+        if standby is None or standby.method != "backup-sync":
+            self._add_offsite_link(backup)
+
+    def _add_replication_links(self, standby: Standby) -> None:
+        target = standby.site or backup_location(1, self._context) or MAIN_SITE
+        for link in standby.links:
+            if (place := self._places.get((link.site, link.count))) is not None:
+                place.links.append(LocationLink("replication", (target,), link.mbps_needed))
+
+    def _add_offsite_link(self, backup: BackupDesign | None) -> None:
+        if backup is None or (copy := backup.offsite_copy) is None:
+            return
+        if backup.servers > backup.side_by_side:
+            link = LocationLink("backup", (self._main,), copy.mbps_needed)
+            self._place(backup_location(1, self._context), "backup").links.append(link)
+        elif copy.mode in ("hosted", "object"):
+            self._place(self._main, "main").links.append(LocationLink("backup", (), copy.mbps_needed))
+
+    def locations(self, total: Power, ledger: Ledger) -> tuple[Location, ...]:
+        """Return the locations; ``total`` is the power of the whole design."""
+        is_single, result = not self.names, []
+        for number, ((name, count), place) in enumerate(self._places.items()):
+            power = total if is_single else place.power or estimate_location_power(place.items, name, number, ledger)
+            result.append(
+                Location(
+                    None if is_single and name == MAIN_SITE else name,
+                    place.role,
+                    count,
+                    power,
+                    tuple(_rack_devices(place.items, count)),
+                    place.racks,
+                    _free_ports(place.runs, "lan", uncabled_bmc_count(place.runs, place.machines)),
+                    _free_ports(place.runs, "array") if place.has_existing_storage else (),
+                    tuple(place.links),
+                )
+            )
+        return tuple(result)
+
+
+def _rack_devices(items: Iterable[BillItem], branches: int) -> Iterator[RackDevices]:
+    counts: Counter[RackDevices] = Counter()
+    for item in (item for item in items if item.part.rack_units and item.quantity):
+        device = RackDevices(_device_kind(item), item.part.id, short_part_name(item.part), 0, item.part.rack_units)
+        if device.kind in ("switch", "array", "other"):
+            device = replace(device, name=item.part.full_name)
+        counts[device] += item.quantity // branches
+    return (replace(device, count=count) for device, count in counts.items())
+
+
+def _device_kind(item: BillItem) -> DeviceKind:
+    match item.part:
+        case Platform():
+            return _MACHINE_KINDS[item.group]
+        case QuorumHost():
+            return "qdevice"
+        case Switch():
+            return "switch"
+        case Array():
+            return "array"
+    return "other"
+
+
+def _free_ports(runs: Iterable[CableRun], device: str, bmc: int = 0) -> tuple[FreePorts, ...]:
+    counts = Counter(run.gbps for run in runs if device in (run.start.device, run.end.device))
+    counts[_BMC_GBPS] += bmc
+    ports = sorted((+counts).items(), reverse=True)
+    return tuple(FreePorts(gbps, count, bmc if gbps == _BMC_GBPS else 0) for gbps, count in ports)

@@ -1,0 +1,78 @@
+"""The places where a design has equipment, and what each must provide: space, power, ports and links."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final, Literal
+
+from wizard.model.bought import Power
+from wizard.model.text import Text
+
+MAIN_SITE: Final = "main site"
+OFF_SITE: Final = "off-site"
+THIRD_SITE: Final = "third site"
+UNNAMED_LOCATIONS: Final = {MAIN_SITE: Text("Main site"), OFF_SITE: Text("Off-site"), THIRD_SITE: Text("Third site")}
+"""The locations that a design can need although the project does not name them."""
+
+LocationRole = Literal["main", "branch", "standby", "witness", "backup"]
+DeviceKind = Literal["compute", "tie-breaker", "backup", "qdevice", "switch", "array", "other"]
+LinkPurpose = Literal["cluster", "witness", "replication", "backup"]
+
+
+@dataclass(frozen=True, slots=True)
+class RackDevices:
+    """Identical purchased devices that are mounted in a rack."""
+
+    kind: DeviceKind
+    part: str
+    name: str
+    count: int
+    rack_units: int
+    """Height of one device."""
+
+
+@dataclass(frozen=True, slots=True)
+class FreePorts:
+    """Ports of one speed that must be free on the customer's equipment."""
+
+    gbps: int
+    count: int
+    bmc: int = 0
+    """How many of them are for remote management (BMC). The bill has no cables for these."""
+
+
+@dataclass(frozen=True, slots=True)
+class LocationLink:
+    """A connection to another location, which the customer provides."""
+
+    purpose: LinkPurpose
+    to: tuple[str, ...]
+    """The locations at the other end; empty for a provider on the Internet."""
+    mbps_needed: int | None = None
+    """Required bandwidth; null if it is negligible or not calculated."""
+
+
+@dataclass(frozen=True, slots=True)
+class Location:
+    """A site or room, and what the purchased equipment needs there."""
+
+    name: str | None
+    """As in the ``site`` of its machines; null if it is the only location and the project does not name it."""
+    role: LocationRole
+    count: int
+    """Number of identical branches. All figures are those of one of them."""
+    power: Power
+    devices: tuple[RackDevices, ...] = ()
+    racks: int = 1
+    """The fewest racks over which the devices are distributed, so that one rack may fail."""
+    switch_ports: tuple[FreePorts, ...] = ()
+    """On the existing network, fastest first."""
+    storage_ports: tuple[FreePorts, ...] = ()
+    """On the existing storage system or its switches."""
+    links: tuple[LocationLink, ...] = ()
+
+
+def location_label(name: str, count: int = 1) -> Text:
+    """Return the name of a location, with the number of identical branches that it stands for."""
+    label = UNNAMED_LOCATIONS.get(name) or Text("{name}", name=name)
+    return label if count == 1 else Text("{n} × {site}", n=count, site=label)
