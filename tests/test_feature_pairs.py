@@ -42,7 +42,7 @@ def hardware_by_role(design):
 @each(PAIRS + TRIPLES)
 def test_the_design_has_everything_that_was_asked_for(names):
     project, design = project_with(*names), assessment_of(*names).chosen
-    is_too_small = "small pin" in names and not design.keeps_servers and "configured" not in names
+    is_too_small = "small pin" in names and not (design.clusters[0].design.keeps_servers or "configured" in names)
     assert {finding.rule for finding in design.blockers} <= ({"host.memory"} if is_too_small else set())
     assert bool(design.blockers) == is_too_small
     assert not design.missed_requirements
@@ -53,7 +53,9 @@ def test_the_design_has_everything_that_was_asked_for(names):
     assert (design.configuration.mirror_host is not None) == ("air gap" in names)
     assert (design.licence_cost_net > 0) == ("licences" in names)
     assert "off-site" not in names or design.configuration.backup.locations == 2
-    assert ("configured" in names) == any("ThinkSystem" in nodes.platform_text for nodes in design.clusters[0].nodes)
+    assert ("configured" in names) == any(
+        getattr(part, "contents", ()) for part in design.configuration.parts().values()
+    )
 
 
 @each([names for names in PAIRS + TRIPLES if {*OWNED, "delivered"} & set(names)])

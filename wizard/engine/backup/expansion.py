@@ -65,3 +65,10 @@ def _with_media(backup: BackupConfiguration, per_server: int, stored: int, conte
     if hosted := backup.hosted:
         backup = backup.changed(hosted=with_total(hosted, required_hosted_units(stored, hosted[0].part).value(rules)))
     return backup
+
+
+def with_second_location(owned: BackupConfiguration) -> BackupConfiguration:
+    """Return owned backup servers with as many again for a second location, unless they have one."""
+    if owned.locations > 1:
+        return owned
+    return owned.changed(locations=2, added_servers=owned.added_servers + owned.server_count)

@@ -30,7 +30,7 @@ from wizard.engine.storage.performance import restore_write_rate
 from wizard.model.assessment import Finding, Level, Reason, Recovery
 from wizard.model.backup import BackupDesign
 from wizard.model.configuration import ClusterConfiguration, Configuration
-from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.names import TOPOLOGY_LABELS, abbreviate_names
 from wizard.model.standby import MANUAL_FAILOVER_NOTICE, REPLICATION_LABELS, ReplicationMethod, SiteReplication, Standby
 from wizard.model.text import Text
 from wizard.model.units import HOURS_PER_DAY
@@ -53,6 +53,8 @@ class Takeover(NamedTuple):
     method: ReplicationMethod
     clusters: list[tuple[ClusterConfiguration, ClusterRequest]]
     violations: tuple[Reason, ...]
+    sources: list[ClusterRequest]
+    """The requests of the clusters whose guests are replicated."""
 
 
 def plan_takeover(
@@ -69,7 +71,7 @@ def plan_takeover(
     for method in methods:
         if not (reasons := tuple(_violations(method, configuration, ends, context))):
             break
-    return Takeover(method, clusters, reasons)
+    return Takeover(method, clusters, reasons, [request for request in requests if request.site in sources])
 
 
 def _violations(
@@ -135,7 +137,8 @@ def evaluate_site_failover(
         site_rto_minutes=ledger.record_amount(SITE_RTO_KEY, SITE_RTO_TITLE, duration, "minutes"),
         site_text=MANUAL_FAILOVER_NOTICE,
     )
-    return SiteFailover(standby, recovery, tuple(_check_standby(standby, replication, backup_design, context)))
+    findings = (*_check_standby(standby, replication, backup_design, context), *_check_branches(takeover, context))
+    return SiteFailover(standby, recovery, findings)
 
 
 def _record_restore(
@@ -189,6 +192,16 @@ def _check_standby(
                 "The first copy from {site} takes {hours:number} h: make it before the standby hardware is shipped."
             )
             yield context.finding(Level.WARNING, "offsite.seed_days", text.filled(**values))
+
+
+def _check_branches(takeover: Takeover, context: Context) -> Iterator[Finding]:
+    names = [one.rooms[0].name for one in takeover.sources if one.role == "branch" and not one.answers.ha]
+    if names and takeover.method.startswith("rbd"):
+        text = Text(
+            "{sites}: mirroring needs a Ceph cluster here, although no VM uses HA. One server suffices if these VMs "
+            "are restored from backup instead of being replicated to the standby site."
+        )
+        yield context.finding(Level.ADVICE, "fleet.failover", text.filled(sites=abbreviate_names(names)))
 
 
 def _check_method(replication: SiteReplication, context: Context) -> Iterator[Finding]:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from wizard.engine.backup.expansion import expanded_backups
+from wizard.engine.backup.expansion import expanded_backups, with_second_location
 from wizard.engine.backup.plan import BackupPlan, resolve_backup
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
@@ -83,6 +83,8 @@ def search_with_owned(
     sufficient = (design for design in designs if not design.blockers)
     if (cheapest := min(sufficient, key=lambda design: design.price.total_net, default=None)) is not None:
         owned = owned.changed(backup=cheapest.configuration.backup)
+    if owned.backup is not None and context.answers.offsite in ("one-way", "two-way"):
+        owned = owned.changed(backup=with_second_location(owned.backup))
     return ProjectSearch(SearchCache(context), resolve_backup(owned.backup, complete), complete, owned)
 
 

@@ -6,6 +6,7 @@ from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.availability.site_recovery import check_site_targets
+from wizard.engine.backup.expansion import with_second_location
 from wizard.engine.backup.plan import BackupPlan, plan_backup, resolve_backup
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context, build_context
@@ -151,8 +152,7 @@ def _with_second_backup(search: ProjectSearch, plan: BackupPlan | None) -> Proje
     """Return the search with backup servers at two locations: the owned ones and as many again, or else ``plan``."""
     if (owned := search.owned.backup) is None:
         return replace(search, backup=plan)
-    if owned.locations == 1:
-        owned = owned.changed(locations=2, added_servers=owned.added_servers + owned.server_count)
+    owned = with_second_location(owned)
     return replace(search, backup=resolve_backup(owned, search.context), owned=search.owned.changed(backup=owned))
 
 
