@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QApplication, QMessageBox, QWidget
 from tests.documents import sample
 from tests.ui.person import has_pending_steps
 from tests.ui.waiting import wait_while
-from wizard.flow.configurator.rows import with_pins
+from wizard.flow.configurator.pin_scope import with_pins
 from wizard.flow.guided.steps import StepId
 from wizard.flow.inventory.pasting import PastedTable
 from wizard.model.text import Text

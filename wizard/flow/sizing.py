@@ -80,11 +80,16 @@ class Sizer:
         prices = OfferPrices(project.offer, self.catalogue.currency)
         return tuple(map(prices.reprice_part, pinnable_parts(self.catalogue, kind)))
 
-    def unfit(self, project: Project, on: date, kind: PartKind) -> Iterator[tuple[str, Text | None]]:
-        """Yield each part of a kind with the reason why no design of the project can use it, or None."""
+    def unfit(
+        self, project: Project, on: date, kind: PartKind, path: str = "preferences"
+    ) -> Iterator[tuple[str, Text | None]]:
+        """Yield each part of a kind with the reason why no design can use it, or None.
+
+        ``path`` is the field that would pin it: the project's preferences, or those of a site.
+        """
         from wizard.engine.explore.part_feasibility import evaluate_parts
 
-        return evaluate_parts(project, self.catalogue, self.rulebook, on, kind)
+        return evaluate_parts(project, self.catalogue, self.rulebook, on, kind, path)
 
     def explore(self, project: Project, assessment: Assessment, tell: Callable[[], None] = lambda: None) -> Assessment:
         """Add an exploration of alternative answers to an assessment; this runs about thirty assessments.

@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 from pydantic import BaseModel
 
 from wizard.model.commercial import RunningCosts
-from wizard.model.project import Availability, Backup, Keep, Project
+from wizard.model.project import Availability, Backup, Keep, Project, Site
 
 AnswerChanges = Mapping[str, object]
 """New answers by dotted path; None clears an answer."""
@@ -85,7 +85,8 @@ def _set_path(parent: Any, names: list[str], value: Any) -> Any:
     if child is None:
         child = _OPTIONAL_SECTIONS[name]()
     child = _set_path(child, rest, value)
-    if name in _OPTIONAL_SECTIONS and not child.model_fields_set:
+    is_optional = name in _OPTIONAL_SECTIONS or (name == "preferences" and isinstance(parent, Site))
+    if is_optional and not child.model_fields_set:
         # The section's last answer was cleared, so unset the section too.
         return _unset_field(parent, name)
     return validated_copy(parent, **{name: child})

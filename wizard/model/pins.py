@@ -8,7 +8,7 @@ from typing import Annotated, Final, Literal, Self
 from pydantic import Field
 
 from wizard.model.input_model import InputModel, Name
-from wizard.model.topology import Topology
+from wizard.model.topology import ClusterRole, Topology
 from wizard.model.units import CapacitySize
 
 NODE_PINS: Final = (
@@ -35,6 +35,7 @@ HARDWARE_PINS: Final = (*NODE_PINS, *BACKUP_PINS)
 SEARCH_LIMITS: Final = ("cpu_vendor", "max_nodes_per_site", "array")
 """The pins that only narrow the search and describe no hardware."""
 CLUSTER_PINS: Final = (*NODE_PINS, *SEARCH_LIMITS)
+_STANDBY_PINS: Final = ("vendor", "cpu_vendor", "max_nodes_per_site")
 
 
 class Pins(InputModel):
@@ -88,6 +89,12 @@ class Pins(InputModel):
     def changed(self, **pins: object) -> Self:
         """Return a copy with other values; None releases a pin."""
         return self.model_copy(update=pins)
+
+    def inherited_by(self, role: ClusterRole) -> Self:
+        """Return those of a project's pins that apply to a cluster of a fleet with this role."""
+        if role == "standby":
+            return self.changed(**{name: None for name in CLUSTER_PINS if name not in _STANDBY_PINS})
+        return self if role == "main" else self.changed(topology=None)
 
     def overridden_by(self, other: Pins) -> Self:
         """Return these pins with the set ones of ``other``, less those that they could contradict."""

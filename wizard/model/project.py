@@ -332,6 +332,8 @@ class DesignOption(InputModel):
     """The hardware, which is evaluated against today's requirements and prices."""
     preferences: Preferences = Preferences()
     """The standard and pins that produced it; selecting the option restores them."""
+    site_pins: Annotated[tuple[Pins, ...], Field(max_length=1000)] = ()
+    """The same for the site of each of its clusters, in their order."""
 
 
 class ComparedDesign(InputModel):
@@ -425,12 +427,12 @@ class Project(InputModel):
     @property
     def can_be_sized(self) -> bool:
         """Whether the project has VMs, or pins or a configuration that describe the hardware."""
-        return bool(self.workload.groups or self.configuration is not None or self.has_pins)
+        return bool(self.workload.groups or self.configuration is not None or self.pinned)
 
     @property
-    def has_pins(self) -> bool:
-        """Whether the project or one of its sites pins hardware."""
-        return any(pins.pinned() for pins in self.pins_by_path.values())
+    def pinned(self) -> frozenset[str]:
+        """The names of the pins with which the project or one of its sites fixes hardware."""
+        return frozenset(name for pins in self.pins_by_path.values() for name in pins.pinned())
 
     @property
     def pins_by_path(self) -> dict[str, Pins]:

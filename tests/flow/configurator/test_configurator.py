@@ -6,8 +6,9 @@ from pathlib import Path
 import pytest
 
 from wizard.flow.configurator.notices import main_findings
+from wizard.flow.configurator.pin_scope import with_pins
 from wizard.flow.configurator.prices import further_prices, tab_price
-from wizard.flow.configurator.rows import HARDWARE_ROWS, design_values, editable_pins, shown_site, with_pins
+from wizard.flow.configurator.rows import HARDWARE_ROWS, design_values, editable_pins, shown_site
 from wizard.flow.configurator.steps import step_pin
 from wizard.flow.configurator.tabs import design_tabs
 from wizard.flow.results.options import keep_option

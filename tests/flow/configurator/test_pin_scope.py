@@ -3,7 +3,8 @@
 import pytest
 
 from tests.flow.configurator.test_configurator import example, size
-from wizard.flow.configurator.rows import design_values, editable_pins, explain_locked_rows, with_pins
+from wizard.flow.configurator.pin_scope import with_pins
+from wizard.flow.configurator.rows import design_values, editable_pins, explain_locked_rows
 from wizard.flow.results.verdict import with_upgrade_option
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.text import Language

@@ -8,7 +8,8 @@ from typing import get_args
 import pytest
 
 from tests import sites
-from wizard.flow.configurator.rows import design_values, row_details, shown_cluster
+from wizard.flow.configurator.pin_scope import PinScope
+from wizard.flow.configurator.rows import design_values, site_choices
 from wizard.flow.configurator.steps import step_pin
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, new_project
 from wizard.flow.project.pseudonyms import pseudonymise_project
@@ -16,15 +17,25 @@ from wizard.flow.project.site_layout import (
     SiteLayout,
     describe_removed_input,
     link_value,
+    new_site,
+    site_guest_count,
     site_ha,
     site_layout,
+    site_names,
     with_link_value,
+    with_site_guest_count,
     with_site_ha,
     with_site_layout,
+    with_site_role,
+    with_standby_site,
 )
 from wizard.flow.results.outcome import offered_solution_name
 from wizard.flow.results.sites import describe_layout_result
 from wizard.flow.sizing import bundled_sizer
+from wizard.model.answers import with_answer
+from wizard.model.faults import InputFault
+from wizard.model.pins import Pins
+from wizard.model.project import Project, Site
 from wizard.model.text import ENGLISH
 
 DAY = date(2026, 10, 1)
@@ -64,9 +75,43 @@ def test_link_values_start_unknown_and_apply_to_every_room():
 
 
 def test_ha_of_a_site_sets_only_its_groups():
-    project = with_site_ha(STARTS["branches"], "Shop 1", ha=True)
-    assert [group.ha for group in project.workload.groups] == [None, True, False]
-    assert [site_ha(project, site.name) for site in project.sites] == [True, True, False]
+    project = with_site_ha(STARTS["branches"], 1, ha=True)
+    assert [group.ha for group in project.workload.groups] == [None, None, False]
+    assert [site_ha(project, site) for site in project.sites] == [True, True, False]
+
+
+def test_a_new_branch_starts_without_ha_and_gets_its_own_vms():
+    project = with_site_layout(
+        Project(format="rackwright-project/1", workload=STARTS["standby"].workload), "branches", ENGLISH
+    )
+    project = with_answer(with_site_guest_count(project, 1, 2, ENGLISH), "sites.1.count", 6)
+    assert [site_ha(project, site) for site in project.sites] == [True, False]
+    assert [site_guest_count(project, site.name) for site in project.sites] == [60, 2]
+    assert site_guest_count(with_site_guest_count(project, 1, 3, ENGLISH), "Site 2") == 3
+    shop = bundled_sizer().size(project, DAY).chosen.clusters[1]
+    assert (shop.count, [nodes.count for nodes in shop.nodes]) == (6, [1])
+    assert new_site(project, ENGLISH) == Site(name="Site 3", role="branch", ha=False)
+    with pytest.raises(InputFault, match="number to 1"):
+        with_site_role(project, 1, "standby")
+
+
+@pytest.mark.parametrize("layout", ["rooms", "standby", "branches"])
+def test_described_branches_stay_as_they_are_in_every_layout(layout):
+    empty = Site(name="Harbour", role="branch", count=4, preferences=Pins(sockets=2))
+    before = with_answer(STARTS["branches"], "sites", (*STARTS["branches"].sites, empty))
+    after = with_site_layout(before, layout, ENGLISH)
+    assert [site for site in after.sites if site.role == "branch"] == list(before.sites[1:])
+
+
+def test_rooms_get_a_standby_site_as_an_addition():
+    both = with_standby_site(STARTS["rooms"], ENGLISH, wanted=True)
+    assert (site_layout(both), site_names(both, "standby"), both.sites[:3]) == (
+        "rooms",
+        ["Site 1"],
+        STARTS["rooms"].sites,
+    )
+    assert site_names(with_site_layout(both, "rooms", ENGLISH, rooms=3), "standby") == ["Site 1"]
+    assert with_standby_site(both, ENGLISH, wanted=False) == STARTS["rooms"]
 
 
 def test_pseudonyms_keep_the_standby_fields():
@@ -81,9 +126,9 @@ def test_the_configurator_shows_the_main_site_of_a_standby_design():
     project = sites.standby(availability={"site_rpo_minutes": 30})
     assessment = bundled_sizer().size(project, DAY)
     design = assessment.chosen
-    assert shown_cluster(design).site == "Main"
+    assert PinScope.of(design).site == "Main"
     assert design_values(design)["topology"] is design.active_sites[0].topology
-    assert "on standby" in str(row_details(design)["nodes"])
+    assert site_choices(design) == [("Main", "Main"), ("Reserve", "Reserve")]
     assert str(offered_solution_name(assessment)).endswith("with a standby site")
     text, fits = describe_layout_result(project, assessment)
     assert fits

@@ -5,6 +5,7 @@ from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QFocusEvent
 from PySide6.QtWidgets import QToolTip
 
+from tests.features import project_with
 from tests.flow.configurator.test_configurator import example
 from tests.ui.configurator.test_journey import person, show  # noqa: F401 - a fixture
 
@@ -26,3 +27,16 @@ def test_tab_shows_an_elided_name_in_full(person, monkeypatch):  # noqa: F811
         fields[pin].combo.focusInEvent(QFocusEvent(QEvent.Type.FocusIn, Qt.FocusReason.TabFocusReason))
     (text,) = shown
     assert fields["backup_platform"].combo.currentText() in text
+
+
+def test_plus_changes_only_the_selected_site(person):  # noqa: F811
+    card = show(person, project_with("branches")).hardware
+    assert [card.site_combo.itemText(n) for n in range(card.site_combo.count())] == ["Works", "3 × Kiosk"]
+    card.site_combo.setCurrentIndex(1)
+    card.site_combo.activated.emit(1)
+    person.rest()
+    card.fields["nodes_per_site"].plus_button.click()
+    person.rest()
+    assert [site.preferences.nodes_per_site for site in person.window.session.project.sites] == [None, 2]
+    assert (card.site_combo.currentIndex(), card.fields["nodes_per_site"].edit.text()) == (1, "2")
+    assert not show(person, example()).hardware.site_combo.isVisible()

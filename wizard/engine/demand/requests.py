@@ -14,15 +14,12 @@ from wizard.model.configuration import ClusterConfiguration, Configuration
 from wizard.model.faults import InputFault
 from wizard.model.licences import Licences
 from wizard.model.node_group import NodeGroup
-from wizard.model.pins import Pins
 from wizard.model.project import Existing, GuestGroup, Site
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 from wizard.model.topology import ClusterRole, Topology
 
 CLUSTER_TOPOLOGIES = tuple(topology for topology in Topology if topology is not Topology.FLEET)
-_STANDBY_PINS = ("vendor", "cpu_vendor", "max_nodes_per_site")
-"""The project's pins that also apply to the standby site."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -188,8 +185,8 @@ def _for_one_cluster(project: Answers, rooms: tuple[Site, ...], role: ClusterRol
 
 def _with_pins(answers: Answers, rooms: tuple[Site, ...], role: ClusterRole, rules: Rulebook) -> Answers:
     """Return the answers with a cluster's pins: those of the project that apply to its role, then its own."""
-    pins: Pins = answers.shared_pins.only(_STANDBY_PINS) if role == "standby" else answers.shared_pins
-    if role != "main" or pins.topology is Topology.FLEET:
+    pins = answers.shared_pins.inherited_by(role)
+    if pins.topology is Topology.FLEET:
         pins = pins.changed(topology=None)
     for room in reversed(rooms):
         pins = pins.overridden_by(room.preferences)

@@ -14,13 +14,13 @@ from wizard.engine.bill.pricing import catalogue_at_selling_prices
 from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.choice.pin_validation import pinnable_parts
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.search.topologies import size_fleet, size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS
+from wizard.model.answers import with_answer
 from wizard.model.assessment import JudgedTopology
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import Project, Topology
@@ -34,7 +34,7 @@ _UNUSABLE_AT_A_SITE: Final = Text("At one or more sites, no design can use it.")
 
 
 def evaluate_parts(
-    project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date, kind: PartKind
+    project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date, kind: PartKind, path: str = "preferences"
 ) -> Iterator[tuple[str, Text | None]]:
     """Yield the ID of each part of a kind with the reason why no design can use it, or None if one can.
 
@@ -46,6 +46,8 @@ def evaluate_parts(
         As for the assessment.
     kind
         The kind of part to try.
+    path
+        The field of the pins to try it in: the project's, or a site's.
 
     Raises
     ------
@@ -56,14 +58,13 @@ def evaluate_parts(
     -----
     Nothing is yielded if no design is feasible even without the pin.
     """
-    preferences = project.preferences.model_copy(update={kind: None})
-    unpinned = project.model_copy(update={"preferences": preferences})
+    unpinned = with_answer(project, f"{path}.{kind}", None)
     # Best first, because the reason reported for a part comes from the first topology.
     feasible = sorted(
         (topology for topology in assess(unpinned, catalogue, rulebook, on).topologies if topology.design is not None),
         key=lambda topology: topology.rank or 0,
     )
-    pinned_topology = preferences.topology
+    pinned_topology = project.preferences.topology
     topologies = [topology.id for topology in feasible if topology.id is pinned_topology] or [
         topology.id for topology in feasible
     ]
@@ -73,12 +74,9 @@ def evaluate_parts(
     context = Context(answers, project_demand(answers, Ledger(rules)), stock, rules, on)
     backup = plan_backup(SearchCache(context))
     for part in with_checkpoints(pinnable_parts(catalogue, kind) if topologies else ()):
-        cache = SearchCache(replace(context, answers=_with_pinned_part(answers, kind, part.id)))
+        pinned = resolve_answers(with_answer(unpinned, f"{path}.{kind}", part.id), rules)
+        cache = SearchCache(replace(context, answers=pinned))
         yield part.id, _exclusion_reason(topologies, cache, backup)
-
-
-def _with_pinned_part(answers: Answers, kind: PartKind, part_id: str) -> Answers:
-    return replace(answers.with_pins(**{kind: part_id}), shared_pins=answers.shared_pins.changed(**{kind: part_id}))
 
 
 def _exclusion_reason(topologies: Sequence[Topology], cache: SearchCache, backup: BackupPlan | None) -> Text | None:

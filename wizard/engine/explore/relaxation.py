@@ -164,13 +164,14 @@ def _set_answer(path: str, value: object, title: Text) -> Scenario:
 
 def _relax_pins(baseline: Baseline) -> Iterator[Scenario]:
     """Yield a step that clears all pins; this affects neither the workload nor its protection."""
-    preferences = baseline.project.preferences
-    pinned = [name for name in _PIN_LABELS if getattr(preferences, name) is not None]
+    by_path = baseline.project.pins_by_path.items()
+    released = {f"{path}.{name}": name for path, pins in by_path for name in pins.pinned(tuple(_PIN_LABELS))}
+    pinned = dict.fromkeys(released.values())
     if pinned:
         yield Scenario(
             "preferences",
             Text("no longer pinned: {names}", names=join_labels(_PIN_LABELS, *pinned)),
-            {f"preferences.{name}": None for name in pinned},
+            dict.fromkeys(released),
         )
 
 

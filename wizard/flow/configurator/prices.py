@@ -9,7 +9,8 @@ from datetime import date
 from decimal import Decimal
 from functools import partial
 
-from wizard.flow.configurator.rows import HARDWARE_ROWS, with_pins
+from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope, with_pins
+from wizard.flow.configurator.rows import HARDWARE_ROWS
 from wizard.flow.configurator.tabs import design_tabs
 from wizard.flow.offer.remedy_options import RemedyTrial
 from wizard.flow.offers import offered_total
@@ -58,7 +59,10 @@ def _other_tab_price(project: Project, assessment: Assessment) -> TabPrice:
 
 
 def further_prices(
-    project: Project, assessment: Assessment, size: Callable[[Project, date], Assessment]
+    project: Project,
+    assessment: Assessment,
+    size: Callable[[Project, date], Assessment],
+    scope: PinScope = WHOLE_PROJECT,
 ) -> Iterator[FurtherPrices]:
     """Yield ever more prices: of the pins, the other tabs and the remedies. Invalid variants are left out."""
     on, prices, total = assessment.priced_on, FurtherPrices(), tab_price(project, assessment).total_net
@@ -72,8 +76,8 @@ def further_prices(
         return TabPrice(None)
 
     for row in HARDWARE_ROWS if total is not None else ():
-        if pinned := project.preferences.pinned(row.pins):
-            released = price_of(partial(with_pins, pins=dict.fromkeys(pinned))).total_net
+        if pinned := scope.pins(project).pinned(row.pins):
+            released = price_of(partial(with_pins, pins=dict.fromkeys(pinned), scope=scope)).total_net
             if total is not None and released is not None:
                 yield (prices := replace(prices, pins={**prices.pins, row.key: total - released}))
     for tab in design_tabs(project, assessment):

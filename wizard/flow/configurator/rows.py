@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
 from wizard.engine.compute.chassis import free_bays
-from wizard.flow.offer.revision_labels import release_hardware
+from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.flow.results.options import selected_option
-from wizard.model.answers import with_answers
 from wizard.model.configuration import ClusterConfiguration
 from wizard.model.design import Design
+from wizard.model.names import site_label
 from wizard.model.node_group import NodeGroup, total_count
 from wizard.model.pin_table import PinnedHardware, pin_values
-from wizard.model.pins import BACKUP_PINS, HARDWARE_PINS, with_contradicted_released
+from wizard.model.pins import BACKUP_PINS, HARDWARE_PINS
 from wizard.model.project import Project
 from wizard.model.text import Text
 
@@ -45,17 +44,22 @@ _NEW_NODE_PINS: Final = ("platform", "vendor", "cpu", "sockets", "memory_per_nod
 """The pins that the new nodes of an extension keep."""
 
 
-def shown_cluster(design: Design) -> ClusterConfiguration | None:
-    """Return the cluster that the rows describe; in a fleet, the largest that is not the standby."""
-    standby = design.standby.site if design.standby else None
-    clusters = (cluster for cluster in design.configuration.clusters if standby is None or cluster.site != standby)
-    return max(clusters, key=lambda cluster: cluster.nodes, default=None)
+def shown_cluster(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> ClusterConfiguration | None:
+    """Return the hardware that the rows describe."""
+    cluster = scope.cluster_of(design)
+    return next(iter(cluster.design.configuration.clusters), None) if cluster else None
 
 
-def shown_site(design: Design) -> tuple[str | None, Design]:
+def shown_site(design: Design, scope: PinScope) -> tuple[str | None, Design]:
     """Return the name and the design of the fleet's site that the rows describe; otherwise the design itself."""
-    cluster = shown_cluster(design)
-    return next(((s.site, s.design) for s in design.per_site if cluster and s.site == cluster.site), (None, design))
+    cluster = scope.cluster_of(design) if design.per_site else None
+    return (None, design) if cluster is None else (cluster.site, cluster.design)
+
+
+def site_choices(design: Design | None) -> list[tuple[str, str]]:
+    """Return the name and label of each site of a fleet that the rows can describe."""
+    clusters = design.clusters if design is not None and design.per_site else ()
+    return [(one.site or "", " + ".join(one.rooms) or site_label(one.site or "", one.count)) for one in clusters]
 
 
 def shown_nodes(cluster: ClusterConfiguration) -> NodeGroup:
@@ -63,15 +67,15 @@ def shown_nodes(cluster: ClusterConfiguration) -> NodeGroup:
     return next((group for group in cluster.groups if not group.owned), cluster.groups[0])
 
 
-def design_values(design: Design | None) -> dict[str, Any]:
+def design_values(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> dict[str, Any]:
     """Return the value that a design has for each pin; a pin that does not apply to it is missing."""
     values: dict[str, Any] = {}
     if design is not None and (backup := design.configuration.backup) is not None and backup.servers.chassis:
         values["backup_platform"] = backup.servers.chassis.part.id
         values["backup_drive"] = backup.servers.pools[0].drives[0].part.id
-    if design is None or (cluster := shown_cluster(design)) is None:
+    if design is None or (cluster := shown_cluster(design, scope)) is None:
         return values
-    speeds = {network.name: network.gbps for network in shown_site(design)[1].networks}
+    speeds = {network.name: network.gbps for network in shown_site(design, scope)[1].networks}
     values |= pin_values(PinnedHardware(cluster, shown_nodes(cluster), speeds))
     if cluster.copies == 1:
         del values["copies"]
@@ -80,30 +84,32 @@ def design_values(design: Design | None) -> dict[str, Any]:
     return values
 
 
-def existing_part_names(design: Design | None) -> dict[str, str]:
+def existing_part_names(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> dict[str, str]:
     """Return the names of the nodes' parts by pin, for an existing or configured server that is in no catalogue."""
-    if design is None or (cluster := shown_cluster(design)) is None:
+    if design is None or (cluster := shown_cluster(design, scope)) is None:
         return {}
     nodes = shown_nodes(cluster)
-    models = (machines.platform_text for machines in design.nodes if machines.owned)
+    models = (machines.platform_text for machines in shown_site(design, scope)[1].nodes if machines.owned)
     drives = (drives.part.name for pool in nodes.pools for drives in pool.drives)
     model = nodes.chassis.part.name if nodes.chassis else next(models, "")
     return {"platform": model, "cpu": nodes.cpu_name, "drive": next(drives, "")}
 
 
-def editable_pins(project: Project, design: Design | None) -> frozenset[str]:
+def editable_pins(project: Project, design: Design | None, scope: PinScope = WHOLE_PROJECT) -> frozenset[str]:
     """Return the pins that can change the offered design."""
     if project.configuration is not None and selected_option(project, design) is None:
         return frozenset()
+    design = design and shown_site(design, scope)[1]
     if design is None or not design.keeps_servers or not project.existing.keep_nodes:
         return frozenset(HARDWARE_PINS)
     adds_nodes = any(nodes.role == "compute" and not nodes.owned for nodes in design.nodes)
-    return frozenset((*BACKUP_PINS, *(_NEW_NODE_PINS if adds_nodes and not project.existing.configuration else ())))
+    for_new_nodes = _NEW_NODE_PINS if adds_nodes and not project.existing.configuration else ()
+    return frozenset((*BACKUP_PINS, *for_new_nodes, *(["nodes_per_site"] if design.has_nodes else ())))
 
 
-def explain_locked_rows(project: Project, design: Design | None) -> Text | None:
+def explain_locked_rows(project: Project, design: Design | None, scope: PinScope = WHOLE_PROJECT) -> Text | None:
     """Return why some rows of an extension cannot be changed, and what can be changed instead."""
-    editable = editable_pins(project, design)
+    editable, design = editable_pins(project, design, scope), design and shown_site(design, scope)[1]
     if design is None or not editable or editable.issuperset(HARDWARE_PINS):
         return None
     if editable.issuperset(_NEW_NODE_PINS):
@@ -118,28 +124,16 @@ def explain_locked_rows(project: Project, design: Design | None) -> Text | None:
     )
 
 
-def with_pins(project: Project, pins: Mapping[str, object]) -> Project:
-    """Return the project with pins set, or released by None. A selected option is then sized again from its pins."""
-    changes = {f"preferences.{pin}": value for pin, value in with_contradicted_released(pins).items()}
-    return with_answers(release_hardware(project), changes)
-
-
-def row_details(design: Design | None) -> dict[str, Text]:
+def row_details(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> dict[str, Text]:
     """Return a short remark for some rows, by their key."""
-    cluster = design and shown_cluster(design)
-    if design is None or not cluster:
+    cluster, shown = shown_cluster(design, scope), scope.cluster_of(design)
+    if cluster is None or shown is None:
         return {}
     nodes, details = shown_nodes(cluster), {}
-    if design.retained_nodes:
-        details["nodes"] = Text("{n:retained|retained}", n=design.retained_nodes)
-    elif len(design.active_sites) == 1 < len(design.per_site):
-        details["nodes"] = Text(
-            "at {site}; {n:number} more on standby",
-            site=cluster.site,
-            n=sum(node_set.count for node_set in design.standby_nodes),
-        )
-    elif cluster.site is not None:
-        details["nodes"] = Text("at {site}; pins apply to all sites", site=cluster.site)
+    if shown.design.retained_nodes:
+        details["nodes"] = Text("{n:retained|retained}", n=shown.design.retained_nodes)
+    elif shown.count > 1:
+        details["nodes"] = Text("at each of {n:site|sites}", n=shown.count)
     elif cluster.topology == "stretch-ceph":
         details["nodes"] = Text("per site")
     elif cluster.rooms > 1:

@@ -9,28 +9,45 @@ from wizard.engine.assess import evaluation_context
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.compute.memory import platform_memory_sets
 from wizard.engine.demand.context import Context
+from wizard.engine.demand.requests import answers_for, plan_clusters
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
+from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.flow.configurator.rows import design_values, shown_cluster, shown_nodes
 from wizard.flow.sizing import Sizer
 from wizard.model.catalogue import Platform
+from wizard.model.configuration import ClusterConfiguration
 from wizard.model.design import Design
 from wizard.model.node_group import NodeGroup
 from wizard.model.project import Project
 
 
-def step_pin(project: Project, design: Design | None, pin: str, direction: int, sizer: Sizer, on: date) -> int | None:
+def step_pin(
+    project: Project,
+    design: Design | None,
+    pin: str,
+    direction: int,
+    sizer: Sizer,
+    on: date,
+    scope: PinScope = WHOLE_PROJECT,
+) -> int | None:
     """Return the next larger (+1) or smaller (-1) value of a pin, or None if there is none.
 
     Values that the design's own server takes come first, so that a step changes as little else as possible.
     """
-    current = getattr(project.preferences, pin) or design_values(design).get(pin, 0)
+    current = getattr(scope.pins(project), pin) or design_values(design, scope).get(pin, 0)
     context = evaluation_context(project, sizer.catalogue, sizer.rulebook, on)
-    cluster = design and shown_cluster(design)
+    cluster = shown_cluster(design, scope)
+    if design is not None and scope.site is not None:
+        requests = plan_clusters(answers_for(design.configuration, context.answers), context.rules)
+        context = next((request.context_in(context) for request in requests if request.site == scope.site), context)
     nodes = shown_nodes(cluster) if cluster else None
     own = [nodes.chassis.part] if nodes is not None and nodes.chassis is not None else []
     for platforms in (own, _allowed_platforms(context)):
-        values = _buildable_values(pin, platforms, nodes if platforms is own else None, design, context)
+        values = _buildable_values(pin, platforms, nodes if platforms is own else None, cluster, context)
+        if pin == "nodes_per_site" and cluster is not None:
+            owned = sum(group.count for group in cluster.groups if group.owned) // cluster.rooms
+            values = (value for value in values if value >= owned)
         if further := [value for value in values if (value - current) * direction > 0]:
             return min(further) if direction > 0 else max(further)
     return None
@@ -45,7 +62,7 @@ def _allowed_platforms(context: Context) -> list[Platform]:
 
 
 def _buildable_values(
-    pin: str, platforms: list[Platform], nodes: NodeGroup | None, design: Design | None, context: Context
+    pin: str, platforms: list[Platform], nodes: NodeGroup | None, cluster: ClusterConfiguration | None, context: Context
 ) -> Iterable[int]:
     match pin:
         case "nodes_per_site":
@@ -57,7 +74,7 @@ def _buildable_values(
             return range(1, max((platform.sockets for platform in platforms), default=0) + 1)
         case "memory_per_node":
             return (size for platform in platforms for size in _memory_sizes(platform, nodes, context))
-    return _drive_counts(platforms, nodes, design)
+    return _drive_counts(platforms, nodes, cluster)
 
 
 def _allowed_topologies(context: Context) -> Iterable[TopologySpec]:
@@ -85,9 +102,8 @@ def _memory_sizes(platform: Platform, nodes: NodeGroup | None, context: Context)
     )
 
 
-def _drive_counts(platforms: list[Platform], nodes: NodeGroup | None, design: Design | None) -> range:
+def _drive_counts(platforms: list[Platform], nodes: NodeGroup | None, cluster: ClusterConfiguration | None) -> range:
     """Return the counts that fill whole mirrors or single OSDs, up to the bays."""
-    cluster = design and shown_cluster(design)
     pool = next(iter(shown_nodes(cluster).pools), None) if cluster else None
     step = 1 if pool is None else {"mirror": pool.width, "raid1": 2, "raid10": 2}.get(pool.layout, 1)
     most = max((sum(bay.count for bay in platform.bays) for platform in platforms), default=0)

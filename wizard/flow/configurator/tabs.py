@@ -10,7 +10,6 @@ from wizard.flow.results.options import select_option, select_standard, selected
 from wizard.flow.results.verdict import upgrade_options, with_upgrade_option
 from wizard.model.answers import with_answers
 from wizard.model.assessment import Assessment
-from wizard.model.pins import HARDWARE_PINS
 from wizard.model.project import Project
 from wizard.model.standard import DESIGN_STANDARDS, STANDARD_LABELS, STANDARD_SUMMARIES, DesignStandard
 from wizard.model.text import Text
@@ -58,7 +57,7 @@ def _standard_tabs(project: Project, assessment: Assessment, can_be_offered: boo
     if not project.workload.groups:
         return
     is_extension = project.existing.keep_nodes
-    is_automatic = set(project.preferences.pinned(HARDWARE_PINS)) <= {"vendor"} and assessment.offers_recommendation
+    is_automatic = project.pinned <= {"vendor"} and assessment.offers_recommendation
     for standard in DESIGN_STANDARDS:
         if not is_extension or standard == assessment.standard:
             title = Text("All new") if is_extension else STANDARD_LABELS[standard]

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from fractions import Fraction
-from itertools import combinations, count
+from itertools import combinations, count, islice
 from typing import Final, Literal
 
 from wizard.flow.project.answers import remove_sites
 from wizard.model.answers import get_answer, validated_copy, with_answer, with_answers
+from wizard.model.faults import InputFault
 from wizard.model.names import abbreviate_names, join_texts
+from wizard.model.pins import NO_PINS
 from wizard.model.project import GuestGroup, Project, Site, SiteLink
 from wizard.model.text import Language, Text
 
@@ -28,11 +30,11 @@ def site_names(project: Project, *roles: str) -> list[str]:
 
 
 def site_layout(project: Project) -> SiteLayout:
-    """Return the layout that describes a project."""
-    if site_names(project, "standby"):
-        return "standby"
+    """Return the layout of a project's main site. Rooms can have a standby site as well, and both can have branches."""
     if len(site_names(project, "data")) > 1 and get_answer(project, SITE_LOSS_PATH):
         return "rooms"
+    if site_names(project, "standby"):
+        return "standby"
     return "branches" if len(site_names(project, "data", "branch")) > 1 else "single"
 
 
@@ -58,10 +60,10 @@ def with_site_layout(project: Project, layout: SiteLayout, language: Language, r
     """
     roles = _plan_roles(project, layout, language, rooms)
     result = remove_sites(project, {row for row, site in enumerate(project.sites) if site.name not in roles})
-    result = validated_copy(result, sites=tuple(Site.model_validate({"name": n, "role": r}) for n, r in roles.items()))
+    result = validated_copy(result, sites=tuple(_site_with_role(project, name, role) for name, role in roles.items()))
     if layout in ("rooms", "standby"):
         result = _with_links(result, link_pairs(result, layout))
-    if layout != "standby":
+    if "standby" not in roles.values():
         result = with_answers(result, dict.fromkeys(SITE_TARGET_PATHS))
     if layout == "single" and list(roles) == [unused_site_name((), language)]:
         result = remove_sites(result, {0})
@@ -69,35 +71,85 @@ def with_site_layout(project: Project, layout: SiteLayout, language: Language, r
     return with_answer(result, SITE_LOSS_PATH, layout in ("rooms", "standby"))
 
 
+def _site_with_role(project: Project, name: str, role: str) -> Site:
+    """Return a site with the settings that suit its role. A branch without VMs so far starts without HA."""
+    site = next((site for site in project.sites if site.name == name), None)
+    if site is not None and site.role == role:
+        return site
+    fields: dict[str, object] = {"name": name, "role": role}
+    if site is not None and role != "witness":
+        fields["preferences"] = site.preferences if site.preferences != NO_PINS else None
+    if _has_guests(project, name):
+        return Site.model_validate(fields | {"ha": site and site.ha})
+    return Site.model_validate(fields | {"ha": False if role == "branch" else None})
+
+
+def with_site_role(project: Project, row: int, role: str) -> Project:
+    """Return the project with another role for a site; raise InputFault if the site stands for several branches."""
+    site = project.sites[row]
+    if site.count > 1 and role != site.role:
+        raise InputFault(Text("Only a branch can stand for several identical sites. Set its number to 1 first."))
+    return with_answer(project, f"sites.{row}", _site_with_role(project, site.name, role))
+
+
+def new_site(project: Project, language: Language) -> Site:
+    """Return a further site. Beside rooms, a standby site or branches, it is a branch without HA."""
+    # An empty list already implies one site.
+    name = unused_site_name([site.name for site in project.sites] or [unused_site_name((), language)], language)
+    is_branch = site_names(project, "branch") or site_layout(project) in ("rooms", "standby")
+    return _site_with_role(project, name, "branch") if is_branch else Site(name=name)
+
+
+def with_standby_site(project: Project, language: Language, *, wanted: bool) -> Project:
+    """Return the project with a standby site added to its other sites, or without the one it has."""
+    rows = {row for row, site in enumerate(project.sites) if site.role == "standby"}
+    if not wanted:
+        return with_answers(remove_sites(project, rows), dict.fromkeys(SITE_TARGET_PATHS))
+    site = Site(name=unused_site_name((site.name for site in project.sites), language), role="standby")
+    project = project if rows else validated_copy(project, sites=(*project.sites, site))
+    return _with_links(project, link_pairs(project, "standby"))
+
+
 def _plan_roles(project: Project, layout: SiteLayout, language: Language, rooms: int) -> dict[str, str]:
-    """Return the role of each site in a layout, in the order of the sites."""
+    """Return the role of each site in a layout, in the order of the sites.
+
+    Branches that the user has described stay branches, and rooms that change their number keep their standby site.
+    """
     hosts, roles = _hosting_sites(project), dict[str, str]()
     occupied = {row.site for row in project.workload.groups} | {row.site for row in project.existing.servers}
+    generated = set(islice(_numbered_names(language), len(project.sites) + 1))
+    described = {
+        site.name for site in project.sites if site.name in occupied or site.name not in generated or site.count > 1
+    }
+    kept = {name: "branch" for name in site_names(project, "branch") if name in described}
+    if layout == site_layout(project) == "rooms":
+        kept |= dict.fromkeys(site_names(project, "standby"), "standby")
 
     def assign(role: str, candidates: Iterable[str]) -> None:
         new_name = unused_site_name((*roles, *(site.name for site in project.sites)), language)
         roles[next((name for name in candidates if name not in roles), new_name)] = role
 
     assign("data", hosts)
+    free = [name for name in hosts if name not in kept]
     if layout == "rooms":
         witnesses = site_names(project, "witness")
-        assign("data", hosts)
+        assign("data", free)
         if rooms == 2:
-            assign("witness", (*witnesses, *(name for name in hosts if name not in occupied)))
+            assign("witness", (*witnesses, *(name for name in free if name not in occupied)))
         else:
-            assign("data", (*hosts, *witnesses))
+            assign("data", (*free, *witnesses))
     elif layout == "standby":
-        assign("standby", (*site_names(project, "standby"), *(name for name in hosts if name not in occupied)))
+        assign("standby", (*site_names(project, "standby"), *(name for name in free if name not in occupied)))
         roles |= {name: "branch" for name in hosts if name not in roles and name in occupied}
     elif layout == "branches":
         assign("branch", hosts)
         roles |= {name: "branch" for name in hosts if name not in roles}
-    return roles
+    return roles if layout == "single" else roles | {name: role for name, role in kept.items() if name not in roles}
 
 
 def describe_removed_input(before: Project, after: Project) -> Text | None:
     """Return what a change of layout removed from a project, or None if it kept everything."""
-    kept, parts = {site.name for site in after.sites} or {_main_site(before) or ""}, []
+    kept, parts = {site.name for site in after.sites} or {main_site_name(before) or ""}, []
     if removed := [site.name for site in before.sites if site.name not in kept]:
         parts.append(Text("Sites removed, with their links: {names}.", names=abbreviate_names(removed)))
     if moved := sum(group.count for group in before.workload.groups if group.site in removed):
@@ -154,20 +206,64 @@ def _runs_at(group: GuestGroup, name: str, main: str | None) -> bool:
     return (main if group.site is None else group.site) == name
 
 
-def _main_site(project: Project) -> str | None:
+def main_site_name(project: Project) -> str | None:
+    """Return the site of the VMs that name none."""
     return next(iter(site_names(project, "data") or site_names(project, "branch")), None)
 
 
-def site_ha(project: Project, name: str) -> bool | Literal["mixed"] | None:
-    """Return whether the VMs of a site use HA; None if it has no VMs."""
-    default, main = get_answer(project, "availability.ha") is not False, _main_site(project)
-    groups = (group for group in project.workload.groups if _runs_at(group, name, main))
+def _groups_at(project: Project, name: str) -> list[int]:
+    main = main_site_name(project)
+    return [row for row, group in enumerate(project.workload.groups) if _runs_at(group, name, main)]
+
+
+def _has_guests(project: Project, name: str) -> bool:
+    return bool(_groups_at(project, name))
+
+
+def site_ha(project: Project, site: Site) -> bool | Literal["mixed"] | None:
+    """Return whether the VMs of a site use HA, or would; None for a witness or standby site."""
+    if site.role in ("witness", "standby"):
+        return None
+    default = get_answer(project, "availability.ha") is not False if site.ha is None else site.ha
+    groups = (project.workload.groups[row] for row in _groups_at(project, site.name))
     values = {default and group.migratable if group.ha is None else group.ha for group in groups}
-    return "mixed" if len(values) > 1 else next(iter(values), None)
+    return "mixed" if len(values) > 1 else next(iter(values), default)
 
 
-def with_site_ha(project: Project, name: str, *, ha: bool) -> Project:
-    """Return the project with HA switched on or off for all VMs of a site."""
-    main = _main_site(project)
-    groups = (validated_copy(row, ha=ha) if _runs_at(row, name, main) else row for row in project.workload.groups)
-    return with_answer(project, "workload.groups", tuple(groups))
+def with_site_ha(project: Project, row: int, *, ha: bool) -> Project:
+    """Return the project with HA switched on or off for all VMs of a site, including those added later."""
+    own = set(_groups_at(project, project.sites[row].name))
+    groups = tuple(
+        validated_copy(group, ha=None) if number in own and group.ha is not None else group
+        for number, group in enumerate(project.workload.groups)
+    )
+    return with_answers(project, {"workload.groups": groups, f"sites.{row}.ha": ha})
+
+
+def site_guest_count(project: Project, name: str) -> int:
+    """Return the number of VMs at a site; for identical branches, at one of them."""
+    return sum(project.workload.groups[row].count for row in _groups_at(project, name))
+
+
+def with_site_guest_count(project: Project, row: int, count: int, language: Language) -> Project:
+    """Return the project with this many VMs at a site. A site without any gets a group like the smallest one.
+
+    Raises
+    ------
+    InputFault
+        If it is not clear which group to change.
+    """
+    name, groups = project.sites[row].name, project.workload.groups
+    rows = _groups_at(project, name)
+    if count == site_guest_count(project, name):
+        return project
+    if not groups or project.sites[row].role == "witness":
+        raise InputFault(Text("No VMs run at a witness site.") if groups else Text("Enter the main site’s VMs first."))
+    if len(rows) > 1 or (rows and (groups[rows[0]].members or not count)):
+        raise InputFault(Text("Change the VMs of this site where they are listed."))
+    if rows:
+        return with_answer(project, f"workload.groups.{rows[0]}.count", count)
+    sizes = min(groups, key=lambda group: (group.memory, group.disk)).model_dump(include={"vcpus", "memory", "disk"})
+    label = Text("VMs at {site}", site=name).render(language)
+    added = GuestGroup.model_validate({"name": label, "count": count, "site": name, **sizes})
+    return with_answer(project, "workload.groups", (*groups, added))

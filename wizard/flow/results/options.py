@@ -5,11 +5,13 @@ from __future__ import annotations
 from itertools import count
 
 from wizard.flow.offer.revision_labels import release_hardware
+from wizard.flow.project.site_layout import main_site_name
 from wizard.flow.project.stored_names import rename_options
 from wizard.flow.results.pins import clear_pins
-from wizard.model.answers import with_answer, with_answers
+from wizard.model.answers import validated_copy, with_answer, with_answers
 from wizard.model.design import Design
 from wizard.model.faults import InputFault
+from wizard.model.pins import NO_PINS
 from wizard.model.project import MAX_COMPARED, ComparedDesign, DesignOption, Project
 from wizard.model.standard import DesignStandard
 from wizard.model.text import Language, Text
@@ -24,6 +26,10 @@ def select_standard(project: Project, standard: DesignStandard) -> Project:
 def keep_option(project: Project, design: Design, name: str) -> Project:
     """Return the project with a design's hardware stored under a name, in place of an option of that name."""
     option = DesignOption(name=name, configuration=design.configuration, preferences=project.preferences)
+    by_site = {site.name: site.preferences for site in project.sites}
+    site_pins = tuple(by_site.get(cluster.site or "", NO_PINS) for cluster in design.clusters)
+    if any(pins != NO_PINS for pins in site_pins):
+        option = validated_copy(option, site_pins=site_pins)
     project = with_answer(project, "options", (*(other for other in project.options if other.name != name), option))
     if not project.comparison or (column := ComparedDesign(option=name)) in project.comparison:
         return project
@@ -55,7 +61,14 @@ def remove_option(project: Project, name: str) -> Project:
 
 def select_option(project: Project, option: DesignOption) -> Project:
     """Return the project that offers an option's hardware, with the pins from which it can be changed further."""
-    return with_answers(project, {"configuration": option.configuration, "preferences": option.preferences})
+    sites = [cluster.site or main_site_name(project) for cluster in option.configuration.clusters]
+    by_site = {name: pins for name, pins in zip(sites, option.site_pins, strict=False) if pins != NO_PINS}
+    changes = {
+        f"sites.{row}.preferences": by_site.get(site.name)
+        for row, site in enumerate(project.sites)
+        if site.preferences != by_site.get(site.name, NO_PINS) and site.role != "witness"
+    }
+    return with_answers(project, {"configuration": option.configuration, "preferences": option.preferences, **changes})
 
 
 def select_design(project: Project, design: ComparedDesign) -> Project:

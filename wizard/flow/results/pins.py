@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-from wizard.flow.project.answers import validated_copy
+from wizard.model.answers import with_answers
 from wizard.model.assessment import Assessment, Reason
 from wizard.model.pins import HARDWARE_PINS
-from wizard.model.project import Preferences, Project
+from wizard.model.project import Project
+from wizard.model.topology import Topology
 
 
 def clear_pins(project: Project) -> Project:
     """Return the project without pins; its other preferences are kept."""
-    kept = {
-        name: getattr(project.preferences, name)
-        for name in project.preferences.model_fields_set
-        if name not in HARDWARE_PINS
+    released = {
+        f"{path}.{name}": None for path, pins in project.pins_by_path.items() for name in pins.pinned(HARDWARE_PINS)
     }
-    return validated_copy(project, preferences=Preferences.model_validate(kept))
+    return with_answers(project, released)
 
 
 def pin_conflicts(project: Project, assessment: Assessment) -> tuple[Reason, ...]:
@@ -28,9 +27,9 @@ def pin_conflicts(project: Project, assessment: Assessment) -> tuple[Reason, ...
     if assessment.configured is not None and project.configuration is None and assessment.configured.unedited is None:
         return tuple(Reason(blocker.rule, blocker.text, blocker.source) for blocker in assessment.configured.blockers)
     if topology is not None:
-        judged = assessment.judged(topology)
+        judged = assessment.judged(Topology.FLEET if assessment.recommended is Topology.FLEET else topology)
         return judged.reasons if judged.design is None else ()
-    if assessment.best is not None or not project.preferences.pinned():
+    if assessment.best is not None or not project.pinned:
         return ()
     fewest = min((len(judged.reasons) for judged in assessment.topologies if judged.reasons), default=0)
     reasons = [reason for judged in assessment.topologies if len(judged.reasons) == fewest for reason in judged.reasons]

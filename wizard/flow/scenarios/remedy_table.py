@@ -11,6 +11,7 @@ from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.media import groups_with_open_medium
 from wizard.model.answers import AnswerChanges, validated_copy
+from wizard.model.design import Cluster
 from wizard.model.node_group import StorageMedium
 from wizard.model.offer import Offer, Solution
 from wizard.model.project import Project, Topology
@@ -61,7 +62,11 @@ def _lift_node_limit(offer: Offer) -> AnswerChanges:
 
 
 def _compute_node_count(offer: Offer) -> int:
-    return max((node_set.count for node_set in offer.sized.active_nodes), default=0)
+    return max((_nodes_per_site(cluster) for cluster in offer.sized.clusters if cluster.role != "standby"), default=0)
+
+
+def _nodes_per_site(cluster: Cluster) -> int:
+    return sum(nodes.count for nodes in cluster.nodes if nodes.role == "compute") // max(1, len(cluster.rooms))
 
 
 def _main_topology(offer: Offer) -> Solution:
@@ -97,8 +102,8 @@ def _add_failover(offer: Offer) -> Iterator[AnswerChanges]:
         "workload.groups": tuple(
             validated_copy(group, ha=None) if group.ha is False else group for group in project.workload.groups
         ),
-        "preferences.topology": None,
-        "preferences.nodes_per_site": None,
+        **{f"sites.{row}.ha": None for row, site in enumerate(project.sites) if site.ha is False},
+        **{f"{path}.{pin}": None for path in project.pins_by_path for pin in ("topology", "nodes_per_site")},
         **_lift_node_limit(offer),
     }
 
@@ -135,12 +140,24 @@ def _add_spare_node(offer: Offer) -> Iterator[AnswerChanges]:
     if offer.design.keeps_servers:
         yield {"existing.way": "nodes"}
         return
-    if len({nodes.count for nodes in offer.sized.active_nodes}) > 1:
-        return  # The pin would give the smallest site as many nodes as the largest.
+    if offer.sized.is_fleet:
+        yield _spare_node_at_each_cluster(offer)
+        return
     more = {"preferences.nodes_per_site": _compute_node_count(offer) + 1, **_lift_node_limit(offer)}
     yield {**more, "preferences.topology": _main_topology(offer)}
     if _main_topology(offer) is Topology.HCI_CEPH_MESH:
         yield {**more, "preferences.topology": Topology.HCI_CEPH}
+
+
+def _spare_node_at_each_cluster(offer: Offer) -> AnswerChanges:
+    """Return the pins for one more node at each site of a fleet that has HA."""
+    rows, changes = {site.name: row for row, site in enumerate(offer.project.sites)}, dict(_lift_node_limit(offer))
+    for cluster in offer.sized.clusters:
+        if cluster.design.compute.plans_failure and cluster.site in rows:
+            path, nodes = f"sites.{rows[cluster.site]}.preferences", _nodes_per_site(cluster) + 1
+            changes[f"{path}.nodes_per_site"] = nodes
+            changes[f"{path}.topology"] = cluster.topology if cluster.topology is Topology.HCI_CEPH else None
+    return changes
 
 
 def _add_switches(offer: Offer) -> Iterator[AnswerChanges]:

@@ -14,7 +14,7 @@ from wizard.documents.drawings.topology import SCENE_WIDTH, topology_scene
 from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.formatting import Formatter
 from wizard.flow.configurator.notices import open_findings
-from wizard.flow.configurator.rows import with_pins
+from wizard.flow.configurator.pin_scope import with_pins
 from wizard.flow.results.explaining import explanation_step
 from wizard.model.answers import with_answer
 from wizard.model.assessment import Assessment, Design, Finding, Level

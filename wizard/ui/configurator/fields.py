@@ -9,7 +9,7 @@ from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QWidget
 
-from wizard.flow.configurator.rows import with_pins
+from wizard.flow.configurator.pin_scope import with_pins
 from wizard.flow.configurator.steps import step_pin
 from wizard.model.text import Text
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -24,10 +24,11 @@ from wizard.ui.widgets.fields.form import ChoiceField, FieldOption, LineField, V
 _STEP_KEYS: Final = {Qt.Key.Key_Up: 1, Qt.Key.Key_Plus: 1, Qt.Key.Key_Down: -1, Qt.Key.Key_Minus: -1}
 
 
-def pin_accessor(pin: str) -> ValueAccessor:
-    """Return the accessor of a field of the preferences that pins hardware."""
+def pin_accessor(session: Session, pin: str) -> ValueAccessor:
+    """Return the accessor of a pin of the cluster that the configurator shows."""
     return ValueAccessor(
-        lambda project: getattr(project.preferences, pin), lambda project, value: with_pins(project, {pin: value})
+        lambda project: getattr(session.pin_scope.pins(project), pin),
+        lambda project, value: with_pins(project, {pin: value}, session.pin_scope),
     )
 
 
@@ -40,7 +41,7 @@ class StepperField(LineField):
         self._pin = pin
         self.minus_button = create_button("−", "step", name=f"minus-{pin}")
         self.plus_button = create_button("+", "step", name=f"plus-{pin}")
-        super().__init__(session, f"preferences.{pin}", name, entry, accessor=pin_accessor(pin))
+        super().__init__(session, f"preferences.{pin}", name, entry, accessor=pin_accessor(session, pin))
         self.minus_button.setAccessibleName(tr("Less: {name}", name=localise(name)))
         self.plus_button.setAccessibleName(tr("More: {name}", name=localise(name)))
         self.minus_button.clicked.connect(self._on_minus)
@@ -99,7 +100,9 @@ class StepperField(LineField):
         """Pin the next value that can be built, and announce it."""
         session, services = self.session, self.session.services
         design = session.assessment.chosen if session.assessment else None
-        value = step_pin(session.project, design, self._pin, direction, services.sizer(), services.today())
+        value = step_pin(
+            session.project, design, self._pin, direction, services.sizer(), services.today(), session.pin_scope
+        )
         if value is None:
             self.show_error(tr("No larger value fits.") if direction > 0 else tr("No smaller value fits."))
             announce(self._message.text(), topic="step")
@@ -136,7 +139,7 @@ class PinChoiceField(ChoiceField):
     def __init__(self, session: Session, pin: str, name: Text, options: Sequence[FieldOption], absent: Text) -> None:
         self._labels, self._absent = dict(options), absent
         choices = ((None, Text("Automatic")), *options)
-        super().__init__(session, f"preferences.{pin}", name, choices, accessor=pin_accessor(pin))
+        super().__init__(session, f"preferences.{pin}", name, choices, accessor=pin_accessor(session, pin))
 
     def create_combo(self) -> _AutomaticComboBox:
         """Return the list."""

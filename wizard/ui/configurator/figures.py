@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
 from wizard.documents.drawings.capacity import capacity_alt_text, capacity_scene
 from wizard.documents.formatting import Formatter
+from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import shown_site
 from wizard.flow.results.changes import storage_figure_key
 from wizard.flow.results.verdict import RESOURCE_LABELS, runway_label
@@ -158,9 +159,9 @@ class CapacityCard(Card):
         self.body.addLayout(self.header)
         self.add(self.chart)
 
-    def show_design(self, design: Design, formatter: Formatter) -> None:
+    def show_design(self, design: Design, formatter: Formatter, scope: PinScope) -> None:
         """Show the pools, or say that the storage is unknown. Sites share no storage, so a fleet shows one site."""
-        name, site = shown_site(design)
+        name, site = shown_site(design, scope)
         storage = site.storage
         for widget in (self.chart, self.why_button):
             widget.setVisible(storage.specified)
@@ -203,9 +204,9 @@ class PortsCard(Card):
         self.body.addLayout(grid)
         self.body.addStretch(1)
 
-    def show_design(self, design: Design) -> None:
+    def show_design(self, design: Design, scope: PinScope) -> None:
         """Show the ports in the cluster that the hardware rows describe; in an extension, its new nodes."""
-        _, site = shown_site(design)
+        _, site = shown_site(design, scope)
         lines = next((kind.networks for kind in sorted(node_ports(site), key=lambda kind: kind.owned)), ())
         fallbacks = {net.name: _FALLBACK_LABELS.get(net.fallback or "") for net in site.networks}
         fallbacks[BMC_NETWORK] = Text("remote management")

@@ -6,9 +6,10 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import Final
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout
 
+from wizard.flow.configurator.pin_scope import with_pins
 from wizard.flow.configurator.rows import (
     HARDWARE_ROWS,
     HardwareRow,
@@ -17,7 +18,7 @@ from wizard.flow.configurator.rows import (
     existing_part_names,
     explain_locked_rows,
     row_details,
-    with_pins,
+    site_choices,
 )
 from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.results.pins import clear_pins
@@ -29,14 +30,14 @@ from wizard.ui.configurator.fields import PinChoiceField, StepperField, pin_acce
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, escape_tooltip, localise, tr
 from wizard.ui.text.parsers import NumberCodec, SizeCodec
-from wizard.ui.widgets.base import Card, create_button, create_label
+from wizard.ui.widgets.base import Card, ComboBox, create_button, create_label
 from wizard.ui.widgets.fields.form import FieldOption
 from wizard.ui.widgets.fields.part_field import PartField
 from wizard.ui.widgets.results.figure_button import ElidedLabel
 
 PinField = StepperField | PinChoiceField | PartField
 
-_COUNT_WIDTH, _SIZE_WIDTH, _STATE_WIDTH = 34, 76, 112
+_COUNT_WIDTH, _SIZE_WIDTH, _STATE_WIDTH, _SITE_WIDTH = 34, 76, 112, 200
 _COUNT_NAMES: Final = {
     "nodes_per_site": Text("Nodes per site"),
     "sockets": Text("Processors per node"),
@@ -81,14 +82,16 @@ def _create_fields(session: Session) -> dict[str, PinField]:
             for pin, name in _COUNT_NAMES.items()
         },
         "memory_per_node": StepperField(session, "memory_per_node", Text("Memory per node"), memory, _SIZE_WIDTH),
-        "platform": PartField(session, "platform", Text("Server"), pin_accessor("platform")),
-        "cpu": PartField(session, "cpu", Text("Processor"), pin_accessor("cpu")),
-        "drive": PartField(session, "drive", Text("Drive"), pin_accessor("drive")),
+        "platform": PartField(session, "platform", Text("Server"), pin_accessor(session, "platform")),
+        "cpu": PartField(session, "cpu", Text("Processor"), pin_accessor(session, "cpu")),
+        "drive": PartField(session, "drive", Text("Drive"), pin_accessor(session, "drive")),
     }
 
 
 class HardwareCard(Card):
     """One row for each part of the hardware, with its state: automatic, or pinned with a button that releases it."""
+
+    site_selected = Signal()
 
     def __init__(self, session: Session) -> None:
         super().__init__(tr("Configuration"))
@@ -99,6 +102,14 @@ class HardwareCard(Card):
         policy = self.reset_button.sizePolicy()
         policy.setRetainSizeWhenHidden(True)
         self.reset_button.setSizePolicy(policy)
+        self.site_combo = ComboBox()
+        self.site_combo.setObjectName("shown-site")
+        self.site_combo.setAccessibleName(tr("Site to configure"))
+        self.site_combo.setMaximumWidth(_SITE_WIDTH)
+        self.site_combo.activated.connect(self._on_site_chosen)
+        self.site_combo.hide()
+        self._sites: list[tuple[str, str]] = []
+        self.header.insertWidget(1, self.site_combo)
         self.header.addWidget(self.reset_button)
         self._details = {key: create_label("", "caption", widget=ElidedLabel()) for key in _ROWS_WITH_DETAIL}
         self.states = {row.key: create_label("", "caption") for row in HARDWARE_ROWS}
@@ -135,25 +146,44 @@ class HardwareCard(Card):
 
     def show_design(self, design: Design | None) -> None:
         """Show the pins, and the design's values in place of those that are not set."""
-        project = self._session.project
-        values, editable, details = design_values(design), editable_pins(project, design), row_details(design)
-        names = existing_part_names(design)
+        project, scope = self._session.project, self._session.pin_scope
+        values, details = design_values(design, scope), row_details(design, scope)
+        editable, names = editable_pins(project, design, scope), existing_part_names(design, scope)
+        if design is not None:
+            self._show_sites(site_choices(design), scope.site)
         for pin, field in self.fields.items():
             field.setEnabled(pin in editable or (bool(editable) and field.value() is not None))
             field.show_automatic(values.get(pin), names.get(pin, ""))
         for key, label in self._details.items():
             label.setText(localise(details.get(key)))
             label.setToolTip(escape_tooltip(localise(details.get(key))))
-        note = localise(explain_locked_rows(project, design))
+        note = localise(explain_locked_rows(project, design, scope))
         self.locked_note.setText(note)
         self.locked_note.setVisible(bool(note))
         self.setAccessibleDescription(note)
         for row in HARDWARE_ROWS:
             self.states[row.key].setText(tr("locked") if editable.isdisjoint(row.pins) else tr("auto"))
-            is_pinned = bool(editable and project.preferences.pinned(row.pins))
+            is_pinned = bool(editable and scope.pins(project).pinned(row.pins))
             self.states[row.key].setVisible(bool(editable) and not is_pinned)
             self.release_buttons[row.key].setVisible(is_pinned)
-        self.reset_button.setVisible(bool(editable and project.preferences.pinned()))
+        self.reset_button.setVisible(bool(editable and project.pinned))
+
+    def _show_sites(self, sites: list[tuple[str, str]], shown: str | None) -> None:
+        if sites != self._sites:
+            self._sites = sites
+            self.site_combo.clear()
+            for name, label in sites:
+                self.site_combo.addItem(label, name)
+        self.site_combo.setCurrentIndex(self.site_combo.findData(shown))
+        self.site_combo.setVisible(len(sites) > 1)
+
+    def _on_site_chosen(self) -> None:
+        session = self._session
+        session.end_edit()
+        for pin in self.fields:
+            session.drop_draft(f"preferences.{pin}")
+        session.pin_scope = session.pin_scope._replace(site=self.site_combo.currentData())
+        self.site_selected.emit()
 
     def show_pin_prices(self, differences: Mapping[str, Decimal]) -> None:
         """Show by how much each pinned row changes the total, as far as that is known."""
@@ -170,7 +200,9 @@ class HardwareCard(Card):
         self.fields[row.pins[0]].setFocus(Qt.FocusReason.OtherFocusReason)
         for pin in row.pins:
             self._session.drop_draft(f"preferences.{pin}")
-        self._session.apply_change(with_pins(self._session.project, dict.fromkeys(row.pins)), row.label)
+        self._session.apply_change(
+            with_pins(self._session.project, dict.fromkeys(row.pins), self._session.pin_scope), row.label
+        )
 
     def _on_reset(self) -> None:
         self.fields["topology"].setFocus(Qt.FocusReason.OtherFocusReason)

@@ -31,7 +31,7 @@ class BackgroundPricer(QObject):
         self._timer.timeout.connect(self._start)
         self._progressed.connect(self._on_progress)
         self._worker.result_ready.connect(self._on_result)
-        session.project_changed.connect(self._discard)
+        session.project_changed.connect(self.discard)
 
     @property
     def busy(self) -> bool:
@@ -41,11 +41,12 @@ class BackgroundPricer(QObject):
     def set_wanted(self, wanted: bool) -> None:
         """Start if the prices are wanted and the assessment is current; stop if they are not wanted."""
         if not wanted and self.busy:
-            self._discard()
+            self.discard()
         elif wanted and self._project is None and not self._session.busy and self._session.assessment is not None:
             self._timer.start()
 
-    def _discard(self) -> None:
+    def discard(self) -> None:
+        """Stop, and forget the prices."""
         self._timer.stop()
         self._worker.cancel()
         self._project, self.prices = None, FurtherPrices()
@@ -55,10 +56,10 @@ class BackgroundPricer(QObject):
         project, assessment, size = session.project, session.assessment, session.services.size
         if assessment is None or session.busy:
             return
-        self._project = project
+        self._project, scope = project, session.pin_scope
 
         def calculate() -> None:
-            for prices in further_prices(project, assessment, size):
+            for prices in further_prices(project, assessment, size, scope):
                 progressed.emit(project, prices)
 
         self._worker.submit(calculate)

@@ -164,7 +164,7 @@ class PlainPage(Page):
         yield from super().refresh_in_steps()
         if self.step is StepId.SITES:
             layout = site_layout(self.session.project)
-            self._sites_card.setVisible(layout == "branches")
+            self._sites_card.setVisible(layout != "single")
             self.layout_unknown.setVisible(layout == "single")
             set_checked_silently(self.layout_unknown, is_marked_unknown(self._site_question, self.session.project))
             yield

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.configurator.notices import MainFindings, main_findings, summarise_deviations
+from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.prices import FurtherPrices
 from wizard.flow.configurator.rows import HARDWARE_ROWS, editable_pins
 from wizard.flow.results.changes import count_compute_nodes, storage_figure_key
@@ -78,6 +79,7 @@ class RecommendationPage(Page):
         yield self._fixed_notice
         self.columns = ResponsiveColumns(2, _MIN_COLUMN_WIDTH, gaps=(12, _GAP), weights=(6, 5))
         self.hardware = HardwareCard(session)
+        self.hardware.site_selected.connect(self._on_site_selected)
         self.terms_button = GlossaryButton()
         self.hardware.header.addWidget(self.terms_button)
         self.columns.add(self.hardware)
@@ -108,6 +110,8 @@ class RecommendationPage(Page):
         """Show the pins at once, and the design when its assessment has arrived."""
         session, assessment = self.session, self.session.assessment
         design = assessment.chosen if assessment else None
+        if design is not None:
+            session.pin_scope = PinScope.of(design, session.pin_scope.site)
         with suspend_layout(not_none(self.widget())):
             self.hardware.show_design(design)
             self._fixed_notice.setVisible(not editable_pins(session.project, design))
@@ -126,14 +130,14 @@ class RecommendationPage(Page):
     def _show_assessment(self, assessment: Assessment | None, design: Design | None) -> None:
         session, project = self.session, self.session.assessed_project or self.session.project
         self._show_header(assessment, design)
-        self._placeholder.setVisible(assessment is None and not project.preferences.pinned())
+        self._placeholder.setVisible(assessment is None and not project.pinned)
         self.tabs.setVisible(assessment is not None)
         has_nodes = design is not None and design.has_nodes
         self.load.setVisible(has_nodes and bool(project.workload.groups))
         for card in (self.capacity, self.ports):
             card.setVisible(has_nodes)
         if assessment is None:
-            fault = session.sizing_error_text() if project.preferences.pinned() else ""
+            fault = session.sizing_error_text() if project.pinned else ""
             self.notices.show_notices([(Level.BLOCKER, fault, None)] * bool(fault))
             self.links.show_counts(None, None)
             return
@@ -149,8 +153,8 @@ class RecommendationPage(Page):
     def _show_figures(self, assessment: Assessment, design: Design) -> None:
         formatter = Formatter(i18n.current_language(), assessment.currency)
         self.load.show_design(assessment, design, formatter)
-        self.capacity.show_design(design, formatter)
-        self.ports.show_design(design)
+        self.capacity.show_design(design, formatter, self.session.pin_scope)
+        self.ports.show_design(design, self.session.pin_scope)
 
     def _show_header(self, assessment: Assessment | None, design: Design | None) -> None:
         self.price.setVisible(design is not None)
@@ -184,6 +188,11 @@ class RecommendationPage(Page):
         is_blocked = any(row.property("level") == "blocker" and not row.isHidden() for row in self.notices.rows)
         has_rows = any(not row.isHidden() for row in self.notices.rows)
         self.notices.setVisible(has_rows and (self.links.current is None or is_blocked))
+
+    def _on_site_selected(self) -> None:
+        self.pricer.discard()
+        self._shown = None
+        self.refresh()
 
     def _on_view_changed(self) -> None:
         self._show_view()

@@ -18,6 +18,7 @@ from wizard.flow.project.site_layout import (
     site_layout,
     site_names,
     with_link_value,
+    with_standby_site,
 )
 from wizard.flow.results.sites import describe_layout_result
 from wizard.model.project import Project, SiteLink
@@ -32,7 +33,14 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import NumberCodec, TextCodec
 from wizard.ui.widgets.base import Card, create_label, set_style_property
 from wizard.ui.widgets.collapsible import CollapsibleSection
-from wizard.ui.widgets.fields.form import ChoiceField, FieldGrid, LineField, ValueAccessor, unknown_placeholder
+from wizard.ui.widgets.fields.form import (
+    CheckField,
+    ChoiceField,
+    FieldGrid,
+    LineField,
+    ValueAccessor,
+    unknown_placeholder,
+)
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.site_layout import GroupSitesCard, SiteLayoutCard, create_sites_table
 from wizard.ui.widgets.tab_order import set_visual_tab_order
@@ -131,6 +139,12 @@ class SitesPage(Page):
         self._add_link_field(self._rooms, "rooms", "gbps", Text("Bandwidth between the rooms"))
         self._add_link_field(self._rooms, "rooms", "rtt_ms", Text("Latency between the rooms"))
         self._witness = self._add_link_field(self._rooms, "witness", "rtt_ms", Text("Latency to the third place"))
+        standby = ValueAccessor(
+            lambda project: bool(site_names(project, "standby")),
+            lambda project, wanted: with_standby_site(project, i18n.current_language(), wanted=wanted),
+        )
+        name = Text("Also a standby site, in case all rooms are lost")
+        self.add_field(self._rooms, CheckField(self.session, "sites.standby", name, accessor=standby))
         self._add_link_field(self._standby, "standby", "gbps", Text("Bandwidth to the standby site"))
         self._add_link_field(self._standby, "standby", "rtt_ms", Text("Latency to the standby site"))
         names = (Text("Site loss: data loss (RPO)"), Text("Site loss: restart time (RTO)"))
@@ -173,20 +187,20 @@ class SitesPage(Page):
         return self.details
 
     def _on_details_toggled(self, is_open: bool) -> None:
-        """Move the table of sites, which branches also show while the details are closed."""
+        """Move the table of sites, which is also shown while the details are closed."""
         (self.details.body if is_open else self._branches_slot).insertWidget(0, self._sites_card)
         self.refresh()
 
     def refresh_in_steps(self) -> WorkSteps:
         """Show the controls of the project's layout, and redraw the map."""
         project, language = self.session.project, i18n.current_language()
-        layout = site_layout(project)
+        layout, has_standby = site_layout(project), bool(site_names(project, "standby"))
         self._rooms.setVisible(layout == "rooms")
         self._witness.setVisible(bool(site_names(project, "witness")))
         for widget in (self._standby, self._manual_note):
-            widget.setVisible(layout == "standby")
-        self._targets.setVisible(layout == "standby" or self._has_site_targets())
-        self._branches.setVisible(layout == "branches" and not self.details.is_open)
+            widget.setVisible(has_standby)
+        self._targets.setVisible(has_standby or self._has_site_targets())
+        self._branches.setVisible(layout != "single" and not self.details.is_open)
         self._show_result()
         yield from super().refresh_in_steps()
         self.map_card.setVisible(bool(project.sites))

@@ -146,7 +146,7 @@ class Services:
     """Returns the names of the catalogue's parts, by kind (platform, cpu, drive) and id."""
     offered_parts: Callable[[Project, PartKind], Sequence[Part]]
     """Returns the parts of a kind that a project may select, at the prices of its offer."""
-    unfit_reasons: Callable[[Project, date, PartKind], Iterator[tuple[str, Text | None]]]
+    unfit_reasons: Callable[[Project, date, PartKind, str], Iterator[tuple[str, Text | None]]]
     """Tries each of those parts and yields why no design can use it, or None."""
     currency: Callable[[], str]
     """Returns the catalogue's currency."""

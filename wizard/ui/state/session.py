@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
+from wizard.flow.configurator.pin_scope import WHOLE_PROJECT
 from wizard.flow.guided.field_paths import describe_field_error
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.ordering import DEFAULT_ORDER
@@ -82,6 +83,8 @@ class Session(Undoable[Project, str], QObject):
         """The known version of the file: empty if there is no file, None if any version may be overwritten."""
         self.assessment: Assessment | None = None
         self.assessed_project: Project | None = None
+        self.pin_scope = WHOLE_PROJECT
+        """The cluster that the configurator shows."""
         self.is_result_outdated = False
         self.faults: tuple[str, ...] = ()
         self.drafts = {}
@@ -213,7 +216,7 @@ class Session(Undoable[Project, str], QObject):
         self.drafts.clear()
         self.visited.clear()
         self.imports.clear()
-        self.assessment, self.faults = None, ()
+        self.assessment, self.faults, self.pin_scope = None, (), WHOLE_PROJECT
         self._clear_outdated()
         self.requirements_path = None
         self.replaced.emit()

@@ -8,16 +8,19 @@ from typing import Any, Final
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.documents.drawings.site_map import site_layout_scene
-from wizard.flow.project.answers import get_answer, remove_sites, rename_site, validated_copy, with_answer
+from wizard.flow.project.answers import get_answer, remove_sites, rename_site, with_answer
 from wizard.flow.project.site_layout import (
     SiteLayout,
     describe_removed_input,
+    new_site,
+    site_guest_count,
     site_ha,
     site_layout,
     site_names,
-    unused_site_name,
+    with_site_guest_count,
     with_site_ha,
     with_site_layout,
+    with_site_role,
 )
 from wizard.model.faults import InputFault
 from wizard.model.project import GuestGroup, Project, Site
@@ -26,7 +29,7 @@ from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n, screen_reader
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.text.parsers import TextCodec
+from wizard.ui.text.parsers import NumberCodec, TextCodec
 from wizard.ui.widgets.base import Card, clear_layout, create_label, set_checked_silently
 from wizard.ui.widgets.fields.form import CheckField, ChoiceField, FieldGrid, FormField, ValueAccessor
 from wizard.ui.widgets.graphics.tile import TileButton
@@ -113,21 +116,28 @@ class GroupSitesCard(Card):
         """Show a control for each group, if the layout needs one."""
         project = self._session.project
         layout, groups = site_layout(project), project.workload.groups
-        is_needed = layout in ("standby", "branches") and bool(groups)
+        asks_standby = layout != "branches" and bool(site_names(project, "standby"))
+        is_needed = (asks_standby or _has_branches(project)) and bool(groups)
         labels = [_group_label(group, row) for row, group in enumerate(groups[: _MAX_LISTED_GROUPS + 1])]
         key = (layout, labels, project.sites)
         if key != self._cache_key:
             self._cache_key, self._fields = key, []
             clear_layout(self._rows)
             if is_needed:
-                self._rows.addWidget(self._build_fields(layout, labels))
+                self._heading.setText(
+                    tr("What runs where?") if _has_branches(project) else tr("What must run at the standby site?")
+                )
+                if _has_branches(project):
+                    self._rows.addWidget(self._build_fields(labels, is_standby=False))
+                if asks_standby and _has_branches(project):
+                    self._rows.addWidget(create_label(tr("What must run at the standby site?"), "heading", wrap=True))
+                if asks_standby:
+                    self._rows.addWidget(self._build_fields(labels, is_standby=True))
         self.setVisible(is_needed)
         for field in self._fields:
             field.refresh()
 
-    def _build_fields(self, layout: SiteLayout, labels: list[Text]) -> QWidget:
-        is_standby = layout == "standby"
-        self._heading.setText(tr("What must run at the standby site?") if is_standby else tr("What runs where?"))
+    def _build_fields(self, labels: list[Text], *, is_standby: bool) -> QWidget:
         if len(labels) > _MAX_LISTED_GROUPS:
             text = tr(
                 "The list is long: use the “{column}” column of the VM table in expert mode.",
@@ -171,36 +181,44 @@ def _ha_options(project: Project) -> list[CellOption]:
 
 
 def _set_site_ha(project: Project, row: int, value: Any) -> Project:
-    name = project.sites[row].name
-    if site_ha(project, name) is None:
-        raise InputFault(Text("Nothing runs at this site yet."))
-    return with_site_ha(project, name, ha=value) if isinstance(value, bool) else project
+    if site_ha(project, project.sites[row]) is None:
+        raise InputFault(Text("No VMs run at this site in normal operation."))
+    return with_site_ha(project, row, ha=value) if isinstance(value, bool) else project
+
+
+def _has_branches(project: Project) -> bool:
+    return bool(site_names(project, "branch")) or site_layout(project) == "branches"
 
 
 def create_sites_table(session: Session) -> RowsTable:
     """Create the table of sites; plain mode has no roles."""
     name = EditableColumn("name", Text("Site"), TextCodec(), setter=rename_site)
-    role = EditableColumn("role", Text("Role"), TextCodec(), 220, options=_role_options)
+    role = EditableColumn("role", Text("Role"), TextCodec(), 200, options=_role_options, setter=with_site_role)
     ha = EditableColumn(
         "ha",
         Text("High availability"),
         TextCodec(),
-        170,
+        130,
         options=_ha_options,
-        getter=lambda site: site_ha(session.project, site.name),
+        getter=lambda site: site_ha(session.project, site),
         setter=_set_site_ha,
-        is_visible=lambda project: bool(site_names(project, "branch")) or site_layout(project) == "branches",
+        is_visible=_has_branches,
     )
-    columns = (
-        (name, replace(ha, title=Text("Second server takes over"), width=230)) if session.plain else (name, role, ha)
+    count = EditableColumn(
+        "count", Text("Identical sites"), NumberCodec(whole=True), 120, numeric=True, is_visible=_has_branches
     )
-
-    def new_site() -> Site:
-        project, language = session.project, i18n.current_language()
-        # An empty table already implies one site.
-        used = [site.name for site in project.sites] or [unused_site_name((), language)]
-        site = Site(name=unused_site_name(used, language))
-        return validated_copy(site, role="branch") if site_names(project, "branch") else site
+    guests = EditableColumn(
+        "guests",
+        Text("VMs each"),
+        NumberCodec(whole=True),
+        90,
+        numeric=True,
+        getter=lambda site: site_guest_count(session.project, site.name),
+        setter=lambda project, row, value: with_site_guest_count(project, row, value or 0, i18n.current_language()),
+        is_visible=_has_branches,
+    )
+    plain_ha = replace(ha, title=Text("Second server takes over"), width=200)
+    columns = (name, count, guests, plain_ha) if session.plain else (name, role, count, guests, ha)
 
     def remove_rows(rows: set[int]) -> None:
         session.apply_change(remove_sites(session.project, rows), Text("Sites deleted"))
@@ -211,12 +229,12 @@ def create_sites_table(session: Session) -> RowsTable:
         "sites",
         Text("Sites"),
         columns,
-        new_site,
+        lambda: new_site(session.project, i18n.current_language()),
         remove_rows=remove_rows,
         allow_duplicate=False,
         implied=implied,
     )
     table.empty_label.setText(tr("One site. If there are more, add the second one here."))
-    # The HA column shows the VMs' setting, which changes without the rows.
+    # Two columns show the VMs, which change without the rows.
     session.project_changed.connect(table.view.viewport().update)
     return table

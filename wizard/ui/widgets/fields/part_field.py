@@ -58,6 +58,7 @@ class PartField(FormField):
         self._names = session.services.part_names(i18n.current_language())[kind]
         self._picker: PartPicker | None = None
         self._checked_project: Project | None = None
+        self._checked_path = ""
         self._exclusion_reasons: dict[str, Text | None] = {}
         """Filled by the worker thread that checks the parts; the picker shows the results so far."""
         self.combo = PartComboBox()
@@ -90,7 +91,9 @@ class PartField(FormField):
         currency = session.assessment.currency if session.assessment is not None else session.services.currency()
         parts = session.services.offered_parts(session.project, self._kind)
         self._picker.open_at(self.combo, parts, self.value(), Formatter(i18n.current_language(), currency), search_text)
-        if self._checked_project is not session.project:
+        if self._checked_project is not session.project or self._checked_path != session.pin_scope.path(
+            session.project
+        ):
             self._start_fit_check()
         self._update_picker()
 
@@ -98,9 +101,10 @@ class PartField(FormField):
         session, kind, reasons = self.session, self._kind, dict[str, Text | None]()
         project, today, unfit = session.project, session.services.today(), session.services.unfit_reasons
         self._checked_project, self._exclusion_reasons = project, reasons
+        self._checked_path = path = session.pin_scope.path(project)
 
         def check_parts() -> dict[str, Text | None]:
-            for id, reason in unfit(project, today, kind):
+            for id, reason in unfit(project, today, kind, path):
                 reasons[id] = reason
             return reasons
 

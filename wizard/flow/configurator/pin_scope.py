@@ -1,0 +1,89 @@
+"""Which pins the configurator reads and writes: the project's, or in a fleet those of the site that it shows."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from wizard.flow.offer.revision_labels import release_hardware
+from wizard.flow.project.site_layout import main_site_name
+from wizard.model.answers import with_answers
+from wizard.model.design import Cluster, Design
+from wizard.model.pins import CLUSTER_PINS, with_contradicted_released
+from wizard.model.project import Preferences, Project
+from wizard.model.topology import ClusterRole, Topology
+
+_ROLE_ORDER = ("main", "branch", "standby")
+
+
+class PinScope(NamedTuple):
+    """The site whose hardware is shown; no site stands for the only cluster."""
+
+    site: str | None = None
+    roles: Mapping[str, ClusterRole] = {}
+    """The role of every site of the fleet that has a cluster."""
+
+    @classmethod
+    def of(cls, design: Design, site: str | None = None) -> PinScope:
+        """Return the scope of a site of a design; that of the main site if it has no such one."""
+        roles = {one.site: one.role for one in design.per_site}
+        default = min(roles, key=lambda name: _ROLE_ORDER.index(roles[name]), default=None)
+        return cls(site if site in roles else default, roles)
+
+    @property
+    def role(self) -> ClusterRole:
+        return self.roles.get(self.site or "", "main")
+
+    def cluster_of(self, design: Design | None) -> Cluster | None:
+        """Return this cluster of a design, or else its main one."""
+        clusters = design.clusters if design else ()
+        return min(clusters, key=lambda one: (one.site != self.site, _ROLE_ORDER.index(one.role)), default=None)
+
+    def site_row(self, project: Project) -> int | None:
+        """Return the index of the site whose pins override the project's."""
+        name = self.site or main_site_name(project)
+        return next((row for row, site in enumerate(project.sites) if site.name == name), None)
+
+    def pins(self, project: Project) -> Preferences:
+        """Return the project's preferences with the pins that apply to this cluster."""
+        inherited, row = project.preferences.inherited_by(self.role), self.site_row(project)
+        return inherited if row is None else inherited.overridden_by(project.sites[row].preferences)
+
+    def path(self, project: Project) -> str:
+        """Return the field that new pins of the nodes go to."""
+        row = self.site_row(project)
+        return "preferences" if self.site is None or row is None else f"sites.{row}.preferences"
+
+
+WHOLE_PROJECT = PinScope()
+
+
+def with_pins(project: Project, pins: Mapping[str, object], scope: PinScope = WHOLE_PROJECT) -> Project:
+    """Return the project with pins set, or released by None. A selected option is then sized again from its pins.
+
+    In a fleet, no other site changes.
+    """
+    project, row = release_hardware(project), scope.site_row(project)
+    for name, value in with_contradicted_released(pins).items():
+        own = f"sites.{row}.preferences.{name}"
+        if name not in CLUSTER_PINS or row is None:
+            changes = {f"preferences.{name}": value}
+        elif scope.site is None or (name == "topology" and (scope.role == "main" or value is Topology.FLEET)):
+            changes = {f"preferences.{name}": value, own: None}
+        else:
+            changes = {**(_handed_down(project, name, scope) if value is None else {}), own: value}
+        project = with_answers(project, changes)
+    return project
+
+
+def _handed_down(project: Project, name: str, scope: PinScope) -> dict[str, object]:
+    """Return the changes that move a pin which a site inherits from the project to the other sites that do."""
+    if (value := getattr(project.preferences.inherited_by(scope.role), name)) is None:
+        return {}
+    heirs = (
+        row
+        for row, site in enumerate(project.sites)
+        if site.name in scope.roles and getattr(site.preferences, name) is None
+        if getattr(PinScope(site.name, scope.roles).pins(project), name) is not None
+    )
+    return {f"preferences.{name}": None, **{f"sites.{row}.preferences.{name}": value for row in heirs}}
