@@ -10,8 +10,10 @@ from typing import TYPE_CHECKING, TypeVar
 from pydantic import BaseModel
 
 from wizard.engine.demand.guests import summarise_guests
+from wizard.engine.demand.sites import with_site_settings_in_groups
 from wizard.flow.project.site_layout import SITE_LOSS_PATH, SITE_TARGET_PATHS, site_layout, site_names
 from wizard.flow.results.outcome import budget_shortfall, offered_solution, offered_solution_name
+from wizard.model.names import join_texts
 from wizard.model.project import Keep, Project, Workload
 from wizard.model.text import Text
 
@@ -75,8 +77,8 @@ def new_project(language: str = "en") -> Project:
 
 
 def workload_totals(project: Project) -> Mapping[str, int | None]:
-    """Return the totals over all guest groups; IOPS is None unless a group specifies it."""
-    guests = summarise_guests(project.workload.groups)
+    """Return the totals over all guest groups and identical branches; IOPS is None unless a group specifies it."""
+    guests = summarise_guests(with_site_settings_in_groups(project).workload.groups)
     sizes = {"memory": guests.memory_bytes, "disk": guests.disk_bytes}
     return {"guests": guests.guest_count + guests.disks_only_count, "vcpus": guests.vcpus, **sizes, "iops": guests.iops}
 
@@ -94,11 +96,16 @@ def _workload_summary(project: Project, assessment: Assessment | None) -> Text |
 
 
 def _sites_summary(project: Project, assessment: Assessment | None) -> Text | None:
-    if (layout := site_layout(project)) == "rooms":
-        return Text("{n:room|rooms}", n=len(site_names(project, "data")))
-    if layout == "standby":
-        return Text("with a standby site")
-    return Text("{n:site|sites}", n=max(len(project.sites), 1))
+    branches = sum(site.count for site in project.sites if site.role == "branch")
+    if site_layout(project) not in ("rooms", "standby"):
+        return Text("{n:site|sites}", n=max(sum(site.count for site in project.sites), 1))
+    rooms = len(site_names(project, "data"))
+    parts = (
+        Text("{n:room|rooms}", n=rooms) if site_layout(project) == "rooms" else None,
+        Text("{n:branch|branches}", n=branches) if branches else None,
+        Text("with a standby site") if site_names(project, "standby") else None,
+    )
+    return join_texts(filter(None, parts))
 
 
 def _availability_summary(project: Project, assessment: Assessment | None) -> Text | None:

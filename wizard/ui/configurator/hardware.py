@@ -37,7 +37,7 @@ from wizard.ui.widgets.results.figure_button import ElidedLabel
 
 PinField = StepperField | PinChoiceField | PartField
 
-_COUNT_WIDTH, _SIZE_WIDTH, _STATE_WIDTH, _SITE_WIDTH = 34, 76, 112, 200
+_COUNT_WIDTH, _SIZE_WIDTH, _STATE_WIDTH, _SITE_WIDTH = 34, 76, 112, 170
 _COUNT_NAMES: Final = {
     "nodes_per_site": Text("Nodes per site"),
     "sockets": Text("Processors per node"),
@@ -105,7 +105,7 @@ class HardwareCard(Card):
         self.site_combo = ComboBox()
         self.site_combo.setObjectName("shown-site")
         self.site_combo.setAccessibleName(tr("Site to configure"))
-        self.site_combo.setMaximumWidth(_SITE_WIDTH)
+        self.site_combo.setFixedWidth(_SITE_WIDTH)
         self.site_combo.activated.connect(self._on_site_chosen)
         self.site_combo.hide()
         self._sites: list[tuple[str, str]] = []

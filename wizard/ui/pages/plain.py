@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QWidget
 
 from wizard.flow.guided.applications import with_default_applications
 from wizard.flow.guided.questions import SurveyQuestion, answer_question, is_marked_unknown, load_questionnaire
-from wizard.flow.guided.steps import StepId
+from wizard.flow.guided.steps import StepId, workload_totals
 from wizard.flow.inventory.from_totals import keep_totals
 from wizard.flow.project.site_layout import SITE_LOSS_PATH, site_layout
 from wizard.model.text import Text
@@ -170,7 +170,7 @@ class PlainPage(Page):
             yield
             set_visual_tab_order(self)
         if self.step is StepId.WORKLOAD:
-            guests = sum(group.count for group in self.session.project.workload.groups)
+            guests = workload_totals(self.session.project)["guests"]
             # This counts existing servers; the line below the page counts the new ones.
             count_text = tr("That makes {n:server|servers} today.", n=guests)
             self.guest_count_label.setText(count_text)

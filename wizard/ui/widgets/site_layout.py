@@ -193,7 +193,7 @@ def _has_branches(project: Project) -> bool:
 def create_sites_table(session: Session) -> RowsTable:
     """Create the table of sites; plain mode has no roles."""
     name = EditableColumn("name", Text("Site"), TextCodec(), setter=rename_site)
-    role = EditableColumn("role", Text("Role"), TextCodec(), 200, options=_role_options, setter=with_site_role)
+    role = EditableColumn("role", Text("Role"), TextCodec(), 185, options=_role_options, setter=with_site_role)
     ha = EditableColumn(
         "ha",
         Text("High availability"),
@@ -205,7 +205,7 @@ def create_sites_table(session: Session) -> RowsTable:
         is_visible=_has_branches,
     )
     count = EditableColumn(
-        "count", Text("Identical sites"), NumberCodec(whole=True), 120, numeric=True, is_visible=_has_branches
+        "count", Text("Identical sites"), NumberCodec(whole=True), 110, numeric=True, is_visible=_has_branches
     )
     guests = EditableColumn(
         "guests",
