@@ -7,6 +7,7 @@ from dataclasses import replace
 from decimal import Decimal
 from itertools import chain
 
+from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.pins import PIN_RULE
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.demand.context import Context
@@ -33,7 +34,7 @@ from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.search.fleet import size_layout
 from wizard.engine.search.given_hardware import size_closest
 from wizard.engine.search.layout import Layout, SizedLayout, size_clusters
-from wizard.engine.search.project_search import ProjectSearch, planned_backup
+from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.propose import extension_search
 from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.capacity import capacity_violations
@@ -70,7 +71,7 @@ def assess_existing(inputs: ExistingInputs, search: ProjectSearch, best_new: Des
             "enough", answer, because, None, None, None, Shortfall(), (), extension, (), (), (), ()
         )
     if best_new is not None:
-        backup = planned_backup(search.cache)
+        backup = plan_backup(search.cache)
         search = replace(search, max_cents=integer_cents(best_new.comparison_net) - (backup.cents if backup else 0))
     layouts = owned_layouts(inputs, search, has_failover=bool(best_new and best_new.recovery.site_loss_survived))
     results = ((layout, _size_extensions(layout, inputs, search)) for layout in layouts)

@@ -34,7 +34,7 @@ from wizard.engine.fleet.replication import (
 )
 from wizard.engine.fleet.shared_backup import with_fleet_locations
 from wizard.engine.search.layout import Layout, SizedLayout, prefix_reasons, size_clusters
-from wizard.engine.search.project_search import ProjectSearch, planned_backup
+from wizard.engine.search.project_search import ProjectSearch
 from wizard.model.assessment import Reason, Recovery
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.project import Topology
@@ -52,7 +52,7 @@ def size_layout(layout: Layout, search: ProjectSearch, methods: Methods = ALL_ME
     if not layout.is_fleet:
         return size_clusters(layout.requests, search)
     if has_mutual_standby(answers):
-        search = _with_second_backup(search, with_fleet_locations(planned_backup(search.cache), answers))
+        search = _with_second_backup(search, with_fleet_locations(plan_backup(search.cache), answers))
     elif search.owned.backup is None:
         search = replace(search, backup=with_fleet_locations(search.backup, answers))
     if answers.standby is None or not replicated_guests(answers):
@@ -108,7 +108,7 @@ def _without_branches(layout: Layout, search: ProjectSearch) -> tuple[Layout, Pr
         before = requests[new.site]
         return replace(before, answers=replace(new.answers, pins=before.answers.pins), needs_servers=new.needs_servers)
 
-    backup = search.backup if search.owned.backup else search.backup and planned_backup(cache)
+    backup = search.backup if search.owned.backup else search.backup and plan_backup(cache)
     return smaller.changed(as_before), replace(search, cache=cache, context=context, backup=backup)
 
 

@@ -3,18 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
-from datetime import date
+from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from wizard.engine.backup.plan import BackupPlan, backup_configuration, on_existing_switches, plan_backup, with_ports_of
+from wizard.engine.backup.plan import BackupPlan, backup_configuration, on_existing_switches, with_ports_of
 from wizard.engine.bill.companion_products import with_offline_mirror
-from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.choice.tie_breaker import with_quorum_host
-from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.extension.plan import ExtensionPlan
 from wizard.engine.extension.search import ExtensionSearch
@@ -99,15 +95,3 @@ def _connected_backup(
     if local is None or any(group.owned for group in local.groups):
         return on_existing_switches(backup, search.context)
     return with_ports_of(local, backup, search.cache)
-
-
-_BACKUP_CACHE = EqualityCache[tuple[Answers, CatalogueCache, date], BackupPlan | None](maxsize=8)
-
-
-def planned_backup(cache: SearchCache) -> BackupPlan | None:
-    """Plan the backup servers. Cached, because stepping through the sizes of the nodes does not affect them."""
-    context = cache.context
-    pins = context.answers.pins.changed(nodes_per_site=None, sockets=None, memory_per_node=None, drives_per_node=None)
-    answers = replace(context.answers, pins=pins, shared_pins=pins)
-    key = (answers, catalogue_cache_for(context.catalogue, context.rules), context.on)
-    return _BACKUP_CACHE.get_or_compute(key, lambda: plan_backup(cache))

@@ -8,7 +8,7 @@ from datetime import date
 from functools import cached_property
 from typing import NamedTuple
 
-from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.backup.plan import BackupPlan, plan_backup
 from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
 from wizard.engine.choice.ranking import (
@@ -26,7 +26,7 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.evaluation.omissions import block_omissions
 from wizard.engine.search.default_savings import RelaxedDefault, find_relaxed_defaults
 from wizard.engine.search.given_hardware import design_for_pins
-from wizard.engine.search.project_search import ProjectSearch, planned_backup
+from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.topologies import has_site_failover, size_fleet, size_topology
 from wizard.engine.search.witness_hint import append_witness_hint, size_with_witness
 from wizard.engine.topologies import TOPOLOGY_SPECS
@@ -70,7 +70,7 @@ def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
     def compute() -> SizingResult:
         ledger = Ledger(rules)
         cache = SearchCache(context := build_context(sizing_answers, catalogue, ledger, on))
-        backup = planned_backup(cache)
+        backup = plan_backup(cache)
         clusters = [size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS]
         judged = (*clusters, size_fleet(cache, backup, has_failover=has_site_failover(clusters)))
         pinned = design_for_pins(judged, ProjectSearch.for_new_hardware(cache, backup))

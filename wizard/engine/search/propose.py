@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
+from itertools import chain
 from typing import NamedTuple
 
-from wizard.engine.backup.plan import BackupPlan, backup_configuration
+from wizard.engine.backup.plan import BackupPlan, backup_configuration, plan_backup
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.ranking import judge_topology, rank_designs, unexplained_deviations
 from wizard.engine.choice.search_cache import SearchCache
@@ -21,7 +22,7 @@ from wizard.engine.fleet.site_cache import cached_for_site, site_key
 from wizard.engine.search.closest_cluster import closest_cluster, shortfall_rank
 from wizard.engine.search.configured_servers import clusters_around
 from wizard.engine.search.new_cluster import search_new_cluster
-from wizard.engine.search.project_search import ClusterProposal, ProjectSearch, planned_backup
+from wizard.engine.search.project_search import ClusterProposal, ProjectSearch
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.assessment import JudgedTopology, Verdict
@@ -29,6 +30,7 @@ from wizard.model.configuration import ClusterConfiguration
 from wizard.model.design import Design
 from wizard.model.money import integer_cents
 from wizard.model.names import TOPOLOGY_LABELS
+from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 from wizard.model.units import floor_exact
 
@@ -39,6 +41,8 @@ class _ClusterSearch(NamedTuple):
     cache: SearchCache
     backup: BackupPlan | None
     evaluate: Callable[[ClusterConfiguration], Design]
+    backup_cents: int = 0
+    """The part of an evaluated price that is not the cluster's."""
 
 
 def propose_cluster(request: ClusterRequest, search: ProjectSearch) -> ClusterProposal:
@@ -52,9 +56,11 @@ def propose_cluster(request: ClusterRequest, search: ProjectSearch) -> ClusterPr
 
 def _cluster_search(request: ClusterRequest, search: ProjectSearch) -> _ClusterSearch:
     if request.site is None:
-        is_project = request.answers is search.cache.context.answers
-        alone = search if is_project else _as_project(request, search.backup, search)
-        return _ClusterSearch(alone.cache, alone.backup, lambda cluster: alone.design_of([ClusterProposal(cluster)]))
+        if request.answers is not search.cache.context.answers:
+            search = ProjectSearch.for_new_hardware(
+                SearchCache(request.context_in(search.cache.context)), search.backup
+            )
+        return _only_cluster_search(search)
     context = search.cache.context
     plan = backup_for(request, search.backup, context)
     backup = plan, search.owned.backup or backup_configuration(search.backup, context)
@@ -62,8 +68,9 @@ def _cluster_search(request: ClusterRequest, search: ProjectSearch) -> _ClusterS
     return _ClusterSearch(SearchCache(request.context_in(context)), plan, evaluate)
 
 
-def _as_project(request: ClusterRequest, backup: BackupPlan | None, search: ProjectSearch) -> ProjectSearch:
-    return ProjectSearch.for_new_hardware(SearchCache(request.context_in(search.cache.context)), backup)
+def _only_cluster_search(search: ProjectSearch) -> _ClusterSearch:
+    cents = search.backup.cents if search.backup is not None and search.owned.backup is None else 0
+    return _ClusterSearch(search.cache, search.backup, lambda one: search.design_of([ClusterProposal(one)]), cents)
 
 
 def _propose_new(request: ClusterRequest, search: ProjectSearch) -> ClusterProposal:
@@ -77,11 +84,15 @@ def _propose_new(request: ClusterRequest, search: ProjectSearch) -> ClusterPropo
         return ClusterProposal(None, (context.reason("cluster.nodes_minimum", text),))
 
     def compute() -> ClusterProposal:
-        local = _cluster_search(request, search)
+        alone = None
         if request.role == "main" and request.site is not None and request.count == 1:
             alone = _propose_main_cluster(request, kinds, search)
-            if alone.cluster is not None and not local.evaluate(alone.cluster).blockers:
+            # The fleet's larger backup can rule this cluster out only by its restore time or its ports.
+            if alone.cluster and request.answers.rto_minutes is None and not request.answers.backup.own_network:
                 return alone
+        local = _cluster_search(request, search)
+        if alone is not None and alone.cluster is not None and not local.evaluate(alone.cluster).blockers:
+            return alone
         best = _best_new_cluster(kinds, local, search.max_cents if request.site is None else None)
         if best.cluster is not None or not search.accepts_closest:
             return best
@@ -103,22 +114,39 @@ def _propose_main_cluster(
     context = search.cache.context
     alone = request.alone_in(context.answers)
     cache = SearchCache(alone.context_in(context))
-    project = ProjectSearch.for_new_hardware(cache, search.backup and planned_backup(cache))
-    local = _ClusterSearch(cache, project.backup, lambda cluster: project.design_of([ClusterProposal(cluster)]))
-    key = alone.answers, search.backup is None
-    judged = [cached_for_site((key, kind), context, partial(_judge, kind, local, None)) for kind in kinds]
-    return _first_ranked(judged, local)
+    backup = search.backup and cached_for_site((alone.answers, BackupPlan), context, partial(plan_backup, cache))
+    return _best_new_cluster(kinds, _only_cluster_search(ProjectSearch.for_new_hardware(cache, backup)))
 
 
-def _best_new_cluster(kinds: Sequence[TopologySpec], search: _ClusterSearch, limit: int | None) -> ClusterProposal:
-    """Return the best cluster. Once one meets the standard, the other topologies are searched up to a near tie."""
-    judged, near_tie = [], search.cache.context.rules("standard.near_tie")
+def _best_new_cluster(
+    kinds: Sequence[TopologySpec], search: _ClusterSearch, limit: int | None = None
+) -> ClusterProposal:
+    """Return the best cluster. Once one meets the standard, the other topologies are searched only up to a near tie."""
+    rules, judged, cut_off = search.cache.context.rules, {}, {}
     for kind in kinds:
-        judged.append(_judge(kind, search, limit))
-        if (design := judged[-1].design) is not None and not unexplained_deviations(design) - {"subscription"}:
-            cents = floor_exact(integer_cents(design.comparison_net) * (1 + near_tie))
-            limit = min(cents, limit or cents)
-    return _first_ranked(judged, search)
+        judged[kind] = _judge(kind, search, limit)
+        if (design := judged[kind].design) is None and not judged[kind].reasons:
+            cut_off[kind] = limit
+        elif design is not None and not unexplained_deviations(design) - {"subscription"}:
+            limit = min(_near_tie_cents(design, search), limit or INFEASIBLE_CENTS)
+    # A near tie with fewer warnings can win, and be beaten in turn by one that was cut off.
+    while (best := _first_ranked(judged.values(), rules)) is not None:
+        limit = _near_tie_cents(best, search)
+        if not (again := [kind for kind, cents in cut_off.items() if (cents or 0) < limit]):
+            break
+        for kind in again:
+            judged[kind], cut_off[kind] = _judge(kind, search, limit), limit
+    candidates = sum(topology.candidates for topology in judged.values())
+    if best is not None:
+        return ClusterProposal(best.configuration.clusters[0], (), candidates)
+    reasons = [one.reasons[:1] if len(kinds) > 1 else one.reasons for one in reversed(judged.values())]
+    return ClusterProposal(None, tuple(dict.fromkeys(chain.from_iterable(reasons))), candidates)
+
+
+def _near_tie_cents(design: Design, search: _ClusterSearch) -> int:
+    """Return the highest price of a cluster whose design is a near tie with this one."""
+    near_tie = search.cache.context.rules("standard.near_tie")
+    return floor_exact(integer_cents(design.comparison_net) * (1 + near_tie)) - search.backup_cents
 
 
 def _judge(kind: TopologySpec, search: _ClusterSearch, limit: int | None) -> JudgedTopology:
@@ -128,14 +156,8 @@ def _judge(kind: TopologySpec, search: _ClusterSearch, limit: int | None) -> Jud
     return judge_topology(kind.id, search.evaluate(cluster), candidates)
 
 
-def _first_ranked(judged: Sequence[JudgedTopology], search: _ClusterSearch) -> ClusterProposal:
-    """Return the best cluster; if there is none, the first reason of each topology, or all of the only one."""
-    candidates = sum(topology.candidates for topology in judged)
-    for topology in rank_designs(judged, search.cache.context.rules):
-        if topology.rank == 1 and topology.design is not None:
-            return ClusterProposal(topology.design.configuration.clusters[0], (), candidates)
-    first_reasons = dict.fromkeys(reason for topology in reversed(judged) for reason in topology.reasons[:1])
-    return ClusterProposal(None, tuple(first_reasons) if len(judged) > 1 else judged[0].reasons, candidates)
+def _first_ranked(judged: Iterable[JudgedTopology], rules: Rulebook) -> Design | None:
+    return next((topology.design for topology in rank_designs(judged, rules) if topology.rank == 1), None)
 
 
 def extension_search(request: ClusterRequest, search: ProjectSearch) -> ExtensionSearch:

@@ -6,7 +6,6 @@ from fractions import Fraction
 
 from wizard.engine.compute.memory import host_memory_reserve
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.storage.bays import choose_boot_device
 from wizard.engine.storage.options import min_raw_bytes
 from wizard.engine.storage.pools import min_guest_drives
@@ -30,18 +29,12 @@ def min_storage_cents(shape: Shape, context: Context) -> int:
     return boot_cents + max(by_size, by_count)
 
 
-_MIN_PRICE_CACHE = EqualityCache[tuple[tuple[Drive, ...], bool], tuple[Fraction, int]](maxsize=4)
-
-
 def _min_drive_prices(all_drives: tuple[Drive, ...], *, allow_hdd: bool) -> tuple[Fraction, int]:
     """Return the lowest price per byte and per drive among the drives allowed for guests [cents]."""
-
-    def compute_prices() -> tuple[Fraction, int]:
-        drives = [drive for drive in all_drives if allow_hdd or drive.kind != "hdd"]
-        per_byte = min((Fraction(drive.cents, drive.bytes) for drive in drives), default=Fraction(0))
-        return per_byte, min((drive.cents for drive in drives), default=0)
-
-    return _MIN_PRICE_CACHE.get_or_compute((all_drives, allow_hdd), compute_prices)
+    drives = [drive for drive in all_drives if allow_hdd or drive.kind != "hdd"]
+    best = min(drives, key=lambda drive: drive.cents / drive.bytes, default=None)
+    per_byte = Fraction(0) if best is None else Fraction(best.cents, best.bytes)
+    return per_byte, min((drive.cents for drive in drives), default=0)
 
 
 def min_host_memory(shape: Shape, context: Context) -> int:
