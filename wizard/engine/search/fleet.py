@@ -6,6 +6,7 @@ from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.availability.site_recovery import check_site_targets
+from wizard.engine.backup.expansion import with_second_location
 from wizard.engine.backup.plan import BackupPlan, plan_backup, resolve_backup
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context, build_context
@@ -33,7 +34,7 @@ from wizard.engine.fleet.replication import (
 )
 from wizard.engine.fleet.shared_backup import with_fleet_locations
 from wizard.engine.search.layout import Layout, SizedLayout, prefix_reasons, size_clusters
-from wizard.engine.search.project_search import ProjectSearch, planned_backup
+from wizard.engine.search.project_search import ProjectSearch
 from wizard.model.assessment import Reason, Recovery
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.project import Topology
@@ -51,7 +52,7 @@ def size_layout(layout: Layout, search: ProjectSearch, methods: Methods = ALL_ME
     if not layout.is_fleet:
         return size_clusters(layout.requests, search)
     if has_mutual_standby(answers):
-        search = _with_second_backup(search, with_fleet_locations(planned_backup(search.cache), answers))
+        search = _with_second_backup(search, with_fleet_locations(plan_backup(search.cache), answers))
     elif search.owned.backup is None:
         search = replace(search, backup=with_fleet_locations(search.backup, answers))
     if answers.standby is None or not replicated_guests(answers):
@@ -107,7 +108,7 @@ def _without_branches(layout: Layout, search: ProjectSearch) -> tuple[Layout, Pr
         before = requests[new.site]
         return replace(before, answers=replace(new.answers, pins=before.answers.pins), needs_servers=new.needs_servers)
 
-    backup = search.backup if search.owned.backup else search.backup and planned_backup(cache)
+    backup = search.backup if search.owned.backup else search.backup and plan_backup(cache)
     return smaller.changed(as_before), replace(search, cache=cache, context=context, backup=backup)
 
 
@@ -151,8 +152,7 @@ def _with_second_backup(search: ProjectSearch, plan: BackupPlan | None) -> Proje
     """Return the search with backup servers at two locations: the owned ones and as many again, or else ``plan``."""
     if (owned := search.owned.backup) is None:
         return replace(search, backup=plan)
-    if owned.locations == 1:
-        owned = owned.changed(locations=2, added_servers=owned.added_servers + owned.server_count)
+    owned = with_second_location(owned)
     return replace(search, backup=resolve_backup(owned, search.context), owned=search.owned.changed(backup=owned))
 
 
