@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final, Literal
 
 from wizard.model.bought import Power
+from wizard.model.names import join_texts
 from wizard.model.text import Text
 
 MAIN_SITE: Final = "main site"
@@ -13,6 +15,8 @@ OFF_SITE: Final = "off-site"
 THIRD_SITE: Final = "third site"
 UNNAMED_LOCATIONS: Final = {MAIN_SITE: Text("Main site"), OFF_SITE: Text("Off-site"), THIRD_SITE: Text("Third site")}
 """The locations that a design can need although the project does not name them."""
+
+_MAX_NAMES_SHOWN: Final = 3
 
 LocationRole = Literal["main", "branch", "standby", "witness", "backup"]
 DeviceKind = Literal["compute", "tie-breaker", "backup", "qdevice", "switch", "array", "other"]
@@ -76,3 +80,12 @@ def location_label(name: str, count: int = 1) -> Text:
     """Return the name of a location, with the number of identical branches that it stands for."""
     label = UNNAMED_LOCATIONS.get(name) or Text("{name}", name=name)
     return label if count == 1 else Text("{n} × {site}", n=count, site=label)
+
+
+def at_locations(names: Sequence[str], text: Text) -> Text:
+    """Return a statement with the locations to each of which it applies."""
+    if len(names) == 1:
+        return Text("{location}: {text}", location=location_label(names[0]), text=text)
+    if len(names) > _MAX_NAMES_SHOWN:
+        return Text("{location}, each: {text}", location=Text("{n:site|sites}", n=len(names)), text=text)
+    return Text("{location}, each: {text}", location=join_texts(map(location_label, names)), text=text)

@@ -183,4 +183,6 @@ def _auxiliary_groups(offer: Offer) -> Iterator[_GroupEntry]:
         else Text("extra cluster vote")
     )
     yield roles["qdevice"] + roles["tie-breaker"], Text("Witness"), purpose
-    yield roles["backup"], Text("{n:backup server|backup servers}", n=roles["backup"]), Text("for daily backups")
+    places = len({nodes.site for nodes in offer.design.nodes if nodes.role == "backup"})
+    purpose = Text("at {n:site|sites}", n=places) if places > 1 else Text("for daily backups")
+    yield roles["backup"], Text("{n:backup server|backup servers}", n=roles["backup"]), purpose

@@ -9,12 +9,13 @@ from fractions import Fraction
 from wizard.documents.blocks import UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table, truncate_line
 from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
 from wizard.documents.offer.machines import MAX_DESIGN_ROWS
+from wizard.documents.offer.site_figures import short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.design import Design
 from wizard.model.existing import ResourceRunway, has_ended
 from wizard.model.licence_notes import separate_licence_note
 from wizard.model.loads import growth_parameters
-from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS, site_label
+from wizard.model.names import POOL_LABELS, TOPOLOGY_LABELS, abbreviate_names, cluster_label, site_label
 from wizard.model.project import Server, Topology
 from wizard.model.site_settings import branch_count
 from wizard.model.text import Text
@@ -66,6 +67,13 @@ def describe_addition(source: DocumentSource) -> Iterator[Text]:
     extension = source.offer.extension
     if extension is not None and extension.bill:
         yield Text("Our recommendation: {what}.", what=source.format_sentence(extension.title).rstrip("."))
+    if source.offer.design.retained_nodes and (sites := _new_cluster_names(source.offer.design)):
+        yield Text("New servers are planned where there are none yet: {sites}.", sites=abbreviate_names(sites))
+
+
+def _new_cluster_names(design: Design) -> list[str]:
+    """Return the sites of a fleet that get only new nodes."""
+    return [short_site_name(cluster_label(site)) for site in design.per_site if not site.design.retained_nodes]
 
 
 def describe_service_life(source: DocumentSource) -> Iterator[Text]:

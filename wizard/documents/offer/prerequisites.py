@@ -151,8 +151,9 @@ def _link_texts(source: DocumentSource) -> dict[str, list[Text]]:
     """Return the statements about each link, by the names of its ends."""
     design, formatter = source.offer.design, source.formatter
     counts = {location.name: location.count for location in reversed(design.locations)}
+    offsite_mbps = source.offer.project.backup and source.offer.project.backup.offsite_mbps
     names: dict[frozenset[str | None], str] = {}
-    texts: dict[str, list[Text]] = {}
+    texts, planned = dict[str, list[Text]](), Text("Planned with: {figures}")
 
     def add(start: str | None, end: str | None, text: Text) -> None:
         ends = (location_name(name, formatter, counts.get(name, 1)) for name in (start, end))
@@ -163,9 +164,11 @@ def _link_texts(source: DocumentSource) -> dict[str, list[Text]]:
         for link in location.links:
             for end in link.to or (None,):
                 add(location.name, end, describe_link(link))
+                if link.purpose == "backup" and (end is None or location.role == "backup") and offsite_mbps:
+                    add(location.name, end, planned.filled(figures=Text("{mbps:number} Mbit/s", mbps=offsite_mbps)))
     for stated in source.offer.project.site_links:
         speed = None if stated.gbps is None else Text("{gbps:number} Gbit/s", gbps=stated.gbps)
         delay = None if stated.rtt_ms is None else Text("round trip up to {ms:number} ms", ms=stated.rtt_ms)
         if speed or delay:
-            add(*stated.between, Text("Planned with: {figures}", figures=join_texts(filter(None, (speed, delay)))))
+            add(*stated.between, planned.filled(figures=join_texts(filter(None, (speed, delay)))))
     return texts

@@ -89,6 +89,12 @@ def _shared_service_level(source: DocumentSource, lines: Iterable[OfferLine]) ->
         yield levels.pop()
 
 
+def _needs_migration(source: DocumentSource) -> bool:
+    design = source.offer.design
+    has_new_site = any(not site.design.retained_nodes for site in design.active_sites)
+    return has_new_site or not design.keeps_servers or existing_as_sized(source.offer.project).needs_reinstallation
+
+
 def _excluded_items(source: DocumentSource) -> Iterator[Text]:
     lines = [line for line in source.offer.lines if line.priced]
     if any(line.counted and line.group == LICENCE_HEADING for line in lines):
@@ -100,9 +106,9 @@ def _excluded_items(source: DocumentSource) -> Iterator[Text]:
     for group, label in (
         (
             "services",
-            Text("Installation")
-            if source.offer.design.keeps_servers and not existing_as_sized(source.offer.project).needs_reinstallation
-            else Text("Installation and migration of your applications"),
+            Text("Installation and migration of your applications")
+            if _needs_migration(source)
+            else Text("Installation"),
         ),
         ("training", Text("Training")),
         ("other", Text("Server rack, power distribution, UPS")),

@@ -26,7 +26,7 @@ def write_locations_sheet(book: WorkbookWriter) -> None:
         sheet,
         1,
         0,
-        book.render(Text("Purchased equipment only; each of identical sites needs this.")),
+        book.render(Text("Purchased equipment only. The figures for identical sites are those of one site.")),
         book.cell_format(),
     )
     titles = (

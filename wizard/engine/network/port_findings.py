@@ -12,8 +12,8 @@ from wizard.engine.network.cabling import UPLINK_NETWORK
 from wizard.model.assessment import Finding, Level, NodeSet
 from wizard.model.cabling import BMC_NETWORK, CableRun
 from wizard.model.catalogue import Cable, Part
-from wizard.model.location import location_label
-from wizard.model.names import NETWORK_LABELS, join_labels, join_texts
+from wizard.model.location import at_locations
+from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.text import Text
 
 
@@ -49,8 +49,7 @@ def check_cable_runs(
 def _at_locations(finding: Finding, names: Sequence[str]) -> Finding:
     if not names:
         return finding
-    text = Text("{site}: {text}") if len(names) == 1 else Text("{site}, each: {text}")
-    return replace(finding, text=text.filled(site=join_texts(map(location_label, names)), text=finding.text))
+    return replace(finding, text=at_locations(names, finding.text))
 
 
 def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], context: Context) -> Iterator[Finding]:

@@ -36,8 +36,8 @@ from wizard.model.catalogue import Cable, Catalogue
 from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING, SentPosition
 from wizard.model.configuration import NO_HARDWARE, Configuration
 from wizard.model.faults import InputFault
+from wizard.model.location import at_locations
 from wizard.model.money import ZERO, to_cents
-from wizard.model.names import abbreviate_names
 from wizard.model.offer import EXTENSION_SOLUTION
 from wizard.model.project import Project, Revision
 from wizard.model.promised import LICENCE_COST_PATH, differing_figures, with_promised_figures
@@ -271,9 +271,7 @@ def _merged_line(shares: Sequence[BillLine], design: Design) -> BillLine:
     line = replace(merge_shares(shares), location=None)
     if not design.per_site or not any(source.path[0] == "clusters" for source in line.sources):
         return line
-    sites = abbreviate_names([share.location or "" for share in shares])
-    text = Text("{site}: {text}") if len(shares) == 1 else Text("{site}, each: {text}")
-    return replace(line, because=text.filled(site=sites, text=line.because))
+    return replace(line, because=at_locations([share.location or "" for share in shares], line.because))
 
 
 def _without_licence_cost(design: Design) -> Design:

@@ -27,6 +27,8 @@ def warning_key(finding: Finding) -> str:
 
 
 def _joined_templates(text: Text) -> str:
+    if (values := dict(text.values)).keys() == {"location", "text"} and isinstance(values["text"], Text):
+        return _joined_templates(values["text"])  # a warning stays accepted when it comes to name its location
     template = original_wordings().get(text.template, text.template)
     return template + "".join(
         _joined_templates(value) for value in dict(text.values).values() if isinstance(value, Text)
