@@ -36,6 +36,7 @@ from wizard.model.assessment import (
 from wizard.model.backup import BackupDesign, BackupRange
 from wizard.model.cabling import DiagramLink
 from wizard.model.calculation import Calculation
+from wizard.model.location import Location, RackDevices
 from wizard.model.money import to_cents
 from wizard.model.offer import BillGroup, Offer, OfferLine, OfferView, VatLine
 from wizard.model.project import Project, Topology
@@ -73,6 +74,9 @@ _REASONS = {
     "backup": "14 daily, 8 weekly and 12 monthly backups",
     "subscriptions": "one for each socket, for updates from the enterprise repository",
 }
+
+
+_POWER = Power(2_100, 3_400, 7_170, 14)
 
 
 def bill(currency_factor: int = 1) -> tuple[BillLine, ...]:
@@ -166,6 +170,16 @@ def nodes(count: int, site: str | None = "Vienna", *, extras: bool = True) -> tu
     return (compute, backup, qdevice)
 
 
+def location(site: str | None, count: int, *, extras: bool = False) -> Location:
+    """Return a location with compute nodes, plus a backup server and two switches if ``extras`` is set."""
+    devices = (
+        RackDevices("compute", "srv-2u", "2U server, 24 × NVMe", count, 2),
+        RackDevices("backup", "pbs-2u", "2U backup server", 1, 2),
+        RackDevices("switch", "sw-25g-48", "48-port switch", 2, 1),
+    )
+    return Location(site, "main", 1, _POWER, devices if extras else devices[:1])
+
+
 def design(count: int = 4, site: str | None = "Vienna") -> Design:
     """Return a hyper-converged cluster design."""
     lines = bill()
@@ -179,6 +193,8 @@ def design(count: int = 4, site: str | None = "Vienna") -> Design:
         for network in ("ceph", "guests")
     )
     return Design(
+        topology=Topology.HCI_CEPH,
+        locations=(location(site, count, extras=True),),
         nodes=nodes(count, site),
         compute=Compute(
             1,
@@ -223,7 +239,7 @@ def design(count: int = 4, site: str | None = "Vienna") -> Design:
             1, 34, BackupRange(18 * TIB, 26 * TIB, 41 * TIB), 60 * TIB, "draid2, 8 disks", 190, 42, 2_880, "none"
         ),
         recovery=Recovery(Fraction(0), 3, False, Text("Guests start again on the nodes left; nothing is lost")),
-        power=Power(2_100, 3_400, 7_170, 14),
+        power=_POWER,
         price=DesignPrice("EUR", once, year, 3, once + 3 * year),
         bill=lines,
         findings=(
@@ -280,7 +296,10 @@ def stretch_design() -> Design:
         (PortSet("corosync", 2, 1, "RJ45"),),
     )
     return replace(
-        base, nodes=(*nodes(3, "Vienna", extras=False), *nodes(3, "Graz", extras=False), tie_breaker), links=()
+        base,
+        nodes=(*nodes(3, "Vienna", extras=False), *nodes(3, "Graz", extras=False), tie_breaker),
+        links=(),
+        locations=(location("Vienna", 3), location("Graz", 3), Location("Linz", "witness", 1, _POWER)),
     )
 
 
@@ -294,6 +313,7 @@ def fleet(sites: int = 5) -> Design:
         nodes=tuple(node_set for site_design in site_designs for node_set in site_design.design.nodes),
         links=(),
         per_site=site_designs,
+        locations=tuple(site_design.design.locations[0] for site_design in site_designs),
     )
 
 

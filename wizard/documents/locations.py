@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from fractions import Fraction
 from typing import NamedTuple
 
 from wizard.documents.blocks import truncate_line
@@ -12,6 +13,7 @@ from wizard.model.location import FreePorts, Location, LocationLink, location_la
 from wizard.model.names import abbreviate_names
 from wizard.model.standby import standby_site_label
 from wizard.model.text import Text
+from wizard.model.units import GB, MB
 
 MAX_RACK_UNITS = 42
 LOCATION_TITLE, SPACE_TITLE, POWER_TITLE = Text("Location"), Text("Space in the rack"), Text("Power and cooling, up to")
@@ -99,6 +101,9 @@ def describe_link(link: LocationLink) -> Text:
     purpose = _LINK_PURPOSES[link.purpose]
     if not link.mbps_needed:
         return purpose
+    if link.purpose == "cluster":
+        gbps = Fraction(link.mbps_needed * MB, GB)
+        return Text("{purpose}: at least {gbps:number} Gbit/s", purpose=purpose, gbps=gbps)
     return Text("{purpose}: at least {mbps:number} Mbit/s", purpose=purpose, mbps=link.mbps_needed)
 
 

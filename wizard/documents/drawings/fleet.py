@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 from wizard.documents.drawings.lines import LEADING, SMALL_FONT_SIZE, TITLE_FONT_SIZE, LineStyle
 from wizard.documents.drawings.scene import Label, Line, Rect, TextMeasurer, elide_text
@@ -31,21 +32,30 @@ def lay_out_fleet(
 ) -> tuple[list[SiteLayout], float, bool]:
     """Lay out the sites in as many columns as needed; return the layouts and their bottom edge.
 
-    The third value is true if identical sites were merged for lack of space.
+    The third value is true if identical sites were merged for lack of space. The parts are left out before any site is.
     """
     min_columns, max_columns = (
         max(int((width - _SPINE_WIDTH + _GAP) // (cell_width + _GAP)), 1)
         for cell_width in (_PREFERRED_WIDTH, _MIN_WIDTH)
     )
-    for shown in (list(sites), _merge_identical_sites(sites, formatter)):
+
+    def lay_out(shown: Sequence[DiagramSite], columns: int, *, lists_parts: bool) -> tuple[list[SiteLayout], float]:
+        template = partial(SiteLayout, detailed=False, lists_parts=lists_parts)
+        header = SiteLayout(DiagramSite(""), formatter, measure, line_styles)
+        return _lay_out_grid(
+            header, [template(site, formatter, measure, line_styles) for site in shown], width, columns
+        )
+
+    merged = _merge_identical_sites(sites, formatter)
+    for shown, lists_parts in ((list(sites), True), (merged, True), (merged, False)):
         for columns in range(min(min_columns, len(shown)), min(max_columns, len(shown)) + 1):
-            layouts, bottom = _lay_out_grid(shown, formatter, measure, line_styles, width, columns)
+            layouts, bottom = lay_out(shown, columns, lists_parts=lists_parts)
             if bottom <= max_height - _LEGEND_HEIGHT:
                 return layouts, bottom, len(shown) < len(sites)
     kept = shown
     while len(kept) > 1 and bottom > max_height - _LEGEND_HEIGHT:
         kept = kept[: max(min(len(kept) - 1, int(len(kept) * (max_height - _LEGEND_HEIGHT) / bottom)), 1)]
-        layouts, bottom = _lay_out_grid(kept, formatter, measure, line_styles, width, min(max_columns, len(kept)))
+        layouts, bottom = lay_out(kept, min(max_columns, len(kept)), lists_parts=False)
     if len(kept) < len(shown):
         omitted = sum(site.count for site in shown[len(kept) :])
         more = formatter.render(Text("and {n:more independent site|more independent sites}", n=omitted))
@@ -71,26 +81,19 @@ def _merge_identical_sites(sites: Sequence[DiagramSite], formatter: Formatter) -
 
 
 def _lay_out_grid(
-    sites: Sequence[DiagramSite],
-    formatter: Formatter,
-    measure: TextMeasurer,
-    line_styles: dict[str, LineStyle],
-    width: float,
-    columns: int,
+    header: SiteLayout, sites: Sequence[SiteLayout], width: float, columns: int
 ) -> tuple[list[SiteLayout], float]:
     """Place sites in rows of uniform height, each site connected to the common manager."""
     cell_width = min((width - _SPINE_WIDTH - _GAP * (columns - 1)) / columns, 2 * _PREFERRED_WIDTH)
     layouts: list[SiteLayout] = []
-    header = SiteLayout(DiagramSite(""), formatter, measure, line_styles)
+    formatter, measure = header.formatter, header.measure
     title = elide_text(formatter.render(Text("Proxmox Datacenter Manager")), 180, TITLE_FONT_SIZE, "semibold", measure)
     header.foreground += [
         Rect(0.5, 0.5, 190, _HEADER_HEIGHT, "accent-soft", "accent", 3),
         Label(95, 11.5, title, TITLE_FONT_SIZE, "accent", "semibold", "middle"),
     ]
     y = spine = _HEADER_HEIGHT + _ROW_GAP
-    for row in _split_into_rows(
-        [SiteLayout(site, formatter, measure, line_styles, detailed=False) for site in sites], columns, cell_width
-    ):
+    for row in _split_into_rows(sites, columns, cell_width):
         bottom = y
         for layout, x, site_width in row:
             bottom = max(bottom, layout.lay_out(x + _INSET, y + _INSET, site_width - 2 * _INSET) + _INSET - 3)

@@ -65,6 +65,7 @@ class SiteLayout:
     line_styles: dict[str, LineStyle]
     detailed: bool = True
     dense: bool = False
+    lists_parts: bool = True
     background: list[Shape] = field(default_factory=list)
     lines: list[Shape] = field(default_factory=list)
     boxes: list[Shape] = field(default_factory=list)
@@ -356,7 +357,7 @@ class SiteLayout:
 
     def _draw_group_captions(self, devices: Sequence[DiagramDevice], x: float, y: float, width: float) -> float:
         """List the parts once for each run of identical devices."""
-        for _, group in groupby(devices, key=lambda machine: (machine.kind, machine.parts)):
+        for _, group in groupby(devices if self.lists_parts else (), key=lambda machine: (machine.kind, machine.parts)):
             machines = list(group)
             prefix = f"{format_device_range(machines, self.formatter)}: "
             parts = [prefix + machines[0].parts[0], *machines[0].parts[1:]] if machines[0].parts else [prefix[:-2]]

@@ -297,11 +297,12 @@ def _cluster_sites(site: SiteDesign, formatter: Formatter) -> Iterator[DiagramSi
     for room in rooms:
         room.location, room.count = room.location or site.site, site.count
         room.name = location_name(room.location, formatter, site.count)
+        text = Text("Witness of the cluster in {sites}")
         if any(machine.kind == "node" for machine in room.machines):
             room.note = formatter.label_for(TOPOLOGY_LABELS, site.topology)
+            text = Text("One cluster in {sites}; automatic failover")
         if site.design.rooms:
-            text = Text("One cluster in {sites}; automatic failover", sites=cluster_label(site)[:MAX_NAME_LENGTH])
-            room.cluster = formatter.render(text)
+            room.cluster = formatter.render(text.filled(sites=cluster_label(site)[:MAX_NAME_LENGTH]))
         yield room
 
 

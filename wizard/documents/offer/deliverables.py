@@ -182,6 +182,9 @@ def _auxiliary_groups(offer: Offer) -> Iterator[_GroupEntry]:
         if offer.design.standby is None or offer.design.failover_rooms
         else Text("extra cluster vote")
     )
+    witness = next((place.name for place in offer.design.locations if place.role == "witness"), None)
+    if offer.design.per_site and witness:  # The other groups are labelled with their sites too.
+        purpose = location_label(truncate_line(witness, MAX_NAME_LENGTH))
     yield roles["qdevice"] + roles["tie-breaker"], Text("Witness"), purpose
     places = len({nodes.site for nodes in offer.design.nodes if nodes.role == "backup"})
     purpose = Text("at {n:site|sites}", n=places) if places > 1 else Text("for daily backups")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
+from math import ceil
 
 from wizard.documents.blocks import (
     Block,
@@ -332,10 +333,10 @@ def rack_chapter(source: DocumentSource) -> Iterable[Block]:
     caption = Text("Machines in the rack, heights to scale; mounting positions can be changed")
     if source.offer.design.keeps_servers:
         caption = Text("New equipment in the rack, heights to scale; existing machines are not shown")
-    yield Figure(
-        rack_scene(all_racks, formatter, source.measure),
-        render(caption),
-        rack_alt_text(all_racks, formatter),
-    )
-    if len(all_racks) > MAX_DRAWN_RACKS:
-        yield Paragraph(render(Text("and {n:more rack|more racks}", n=len(all_racks) - MAX_DRAWN_RACKS)), "small")
+    # The racks of further locations get a second row; those of one large cluster all look alike.
+    shown = all_racks[: MAX_DRAWN_RACKS * (2 if source.offer.design.has_several_locations else 1)]
+    half = ceil(len(shown) / 2)
+    for racks in (shown[:half], shown[half:]) if len(shown) > MAX_DRAWN_RACKS else (shown,):
+        yield Figure(rack_scene(racks, formatter, source.measure), render(caption), rack_alt_text(racks, formatter))
+    if len(all_racks) > len(shown):
+        yield Paragraph(render(Text("and {n:more rack|more racks}", n=len(all_racks) - len(shown))), "small")

@@ -36,8 +36,8 @@ from wizard.model.names import (
     LEVEL_LABELS,
     POOL_LABELS,
     SHORT_POSITION_KIND_LABELS,
-    TOPOLOGY_LABELS,
     describe_budget_excess,
+    design_label,
     join_texts,
 )
 from wizard.model.offer import SPECIFIED_NOTICE, BillGroup, solution_title
@@ -131,7 +131,7 @@ def _explain_choice(source: DocumentSource) -> Iterable[str]:
     elif source.is_search_result:
         yield _explain_topology_choice(source)
     elif topology is not None and source.offer.design.keeps_servers:
-        yield render(Text("Calculated for: {topology}.", topology=TOPOLOGY_LABELS[topology]))
+        yield render(Text("Calculated for: {topology}.", topology=design_label(source.offer.design)))
 
 
 def _explain_topology_choice(source: DocumentSource) -> str:

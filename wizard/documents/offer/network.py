@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 
 from wizard.documents.blocks import Block, Column, Fact, FactList, Heading, Paragraph, Row, Table
-from wizard.documents.formatting import NBSP
-from wizard.documents.locations import equal_locations_title
+from wizard.documents.formatting import NBSP, Formatter
+from wizard.documents.locations import LOCATION_TITLE, equal_locations_title
 from wizard.documents.offer.cabling import traffic_section
 from wizard.documents.offer.replication import replication_section, site_loss_facts
 from wizard.documents.offer.source import DocumentSource
@@ -21,6 +22,7 @@ from wizard.model.text import Text
 MAX_SITE_TYPES = 12
 """Number of site types that a chapter describes; the calculations cover all of them."""
 _MAX_NAME_LENGTH = 80
+_POWER_TITLES = (Text("Power, typical and maximum"), Text("Heat output"), Text("Rack space"))
 
 
 def network_chapter(source: DocumentSource) -> Iterable[Block]:
@@ -94,6 +96,7 @@ def recovery_chapter(source: DocumentSource) -> Iterable[Block]:
         return
     yield _recovery_summary(source)
     yield FactList((*_recovery_facts(design.recovery, source), *_power_facts(source)))
+    yield from _power_table(source)
     yield from replication_section(source)
     yield from _site_sections(source, "recovery", _recovery_blocks)
 
@@ -113,6 +116,8 @@ def _recovery_blocks(source: DocumentSource) -> Iterable[Block]:
             *(_power_facts(source) if source.site is None else ()),
         )
     )
+    if source.site is None:
+        yield from _power_table(source)
 
 
 def _site_sections(
@@ -195,27 +200,42 @@ def _recovery_facts(recovery: Recovery, source: DocumentSource) -> Iterable[Fact
 
 
 def _power_facts(source: DocumentSource) -> Iterable[Fact]:
-    """Yield power, heat and rack space at each location, equal ones together; for a fleet, the totals first."""
+    """Yield power, heat and rack space, unless the table of locations has them."""
     design, formatter, render = source.offer.design, source.formatter, source.formatter.render
     if design.keeps_servers:
         yield Fact(render(Text("Existing servers")), render(Text("not included in power, heat and rack space")))
-    if design.per_site or not design.has_several_locations:
-        yield from _draw_facts(design.power, "", source)
+    if not design.has_several_locations:
+        for title, value, figure in zip(_POWER_TITLES, *_power_cells(design.power, formatter), strict=True):
+            if figure:
+                yield Fact(render(title), value, source.link_to(figure))
+
+
+def _power_table(source: DocumentSource) -> Iterable[Block]:
+    """Yield power, heat and rack space at each of several locations, equal ones together, and the total."""
+    design, formatter, render = source.offer.design, source.formatter, source.formatter.render
+    if not design.has_several_locations or not design.power.maximum_watts:
+        return
     by_power: dict[Power, list[Location]] = {}
-    for location in design.locations if design.has_several_locations else ():
+    for location in (location for location in design.locations if location.power.maximum_watts):
         by_power.setdefault(location.power, []).append(location)
-    for power, locations in list(by_power.items())[:MAX_SITE_TYPES]:
-        yield from _draw_facts(power, equal_locations_title(locations, design, formatter), source)
+
+    def row(title: str, power: Power) -> Row:
+        values, figures = _power_cells(power, formatter)
+        return Row((title, *values), links=(None, *map(source.link_to, figures)))
+
+    rows = [row(equal_locations_title(locations, design, formatter), power) for power, locations in by_power.items()]
+    if (omitted := len(rows) - MAX_SITE_TYPES) > 0:
+        rows[MAX_SITE_TYPES:] = [Row((render(Text("and {n:more row|more rows}", n=omitted)), "", "", ""))]
+    total = replace(row(render(Text("Total")), design.power), role="total")
+    columns = tuple(Column(render(title)) for title in (LOCATION_TITLE, *_POWER_TITLES))
+    yield Table(columns, (*rows, total), keep_together=True, heading_column=0)
 
 
-def _draw_facts(power: Power, place: str, source: DocumentSource) -> Iterable[Fact]:
-    formatter, number = source.formatter, source.formatter.number
-    watts = f"{number(power.typical_watts)}{NBSP}W, {number(power.maximum_watts)}{NBSP}W"
-    for title, value, figure in (
-        (Text("Power, typical and maximum"), watts, power.typical_watts),
-        (Text("Heat output"), formatter.heat(power.maximum_watts, power.heat_btu_per_hour), power.heat_btu_per_hour),
-        (Text("Rack space"), formatter.quantity(power.rack_units, "U"), power.rack_units),
-    ):
-        if figure:
-            label = Text("{site}: {text}", site=place, text=title) if place else title
-            yield Fact(formatter.render(label), value, source.link_to(figure))
+def _power_cells(power: Power, formatter: Formatter) -> tuple[tuple[str, ...], tuple[int, ...]]:
+    """Return the values for ``_POWER_TITLES``, and the figures whose calculations they link to."""
+    values = (
+        f"{formatter.number(power.typical_watts)}{NBSP}W, {formatter.number(power.maximum_watts)}{NBSP}W",
+        formatter.heat(power.maximum_watts, power.heat_btu_per_hour),
+        formatter.quantity(power.rack_units, "U"),
+    )
+    return values, (power.typical_watts, power.heat_btu_per_hour, power.rack_units)

@@ -36,7 +36,7 @@ def storage_feature_proofs(design: Design) -> Iterator[Proof]:
     """Yield the features of Ceph or ZFS. Those of a storage system depend on its model and set-up."""
     storages = [cluster.design.storage for cluster in design.clusters]
     kinds = {storage.kind for storage in storages}
-    if len(kinds) > 1 or (kind := kinds.pop()) not in _STORAGE_TYPES or any(one.existing for one in storages):
+    if len(kinds) != 1 or (kind := kinds.pop()) not in _STORAGE_TYPES or any(one.existing for one in storages):
         return
     name, attributes = _STORAGE_TYPES[kind]
     yield Proof("storage type", "storage", Text("Storage for VMs"), name, scopes=_SCOPES, kinds=attributes)

@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING, TypeVar
 from pydantic import BaseModel
 
 from wizard.engine.demand.guests import summarise_guests
-from wizard.engine.demand.sites import with_site_settings_in_groups
 from wizard.flow.project.site_layout import SITE_LOSS_PATH, SITE_TARGET_PATHS, site_layout, site_names
 from wizard.flow.results.outcome import budget_shortfall, offered_solution, offered_solution_name
 from wizard.model.names import join_texts
 from wizard.model.project import Keep, Project, Workload
+from wizard.model.site_settings import with_site_settings_in_groups
 from wizard.model.text import Text
 
 if TYPE_CHECKING:
