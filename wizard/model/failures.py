@@ -3,8 +3,9 @@
 Devices are named as in a design's links and cabling (``node-1``, ``qdevice``, ``backup``, ``lan``, ``array``, and
 switches by part and number). Further names are ``node-1/drive-2``, ``array/drive-2``, ``lan/1`` and ``array/1`` (one
 side of a redundant pair), ``cable-7``, ``feed-1``, ``rack-1``, ``site-1`` and ``site-link``. In a fleet, a site's
-devices are prefixed with its number: ``2:node-1``, ``2:site-1``, ``2:site-link``. A network card failure is modelled as
-the failure of all its cables.
+devices are prefixed with its number: ``2:node-1``, ``2:site-1``, ``2:site-link``. For a cluster across rooms,
+``site-link`` joins the rooms and ``wan-link`` leads to the other sites. Of identical branches, one can fail. A network
+card failure is modelled as the failure of all its cables.
 """
 
 from __future__ import annotations
@@ -83,7 +84,7 @@ class Failure:
     """The consequences of the simultaneous failure of some devices.
 
     Guest counts refer to today; the fill level refers to the end of the planning period. In a fleet, guests, cores and
-    memory cover all sites, and all other values refer to the worst-affected site.
+    memory cover all sites and branches, and all other values refer to the worst-affected site.
     """
 
     what: str
@@ -126,6 +127,7 @@ class Failure:
     dark: tuple[str, ...]
     """The failed devices, and the machines and switches that go down with them."""
     nodes: tuple[NodeGuests, ...]
+    """The nodes of each cluster; of identical branches, those of one."""
     calculations: tuple[Calculation, ...]
 
 

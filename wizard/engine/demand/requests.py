@@ -140,13 +140,18 @@ def groups_of_one_branch(groups: tuple[GuestGroup, ...], branches: int) -> tuple
 
 
 def _with_guests_of_others(own: tuple[GuestGroup, ...], project: Answers) -> tuple[GuestGroup, ...]:
-    """Return a site's guests with those that it takes over. Guests of different branches need not be kept apart."""
-    local, repeated = set(map(id, own)), {site.name for site in project.sites if site.count > 1}
+    """Return a site's guests with those that it takes over."""
+    local, counts = set(map(id, own)), {site.name: site.count for site in project.sites}
     return tuple(
-        group.model_copy(update={"apart": None}) if group.apart and group.site in repeated else group
+        as_taken_over(group, counts.get(group.site or "", 1))
         for group in project.groups
         if group.standby or id(group) in local
     )
+
+
+def as_taken_over(group: GuestGroup, branches: int) -> GuestGroup:
+    """Return a group as another site runs it. The guests of identical branches need not be kept apart there."""
+    return group.model_copy(update={"apart": None}) if group.apart and branches > 1 else group
 
 
 def _for_one_cluster(project: Answers, rooms: tuple[Site, ...], role: ClusterRole, is_central: bool) -> Answers:

@@ -11,6 +11,7 @@ from typing import NamedTuple
 from wizard.engine.compute.placement import NodeSize
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.horizon import Demand
+from wizard.engine.demand.requests import as_taken_over
 from wizard.model.assessment import Design, NodeSet
 from wizard.model.cabling import CableRun, PortEnd
 from wizard.model.failures import Device, DriveGroups
@@ -68,6 +69,13 @@ class ClusterModel:
     demand: Demand
     groups: tuple[GuestGroup, ...]
     rules: Rulebook
+    count: int = 1
+    """Number of identical branches, of which this is one."""
+
+    @cached_property
+    def replicated_groups(self) -> tuple[GuestGroup, ...]:
+        """The guests that another site takes over, with the anti-affinity that applies there."""
+        return tuple(as_taken_over(group, self.count) for group in self.groups if group.standby)
 
     @cached_property
     def node_sets(self) -> dict[str, NodeSet]:
@@ -80,6 +88,15 @@ class ClusterModel:
         """Names of the sites with nodes."""
         names = list(dict.fromkeys(node_set.site for node_set in self.node_sets.values()))
         return names if self.is_stretch else [name for name in names if name] or names[:1]
+
+    @cached_property
+    def site_keys(self) -> tuple[str, ...]:
+        return tuple(f"site-{number}" for number in range(1, len(self.sites) + 1))
+
+    @property
+    def wan_link(self) -> str:
+        """The key of the link to the other sites of a fleet."""
+        return "wan-link" if len(self.sites) > 1 else "site-link"
 
     @cached_property
     def nodes(self) -> dict[str, int]:
@@ -341,6 +358,7 @@ class ClusterModel:
             switches = {key for key, (_, side) in self.switches.items() if side == rack} - existing
             dependencies.append(({f"rack-{rack + 1}"}, {*list(self.nodes)[rack :: self.design.racks], *switches}))
         if self.external_storage:
+            dependencies.append((set(self.site_keys), {self.external_storage}))
             sides = set(pair_keys(f"{self.external_storage}/"))
             if self.storage_lacks_redundancy:
                 dependencies += [({side}, {self.external_storage}) for side in sides]
@@ -368,6 +386,6 @@ class ClusterModel:
 
     def destroyed_devices(self, failed: DeviceKeys) -> DeviceKeys:
         """Return the devices whose data may be gone; a site failure is treated as a fire."""
-        return failed.union(
-            *(self._devices_at_site(site) for site in range(len(self.sites)) if f"site-{site + 1}" in failed)
-        )
+        lost_sites = [site for site, key in enumerate(self.site_keys) if key in failed]
+        storage = [self.external_storage] if self.external_storage and len(lost_sites) == len(self.sites) else []
+        return failed.union(storage, *map(self._devices_at_site, lost_sites))

@@ -255,7 +255,7 @@ def estimate_downtime(simulator: ClusterSimulator) -> Downtime:
     )
 
 
-def fleet_downtime(sites: Mapping[str | None, Downtime]) -> Downtime:
+def fleet_downtime(sites: Mapping[str, Downtime]) -> Downtime:
     """Return the downtime of the worst site, with a sentence that names the best site."""
     typical = {name: estimate.minutes_per_year.typical for name, estimate in sites.items()}
     worst, best = max(typical, key=typical.__getitem__), min(typical, key=typical.__getitem__)

@@ -3,17 +3,38 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from fractions import Fraction
 from itertools import combinations
 
 from wizard.engine.drill.cluster_model import ClusterModel, DriveLocation, pair_keys
 from wizard.engine.drill.outcome import ClusterSimulator
 from wizard.engine.drill.pool_state import pool_fill
+from wizard.model.failures import Device
 from wizard.model.names import NETWORK_LABELS, ROLE_LABELS, join_labels
 from wizard.model.text import Text
 
 FailureScenario = tuple[Text, tuple[str, ...]]
 """The title of a scenario and the keys of the devices that fail in it."""
+_WAN_LINK, _ROOM_LINK = Text("Link to the other sites"), Text("Link between the rooms")
+_FLEET_TITLES = {Text("One site"): Text("One room"), Text("Inter-site link"): _ROOM_LINK}
+"""In a fleet, the sites of one cluster are called rooms."""
+
+
+def fleet_devices(model: ClusterModel) -> Iterator[Device]:
+    """Yield the devices of a cluster that is part of a fleet."""
+    for device in model.devices.values():
+        yield replace(device, title=_ROOM_LINK) if device.what == "site-link" else device
+    yield Device(model.wan_link, "site-link", _WAN_LINK)
+
+
+def fleet_scenarios(simulator: ClusterSimulator, *, has_standby: bool) -> Iterator[FailureScenario]:
+    """Yield the scenarios of a cluster that is part of a fleet."""
+    for title, keys in worst_case_scenarios(simulator):
+        yield _FLEET_TITLES.get(title, title), keys
+    yield _WAN_LINK, (simulator.model.wan_link,)
+    if has_standby and len(simulator.model.sites) > 1:
+        yield Text("All rooms"), simulator.model.site_keys
 
 
 def worst_case_scenarios(simulator: ClusterSimulator) -> Iterator[FailureScenario]:

@@ -11,21 +11,23 @@ from typing import NamedTuple
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.requests import requests_of
+from wizard.engine.demand.requests import answers_for, requests_of
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys, cable_device, pair_keys
 from wizard.engine.drill.downtime import estimate_downtime, fleet_downtime
 from wizard.engine.drill.explanation import FailureExplainer, explain_backup_failure, failure_title, join_sentences
 from wizard.engine.drill.figures import compute_failure_figures, remaining_compute
 from wizard.engine.drill.outcome import ClusterSimulator, FailureOutcome
-from wizard.engine.drill.scenarios import FailureScenario, worst_case_scenarios
+from wizard.engine.drill.scenarios import FailureScenario, fleet_devices, fleet_scenarios, worst_case_scenarios
 from wizard.engine.drill.standby import StandbyFailover
 from wizard.model.assessment import Design
 from wizard.model.failures import SERVICE_STATE_LABELS, Device, Downtime, Failure, GuestCounts, NodeGuests
 from wizard.model.names import ROLE_LABELS
 from wizard.model.rulebook import Rulebook
+from wizard.model.standby import MANUAL_FAILOVER_NOTICE
 from wizard.model.text import Text
 
-_WAN_LINK = Device("site-link", "site-link", Text("Link to the other sites"))
+_QDEVICE = "qdevice"
+"""A fleet has one QDevice for all clusters, so its key has no prefix."""
 
 
 def build_cluster_models(design: Design, answers: Answers, rules: Rulebook) -> Iterator[tuple[str, ClusterModel]]:
@@ -39,10 +41,13 @@ def build_cluster_models(design: Design, answers: Answers, rules: Rulebook) -> I
     for number, (site, request) in enumerate(zip(design.per_site, requests, strict=True), start=1):
         # The drill names the site, which a request leaves out if it is a single one.
         local = replace(request.answers, sites=request.rooms, quorum_host=answers.quorum_host)
-        yield (
-            f"{number}:",
-            ClusterModel(site.design, local, project_demand(local, Ledger(rules)), request.own_groups, rules),
-        )
+        demand = project_demand(local, Ledger(rules))
+        yield f"{number}:", ClusterModel(site.design, local, demand, request.own_groups, rules, site.count)
+
+
+def has_qdevice_at_third_site(design: Design, answers: Answers) -> bool:
+    """Return whether the QDevice is at the witness site of a cluster across rooms, rather than at headquarters."""
+    return any(cluster.rooms and (answers.witnesses or cluster.design.quorum.qdevice) for cluster in design.clusters)
 
 
 class _SiteLocation(NamedTuple):
@@ -56,7 +61,7 @@ class FailureDrill:
     """Failure simulation of a design sized for the given answers. All results are computed on demand."""
 
     def __init__(self, design: Design, answers: Answers, rules: Rulebook) -> None:
-        self._design, self._answers, self._rules = design, answers, rules
+        self._design, self._answers, self._rules = design, answers_for(design.configuration, answers), rules
 
     @cached_property
     def _simulators(self) -> dict[str, ClusterSimulator]:
@@ -91,20 +96,24 @@ class FailureDrill:
         """All devices that can fail, by key."""
         devices = list(map(cable_device, self._design.cabling)) if self._simulators else []
         for prefix, simulator in self._simulators.items():
-            for device in (*simulator.model.devices.values(), *([_WAN_LINK] if prefix else [])):
-                needs_prefix = prefix and device.what != "witness"
-                devices.append(
-                    Device(prefix + device.key, device.what, self._with_site_name(prefix, device.title))
-                    if needs_prefix
-                    else device
-                )
+            model = simulator.model
+            for device in fleet_devices(model) if prefix else model.devices.values():
+                is_named = device.key == _QDEVICE or (device.what == "site" and len(model.sites) > 1)
+                title = device.title if is_named else self.with_site_name(prefix, device.title)
+                devices.append(Device(_fleet_key(prefix, device.key), device.what, title))
         for number, key in enumerate(self._backup_locations, start=1):
             title = ROLE_LABELS[key] if key in ROLE_LABELS else Text("Backup server {n}", n=number)
             devices.append(Device(key, "backup-server", title))
         return {device.key: device for device in devices}
 
-    def _with_site_name(self, prefix: str, text: Text) -> Text:
-        return Text("{site}: {reason}", site=self._simulators[prefix].model.sites[0], reason=text) if prefix else text
+    def with_site_name(self, prefix: str, text: Text) -> Text:
+        """Return a text about the cluster with this key prefix; in a fleet, it starts with the cluster's site."""
+        if not prefix:
+            return text
+        model = self._simulators[prefix].model
+        if model.count > 1:
+            return Text("{site} (one of {n}): {reason}", site=_site_name(model), n=model.count, reason=text)
+        return Text("{site}: {reason}", site=_site_name(model), reason=text)
 
     def _local_keys(self, prefix: str, failed: DeviceKeys) -> DeviceKeys:
         return frozenset(key.removeprefix(prefix) for key in failed if key.startswith(prefix))
@@ -112,7 +121,10 @@ class FailureDrill:
     def _is_reachable(self, key: str, location: _SiteLocation | None, origin: str, failed: DeviceKeys) -> bool:
         """Return whether cluster ``origin`` reaches a machine on the customer's switches at ``location``."""
         prefix, site = location or (None, 0)
-        if key in failed or ((prefix != origin or site) and {f"{prefix}site-link", f"{origin}site-link"} & failed):
+        links = [f"{origin}site-link"] if site else []
+        if prefix != origin:
+            links = [end + self._simulators[end].model.wan_link for end in (prefix, origin) if end is not None]
+        if not failed.isdisjoint((key, *links)):
             return False
         off = (
             frozenset()
@@ -134,17 +146,34 @@ class FailureDrill:
         ]
         return any(cable not in failed and end not in off for cable, end in connections or [("", end) for end in lan])
 
+    @cached_property
+    def _qdevice_host(self) -> tuple[str, _SiteLocation | None]:
+        """The key and location of the machine that runs the QDevice."""
+        if has_qdevice_at_third_site(self._design, self._answers):
+            return _QDEVICE, None
+        if self._answers.backup.qdevice and self._backup_locations:
+            return next(iter(self._backup_locations.items()))
+        is_fleet = bool(self._design.per_site)
+        return _QDEVICE, self._site_locations.get(self._answers.headquarters.name) if is_fleet else _SiteLocation("", 0)
+
     def _simulate_cluster(self, prefix: str, failed: DeviceKeys) -> FailureOutcome:
-        """Simulate a failure in one cluster. A fleet has a single QDevice, at headquarters."""
         simulator, local_keys = self._simulators[prefix], self._local_keys(prefix, failed)
-        if simulator.model.witness == "qdevice" and len(simulator.model.sites) == 1:
-            location = self._site_locations.get(self._answers.headquarters.name) if prefix else _SiteLocation(prefix, 0)
-            host = "qdevice", location
-            if self._answers.backup.qdevice and self._backup_locations:
-                host = next(iter(self._backup_locations.items()))
-            if "qdevice" in failed or not self._is_reachable(*host, prefix, failed):
-                local_keys |= {"qdevice"}
+        if simulator.model.witness == _QDEVICE and (prefix or len(simulator.model.sites) == 1):
+            # Each room has its own path to the witness site, which is not the link to the other sites.
+            relevant = failed - {f"{prefix}wan-link"}
+            if _QDEVICE in failed or not self._is_reachable(*self._qdevice_host, prefix, relevant):
+                local_keys |= {_QDEVICE}
         return simulator.simulate(local_keys)
+
+    def _with_other_branches(
+        self, outcomes: dict[str, FailureOutcome], failed: DeviceKeys
+    ) -> Iterator[tuple[ClusterSimulator, FailureOutcome]]:
+        """Yield the outcome of every cluster. Further identical branches are affected only by devices elsewhere."""
+        for prefix, simulator in self._simulators.items():
+            yield simulator, outcomes[prefix]
+            if others := simulator.model.count - 1:
+                elsewhere = frozenset(key for key in failed if not key.startswith(prefix))
+                yield from [(simulator, self._simulate_cluster(prefix, elsewhere))] * others
 
     def _lost_backup_servers(self, failed: DeviceKeys) -> list[str]:
         sites = {
@@ -219,7 +248,7 @@ class FailureDrill:
 
     @cached_property
     def _standby(self) -> StandbyFailover | None:
-        if self._design.recovery.site_rto_minutes is None or self._design.standby is None:
+        if self._design.standby is None or self._design.recovery.site_text != MANUAL_FAILOVER_NOTICE:
             return None
         models = {prefix: simulator.model for prefix, simulator in self._simulators.items()}
         return StandbyFailover(self._design, self._design.standby, self._answers, models)
@@ -238,13 +267,9 @@ class FailureDrill:
             for prefix, outcome in outcomes.items()
             for node in _guests_per_node(prefix, self._simulators[prefix], outcome)
         )
-        down = tuple(
-            name for outcome in outcomes.values() for _, batch in outcome.failover.down for name in batch.names
-        )
-        guests = GuestCounts(sum(node.own.run for node in nodes), sum(node.own.restart for node in nodes), len(down))
-        cores, memory = remaining_compute(
-            [(self._simulators[prefix].model, outcome) for prefix, outcome in outcomes.items()], ledger
-        )
+        everywhere = list(self._with_other_branches(outcomes, frozenset(keys)))
+        guests, down = _count_guests(everywhere)
+        cores, memory = remaining_compute([(simulator.model, outcome) for simulator, outcome in everywhere], ledger)
         critical_kinds = (
             []
             if worst.causes_outage
@@ -253,7 +278,7 @@ class FailureDrill:
             ]
         )
         works, further = (
-            explainer.service_answer(guests, list(outcomes.values())),
+            explainer.service_answer(guests, [outcome for _, outcome in everywhere]),
             explainer.further_failure_answer(list(dict.fromkeys(critical_kinds))),
         )
         offline = {
@@ -283,7 +308,7 @@ class FailureDrill:
             data=explainer.data_safety_answer(),
             further=further
             if affected[1:]
-            else replace(further, evidence=self._with_site_name(affected[0], further.evidence)),
+            else replace(further, evidence=self.with_site_name(affected[0], further.evidence)),
             remedy=explainer.remedy(),
             text=join_sentences([works.evidence, *explainer.technical_details(cores, memory)]),
             data_lost=explainer.data_lost,
@@ -311,11 +336,11 @@ class FailureDrill:
         """Yield the scenarios; a further site of a fleet adds one only if its result is new."""
         seen = set()
         for prefix, simulator in self._distinct_simulators.items():
-            for title, local_keys in (
-                *worst_case_scenarios(simulator),
-                *([(_WAN_LINK.title, (_WAN_LINK.key,))] if prefix else []),
-            ):
-                keys = tuple(key if key == "qdevice" else prefix + key for key in local_keys)
+            scenarios = worst_case_scenarios(simulator)
+            if prefix:
+                scenarios = fleet_scenarios(simulator, has_standby=self._standby is not None)
+            for title, local_keys in scenarios:
+                keys = tuple(_fleet_key(prefix, key) for key in local_keys)
                 signature = (
                     title,
                     simulator.simulate(frozenset(local_keys)).state,
@@ -324,10 +349,10 @@ class FailureDrill:
                 )
                 if signature not in seen:
                     seen.add(signature)
-                    yield title if local_keys == ("qdevice",) else self._with_site_name(prefix, title), keys
+                    yield title if local_keys == (_QDEVICE,) else self.with_site_name(prefix, title), keys
         for prefix, simulator in self._simulators.items():
             if self._design.standby is not None and simulator.model.sites[0] == self._design.standby.site:
-                yield self._with_site_name(prefix, Text("Standby site")), (f"{prefix}site-1",)
+                yield self.with_site_name(prefix, Text("Standby site")), (f"{prefix}site-1",)
         if self._backup_locations:
             yield ROLE_LABELS["backup"], tuple(self._backup_locations)[:1]
 
@@ -352,8 +377,27 @@ class FailureDrill:
         if not self._design.per_site:
             return estimate_downtime(self._simulators[""])
         return fleet_downtime(
-            {simulator.model.sites[0]: estimate_downtime(simulator) for simulator in self._distinct_simulators.values()}
+            {_site_name(simulator.model): estimate_downtime(simulator) for simulator in self._distinct_simulators.values()}
         )
+
+
+def _fleet_key(prefix: str, key: str) -> str:
+    return key if key == _QDEVICE else prefix + key
+
+
+def _site_name(model: ClusterModel) -> str:
+    return " + ".join(name or "" for name in model.sites)
+
+
+def _count_guests(outcomes: Iterable[tuple[ClusterSimulator, FailureOutcome]]) -> tuple[GuestCounts, tuple[str, ...]]:
+    """Return the numbers of guests in these clusters, and the names of those that are down."""
+    run, restart, down = 0, 0, list[str]()
+    for simulator, outcome in outcomes:
+        moved = sum(len(batch.names) for _, batch in outcome.failover.moved)
+        stopped = sum(len(batch.names) for _, batch in outcome.failover.down if batch.home)
+        run, restart = run + sum(simulator.placement.guest_counts.values()) - moved - stopped, restart + moved
+        down += (name for _, batch in outcome.failover.down for name in batch.names)
+    return GuestCounts(run, restart, len(down)), tuple(down)
 
 
 def _guests_per_node(prefix: str, simulator: ClusterSimulator, outcome: FailureOutcome) -> Iterator[NodeGuests]:

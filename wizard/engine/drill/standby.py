@@ -22,7 +22,6 @@ from wizard.model.standby import MANUAL_FAILOVER_NOTICE, Standby
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_MINUTE
 
-_SITE_KEY = "site-1"
 _DISPLACED = "\0"
 """Takes the place of the site's name for the guests of a lost site."""
 
@@ -69,10 +68,10 @@ class StandbyFailover:
     """The clusters by their key prefix."""
 
     def apply(self, failure: Failure, outcomes: Mapping[str, FailureOutcome], backups_survive: bool) -> Failure:
-        """Return a failure as it ends after the failover; unchanged if no site is lost or none can take over."""
+        """Return a failure as it ends after the failover, if a cluster has lost all its rooms and another is intact."""
         names = takeover_sites(self.answers)
         targets = [prefix for prefix, model in self.models.items() if model.sites[0] in names]
-        lost = [prefix for prefix, outcome in outcomes.items() if _SITE_KEY in outcome.failed]
+        lost = [prefix for prefix, outcome in outcomes.items() if outcome.failed.issuperset(self.models[prefix].site_keys)]
         working = [prefix for prefix in targets if _is_intact(self.models[prefix], outcomes[prefix])]
         replicas = [guest for prefix in lost for guest in self._replicated_guests(prefix, outcomes[prefix])]
         if not replicas:
@@ -100,8 +99,7 @@ class StandbyFailover:
         displaced = (
             group.model_copy(update={"site": _DISPLACED})
             for site in lost
-            for group in self.models[site].groups
-            if group.standby
+            for group in self.models[site].replicated_groups
         )
         placement = GuestPlacement(replace(target, groups=(*target.groups, *displaced)))
         nodes = [
@@ -146,7 +144,8 @@ class StandbyFailover:
         """Return a failure that interrupts replication with its effect on the data."""
         sources = {link.site for link in self.standby.links}
         ends = [prefix for prefix, model in self.models.items() if prefix in targets or model.sites[0] in sources]
-        causes = {*(f"{prefix}site-link" for prefix in ends), *(f"{prefix}{_SITE_KEY}" for prefix in targets)}
+        causes = {prefix + self.models[prefix].wan_link for prefix in ends}
+        causes |= {prefix + key for prefix in targets for key in self.models[prefix].site_keys}
         if failure.guests.down or causes.isdisjoint(failure.devices):
             return failure
         evidence = Text("Replication has stopped: if a site is lost now, all changes since then are lost.")
