@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from ipaddress import IPv4Network
 from typing import Literal
@@ -11,6 +11,7 @@ from wizard.model.assessment import Design, DriveSet, NodeSet, Storage
 from wizard.model.cabling import CableRun
 from wizard.model.catalogue import Catalogue
 from wizard.model.configuration import ClusterConfiguration
+from wizard.model.design import Cluster
 from wizard.model.faults import sanitise_line
 from wizard.model.node_group import NodeGroup, PoolLayout
 from wizard.model.offer import Offer
@@ -25,6 +26,29 @@ EntryKind = Literal[
     "realm", "id", "release", "wave",
 ]  # fmt: skip
 """The type of an entry's value. None allows characters that are special in a shell, TOML or Ansible."""
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterInstance:
+    """A cluster of a design as it is built: each of several identical branches is one."""
+
+    cluster: Cluster
+    number: int
+    """The position of the cluster in the design, from 1."""
+    branch: int
+    """Its number among identical branches, from 1."""
+
+    @property
+    def label(self) -> str:
+        """The name of its site, of its rooms, or of its site with the number of the branch."""
+        name = " + ".join(self.cluster.rooms) or self.cluster.site or ""
+        return name if self.cluster.count == 1 else f"{name} #{self.branch}"
+
+
+def cluster_instances(design: Design) -> Iterator[ClusterInstance]:
+    """Yield every cluster that is built."""
+    for number, cluster in enumerate(design.clusters, start=1):
+        yield from (ClusterInstance(cluster, number, branch) for branch in range(1, cluster.count + 1))
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,13 +183,18 @@ class Pool:
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """A cluster's backup target: ``name`` is its storage entry, ``copy`` the server that receives a copy."""
+    """A cluster's backup target: ``name`` is its storage entry, ``copy`` the server that receives a copy.
+
+    ``store`` is the datastore on new servers; that of a running one is unknown.
+    """
 
     name: str
     server: Machine
     store: str
     namespace: str
     copy: Machine | None
+    exists: bool = False
+    """Whether the cluster already backs up to it. Its real name and namespace are then unknown."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -218,7 +247,7 @@ class RunningCluster:
     runs_ceph: bool = False
     """Whether the nodes run Ceph before the work."""
     retired: int = 0
-    """Number of servers that the offer retires, at all sites."""
+    """Number of its servers that the offer retires."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -243,6 +272,12 @@ class Installation:
     is_standby: bool = False
     manager: Guest | None = None
     """The VM of Datacenter Manager, if it runs in this cluster. It is not among the ``guests``."""
+    location: str = ""
+    """The prefix of its keys in ``Project.handover``."""
+    label: str = ""
+    """In a fleet, the label of its :class:`ClusterInstance`."""
+    branch: int = 1
+    """Its number among identical branches, which all have the same ``site``."""
 
     @property
     def has_guest_list(self) -> bool:
@@ -301,6 +336,8 @@ class Failover:
     source: Installation
     target: Installation
     guests: tuple[Guest, ...]
+    is_partial: bool = False
+    """Whether the source has guests that are not replicated."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from wizard.documents.handover.drives import zpool_commands
 from wizard.documents.handover.steps import (
     RunbookStep,
+    ShellCommands,
     StepAction,
     StepWarning,
     interval_schedule,
@@ -16,7 +19,7 @@ from wizard.documents.handover.steps import (
     standby_list_path,
 )
 from wizard.model.backup import BackupDesign, ObjectCopy, RemovableCopy, TapeCopy
-from wizard.model.handover import HandoverPlan, Installation, Machine, Target
+from wizard.model.handover import Failover, HandoverPlan, Installation, Machine, Target
 from wizard.model.text import Text
 from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR
 
@@ -26,36 +29,63 @@ _BACKUP_START_HOUR = 21
 _CREDENTIAL_PROMPTS = (prompt_command("FINGERPRINT"), prompt_command("SECRET", secret=True))
 _CREDENTIAL_OPTIONS = '--fingerprint "$FINGERPRINT" --password "$SECRET"'
 _JOBS_SUCCEED = Text("Each job ends with TASK OK when started with “Run now” in the web interface.")
+_UNKNOWN_VALUE = re.compile(r"\$\{?(BACKUP\d*_(?:ADDRESS|DATASTORE)|NAMESPACE|STORAGE)\b")
+_UNKNOWN_VALUES_NOTE = Text(
+    "The variables ending in _ADDRESS and _DATASTORE are those of the existing backup server with that number. STORAGE "
+    "and NAMESPACE are those under which the running cluster backs up to it, as listed in /etc/pve/storage.cfg."
+)
 
 
-def backup_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
-    """Yield the steps of all backup servers."""
+class _Datastore(NamedTuple):
+    """The shell words for a target's backups on one server; variables where a running server is not known."""
+
+    address: str
+    store: str
+    namespace: str
+    acl_path: str
+
+    @property
+    def storage_options(self) -> str:
+        return f"--server {self.address} --datastore {self.store} --namespace {self.namespace}"
+
+
+def _datastore(server: Machine, target: Target) -> _Datastore:
+    if not server.running:
+        return _Datastore(
+            server.address, target.store, target.namespace, f"/datastore/{target.store}/{target.namespace}"
+        )
+    stem = server.device.upper().replace("-", "")
+    address, store = f'"${stem}_ADDRESS"', f'"${stem}_DATASTORE"'
+    if target.exists:  # its namespace may be the root, which has no name
+        return _Datastore(address, store, '"$NAMESPACE"', f"/datastore/{store}${{NAMESPACE:+/$NAMESPACE}}")
+    return _Datastore(address, store, target.namespace, f"/datastore/{store}/{target.namespace}")
+
+
+def _run_with_prompts(machine: Machine, *lines: str) -> ShellCommands:
+    """Return commands that first prompt for what they need to know about a running backup server."""
+    return run_on(machine, *map(prompt_command, dict.fromkeys(_UNKNOWN_VALUE.findall(" ".join(lines)))), *lines)
+
+
+def with_variables_explained(actions: Sequence[StepAction]) -> list[StepAction]:
+    """Return a step's actions, preceded by a note if they prompt for values of a running backup server."""
+    lines = (line for action in actions if isinstance(action, ShellCommands) for line in action.lines)
+    return [*[_UNKNOWN_VALUES_NOTE] * any(map(_UNKNOWN_VALUE.search, lines)), *actions]
+
+
+def backup_steps(plan: HandoverPlan, clusters: Sequence[Installation]) -> Iterator[RunbookStep]:
+    """Yield the steps of all backup servers, and those that connect these clusters to them."""
     design, servers = plan.offer.design.backup, plan.having("backup")
     if design is None or not servers:
         return
-    targets = [(cluster, target) for cluster in plan.installations for target in cluster.targets]
     stores = [f"store{domain}" for domain in range(1, design.domains + 1)]
-    local_servers = tuple(server for server in servers[: design.side_by_side] if not server.running)
     if plan.to_install("backup"):
         yield _datastores_step(plan, design, stores)
-    yield from (_backup_jobs_step(cluster, design, plan) for cluster in plan.installations if cluster.targets)
-    yield from _existing_server_steps(plan)
-    if not local_servers:
+    yield from (*_existing_server_steps(plan), *cluster_backup_steps(plan, clusters))
+    if not (local_servers := tuple(server for server in servers[: design.side_by_side] if not server.running)):
         return
-    copies = [
-        part
-        for n, (cluster, target) in enumerate(targets, 1)
-        if target.copy and not target.copy.running and _is_synced(cluster, plan)
-        for part in _sync_job_actions(f"copy{n}", cluster, target, design, plan)
-    ]
-    if copies:
-        if design.offsite_copy is not None and design.offsite_copy.ship:
-            copies.append(
-                Text("The initial copy would take too long over the link: seed it with a removable datastore.")
-            )
-        yield RunbookStep(Text("Copy to the other server"), copies, _JOBS_SUCCEED)
-    elif design.offsite == "hosted":
-        yield _hosted_copy_step(local_servers, stores, sorted({target.namespace for _, target in targets}), design)
+    if design.offsite == "hosted":
+        namespaces = sorted({target.namespace for cluster in plan.installations for target in cluster.targets})
+        yield _hosted_copy_step(local_servers, stores, namespaces, design)
     if design.tape is not None:
         yield _tape_step(local_servers, stores, design.tape)
     if design.removable is not None:
@@ -64,14 +94,44 @@ def backup_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         yield _object_store_step(local_servers, stores, design.object_store, design, plan)
 
 
+def cluster_backup_steps(plan: HandoverPlan, clusters: Sequence[Installation]) -> Iterator[RunbookStep]:
+    """Yield the steps that create the backup jobs of these clusters and copy their backups to the other server."""
+    if (design := plan.offer.design.backup) is None:
+        return
+    yield from (_backup_jobs_step(cluster, design, plan) for cluster in clusters if _new_targets(cluster))
+    names, copies = {cluster.name for cluster in clusters}, list[StepAction]()
+    targets = ((cluster, target) for cluster in plan.installations for target in cluster.targets)
+    for number, (cluster, target) in enumerate(targets, 1):
+        if cluster.name in names and target.copy and _needs_sync_job(cluster, target, plan):
+            # A running server may have numbered jobs already.
+            is_new = not (target.server.running or target.copy.running)
+            job = f"copy{number}" if is_new else f"copy{number}-{target.namespace}"
+            copies += _sync_job_actions(job, cluster, target, design, plan)
+    if copies and design.offsite_copy is not None and design.offsite_copy.ship:
+        copies.append(Text("The initial copy would take too long over the link: seed it with a removable datastore."))
+    if copies:
+        yield RunbookStep(Text("Copy to the other server"), with_variables_explained(copies), _JOBS_SUCCEED)
+
+
+def _new_targets(cluster: Installation) -> list[Target]:
+    return [target for target in cluster.targets if not target.exists]
+
+
 def _existing_server_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
-    if servers := [server for server in plan.having("backup") if server.running]:
-        instructions = Text(
-            "The datastores and jobs on {names} stay as they are. Check that every node has the backup storage and "
-            "that every VM is in a backup job. Add any new backup server or media of the offer to the copy jobs.",
-            names=join_machine_names(servers, ", "),
-        )
-        yield RunbookStep(Text("Check the existing backup"), [instructions], _JOBS_SUCCEED)
+    if not (servers := [server for server in plan.having("backup") if server.running]):
+        return
+    instructions = Text(
+        "The datastores and jobs on {names} stay in place. Check that every node of a running cluster has the backup "
+        "storage and that each of its VMs is in a backup job. Add any new media of the offer to the copy jobs.",
+        names=join_machine_names(servers, ", "),
+    )
+    text = Text("For the site RPO, set the backup jobs of the replicated VMs on {name} to the schedule {schedule}.")
+    schedules = (
+        text.filled(name=cluster.name, schedule=interval_schedule(minutes).strip("'"))
+        for cluster in plan.installations
+        if any(target.exists for target in cluster.targets) and (minutes := _standby_interval(cluster, plan))
+    )
+    yield RunbookStep(Text("Check the existing backup"), [instructions, *schedules], _JOBS_SUCCEED)
 
 
 def _follow_up_schedule(design: BackupDesign) -> str:
@@ -85,29 +145,35 @@ def _follow_up_schedule(design: BackupDesign) -> str:
 def _standby_interval(cluster: Installation, plan: HandoverPlan) -> int | None:
     """Return the minutes between a cluster's backups, if another site takes over from them more often than daily."""
     standby = plan.offer.design.standby
-    if standby is None or standby.method != "backup-sync" or all(f.source is not cluster for f in plan.failovers):
+    if standby is None or standby.method != "backup-sync" or _failover_of(cluster, plan) is None:
         return None
     return standby.interval_minutes if standby.interval_minutes < HOURS_PER_DAY * MINUTES_PER_HOUR else None
 
 
-def _is_synced(cluster: Installation, plan: HandoverPlan) -> bool:
-    is_source = any(failover.source is cluster for failover in plan.failovers)
-    return not plan.syncs_standby_only or is_source or cluster.is_standby
+def _failover_of(cluster: Installation, plan: HandoverPlan) -> Failover | None:
+    return next((failover for failover in plan.failovers if failover.source is cluster), None)
+
+
+def _needs_sync_job(cluster: Installation, target: Target, plan: HandoverPlan) -> bool:
+    if target.exists and target.copy is not None and target.copy.running:
+        return False
+    return not plan.syncs_standby_only or cluster.is_standby or _failover_of(cluster, plan) is not None
 
 
 def read_only_storage_actions(
     prefix: str, reader: Installation, target: Target, server: Machine, plan: HandoverPlan
 ) -> Iterator[StepAction]:
     """Yield the actions that let a cluster restore another's backups from a server, as storage PREFIX.TARGET."""
-    user, path = f"{prefix}-{target.name}-{reader.name}", f"/datastore/{target.store}/{target.namespace}"
-    location = f"--server {server.address} --datastore {target.store} --namespace {target.namespace}"
-    add = f"pvesm add pbs {prefix}.{target.name} {location} --username '{user}@pbs!api' {_CREDENTIAL_OPTIONS}"
-    yield run_on(server, *api_token_commands(user, path, "DatastoreReader"))
+    user, datastore = f"{prefix}-{target.name}-{reader.name}", _datastore(server, target)
+    storage = f'{prefix}."$STORAGE"' if target.exists else f"{prefix}.{target.name}"
+    add = f"pvesm add pbs {storage} {datastore.storage_options} --username '{user}@pbs!api' {_CREDENTIAL_OPTIONS}"
+    yield _run_with_prompts(server, *api_token_commands(user, datastore.acl_path, "DatastoreReader"))
     if (backup := plan.offer.design.backup) is not None and backup.encrypted:
-        path = f"/etc/pve/priv/storage/{target.name}.enc"
+        path = f"/etc/pve/priv/storage/{'STORAGE' if target.exists else target.name}.enc"
         yield Text("KEY_FILE is a copy of {path} from the other cluster. Delete the copy afterwards.", path=path)
         add = f'{add} --encryption-key "$KEY_FILE"'
-    yield run_on(reader.first_node, *_CREDENTIAL_PROMPTS, *[prompt_command("KEY_FILE")] * ("KEY_FILE" in add), add)
+    key_prompt = [prompt_command("KEY_FILE")] * ("KEY_FILE" in add)
+    yield _run_with_prompts(reader.first_node, *_CREDENTIAL_PROMPTS, *key_prompt, add)
 
 
 def _prune_job_command(store: str, plan: HandoverPlan) -> str:
@@ -139,8 +205,9 @@ def _datastores_step(plan: HandoverPlan, design: BackupDesign, stores: list[str]
     return RunbookStep(Text("Create the datastores"), [*preparation, run_on(servers, *lines)], expected, [check])
 
 
-def _create_namespace_command(store: str, name: str) -> str:
-    return f"proxmox-backup-debug api create /admin/datastore/{store}/namespace --name {name} --output-format json"
+def _create_namespace_command(datastore: _Datastore) -> str:
+    path = f"/admin/datastore/{datastore.store}/namespace"
+    return f"proxmox-backup-debug api create {path} --name {datastore.namespace} --output-format json"
 
 
 def api_token_commands(user: str, path: str, role: str) -> Iterator[str]:
@@ -150,14 +217,14 @@ def api_token_commands(user: str, path: str, role: str) -> Iterator[str]:
     yield f"{PBS_MANAGER} cert info | grep Fingerprint"
 
 
-def uses_backup_pools(cluster: Installation, plan: HandoverPlan) -> bool:
+def uses_backup_pools(cluster: Installation) -> bool:
     """Return whether each backup job covers a resource pool instead of all guests."""
-    return len(cluster.targets) > 1 or any(server.running for server in plan.having("backup"))
+    return len(cluster.targets) > 1
 
 
 def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: HandoverPlan) -> RunbookStep:
     first = cluster.first_node
-    uses_pools = uses_backup_pools(cluster, plan)
+    uses_pools = uses_backup_pools(cluster)
     minutes = MINUTES_PER_HOUR if plan.keep.hourly else int(plan.rules("recovery.backup_interval_minutes"))
     minutes = min(minutes, _standby_interval(cluster, plan) or minutes)
     schedule = f"{_BACKUP_START_HOUR}:00" if minutes >= HOURS_PER_DAY * MINUTES_PER_HOUR else interval_schedule(minutes)
@@ -168,31 +235,27 @@ def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: Handove
             "prompts for it and for the fingerprint."
         ),
     ]
-    for target in cluster.targets:
-        user, path = f"{target.namespace}-{target.store}", f"/datastore/{target.store}/{target.namespace}"
-        location = f"--server {target.server.address} --datastore {target.store} --namespace {target.namespace}"
-        add = f"pvesm add pbs {target.name} {location} --username '{user}@pbs!api' {_CREDENTIAL_OPTIONS}"
+    for target in _new_targets(cluster):
+        user, datastore = f"{target.namespace}-{target.store}", _datastore(target.server, target)
+        add = (
+            f"pvesm add pbs {target.name} {datastore.storage_options} --username '{user}@pbs!api' {_CREDENTIAL_OPTIONS}"
+        )
         job = (
             f"pvesh create /cluster/backup --id {target.name} --storage "
             f"{target.name} --mode snapshot --schedule {schedule}"
         )
         jobs = [f"pveum pool add {target.name}", f"{job} --pool {target.name}"] if uses_pools else [f"{job} --all 1"]
-        actions.append(
-            run_on(
-                target.server,
-                _create_namespace_command(target.store, target.namespace),
-                *api_token_commands(user, path, "DatastoreBackup"),
-            )
-        )
-        actions.append(run_on(first, *_CREDENTIAL_PROMPTS, add + " --encryption-key autogen" * design.encrypted, *jobs))
+        add += " --encryption-key autogen" * design.encrypted
+        token = api_token_commands(user, datastore.acl_path, "DatastoreBackup")
+        actions.append(_run_with_prompts(target.server, _create_namespace_command(datastore), *token))
+        actions.append(_run_with_prompts(first, *_CREDENTIAL_PROMPTS, add, *jobs))
     actions += _after_job_creation_actions(cluster, design, uses_pools=uses_pools)
     expected = Text(
         "Active on every node: {names}. A size of 0 is correct: the token has rights only on its namespace.",
-        names=", ".join(target.name for target in cluster.targets),
+        names=", ".join(target.name for target in _new_targets(cluster)),
     )
-    return RunbookStep(
-        Text("{name}: set up backups", name=cluster.name), actions, expected, [run_on(cluster.nodes, "pvesm status")]
-    )
+    title, check = Text("{name}: set up backups", name=cluster.name), run_on(cluster.nodes, "pvesm status")
+    return RunbookStep(title, with_variables_explained(actions), expected, [check])
 
 
 def _encryption_warnings(design: BackupDesign) -> Iterator[StepWarning]:
@@ -226,7 +289,7 @@ def _after_job_creation_actions(
             cluster.first_node,
             *(
                 f"proxmox-backup-client key paperkey /etc/pve/priv/storage/{target.name}.enc --output-format text"
-                for target in cluster.targets
+                for target in _new_targets(cluster)
             ),
         )
 
@@ -235,31 +298,34 @@ def _sync_job_actions(
     job: str, cluster: Installation, target: Target, design: BackupDesign, plan: HandoverPlan
 ) -> Iterator[StepAction]:
     """Yield the actions that sync one namespace. Backups deleted at the source are kept on the replica."""
-    store, namespace, replica = target.store, target.namespace, target.copy
+    replica, failover = target.copy, _failover_of(cluster, plan)
     assert replica is not None
-    options = "--schedule hourly" if _standby_interval(cluster, plan) else _follow_up_schedule(design)
-    read_ids = []
-    if plan.syncs_standby_only and any(not guest.group.standby for guest in cluster.guests) and not cluster.is_standby:
-        yield Text("This job copies only the VMs in standby.txt. Extend its group filter whenever you add one.")
-        read_ids = [f"IDS=$(cut -d' ' -f1 {standby_list_path(cluster)} | paste -sd'|')"]
-        options += ' --group-filter "regex:^(vm|ct)/($IDS)\\$"'
-    path, direction = (
-        f"/datastore/{store}/{namespace}",
-        "pull" if design.offsite_copy is None else design.offsite_copy.sync,
-    )
+    direction = "pull" if design.offsite_copy is None else design.offsite_copy.sync
     ends = [(replica, "DatastoreBackup"), (target.server, "DatastoreReader")]
     (initiator, initiator_role), (remote, remote_role) = ends if direction == "pull" else ends[::-1]
+    here, there = _datastore(initiator, target), _datastore(remote, target)
+    options = "--schedule hourly" if _standby_interval(cluster, plan) else _follow_up_schedule(design)
+    options += " --max-depth 0" * target.exists  # the root namespace would include those of the other clusters
+    read_ids = []
+    if plan.syncs_standby_only and failover is not None and failover.is_partial:
+        yield Text("This job copies only the VMs in standby.txt. Extend its group filter whenever you add one.")
+        read_ids = [f"IDS=$(cut -d' ' -f1 {standby_list_path(cluster)} | paste -sd'|')"]
+        if cluster.running is not None or initiator.running:
+            yield Text("IDS are the IDs of the replicated VMs, separated by “|”.")
+            read_ids = [prompt_command("IDS")]
+        options += ' --group-filter "regex:^(vm|ct)/($IDS)\\$"'
     operator = "RemoteSyncOperator" if direction == "pull" else "RemoteSyncPushOperator"
-    endpoints = f"--store {store} --ns {namespace} --remote {job} --remote-store {store} --remote-ns {namespace}"
-    yield run_on(replica, _create_namespace_command(store, namespace))
-    yield run_on(remote, *api_token_commands(job, path, remote_role))
-    yield run_on(
+    endpoints = f"--store {here.store} --ns {here.namespace} --remote {job}"
+    endpoints += f" --remote-store {there.store} --remote-ns {there.namespace}"
+    yield _run_with_prompts(replica, _create_namespace_command(_datastore(replica, target)))
+    yield _run_with_prompts(remote, *api_token_commands(job, there.acl_path, remote_role))
+    yield _run_with_prompts(
         initiator,
         *_CREDENTIAL_PROMPTS,
-        f"{PBS_MANAGER} remote create {job} --host {remote.address} --auth-id '{job}@pbs!api' {_CREDENTIAL_OPTIONS}",
+        f"{PBS_MANAGER} remote create {job} --host {there.address} --auth-id '{job}@pbs!api' {_CREDENTIAL_OPTIONS}",
         f"{PBS_MANAGER} user create {job}@pbs",
-        f"{PBS_MANAGER} acl update {path} {initiator_role} --auth-id {job}@pbs",
-        f"{PBS_MANAGER} acl update /remote/{job}/{store} {operator} --auth-id {job}@pbs",
+        f"{PBS_MANAGER} acl update {here.acl_path} {initiator_role} --auth-id {job}@pbs",
+        f"{PBS_MANAGER} acl update /remote/{job}/{there.store} {operator} --auth-id {job}@pbs",
         *read_ids,
         f"{PBS_MANAGER} sync-job create {job} {endpoints} --owner {job}@pbs --sync-direction {direction} {options}",
     )

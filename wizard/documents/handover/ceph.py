@@ -204,11 +204,14 @@ def pool_rule_command(pool: Pool, cluster: Installation, device_class: str) -> s
     return f"ceph osd crush rule create-replicated {pool.name}_rule default {_failure_domain(cluster)} {device_class}"
 
 
-def pool_create_command(pool: Pool, name: str = "") -> str:
-    """Return the command that creates a pool and its storage entry, or one like it with another name."""
-    sizes = f"--size {pool.held.copies} --min_size {pool.held.min_size} --crush_rule {pool.name}_rule"
-    name = name or pool.name
-    return f"pveceph pool create {name} {sizes} --pg_autoscale_mode on --target_size_ratio 1 --add_storages 1"
+def pool_create_command(pool: Pool, name: str = "", rule: str = "", *, starts_small: bool = False) -> str:
+    """Return the command that creates a pool and its storage entry, or one like it with another name or rule.
+
+    With ``starts_small``, it gets placement groups only as it fills: Ceph limits their number per OSD.
+    """
+    sizes = f"--size {pool.held.copies} --min_size {pool.held.min_size} --crush_rule {rule or f'{pool.name}_rule'}"
+    groups = "--pg_num 1 --pg_num_min 1" if starts_small else "--target_size_ratio 1"
+    return f"pveceph pool create {name or pool.name} {sizes} --pg_autoscale_mode on {groups} --add_storages 1"
 
 
 def _pools_step(cluster: Installation) -> RunbookStep:

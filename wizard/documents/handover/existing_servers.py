@@ -125,6 +125,17 @@ def backup_server_parts_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         )
 
 
+def finish_migration_step(cluster: Installation) -> RunbookStep:
+    """Return the step that releases the old servers for their new use at the standby site."""
+    instructions = Text(
+        "The existing servers of {name} may still hold the source VMs, so they are reinstalled only now. This ends "
+        "the possibility of a rollback. Until the replication is set up, no site can take over.",
+        name=cluster.name,
+    )
+    expected = Text("The customer has accepted every wave, and the servers are at the standby site.")
+    return RunbookStep(Text("Complete the migration first"), [instructions], expected)
+
+
 def reinstall_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the steps that put Proxmox VE on existing servers which are not known to run it."""
     servers = [machine for machine in plan.having("compute", "tie-breaker") if machine.owned and not machine.running]
@@ -212,7 +223,7 @@ def retirement_steps(cluster: Installation) -> Iterator[RunbookStep]:
     actions: list[StepAction] = [
         StepWarning(Text("A removed node must never be started in this network again without being reinstalled.")),
         Text(
-            "The offer retires {n:server|servers}, oldest first. Remove those of this cluster one at a time. First "
+            "The offer retires {n:server|servers} of this cluster, oldest first. Remove them one at a time. First "
             "migrate the node’s VMs and local data, and take it out of all replication jobs and HA rules.",
             n=cluster.running.retired,
         ),

@@ -72,8 +72,10 @@ def _unplanned_step(failover: Failover, standby: Standby) -> RunbookStep:
     if standby.mirrors_rbd:  # a daemon that waits for the lost site can block the promotion
         stop, start = (run_on(first, f'systemctl {verb} "{MIRROR_SERVICE}"') for verb in ("stop", "start"))
         take_over = [stop, *take_over, start]
+    rooms = Text("Use this only if all rooms of {name} are lost; HA handles the loss of a single room.")
     actions: list[StepAction] = [
         MANUAL_FAILOVER_NOTICE,
+        *[rooms.filled(name=failover.source.name)] * failover.source.design.recovery.site_loss_survived,
         StepWarning(warning),
         *take_over,
         _REDIRECT_CLIENTS,

@@ -57,7 +57,7 @@ def _iter_text_files(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple
         cluster_dir = f"clusters/{cluster.name}"
         if cluster.has_guest_list:
             yield f"{cluster_dir}/guests.csv", _csv_lines(guest_listing(cluster, formatter), formatter)
-            yield f"{cluster_dir}/guests.sh", guest_script_lines(cluster, plan, formatter)
+            yield f"{cluster_dir}/guests.sh", guest_script_lines(cluster, formatter)
         if cluster.running is None and len(cluster.members) > 1:
             yield f"{cluster_dir}/corosync.conf", configs.corosync_conf_lines(cluster)
         if cluster.tie_breaker is not None and not cluster.keeps_storage and cluster.pools:

@@ -9,7 +9,7 @@ from wizard.documents.formatting import Formatter
 from wizard.documents.handover.backup import uses_backup_pools
 from wizard.documents.handover.guest_list import GUEST_COLUMNS
 from wizard.documents.handover.steps import HANDOVER_DIR, interval_schedule, join_machine_names, template_lines
-from wizard.model.handover import HandoverPlan, Installation
+from wizard.model.handover import Installation
 from wizard.model.units import SECONDS_PER_MINUTE
 
 _HEADER = """#!/bin/bash
@@ -32,22 +32,22 @@ def guest_script_command(cluster: Installation, arguments: str) -> str:
     return f"bash {HANDOVER_DIR}/clusters/{cluster.name}/guests.sh {arguments}"
 
 
-def guest_script_lines(cluster: Installation, plan: HandoverPlan, formatter: Formatter) -> Iterator[str]:
+def guest_script_lines(cluster: Installation, formatter: Formatter) -> Iterator[str]:
     """Yield the lines of ``guests.sh``: the plan's values, which include no VM name, then the common part."""
-    yield from (*_HEADER.splitlines(), "PLAN='", *_plan_rows(cluster, plan), "'")
+    yield from (*_HEADER.splitlines(), "PLAN='", *_plan_rows(cluster), "'")
     intervals = (part.seconds for part in cluster.design.recovery.parts if part.of == "rpo")
     seconds = next(intervals, None) if cluster.design.storage.kind == "zfs" else None
     yield "SCHEDULE=" + ("" if seconds is None else interval_schedule(seconds // SECONDS_PER_MINUTE))
-    yield f"BACKUP_POOLS='{' '.join(target.name for target in cluster.targets if uses_backup_pools(cluster, plan))}'"
+    yield f"BACKUP_POOLS='{' '.join(target.name for target in cluster.targets if uses_backup_pools(cluster))}'"
     yield f"WAVE_HEADING={shlex.quote(formatter.render(GUEST_COLUMNS['wave'].title))}"
     yield from ("", *template_lines("guests"), "", 'main "$@"')
 
 
-def _plan_rows(cluster: Installation, plan: HandoverPlan) -> Iterator[str]:
+def _plan_rows(cluster: Installation) -> Iterator[str]:
     """Yield each guest's row. HA knows neither where the replicas are nor that a tie-breaker runs no guests."""
     node_rules: dict[str, str] = {}
     apart_rules: dict[str, str] = {}
-    members, uses_pools = join_machine_names(cluster.members), uses_backup_pools(cluster, plan)
+    members, uses_pools = join_machine_names(cluster.members), uses_backup_pools(cluster)
     compute_nodes, position = join_machine_names(cluster.nodes), {node.name: n for n, node in enumerate(cluster.nodes)}
     for guest in (*cluster.guests, *filter(None, [cluster.manager])):
         is_replicated = len(guest.nodes) > 1

@@ -50,7 +50,8 @@ def machine_listing(plan: HandoverPlan, formatter: Formatter) -> RunbookTable:
     for cluster in plan.installations:
         sites = {end.device: run.site for run in cluster.design.cabling for end in (run.start, run.end)}
         for switch in switch_devices(cluster.design, formatter):
-            site = truncate_line(cluster.site or sites.get(switch.keys[0]) or "–", 60)
+            room = sites.get(switch.keys[0]) if cluster.design.rooms or not cluster.label else cluster.label
+            site = truncate_line(room or "–", 60)
             rows.append((switch.title, "–", _literal_text(site), _literal_text("; ".join(switch.parts))))
     return RunbookTable((_NAME_COLUMN, (Text("System"), 1.2), (Text("Site"), 1), (Text("Hardware"), 3.5)), rows)
 

@@ -94,6 +94,11 @@ def _placeholder_warnings(plan: HandoverPlan) -> Iterator[Text]:
             "The networks of the running nodes are not known. The proposed subnets, VLANs, MTUs and storage addresses "
             "are placeholders: have the real ones entered before you continue."
         )
+    if plan.guests and any(failover.source.running or failover.target.running for failover in plan.failovers):
+        yield Text(
+            "VM IDs must be unique across the sites, and those on the running nodes are not known. Have a first VM ID "
+            "entered that is well above the highest one in use."
+        )
     nodes = (cluster.nodes[0] for cluster in plan.installations if cluster.attaches_kept_storage)
     if any(leg.portals for node in nodes for leg in node.legs):
         yield Text(
@@ -127,7 +132,7 @@ def _agree_addresses_step(plan: HandoverPlan) -> RunbookStep:
             "repository). Ask the customer for the mail relay and the VM VLANs."
         ),
     ]
-    if plan.failovers:
+    if len(plan.installations) > 1:
         actions.append(Text("The sites must be routed to each other without NAT, over a private or encrypted line."))
     actions += _design_warnings(plan)
     first = plan.to_install()[0]

@@ -76,6 +76,8 @@ def operation_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     if plan.values["realm"] in _REALM_OPTIONS:
         yield _realm_step(plan.values["realm"], first_nodes, servers)
     yield from (_datacenter_manager_step(manager, plan) for manager in plan.having("manager"))
+    if first_nodes and plan.offer.design.per_site and not plan.having("manager"):
+        yield _remotes_step(plan)
 
 
 def _web_url(machine: Machine) -> str:
@@ -148,6 +150,18 @@ def _datacenter_manager_step(manager: Machine, plan: HandoverPlan) -> RunbookSte
     ]
     expected = Text("The dashboard shows {n:node|nodes} online.", n=len(plan.having("compute")))
     return RunbookStep(Text("Install Datacenter Manager"), actions, expected)
+
+
+def _remotes_step(plan: HandoverPlan) -> RunbookStep:
+    instructions = Text(
+        "In Datacenter Manager, under Remotes, add each web interface from the step “Set up accounts and "
+        "notifications”. If the customer has none yet, install it as a VM with {cores:core|cores}, {memory:size} of "
+        "memory and a disk of {disk:sold}, and add the running clusters too.",
+        cores=plan.rules.whole("fleet.manager_cores"),
+        memory=plan.rules.whole("fleet.manager_memory"),
+        disk=plan.rules.whole("fleet.manager_disk"),
+    )
+    return RunbookStep(Text("Connect Datacenter Manager"), [instructions], Text("Every node and storage is online."))
 
 
 def acceptance_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:

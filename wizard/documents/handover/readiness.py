@@ -18,11 +18,16 @@ def readiness_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the tests of the new clusters."""
     clusters = [cluster for cluster in plan.installations if cluster.running is None]
     yield from (_measurement_step(cluster) for cluster in clusters)
-    if clusters and (plan.having("backup") or plan.offer.design.backup_product):
-        if product := plan.offer.design.backup_product:
+    design = plan.offer.design
+    if clusters and (design.backup is not None or design.relies_on_existing_backup):
+        backup = Text("Back up each test VM to every backup storage of its cluster, then run each copy job.")
+        if product := design.backup_product:
             backup = Text("With the customer, add the nodes to {product} and back up each test VM.", product=product)
-        else:
-            backup = Text("Back up each test VM to every backup storage of its cluster, then run each copy job.")
+        elif design.backup is None:
+            backup = Text(
+                "The offer has no backup server. With the customer, add the nodes to the existing backup and back up "
+                "each test VM."
+            )
         restore = Text(
             "Restore it to a free ID and start it with no network connection. Then delete both VMs and their backups."
         )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 
 from wizard.documents.blocks import (
     CHECKBOX,
@@ -23,7 +24,7 @@ from wizard.documents.blocks import (
     truncate_line,
 )
 from wizard.documents.formatting import Formatter
-from wizard.documents.handover.backup import backup_steps
+from wizard.documents.handover.backup import backup_steps, cluster_backup_steps
 from wizard.documents.handover.cluster import join_steps, qdevice_step, quorum_steps, redistribution_steps
 from wizard.documents.handover.drives import bought_drives
 from wizard.documents.handover.existing_servers import (
@@ -31,6 +32,7 @@ from wizard.documents.handover.existing_servers import (
     check_cluster_step,
     conversion_steps,
     erase_drives_steps,
+    finish_migration_step,
     maintenance_steps,
     retirement_steps,
 )
@@ -68,6 +70,8 @@ from wizard.model.text import Text
 
 _MAX_LINE_LENGTH = 100
 """The number of command characters that fit on a line of the page."""
+_MAX_NAMES_IN_LABEL = 100
+"""More machines are listed in paragraphs, as a label cannot span pages."""
 _SHELL_WORD = re.compile(r"""(?:--\S+ (?!-))?(?:'[^']*'|"[^"]*"|\$\{[^}]*\}|\S)+""")
 """An unbreakable unit: a shell word with any option that precedes it."""
 _MARKUP = re.compile(r"[\\`*_\[\]<>|&#~$]")
@@ -89,31 +93,56 @@ _EXISTING_INTRODUCTION = Text(
 
 def runbook_chapters(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple[Text, list[RunbookStep]]]:
     """Yield the heading and steps of each chapter that has any."""
-    clusters, offer = plan.installations, plan.offer
+    early, late = _split_at_migration(plan)
+    backup = [*backup_server_parts_steps(plan), *backup_growth_steps(plan), *backup_steps(plan, early.installations)]
     chapters = [
         (Text("Preparation"), [*preparation_steps(plan, formatter), *_copy_steps(plan)]),
-        (Text("Base installation"), list(installation_steps(plan))),
+        (Text("Base installation"), list(installation_steps(early))),
         *(
-            (
-                Text(
-                    "{name}: {about}",
-                    name=cluster.name,
-                    about=truncate_line(cluster.site or "", 60) or design_label(offer.design),
-                ),
-                _cluster_steps(cluster, plan),
-            )
-            for cluster in clusters
-            if offer.design.topology is not None
+            (_cluster_heading(cluster, plan), _cluster_steps(cluster, plan))
+            for cluster in early.installations
+            if plan.offer.design.topology is not None
         ),
-        (Text("Backup"), [*backup_server_parts_steps(plan), *backup_growth_steps(plan), *backup_steps(plan)]),
-        (Text("Management and first tests"), [*operation_steps(plan), *readiness_steps(plan)]),
+        (Text("Backup"), backup),
+        (Text("Management and first tests"), [*operation_steps(early), *readiness_steps(early)]),
         (Text("Migration"), list(migration_steps(plan))),
+        *((_cluster_heading(one, plan), list(_late_cluster_steps(one, late, plan))) for one in late.installations),
         (Text("Replication to the other site"), list(standby_steps(plan))),
         (Text("Testing and acceptance"), [*failover_test_steps(plan), *acceptance_steps(plan)]),
         (Text("Routine operation"), list(routine_steps(plan))),
         *_emergency_chapters(plan),
     ]
     return ((heading, steps) for heading, steps in chapters if steps)
+
+
+def _cluster_heading(cluster: Installation, plan: HandoverPlan) -> Text:
+    about = truncate_line(cluster.label, 60) or design_label(plan.offer.design)
+    return Text("{name}: {about}", name=cluster.name, about=about)
+
+
+def _split_at_migration(plan: HandoverPlan) -> tuple[HandoverPlan, HandoverPlan]:
+    """Return the parts of a plan that are built before and after the migration.
+
+    Old servers that become the standby site are reinstalled afterwards, as the VMs may still run on them.
+    """
+    late = tuple(
+        cluster
+        for cluster in plan.installations
+        if cluster.is_standby and cluster.running is None and not cluster.guests
+        if any(node.owned for node in cluster.nodes) and plan.guests
+    )
+    hosts = tuple(host for cluster in late for host in cluster.hosts)
+    early = replace(
+        plan,
+        installations=tuple(cluster for cluster in plan.installations if cluster not in late),
+        machines=tuple(machine for machine in plan.machines if machine not in hosts),
+    )
+    return early, replace(plan, installations=late, machines=hosts)
+
+
+def _late_cluster_steps(cluster: Installation, late: HandoverPlan, plan: HandoverPlan) -> Iterator[RunbookStep]:
+    yield from (finish_migration_step(cluster), *installation_steps(late), *_cluster_steps(cluster, plan))
+    yield from (*cluster_backup_steps(plan, [cluster]), *operation_steps(late), *readiness_steps(late))
 
 
 def _emergency_chapters(plan: HandoverPlan) -> Iterator[tuple[Text, list[RunbookStep]]]:
@@ -190,10 +219,7 @@ def build_runbook(plan: HandoverPlan, formatter: Formatter) -> Document:
         for minor, step in enumerate(steps, 1):
             blocks.append(Heading(2, f"{major}.{minor} {render(step.title)}", f"step-{major}-{minor}"))
             blocks += (block for action in step.actions for block in _action_blocks(action, formatter))
-            blocks += (
-                _code_block(commands, Text("Check: {where}", where=_host_label(commands)), formatter)
-                for commands in step.checks
-            )
+            blocks += (block for check in step.checks for block in _command_blocks(check, formatter, is_check=True))
             blocks.append(NoteBlock("advice", f"{CHECKBOX} {render(_CHECKED)}", render(step.expected)))
     pages = formatter.language.translate("Page {page} of {pages}")
     return Document(
@@ -218,12 +244,12 @@ def listing_rows(listing: RunbookTable, formatter: Formatter) -> Iterator[list[s
 def _action_blocks(action: StepAction, formatter: Formatter) -> list[Block]:
     if isinstance(action, Checklist):
         return [Paragraph(f"{CHECKBOX} {formatter.render(task)}") for task in action.tasks]
+    if isinstance(action, ShellCommands):
+        return list(_command_blocks(action, formatter))
     return [_action_block(action, formatter)]
 
 
-def _action_block(action: Text | StepWarning | GuideLink | ShellCommands | RunbookTable, formatter: Formatter) -> Block:
-    if isinstance(action, ShellCommands):
-        return _code_block(action, _host_label(action), formatter)
+def _action_block(action: Text | StepWarning | GuideLink | RunbookTable, formatter: Formatter) -> Block:
     if isinstance(action, StepWarning):
         return NoteBlock("warning", formatter.render(Text("Warning")), formatter.render(action.text))
     if isinstance(action, GuideLink):
@@ -246,8 +272,14 @@ def _host_label(commands: ShellCommands) -> Text:
     return Text("On {names}", names=join_machine_names(commands.machines, ", "))
 
 
-def _code_block(commands: ShellCommands, label: Text, formatter: Formatter) -> CodeBlock:
-    return CodeBlock(formatter.render(label), tuple(part for line in commands.lines for part in wrap_command(line)))
+def _command_blocks(commands: ShellCommands, formatter: Formatter, *, is_check: bool = False) -> Iterator[Block]:
+    label, machines = _host_label(commands), commands.machines
+    if len(machines) > _MAX_NAMES_IN_LABEL and not commands.in_turn:
+        label = Text("On the {n:number} machines listed above", n=len(machines))
+        for first in range(0, len(machines), _MAX_NAMES_IN_LABEL):
+            yield Paragraph(join_machine_names(machines[first : first + _MAX_NAMES_IN_LABEL], ", "), "small")
+    lines = tuple(part for line in commands.lines for part in wrap_command(line))
+    yield CodeBlock(formatter.render(Text("Check: {where}", where=label) if is_check else label), lines)
 
 
 def wrap_command(command: str) -> Iterator[str]:

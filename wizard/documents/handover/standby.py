@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from math import ceil
 
-from wizard.documents.handover.backup import read_only_storage_actions
+from wizard.documents.handover.backup import read_only_storage_actions, with_variables_explained
 from wizard.documents.handover.ceph import pool_create_command
 from wizard.documents.handover.steps import (
     HANDOVER_DIR,
@@ -25,6 +25,12 @@ from wizard.model.text import Text
 from wizard.model.units import MINUTES_PER_HOUR
 
 MIRROR_SERVICE = "ceph-rbd-mirror@rbd-mirror.$(hostname -s)"
+_ROOMS_NOTE = Text(
+    "The standby site must reach every monitor and OSD of {name}, in all rooms and on any tie-breaker. The gateway of "
+    "that Ceph network and the line must survive the loss of a room, or the mirroring stops with it."
+)
+_MAX_FULL_POOLS = 2
+"""With more sources, pools of the default size could exceed the placement groups that the standby's OSDs allow."""
 _TEMPLATES = {"zsync": "standby-zsync", "backup-sync": "standby-backup"}
 
 
@@ -58,7 +64,7 @@ def standby_script_lines(failover: Failover, standby: Standby, plan: HandoverPla
     if standby.mirrors_rbd:
         yield f"MIRROR_MODE={standby.method.removeprefix('rbd-')}"
     elif standby.method == "backup-sync":
-        yield f"BACKUP_STORAGE={target.targets[0].name if target.targets else ''}"
+        yield f"BACKUP_STORAGE={next((entry.name for entry in target.targets[:1] if not entry.exists), '')}"
     for name in ("standby", _TEMPLATES.get(standby.method, "standby-rbd")):
         yield from ("", *template_lines(name))
     yield from ("", 'main "$@"')
@@ -79,7 +85,7 @@ def standby_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         yield _mirror_daemons_step(plan)
     for failover in plan.failovers:
         if standby.mirrors_rbd:
-            yield _mirror_peers_step(failover, standby)
+            yield _mirror_peers_step(failover, standby, is_one_of_many=len(plan.failovers) > _MAX_FULL_POOLS)
         elif standby.method == "backup-sync":
             yield _backup_access_step(failover, plan)
         yield _replication_step(failover, standby, plan)
@@ -96,6 +102,7 @@ def _mirror_daemons_step(plan: HandoverPlan) -> RunbookStep:
             "Route the Ceph networks of the sites to each other over a private or encrypted line, and allow TCP 3300, "
             "6789 and 6800 to 7568. The interfaces files of new nodes contain the routes; add them on existing nodes."
         ),
+        *(_ROOMS_NOTE.filled(name=name) for name, cluster in clusters.items() if cluster.design.rooms),
         *[RunbookTable(((Text("Network"), 2), (Text("To"), 1), (Text("Gateway"), 1)), rows)] * bool(rows),
         Text("Each site runs a mirror daemon: the standby site for replication, the other for failback."),
         run_on(
@@ -115,21 +122,38 @@ def _mirror_daemons_step(plan: HandoverPlan) -> RunbookStep:
     return RunbookStep(Text("Install the RBD mirror daemons"), actions, expected, [check])
 
 
-def _missing_pool_commands(failover: Failover) -> Iterator[str]:
+def _has_unknown_pools(cluster: Installation) -> bool:
+    return cluster.keeps_storage or not cluster.pools
+
+
+def _missing_pool_commands(failover: Failover, loop: str, *, starts_small: bool) -> Iterator[str]:
     """Yield the commands that give the standby cluster a pool of the same name for each pool of the source."""
-    existing = failover.target.pools
-    for pool in failover.source.pools:
-        if existing and all(pool.name != other.name for other in existing):
-            model = next((other for other in existing if other.held.medium == pool.held.medium), existing[0])
-            yield pool_create_command(model, pool.name)
-
-
-def _mirror_peers_step(failover: Failover, standby: Standby) -> RunbookStep:
     source, target = failover.source, failover.target
-    loop = f"for p in {' '.join(pool.name for pool in source.pools)}"
-    prompts = []
-    if source.keeps_storage or not source.pools:
+    if not target.pools:
+        return
+    if _has_unknown_pools(source) or target.keeps_storage:
+        asks = target.keeps_storage or len(target.pools) > 1
+        yield from (loop, "do ceph osd pool ls | grep -qx $p && continue")
+        yield from ['echo "$p needs one of these rules:"; ceph osd crush rule ls', prompt_command("RULE")] * asks
+        yield pool_create_command(target.pools[0], "$p", '"$RULE"' * asks, starts_small=starts_small) + "; done"
+        return
+    for pool in source.pools:
+        if all(pool.name != other.name for other in target.pools):
+            model = next((other for other in target.pools if other.held.medium == pool.held.medium), target.pools[0])
+            yield pool_create_command(model, pool.name, starts_small=starts_small)
+
+
+def _mirror_peers_step(failover: Failover, standby: Standby, *, is_one_of_many: bool) -> RunbookStep:
+    source, target = failover.source, failover.target
+    prompts, notes, loop = [], [], f"for p in {' '.join(pool.name for pool in source.pools)}"
+    if _has_unknown_pools(source):
         prompts, loop = [prompt_command("POOLS")], "for p in $POOLS"
+        note = Text(
+            "POOLS are the Ceph pools with the replicated VMs of {source}, separated by spaces; no other site may "
+            "mirror a pool of the same name. If a storage there is not named after its pool, add the pool to {standby} "
+            "under that storage name too."
+        )
+        notes = [note.filled(source=source.name, standby=target.name)]
     prepare = (
         "do rbd mirror pool enable $p image",
         f"rbd mirror snapshot schedule add --pool $p {standby.interval_minutes}m",
@@ -140,19 +164,20 @@ def _mirror_peers_step(failover: Failover, standby: Standby) -> RunbookStep:
             "A mirrored pool and its storage have the same name at both sites. The first block prints a secret token "
             "for each pool; the second prompts for them in the same order."
         ),
+        *notes,
         *[Text("Leave KRBD off in the storage settings: it cannot use a journal.")] * (standby.method == "rbd-journal"),
         run_on(source.first_node, *prompts, loop, *prepare, f"{peer} create --site-name {source.name} $p; done"),
         run_on(
             target.first_node,
-            *_missing_pool_commands(failover),
             *prompts,
+            *_missing_pool_commands(failover, loop, starts_small=is_one_of_many),
             loop,
             *prepare,
             prompt_command("TOKEN", secret=True),
             f'{peer} import --site-name {target.name} --direction rx-tx $p - <<<"$TOKEN"; done',
         ),
     ]
-    check = run_on((source.first_node, target.first_node), loop, "do rbd mirror pool info $p; done")
+    check = run_on((source.first_node, target.first_node), *prompts, loop, "do rbd mirror pool info $p; done")
     title = Text("{name}: connect the Ceph pools", name=source.name)
     return RunbookStep(title, actions, Text("Each site lists the other as its peer, with direction rx-tx."), [check])
 
@@ -168,18 +193,11 @@ def _backup_access_step(failover: Failover, plan: HandoverPlan) -> RunbookStep:
         actions += read_only_storage_actions(f"from-{source.name}", target, entry, server, plan)
     for entry in target.targets[:1]:
         actions += read_only_storage_actions(f"back-{target.name}", source, entry, entry.server, plan)
-    if not source.targets or not target.targets:
-        note = Text(
-            "Add the existing datastores by hand: on {standby} as from-{source}.STORAGE, and on {source} as "
-            "back-{standby}.STORAGE. STORAGE is the name under which the other cluster backs up to them. In "
-            "standby.sh, enter the name on {standby} as BACKUP_STORAGE.",
-            source=source.name,
-            standby=target.name,
-        )
-        actions.append(note)
+    if any(entry.exists for entry in target.targets[:1]):
+        actions.append(Text("In standby.sh, enter the STORAGE of {name} as BACKUP_STORAGE.", name=target.name))
     check = run_on((source.first_node, target.first_node), "pvesm status")
     title = Text("{name}: connect the backups", name=source.name)
-    return RunbookStep(title, actions, Text("Every node and storage is online."), [check])
+    return RunbookStep(title, with_variables_explained(actions), Text("Every node and storage is online."), [check])
 
 
 def _cron_schedule(standby: Standby, plan: HandoverPlan) -> str:
@@ -235,12 +253,16 @@ def _replication_step(failover: Failover, standby: Standby, plan: HandoverPlan) 
 
 
 def _replication_notes(failover: Failover, standby: Standby) -> Iterator[Text]:
-    if failover.source.running or failover.target.running:
+    source, target = failover.source, failover.target
+    if source.running:
         yield Text(
-            "The existing VMs and nodes are not known. Complete standby.txt with the real IDs and names, and enter "
-            "the addresses of all nodes of {name} as SOURCE_NODES in standby.sh and as ADDRESSES below.",
-            name=failover.source.name,
+            "The VMs of {name} are not known. Add a row to standby.txt for each one that needs a replica, such as "
+            "“{row}”. Enter the addresses of all its nodes as SOURCE_NODES in standby.sh and as ADDRESSES below.",
+            name=source.name,
+            row=f"100 vm {target.nodes[0].name} {target.pools[0].name if target.pools else '-'}",
         )
+    if target.running:
+        yield Text("In standby.txt, use the real names of the nodes and storage of {name}.", name=target.name)
     if standby.method == "zsync":
         yield Text(
             "pve-zsync copies only disks and mount points that have the backup option set. If a job finds no common "

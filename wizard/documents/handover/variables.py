@@ -64,6 +64,7 @@ def _cluster_variables(cluster: Installation, plan: HandoverPlan) -> _Variables:
                 "namespace": target.namespace,
             }
             for target in cluster.targets
+            if not target.server.running
         ],
     }
     return {name: value for name, value in variables.items() if value}

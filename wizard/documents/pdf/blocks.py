@@ -63,6 +63,8 @@ _COMPOSING_SHARE = 0.1
 _SOFT_BREAK_HEIGHT = TEXT_HEIGHT * 0.6
 """A soft page break is skipped if at least this much of the page is free."""
 _LONG_TITLE_LENGTH = 60
+_MAX_KEPT_CODE_LINES = 40
+"""A continued command may be broken after this many lines, as it could be longer than a page."""
 _MAX_TEXT_LENGTH = 4_000
 _RESULT_WIDTH = 170.0
 """Width of a calculation's result column."""
@@ -187,7 +189,7 @@ class StoryBuilder:
                     0,
                     space_below,
                     fill,
-                    keep_with_previous=number == 1 or indent > 0,
+                    keep_with_previous=number == 1 or (indent > 0 and number % _MAX_KEPT_CODE_LINES > 0),
                 )
             )
         return RowsFlowable(

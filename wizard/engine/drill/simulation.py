@@ -377,7 +377,10 @@ class FailureDrill:
         if not self._design.per_site:
             return estimate_downtime(self._simulators[""])
         return fleet_downtime(
-            {_site_name(simulator.model): estimate_downtime(simulator) for simulator in self._distinct_simulators.values()}
+            {
+                _site_name(simulator.model): estimate_downtime(simulator)
+                for simulator in self._distinct_simulators.values()
+            }
         )
 
 

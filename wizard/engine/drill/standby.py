@@ -71,7 +71,9 @@ class StandbyFailover:
         """Return a failure as it ends after the failover, if a cluster has lost all its rooms and another is intact."""
         names = takeover_sites(self.answers)
         targets = [prefix for prefix, model in self.models.items() if model.sites[0] in names]
-        lost = [prefix for prefix, outcome in outcomes.items() if outcome.failed.issuperset(self.models[prefix].site_keys)]
+        lost = [
+            prefix for prefix, outcome in outcomes.items() if outcome.failed.issuperset(self.models[prefix].site_keys)
+        ]
         working = [prefix for prefix in targets if _is_intact(self.models[prefix], outcomes[prefix])]
         replicas = [guest for prefix in lost for guest in self._replicated_guests(prefix, outcomes[prefix])]
         if not replicas:

@@ -24,6 +24,7 @@ from wizard.model.findings import Finding
 from wizard.model.hardware import Hardware
 from wizard.model.judgement import Level
 from wizard.model.project import Existing, Server
+from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 from wizard.model.topology import Topology
 
@@ -126,21 +127,30 @@ def with_owned_servers(
     servers = [list(_servers_of(request, existing.servers, context)) for request in requests]
     equipped = [request for request, own in zip(requests, servers, strict=True) if own]
     running = min(equipped, key=lambda request: request.role != "main", default=None)
-    hypervisor = "proxmox" if existing.runs_proxmox else existing.hypervisor
 
     def with_servers(request: ClusterRequest, own: list[Server]) -> ClusterRequest:
-        described = {} if request is running else {**_RUNNING_CLUSTER, "hypervisor": hypervisor}
-        if existing.topology is not None and _can_form(existing.topology, own, context):
-            described = {}
-        stated = existing.model_copy(update={"servers": tuple(own), **described})
+        count = sum(server.count for server in own)
+        described = described_for(existing, count, context.rules, is_first=request is running)
+        stated = described.model_copy(update={"servers": tuple(own)})
         return replace(request, owned=owned_servers(stated, inputs, context.catalogue)) if own else request
 
     return tuple(map(with_servers, requests, servers))
 
 
-def _can_form(topology: Topology, servers: Sequence[Server], context: Context) -> bool:
-    count, is_ceph = sum(server.count for server in servers), storage_family(topology) == "ceph"
-    return allows_node_count(topology, count) and not (is_ceph and count < context.rules("cluster.nodes_minimum"))
+def described_for(existing: Existing, servers: int, rules: Rulebook, *, is_first: bool) -> Existing:
+    """Return what the project says about a cluster that keeps this many servers.
+
+    ``is_first`` is whether it is the main cluster or, if that keeps no servers, the first that does.
+    """
+    if is_first or (existing.topology is not None and _can_form(existing.topology, servers, rules)):
+        return existing
+    hypervisor = "proxmox" if existing.runs_proxmox else existing.hypervisor
+    return existing.model_copy(update={**_RUNNING_CLUSTER, "hypervisor": hypervisor})
+
+
+def _can_form(topology: Topology, count: int, rules: Rulebook) -> bool:
+    is_ceph = storage_family(topology) == "ceph"
+    return allows_node_count(topology, count) and not (is_ceph and count < rules("cluster.nodes_minimum"))
 
 
 def _servers_of(request: ClusterRequest, servers: Sequence[Server], context: Context) -> Iterator[Server]:

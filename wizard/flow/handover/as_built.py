@@ -18,6 +18,7 @@ from wizard.model.brand import Brand
 from wizard.model.catalogue import Subscription
 from wizard.model.cluster import Cluster
 from wizard.model.faults import FileFault, InputFault
+from wizard.model.handover import cluster_instances
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
@@ -33,6 +34,8 @@ def compare_as_built(
     site: str | None = None,
 ) -> AsBuiltReport:
     """Compare one cluster's files or folders with the sold design; for a fleet, with the design of ``site``.
+
+    ``site`` is one of :func:`comparable_sites`, or the name of a site or room in the project.
 
     Raises
     ------
@@ -136,15 +139,19 @@ def _design_for_site(offer: Offer, site: str | None) -> Design:
         raise InputFault(Text("The offer describes no nodes, so there is nothing to compare with these files."))
     if not offer.design.per_site:
         return offer.sized
-    designs = {entry.site: entry.design for entry in offer.design.per_site}
+    clusters = offer.design.clusters
+    designs = {one.label: one.cluster.design for one in cluster_instances(offer.design)}
+    designs |= {name: cluster.design for cluster in clusters for name in cluster.rooms or [cluster.site or ""]}
     if site is None or site not in designs:
-        raise InputFault(
-            Text(
-                "Each site is a separate cluster. Specify the site these files belong to: {sites}",
-                sites=", ".join(designs),
-            )
-        )
+        labels = (f"{one.site} #1 … #{one.count}" if one.count > 1 else one.site or "" for one in clusters)
+        text = Text("Each site is a separate cluster. Specify the site these files belong to: {sites}")
+        raise InputFault(text.filled(sites=", ".join(labels)))
     return designs[site]
+
+
+def comparable_sites(design: Design) -> list[str]:
+    """Return the label of each cluster of a fleet, with each identical branch on its own; none for a single cluster."""
+    return [one.label for one in cluster_instances(design)] if design.per_site else []
 
 
 def _comparison_caveats(cluster: Cluster) -> Iterator[Text]:

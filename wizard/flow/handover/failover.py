@@ -6,57 +6,75 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.demand.answers import Answers
+from wizard.engine.demand.requests import as_taken_over
 from wizard.engine.demand.sites import replicated_guests, takeover_sites
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.flow.handover.addresses import AddressAllocator
 from wizard.flow.handover.guests import place_guests
 from wizard.model.design import Design
-from wizard.model.handover import Failover, Installation, Machine, Pool, Route, SubnetInterface
+from wizard.model.handover import Failover, Guest, Installation, Route, Subnet
 
 
-def source_sites(design: Design, answers: Answers) -> list[str | None]:
-    """Return the sites whose guests another site takes over."""
-    return [] if design.standby is None else [*replicated_guests(answers)]
+def _sources(clusters: Sequence[Installation], design: Design, answers: Answers) -> list[Installation]:
+    """Return the clusters whose guests another site takes over."""
+    sites = () if design.standby is None else replicated_guests(answers)
+    return [cluster for cluster in clusters if cluster.site in sites]
 
 
-def with_mirror_names(pools: Sequence[Pool], site: str | None, design: Design, answers: Answers) -> tuple[Pool, ...]:
-    """Return a site's pools. A Ceph pool receives from one peer only, so each further source has its own names."""
-    sites = source_sites(design, answers)
-    if design.standby is None or not design.standby.mirrors_rbd or site not in sites[1:]:
-        return tuple(pools)
-    return tuple(replace(pool, name=f"{pool.name}{sites.index(site) + 1}") for pool in pools)
+def with_mirror_names(clusters: Sequence[Installation], design: Design, answers: Answers) -> Iterator[Installation]:
+    """Yield the clusters. A Ceph pool receives from one peer only, so each further source has its own pool names."""
+    sources = _sources(clusters, design, answers) if design.standby and design.standby.mirrors_rbd else []
+    suffixes = {source.location: number for number, source in enumerate(sources[1:], start=2)}
+    for cluster in clusters:
+        suffix = suffixes.get(cluster.location, "")
+        yield replace(cluster, pools=tuple(replace(pool, name=f"{pool.name}{suffix}") for pool in cluster.pools))
 
 
 def plan_failovers(
     clusters: Sequence[Installation], models: Sequence[ClusterModel], design: Design, answers: Answers
 ) -> Iterator[Failover]:
-    """Yield a failover for each source site. Of several data sites, one with a backup server is preferred."""
-    sites, able = source_sites(design, answers), takeover_sites(answers)
+    """Yield a failover for each source. Of several data sites, one with a backup server is preferred."""
+    sources, able = _sources(clusters, design, answers), takeover_sites(answers)
+    model_at = {cluster.location: model for cluster, model in zip(clusters, models, strict=False)}
     with_backup = {node_set.site for node_set in design.nodes if node_set.role == "backup"}
     targets = sorted((c for c in clusters if c.site in able), key=lambda cluster: cluster.site not in with_backup)
-    for source in (cluster for cluster in clusters if cluster.site in sites):
+
+    def place(target: Installation, arriving: Sequence[Installation]) -> dict[int, Guest]:
+        replicas = (
+            replace(guest, group=as_taken_over(guest.group, model_at[cluster.location].count))
+            for cluster in arriving
+            for guest in cluster.guests
+            if guest.group.standby
+        )
+        hosted = place_guests(target, model_at[target.location], [*target.guests, *replicas]).guests
+        return {guest.id: guest for guest in hosted}
+
+    # The standby site has room for all sources at once, and keeps their replicas side by side.
+    at_standby = next((place(target, sources) for target in targets if target.is_standby and sources), {})
+    for source in sources:
         target = next(cluster for cluster in targets if cluster is not source)
-        # The standby site has room for all sources at once, and keeps their replicas side by side.
-        arriving = [cluster for cluster in clusters if cluster.site in sites] if target.is_standby else [source]
-        hosted = [*target.guests, *(guest for cluster in arriving for guest in cluster.guests if guest.group.standby)]
-        placed = {guest.id: guest for guest in place_guests(target, models[clusters.index(target)], hosted).guests}
+        placed = at_standby if target.is_standby else place(target, [source])
         pool = target.pools[0].name if target.pools else ""
         guests = (
             placed.get(guest.id) or replace(guest, nodes=target.nodes[:1], pool=pool)
             for guest in source.guests
             if guest.group.standby
         )
-        yield Failover(source, target, tuple(guests))
+        is_partial = not all(group.standby for group in model_at[source.location].groups)
+        yield Failover(source, target, tuple(guests), is_partial)
 
 
 def plan_mirror_routes(failovers: Sequence[Failover], allocator: AddressAllocator) -> Iterator[Route]:
-    """Yield the routes between the Ceph networks of mirrored clusters, as far as these networks are known."""
+    """Yield the routes between the Ceph networks of mirrored clusters, if one of the two is set up by this plan.
+
+    The network of a running cluster gets an entry, in which the user states the real one.
+    """
+
+    def ceph_subnet(cluster: Installation) -> Subnet:
+        return allocator.allocate_subnet(cluster.location, "ceph")
+
     for failover in failovers:
-        subnets = [leg.subnet for end in (failover.source, failover.target) for leg in _ceph_legs(end.nodes)[:1]]
-        if subnets[1:]:
-            for local, remote in (subnets, subnets[::-1]):
+        ends = (failover.source, failover.target)
+        if any(leg.subnet.network == "ceph" for end in ends for node in end.hosts for leg in node.legs):
+            for local, remote in (map(ceph_subnet, ends), map(ceph_subnet, ends[::-1])):
                 yield Route(local, remote.prefix, allocator.allocate_gateway(local))
-
-
-def _ceph_legs(nodes: Sequence[Machine]) -> list[SubnetInterface]:
-    return [leg for node in nodes for leg in node.legs if leg.subnet.network == "ceph"]

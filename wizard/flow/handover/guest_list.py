@@ -11,7 +11,7 @@ from typing import Final
 
 from wizard.documents.files import ascii_name
 from wizard.engine.drill.cluster_model import ClusterModel
-from wizard.model.handover import Guest
+from wizard.model.handover import Guest, Installation
 from wizard.model.project import GuestGroup, Project
 from wizard.model.stored_inventory import SourceVm, VmObstacle
 from wizard.model.units import SECONDS_PER_MINUTE
@@ -47,19 +47,19 @@ class _UniqueNames:
 
 
 def list_guests(
-    models: Sequence[ClusterModel], project: Project, first_id: int, host_names: Iterable[str]
+    clusters: Sequence[tuple[Installation, ClusterModel]], project: Project, first_id: int, host_names: Iterable[str]
 ) -> list[list[Guest]]:
     """Return the guests of each cluster in project order, not yet placed. None is named like a host."""
-    if not models:
+    if not clusters:
         return []
-    groups = [group for model in models for group in model.groups]
+    models = [model for _, model in clusters]
     known = project.inventory.vms_by_name() if project.inventory else {}
     obstacles: dict[str, list[VmObstacle]] = {}
     for obstacle in project.workload.obstacles:
         for name in obstacle.guests:
             obstacles.setdefault(name, []).append(obstacle.kind)
     guests, names = [], _UniqueNames(" ({})")
-    for guest_id, (group, name, is_member) in enumerate(_named_guests(groups), first_id):
+    for guest_id, (group, name, is_member) in enumerate(_guests_of_all_branches(clusters), first_id):
         source = (known.get(name) or SourceVm(name=name)) if is_member else None
         kinds = known[name].obstacles if is_member and name in known else tuple(obstacles.get(name, ()))
         guests.append(Guest(guest_id, names.issue(name), group, (), "", False, "", source=source, obstacles=kinds))
@@ -69,6 +69,19 @@ def list_guests(
         for guest, name in zip(guests, _proxmox_names(guests, host_names), strict=True)
     )
     return [list(islice(complete, sum(group.count for group in model.groups))) for model in models]
+
+
+def _guests_of_all_branches(
+    clusters: Sequence[tuple[Installation, ClusterModel]],
+) -> Iterator[tuple[GuestGroup, str, bool]]:
+    """Yield like :func:`_named_guests`. A further branch repeats the first one's guests, with its label added."""
+    named = _named_guests([group for cluster, model in clusters if cluster.branch == 1 for group in model.groups])
+    first: list[tuple[GuestGroup, str, bool]] = []
+    for cluster, model in clusters:
+        if cluster.branch == 1:
+            yield from (first := list(islice(named, sum(group.count for group in model.groups))))
+        else:
+            yield from ((group, f"{name} ({cluster.label})", False) for group, name, _ in first)
 
 
 def _named_guests(groups: Sequence[GuestGroup]) -> Iterator[tuple[GuestGroup, str, bool]]:

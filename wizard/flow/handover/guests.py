@@ -29,7 +29,7 @@ def plan_pools(cluster: Installation) -> Iterator[Pool]:
 def plan_backup_targets(
     cluster: Installation, servers: Sequence[Machine], backup: BackupDesign | None
 ) -> Iterator[Target]:
-    """Yield a cluster's new backup targets: the first location and, with two-way sync, the second for its guests."""
+    """Yield a cluster's backup targets: the first location and, with two-way sync, the second for its guests."""
     if backup is None or not servers:
         return
     first, second = servers[: backup.side_by_side], servers[backup.side_by_side :]
@@ -40,11 +40,10 @@ def plan_backup_targets(
         directions = [*(directions if len(sites) > 1 else ()), (second, first)]
     for direction, (local, remote) in enumerate(directions):
         for number, server in enumerate(local):
-            for domain in () if server.running else range(1, backup.domains + 1):
+            exists, copy = server.running and cluster.running is not None, remote[number] if remote else None
+            for domain in range(1, backup.domains + 1):
                 name = f"pbs{servers.index(server) + 1}" + f"-{domain}" * (backup.domains > 1)
-                yield Target(
-                    name, server, f"store{domain}", cluster.name + "_2" * direction, remote[number] if remote else None
-                )
+                yield Target(name, server, f"store{domain}", cluster.name + "_2" * direction, copy, exists)
 
 
 def place_guests(cluster: Installation, model: ClusterModel, guests: Sequence[Guest]) -> Installation:

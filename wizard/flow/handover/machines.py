@@ -8,15 +8,24 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from wizard.engine.demand.answers import Answers
+from wizard.engine.drill.simulation import has_qdevice_at_third_site
 from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator
-from wizard.flow.project.running_cluster import find_running_cluster
 from wizard.model.assessment import Design, Network, NodeSet
 from wizard.model.cabling import CableRun
 from wizard.model.configuration import ClusterConfiguration, unowned
-from wizard.model.handover import Installation, Machine, MachineRole, Port, RunningCluster, Subnet, SubnetInterface
+from wizard.model.handover import (
+    ClusterInstance,
+    Installation,
+    Machine,
+    MachineRole,
+    Port,
+    RunningCluster,
+    Subnet,
+    SubnetInterface,
+    cluster_instances,
+)
 from wizard.model.names import ENDPOINT_LABELS, ROLE_LABELS, join_texts
 from wizard.model.node_group import NodeGroup
-from wizard.model.project import Existing
 from wizard.model.text import Text
 
 _OFFSITE: Final = "offsite/"
@@ -37,6 +46,8 @@ class _MachineSlot:
     node_set: NodeSet | None
     group: NodeGroup | None = None
     running: bool = False
+    site: str | None = None
+    """The label of its branch, if there are several identical ones."""
 
     @property
     def owned(self) -> bool:
@@ -50,42 +61,52 @@ class _MachineSlot:
 class MachinePlanner:
     """Names the machines of a design. A location has one set of subnets; a cluster across sites is one."""
 
-    def __init__(self, design: Design, answers: Answers, existing: Existing, overrides: Mapping[str, str]) -> None:
-        self._design, self._answers, self._existing = design, answers, existing
+    def __init__(self, design: Design, answers: Answers, overrides: Mapping[str, str]) -> None:
+        self._design, self._answers, self._instances = design, answers, list(cluster_instances(design))
+        self._first_rooms = {room: cluster.site for cluster in design.clusters for room in cluster.rooms}
+        self.allocator = AddressAllocator(overrides, self._location_titles())
+        self._name_prefix = self.allocator.resolve_value("name", GENERAL_GROUP, Text("Name prefix"), "word", "pve")
+        self._non_node_numbers: Counter[str] = Counter()
+        self.machines: list[Machine] = []
+
+    def _location_titles(self) -> dict[str, Text | None]:
+        """Return the locations in the order of their subnets. Further branches come last, so that they move none."""
+        design, answers = self._design, self._answers
         locations: dict[str, Text | None] = {"": None}
         if design.per_site:
             locations = {self._location_key(site.name): Text("{text}", text=site.name) for site in answers.sites}
         if any(location == _OFFSITE for location, _ in self._backup_locations()):
             locations[_OFFSITE] = ENDPOINT_LABELS["site"]
-        if design.rooms and design.quorum.qdevice:
+        if has_qdevice_at_third_site(design, answers) and any(one.design.quorum.qdevice for one in design.clusters):
             locations[_WITNESS] = Text("Third site")
-        self.allocator = AddressAllocator(overrides, locations)
-        self._name_prefix = self.allocator.resolve_value("name", GENERAL_GROUP, Text("Name prefix"), "word", "pve")
-        self._non_node_numbers: Counter[str] = Counter()
-        self.machines: list[Machine] = []
+        for one in self._instances if design.per_site else ():
+            locations[self._location_key(one.cluster.site, one.branch)] = Text("{text}", text=one.label)
+        return locations
 
-    def plan_installations(self) -> list[Installation]:
-        """Name all machines and return the clusters."""
-        design = self._design
-        hardware = {cluster.site: cluster for cluster in design.configuration.clusters}
-        clusters = [
-            self._plan_installation(entry.design, hardware[entry.site], f"-s{number}")
-            for number, entry in enumerate(design.per_site, 1)
-        ] or [self._plan_installation(design, hardware[None], "") if hardware else self._plan_undescribed_cluster()]
-        servers = list(self._plan_backup_servers())
-        home, voter = self._location_key(self._answers.headquarters.name), clusters[0].tie_breaker
-        any_running = any(cluster.running for cluster in clusters)
-        if voter is None and any(cluster.design.quorum.qdevice for cluster in clusters):
-            node_set = next((node_set for node_set in design.nodes if node_set.role == "qdevice"), None)
-            if node_set is None and self._answers.backup.qdevice and servers:
-                voter = servers[0]
-            else:
-                slot = self._next_slot(_WITNESS if design.rooms else home, "qdevice", "qdevice", node_set)
-                running = any_running and (node_set is None or node_set.owned)
-                voter = self._add_auxiliary_machine(replace(slot, running=running), "qdevice")
-        if design.per_site and not any_running:
-            self._add_auxiliary_machine(self._next_slot(home, "manager", "manager", None), "pdm")
-        return [replace(cluster, qdevice=voter) if cluster.design.quorum.qdevice else cluster for cluster in clusters]
+    def plan_installations(self, running: Sequence[RunningCluster | None]) -> list[Installation]:
+        """Name all machines and return the clusters; ``running`` has the state of each cluster of the design."""
+        clusters = [self._plan_installation(one, running[one.number - 1]) for one in self._instances]
+        clusters = clusters or [self._plan_undescribed_cluster()]
+        servers, headquarters = list(self._plan_backup_servers()), self._location_key(self._answers.headquarters.name)
+        any_running, shared = any(cluster.running for cluster in clusters), None
+        if any(cluster.design.quorum.qdevice and cluster.tie_breaker is None for cluster in clusters):
+            shared = self._plan_qdevice(servers, headquarters, any_running=any_running)
+        if self._design.per_site and not any_running and any(one.location == headquarters for one in clusters):
+            self._add_auxiliary_machine(self._next_slot(headquarters, "manager", "manager", None), "pdm")
+        return [
+            replace(cluster, qdevice=cluster.tie_breaker or shared) if cluster.design.quorum.qdevice else cluster
+            for cluster in clusters
+        ]
+
+    def _plan_qdevice(self, servers: Sequence[Machine], headquarters: str, *, any_running: bool) -> Machine:
+        """Return the machine that gives a vote to every cluster that needs one and has no tie-breaker."""
+        node_set = next((node_set for node_set in self._design.nodes if node_set.role == "qdevice"), None)
+        if node_set is None and self._answers.backup.qdevice and servers:
+            return servers[0]
+        location = _WITNESS if has_qdevice_at_third_site(self._design, self._answers) else headquarters
+        slot = self._next_slot(location, "qdevice", "qdevice", node_set)
+        running = any_running and (node_set is None or node_set.owned)
+        return self._add_auxiliary_machine(replace(slot, running=running), "qdevice")
 
     def _plan_undescribed_cluster(self) -> Installation:
         node = Machine("node-1", "", "compute", None, None, None, (), (), "", None, running=True)
@@ -95,8 +116,11 @@ class MachinePlanner:
         title, proposed = self.allocator.located_title(location, Text("Cluster")), self._name_prefix[: 15 - len(suffix)]
         return self.allocator.unique_name(f"{location}cluster.name", title, "word", proposed + suffix)
 
-    def _location_key(self, site: str | None) -> str:
-        return f"site/{site}/" if self._design.per_site else ""
+    def _location_key(self, site: str | None, branch: int = 1) -> str:
+        """Return the prefix of a site's keys. The first of identical branches has that of a single one."""
+        if not self._design.per_site:
+            return ""
+        return f"site/{self._first_rooms.get(site or '', site)}/" if branch == 1 else f"branch-{branch}/{site}/"
 
     def _backup_locations(self) -> Iterator[tuple[str, NodeSet]]:
         design = self._design
@@ -114,19 +138,22 @@ class MachinePlanner:
             slot = replace(self._next_slot(location, device, "backup", node_set), group=group, running=node_set.owned)
             yield self._add_auxiliary_machine(slot, f"pbs{number}")
 
-    def _plan_installation(self, design: Design, hardware: ClusterConfiguration, suffix: str) -> Installation:
-        location, running = self._location_key(hardware.site), find_running_cluster(hardware, self._existing)
-        name = self._cluster_name(location, suffix)
+    def _plan_installation(self, instance: ClusterInstance, running: RunningCluster | None) -> Installation:
+        design, hardware = instance.cluster.design, self._design.configuration.clusters[instance.number - 1]
+        location, is_repeated = self._location_key(hardware.site, instance.branch), instance.cluster.count > 1
+        suffix = f"-s{instance.number}" + f"b{instance.branch}" * is_repeated
+        name = self._cluster_name(location, suffix if location else "")
 
         def add_host(slot: _MachineSlot, label: str, rack: int | None = None) -> Machine:
-            slot = replace(slot, running=slot.owned and running is not None)
+            site = instance.label if is_repeated else None
+            slot = replace(slot, running=slot.owned and running is not None, site=site)
             ports = _cabled_ports(slot, design)
             networks = [
                 network
                 for network in design.networks
                 if not slot.running or (network.name in _DATA_NETWORKS and running and not running.keeps_storage)
             ]
-            interfaces = self._plan_interfaces(slot, ports, design, networks)
+            interfaces = self._plan_interfaces(slot, ports, design, networks, location)
             return self._add_machine(slot, f"{name}-{'existing-' * slot.running}{label}", ports, interfaces, rack)
 
         nodes = tuple(
@@ -143,7 +170,19 @@ class MachinePlanner:
                 _WITNESS if design.quorum.qdevice else location, "tie-breaker", "tie-breaker", witness
             )
             tie_breaker = add_host(replace(slot, group=hardware.tie_breaker), "tie")
-        return Installation(name, hardware.site, design, nodes, tie_breaker, hardware=hardware, running=running)
+        return Installation(
+            name,
+            hardware.site,
+            design,
+            nodes,
+            tie_breaker,
+            hardware=hardware,
+            running=running,
+            is_standby=self._answers.standby is not None and self._answers.standby.name == hardware.site,
+            location=location,
+            label=instance.label if location else "",
+            branch=instance.branch,
+        )
 
     def _next_slot(self, location: str, device: str, role: MachineRole, node_set: NodeSet | None) -> _MachineSlot:
         self._non_node_numbers[location] -= 1
@@ -180,7 +219,7 @@ class MachinePlanner:
         if slot.role not in ("qdevice", "manager") and not slot.owned:
             bmc = self._build_interface(slot, self.allocator.allocate_subnet(slot.location, "bmc"), ())
             self.allocator.allocate_gateway(bmc.subnet)
-        site = None if slot.node_set is None else slot.node_set.site
+        site = slot.site or (None if slot.node_set is None else slot.node_set.site)
         self.machines.append(
             Machine(
                 slot.device,
@@ -216,15 +255,15 @@ class MachinePlanner:
         )
 
     def _plan_interfaces(
-        self, slot: _MachineSlot, ports: tuple[Port, ...], design: Design, networks: Sequence[Network]
+        self, slot: _MachineSlot, ports: tuple[Port, ...], design: Design, networks: Sequence[Network], cluster: str
     ) -> Iterator[SubnetInterface]:
-        """Yield a machine's interfaces. Those on existing cables, which are unknown, have no ports."""
+        """Yield a machine's interfaces; ``cluster`` is its cluster's location. Those on old cables have no ports."""
         assumed = {run.network for run in design.assumed_cabling if slot.device in (run.start.device, run.end.device)}
         for network in networks:
             name = network.name
             members = tuple(port for port in ports if port.cable.network == name and not _is_hba(port.cable, design))
             if name == "ceph" and not members and slot.role == "tie-breaker":  # its Ceph monitor
-                yield self._build_interface(slot, self.allocator.allocate_subnet("", name), ())
+                yield self._build_interface(slot, self.allocator.allocate_subnet(cluster, name), ())
             elif name == "storage" and design.storage.layout == "iscsi":
                 yield from self._plan_iscsi_paths(slot, members)
             elif members or (name in assumed and not (name == "storage" and design.storage.layout in _HBA_LAYOUTS)):

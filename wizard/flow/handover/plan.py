@@ -10,6 +10,7 @@ from typing import Final
 
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.demand.requests import answers_for
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.simulation import build_cluster_models
 from wizard.engine.fleet.replication import syncs_standby_only
@@ -20,6 +21,7 @@ from wizard.flow.handover.guests import place_guests, place_manager, plan_backup
 from wizard.flow.handover.machines import MachinePlanner
 from wizard.flow.handover.waves import assign_waves
 from wizard.flow.offers import usual_country
+from wizard.flow.project.running_cluster import find_running_clusters
 from wizard.flow.sizing import Sizer
 from wizard.model.design import Design
 from wizard.model.faults import InputFault, sanitise_line
@@ -29,6 +31,8 @@ from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
 
+MAX_BRANCHES: Final = 250
+"""The limit for identical branches: each adds up to a dozen pages to the runbook, which is laid out in memory."""
 _LOCALE_BY_COUNTRY: Final = {
     "de": ("de", "Europe/Berlin"),
     "at": ("de", "Europe/Vienna"),
@@ -48,24 +52,24 @@ def build_handover_plan(
     Raises
     ------
     InputFault
-        If the design has blockers, or there is nothing to install.
+        If the design has blockers or too many branches, or there is nothing to install.
     """
-    if blockers := offer.design.blockers:
-        raise InputFault(
-            Text("There is no handover for a design with blockers. Resolve these first:"),
-            *(finding.text for finding in blockers),
-        )
     design, project = offer.design, named or offer.project
+    _check_design(design)
     rules = sizer.rulebook.with_changes(project.rules)
     answers = resolve_answers(offer.project.model_copy(update={"workload": project.workload}), rules)
-    planner = MachinePlanner(design, answers, offer.project.existing, overrides)
-    allocator, installations = planner.allocator, planner.plan_installations()
+    answers = answers_for(design.configuration, answers)
+    planner, running = (
+        MachinePlanner(design, answers, overrides),
+        find_running_clusters(design.configuration, offer.project, rules),
+    )
+    allocator, installations = planner.allocator, planner.plan_installations(list(running))
     if not _has_work(design, installations):
         raise InputFault(Text("There is nothing to install: the offer adds nothing to the existing servers."))
     if gateway := next((machine.gateway for machine in planner.machines if not machine.running), None):
         _add_general_entries(allocator, offer.project, gateway)
     _add_cluster_entries(allocator, installations)
-    models = [model for _, model in build_cluster_models(design, answers, rules)]
+    models = [model for _, model in build_cluster_models(design, answers, rules) for _ in range(model.count)]
     clusters = list(_fill_clusters(installations, models, planner, project, design, answers))
     failovers, standby = tuple(plan_failovers(clusters, models, design, answers)), design.standby
     routes = tuple(plan_mirror_routes(failovers, allocator)) if standby and standby.mirrors_rbd else ()
@@ -88,6 +92,17 @@ def build_handover_plan(
     )
 
 
+def _check_design(design: Design) -> None:
+    if design.blockers:
+        raise InputFault(
+            Text("There is no handover for a design with blockers. Resolve these first:"),
+            *(finding.text for finding in design.blockers),
+        )
+    if (branches := sum(cluster.count for cluster in design.clusters if cluster.count > 1)) > MAX_BRANCHES:
+        text = Text("A handover covers up to {most} identical branches, not {n:number}. Split the project into stages.")
+        raise InputFault(text.filled(most=MAX_BRANCHES, n=branches))
+
+
 def _fill_clusters(
     clusters: Sequence[Installation],
     models: Sequence[ClusterModel],
@@ -99,16 +114,14 @@ def _fill_clusters(
     """Yield each cluster with its pools, backup targets and guests."""
     servers = [machine for machine in planner.machines if machine.role == "backup"]
     first_id = int(planner.allocator.values.get("first-id", 0))
-    new_models = [model for cluster, model in zip(clusters, models, strict=False) if cluster.running is None]
-    guest_lists = list_guests(new_models, project, first_id, [machine.name for machine in planner.machines])
+    new = [(cluster, model) for cluster, model in zip(clusters, models, strict=False) if cluster.running is None]
+    guest_lists = list_guests(new, project, first_id, [machine.name for machine in planner.machines])
     manager_id, waiting = first_id + sum(map(len, guest_lists)), iter(guest_lists)
-    for cluster, model in zip_longest(clusters, models):
-        cluster = replace(cluster, is_standby=answers.standby is not None and answers.standby.name == cluster.site)
-        cluster = replace(
-            cluster,
-            pools=with_mirror_names(tuple(plan_pools(cluster)), cluster.site, design, answers),
-            targets=tuple(plan_backup_targets(cluster, servers, design.backup)),
-        )
+    with_storage = [
+        replace(one, pools=tuple(plan_pools(one)), targets=tuple(plan_backup_targets(one, servers, design.backup)))
+        for one in clusters
+    ]
+    for cluster, model in zip_longest(with_mirror_names(with_storage, design, answers), models):
         if cluster.running is None:
             cluster = place_guests(cluster, model, assign_waves(next(waiting), model.rules, planner.allocator))
         if cluster.site == answers.headquarters.name:

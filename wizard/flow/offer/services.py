@@ -8,7 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from wizard.flow.offer.positions import STANDARD_SERVICES, replace_offer_lists
-from wizard.flow.project.running_cluster import find_running_cluster
+from wizard.flow.project.running_cluster import find_running_clusters
 from wizard.model.answers import validated_copy
 from wizard.model.commercial import OwnPosition, ServiceProposal
 from wizard.model.configuration import BackupConfiguration, ClusterConfiguration, Configuration, storage_family
@@ -36,7 +36,7 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
 
     Nodes that already run Proxmox VE need neither installation nor migration, unless their cluster is converted.
     """
-    clusters = [(cluster, find_running_cluster(cluster, project.existing)) for cluster in hardware.clusters]
+    clusters = list(zip(hardware.clusters, find_running_clusters(hardware, project, rules), strict=True))
     installation: Fraction | int = sum(
         days for cluster, running in clusters for days in _cluster_days(cluster, running, rules)
     )

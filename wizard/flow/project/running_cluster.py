@@ -2,22 +2,54 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
+from wizard.engine.demand.sites import resolve_sites
+from wizard.engine.existing.owned import described_for
 from wizard.engine.extension.rebuild import is_rebuild
-from wizard.model.configuration import ClusterConfiguration, storage_family
+from wizard.model.configuration import ClusterConfiguration, Configuration, storage_family
 from wizard.model.handover import RunningCluster
-from wizard.model.project import Existing, Topology
+from wizard.model.project import Existing, Project, Topology
+from wizard.model.rulebook import Rulebook
 
 
-def find_running_cluster(hardware: ClusterConfiguration, existing: Existing) -> RunningCluster | None:
-    """Return the state of the owned nodes; None if there are none, or nothing says that they run Proxmox VE."""
-    owned = [group for group in hardware.groups if group.owned]
-    was_delivered = any(group.server is None for group in owned)
-    if not owned or not (was_delivered or existing.runs_proxmox):
+def find_running_clusters(
+    hardware: Configuration, project: Project, rules: Rulebook
+) -> Iterator[RunningCluster | None]:
+    """Yield the state of each cluster's owned nodes; None if it has none, or nothing says that they run Proxmox VE."""
+    existing, main_site = project.existing, resolve_sites(project)["main_site"].name
+    equipped = (cluster for cluster in hardware.clusters if _kept_nodes(cluster))
+    first = min(equipped, key=lambda cluster: main_site not in _site_names(cluster), default=None)
+    known = {site.name for site in project.sites}
+    for cluster in hardware.clusters:
+        kept, own = _kept_nodes(cluster), existing
+        if kept and cluster.site is not None:
+            sites = _site_names(cluster)
+            stated = sum(
+                one.count for one in existing.servers if (one.site if one.site in known else main_site) in sites
+            )
+            own = described_for(existing, kept, rules, is_first=cluster is first)
+            own = own.model_copy(update={"retire": min(existing.retire, max(0, stated - kept))})
+        yield _running_cluster(cluster, own) if kept else None
+
+
+def _kept_nodes(hardware: ClusterConfiguration) -> int:
+    return sum(group.count for group in hardware.groups if group.owned)
+
+
+def _site_names(hardware: ClusterConfiguration) -> set[str | None]:
+    return {hardware.site, *(group.site for group in hardware.groups)}
+
+
+def _running_cluster(hardware: ClusterConfiguration, existing: Existing) -> RunningCluster | None:
+    """Return the state of a cluster with owned nodes; ``existing`` describes only this cluster."""
+    was_delivered = any(group.owned and group.server is None for group in hardware.groups)
+    if not (was_delivered or existing.runs_proxmox):
         return None
     delivered = existing.configuration.clusters if existing.configuration else ()
-    current = next((cluster.topology for cluster in delivered if cluster.site == hardware.site), existing.topology)
-    current = None if current is Topology.FLEET else current
-    kept = sum(group.count for group in owned)
+    # A cluster that was delivered alone has no site, even if it is now part of a fleet.
+    current = next((one.topology for one in delivered if one.site in (hardware.site, None)), existing.topology)
+    current, kept = None if current is Topology.FLEET else current, _kept_nodes(hardware)
     converts = is_rebuild(
         existing.model_copy(update={"topology": current}), hardware.topology, adds_nodes=kept < hardware.nodes
     )

@@ -10,7 +10,7 @@ from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
 from wizard.documents.files import handover_folder_name
-from wizard.flow.handover.as_built import write_acceptance_report
+from wizard.flow.handover.as_built import comparable_sites, write_acceptance_report
 from wizard.flow.handover.plan import build_handover_plan, write_handover
 from wizard.flow.handover.sold import SoldOffer, find_sold_offer
 from wizard.model.faults import InputFault
@@ -162,8 +162,7 @@ class HandoverTool(ToolDialog):
     def _on_planned(self, base_project: Project, result: tuple[SoldOffer | None, HandoverPlan | InputFault]) -> None:
         sale, plan = result
         if sale is not self._sold:
-            sites = sale.offer.design.per_site if sale else ()
-            self.as_built.reset_sites([site.site for site in sites])
+            self.as_built.reset_sites(comparable_sites(sale.offer.design) if sale else ())
         self._sold, self._sold_project = sale, base_project
         self.basis.setText(tr("Basis: {basis}", basis=sale.basis) if sale else tr("There is nothing to hand over."))
         self.model.plan = plan if isinstance(plan, HandoverPlan) else None
