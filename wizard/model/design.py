@@ -350,3 +350,8 @@ class Cluster:
     nodes: tuple[NodeSet, ...]
     design: Annotated[Design, Field(exclude=True)]
     """Its own figures. Those of the only cluster are the whole design."""
+
+    @property
+    def name(self) -> str:
+        """The name of its site, or those of its rooms."""
+        return " + ".join(self.rooms) or self.site or ""

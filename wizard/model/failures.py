@@ -162,5 +162,10 @@ class Downtime:
     calculations: tuple[Calculation, ...]
 
 
+def simulated_site_label(name: str, count: int) -> Text:
+    """Return the name of a fleet's cluster in the drill, where only one of identical branches fails."""
+    return Text("{text}", text=name) if count == 1 else Text("{site} (one of {n})", site=name, n=count)
+
+
 NO_PROMISE_NOTICE = Text("Failover and recovery cannot be promised until the blockers are resolved.")
 ASSUMED_CABLING_NOTICE = Text("The existing cabling is not known; its connections are assumed.")

@@ -41,8 +41,7 @@ class ClusterInstance:
     @property
     def label(self) -> str:
         """The name of its site, of its rooms, or of its site with the number of the branch."""
-        name = " + ".join(self.cluster.rooms) or self.cluster.site or ""
-        return name if self.cluster.count == 1 else f"{name} #{self.branch}"
+        return self.cluster.name if self.cluster.count == 1 else f"{self.cluster.name} #{self.branch}"
 
 
 def cluster_instances(design: Design) -> Iterator[ClusterInstance]:

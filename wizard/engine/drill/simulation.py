@@ -19,8 +19,16 @@ from wizard.engine.drill.figures import compute_failure_figures, remaining_compu
 from wizard.engine.drill.outcome import ClusterSimulator, FailureOutcome
 from wizard.engine.drill.scenarios import FailureScenario, fleet_devices, fleet_scenarios, worst_case_scenarios
 from wizard.engine.drill.standby import StandbyFailover
-from wizard.model.assessment import Design
-from wizard.model.failures import SERVICE_STATE_LABELS, Device, Downtime, Failure, GuestCounts, NodeGuests
+from wizard.model.design import Cluster, Design
+from wizard.model.failures import (
+    SERVICE_STATE_LABELS,
+    Device,
+    Downtime,
+    Failure,
+    GuestCounts,
+    NodeGuests,
+    simulated_site_label,
+)
 from wizard.model.names import ROLE_LABELS
 from wizard.model.rulebook import Rulebook
 from wizard.model.standby import MANUAL_FAILOVER_NOTICE
@@ -43,11 +51,6 @@ def build_cluster_models(design: Design, answers: Answers, rules: Rulebook) -> I
         local = replace(request.answers, sites=request.rooms, quorum_host=answers.quorum_host)
         demand = project_demand(local, Ledger(rules))
         yield f"{number}:", ClusterModel(site.design, local, demand, request.own_groups, rules, site.count)
-
-
-def has_qdevice_at_third_site(design: Design, answers: Answers) -> bool:
-    """Return whether the QDevice is at the witness site of a cluster across rooms, rather than at headquarters."""
-    return any(cluster.rooms and (answers.witnesses or cluster.design.quorum.qdevice) for cluster in design.clusters)
 
 
 class _SiteLocation(NamedTuple):
@@ -99,21 +102,22 @@ class FailureDrill:
             model = simulator.model
             for device in fleet_devices(model) if prefix else model.devices.values():
                 is_named = device.key == _QDEVICE or (device.what == "site" and len(model.sites) > 1)
-                title = device.title if is_named else self.with_site_name(prefix, device.title)
+                title = device.title if is_named else self._with_site_name(prefix, device.title)
                 devices.append(Device(_fleet_key(prefix, device.key), device.what, title))
         for number, key in enumerate(self._backup_locations, start=1):
             title = ROLE_LABELS[key] if key in ROLE_LABELS else Text("Backup server {n}", n=number)
             devices.append(Device(key, "backup-server", title))
         return {device.key: device for device in devices}
 
-    def with_site_name(self, prefix: str, text: Text) -> Text:
-        """Return a text about the cluster with this key prefix; in a fleet, it starts with the cluster's site."""
+    @cached_property
+    def _clusters(self) -> dict[str, Cluster]:
+        return dict(zip(self._simulators, self._design.clusters, strict=False))
+
+    def _with_site_name(self, prefix: str, text: Text) -> Text:
         if not prefix:
             return text
-        model = self._simulators[prefix].model
-        if model.count > 1:
-            return Text("{site} (one of {n}): {reason}", site=_site_name(model), n=model.count, reason=text)
-        return Text("{site}: {reason}", site=_site_name(model), reason=text)
+        cluster = self._clusters[prefix]
+        return Text("{site}: {reason}", site=simulated_site_label(cluster.name, cluster.count), reason=text)
 
     def _local_keys(self, prefix: str, failed: DeviceKeys) -> DeviceKeys:
         return frozenset(key.removeprefix(prefix) for key in failed if key.startswith(prefix))
@@ -149,10 +153,10 @@ class FailureDrill:
     @cached_property
     def _qdevice_host(self) -> tuple[str, _SiteLocation | None]:
         """The key and location of the machine that runs the QDevice."""
-        if has_qdevice_at_third_site(self._design, self._answers):
-            return _QDEVICE, None
         if self._answers.backup.qdevice and self._backup_locations:
             return next(iter(self._backup_locations.items()))
+        if any(cluster.rooms for cluster in self._design.clusters):
+            return _QDEVICE, None
         is_fleet = bool(self._design.per_site)
         return _QDEVICE, self._site_locations.get(self._answers.headquarters.name) if is_fleet else _SiteLocation("", 0)
 
@@ -308,7 +312,7 @@ class FailureDrill:
             data=explainer.data_safety_answer(),
             further=further
             if affected[1:]
-            else replace(further, evidence=self.with_site_name(affected[0], further.evidence)),
+            else replace(further, evidence=self._with_site_name(affected[0], further.evidence)),
             remedy=explainer.remedy(),
             text=join_sentences([works.evidence, *explainer.technical_details(cores, memory)]),
             data_lost=explainer.data_lost,
@@ -349,10 +353,10 @@ class FailureDrill:
                 )
                 if signature not in seen:
                     seen.add(signature)
-                    yield title if local_keys == (_QDEVICE,) else self.with_site_name(prefix, title), keys
+                    yield title if local_keys == (_QDEVICE,) else self._with_site_name(prefix, title), keys
         for prefix, simulator in self._simulators.items():
             if self._design.standby is not None and simulator.model.sites[0] == self._design.standby.site:
-                yield self.with_site_name(prefix, Text("Standby site")), (f"{prefix}site-1",)
+                yield self._with_site_name(prefix, Text("Standby site")), (f"{prefix}site-1",)
         if self._backup_locations:
             yield ROLE_LABELS["backup"], tuple(self._backup_locations)[:1]
 
@@ -376,20 +380,12 @@ class FailureDrill:
             return None
         if not self._design.per_site:
             return estimate_downtime(self._simulators[""])
-        return fleet_downtime(
-            {
-                _site_name(simulator.model): estimate_downtime(simulator)
-                for simulator in self._distinct_simulators.values()
-            }
-        )
+        simulators = self._distinct_simulators.items()
+        return fleet_downtime({self._clusters[prefix].name: estimate_downtime(one) for prefix, one in simulators})
 
 
 def _fleet_key(prefix: str, key: str) -> str:
     return key if key == _QDEVICE else prefix + key
-
-
-def _site_name(model: ClusterModel) -> str:
-    return " + ".join(name or "" for name in model.sites)
 
 
 def _count_guests(outcomes: Iterable[tuple[ClusterSimulator, FailureOutcome]]) -> tuple[GuestCounts, tuple[str, ...]]:

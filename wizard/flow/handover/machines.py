@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from wizard.engine.demand.answers import Answers
-from wizard.engine.drill.simulation import has_qdevice_at_third_site
 from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator
 from wizard.model.assessment import Design, Network, NodeSet
 from wizard.model.cabling import CableRun
@@ -77,7 +76,7 @@ class MachinePlanner:
             locations = {self._location_key(site.name): Text("{text}", text=site.name) for site in answers.sites}
         if any(location == _OFFSITE for location, _ in self._backup_locations()):
             locations[_OFFSITE] = ENDPOINT_LABELS["site"]
-        if has_qdevice_at_third_site(design, answers) and any(one.design.quorum.qdevice for one in design.clusters):
+        if self._first_rooms and any(one.design.quorum.qdevice for one in design.clusters):
             locations[_WITNESS] = Text("Third site")
         for one in self._instances if design.per_site else ():
             locations[self._location_key(one.cluster.site, one.branch)] = Text("{text}", text=one.label)
@@ -103,8 +102,7 @@ class MachinePlanner:
         node_set = next((node_set for node_set in self._design.nodes if node_set.role == "qdevice"), None)
         if node_set is None and self._answers.backup.qdevice and servers:
             return servers[0]
-        location = _WITNESS if has_qdevice_at_third_site(self._design, self._answers) else headquarters
-        slot = self._next_slot(location, "qdevice", "qdevice", node_set)
+        slot = self._next_slot(_WITNESS if self._first_rooms else headquarters, "qdevice", "qdevice", node_set)
         running = any_running and (node_set is None or node_set.owned)
         return self._add_auxiliary_machine(replace(slot, running=running), "qdevice")
 

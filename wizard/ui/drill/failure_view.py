@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from itertools import pairwise
 
-from PySide6.QtCore import Qt, QTimer
+from PySide6.QtCore import QSignalBlocker, Qt, QTimer
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QHBoxLayout, QSplitter, QVBoxLayout, QWidget
 
@@ -14,8 +14,9 @@ from wizard.documents.drawings.scene import Scene, TextMeasurer
 from wizard.documents.drill_labels import DRILL_QUESTIONS, REMEDY_HEADING, drill_answers
 from wizard.documents.formatting import Formatter
 from wizard.model.assessment import Design
-from wizard.model.failures import Device, Failure
+from wizard.model.failures import Device, Failure, simulated_site_label
 from wizard.model.names import NETWORK_LABELS
+from wizard.model.standby import standby_site_label
 from wizard.ui.drill.board import DeviceBoard
 from wizard.ui.drill.failure_table import FailureTable
 from wizard.ui.drill.layout import BoardLayout, site_number
@@ -111,14 +112,19 @@ class FailureView(QSplitter):
     def show_design(self, design: Design, devices: dict[str, Device]) -> None:
         """Show a design whose failures have been simulated."""
         self._design, self._devices = design, devices
-        if not self.site_combo.count():
-            standby = design.standby and design.standby.site
-            self.site_combo.addItems(
-                [
-                    tr("{site} (standby)", site=site.site) if site.site == standby else site.site
-                    for site in design.per_site
-                ]
+        labels = [
+            localise(
+                standby_site_label(one.name)
+                if design.is_standby_site(one.site)
+                else simulated_site_label(one.name, one.count)
             )
+            for one in design.clusters
+        ]
+        with QSignalBlocker(self.site_combo):
+            shown = self.site_combo.currentText()
+            self.site_combo.clear()
+            self.site_combo.addItems(labels)
+            self.site_combo.setCurrentText(shown)
         self.site_combo.setVisible(bool(design.per_site))
         self.failure_table.show_rows(design.failures)
         self._draw_site()

@@ -20,7 +20,7 @@ from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.formatting import Formatter
 from wizard.model.assessment import Design
 from wizard.model.cabling import CableRun, PortEnd
-from wizard.model.failures import Device
+from wizard.model.failures import Device, simulated_site_label
 from wizard.model.text import Text
 from wizard.ui.widgets.graphics.drawing import measure_text_width
 
@@ -80,30 +80,29 @@ class BoardLayout:
                 self._drives[key.rpartition("/")[0]].append(key)
         self._prefix = f"{site}:" if design.per_site else ""
         self._backup_servers = {key for key, device in devices.items() if device.what == "backup-server"}
+        shown = design
         if design.per_site:
-            name = formatter.render(Text("{site}: {reason}", site=design.per_site[site - 1].site, reason=""))
+            cluster = design.clusters[site - 1]
+            label, shown = simulated_site_label(cluster.name, cluster.count), cluster.design
+            name = formatter.render(Text("{site}: {reason}", site=label, reason=""))
             self._titles = {key: title.removeprefix(name) for key, title in self._titles.items()}
         self._draws_site_bar = design.standby is not None
-        self._site_rows = list(
-            self._rows_per_site(design.per_site[site - 1].design if design.per_site else design, formatter)
-        )
+        self._site_rows = list(self._rows_per_site(shown, formatter))
         placed = {key for row in self._site_rows for key in row.machines}
         others = [
             key for key in self._titles if key not in placed and devices[key].what in ("witness", "backup-server")
         ]
-        self._add_witness_site(design, devices)
+        self._add_witness_site(design)
         if others:
             runs = (run for run in design.cabling if run.start.device in others)
             cables = [_DrawnCable(f"cable-{run.number}", run.network, (run.start.device, "")) for run in runs]
             self._site_rows.append(_MachineRow("", others, cables))
 
-    def _add_witness_site(self, design: Design, devices: Mapping[str, Device]) -> None:
+    def _add_witness_site(self, design: Design) -> None:
         """Name the third place of a cluster that spans rooms, where only the QDevice is drawn."""
         site = next((nodes.site for nodes in design.nodes if nodes.role == "qdevice"), None)
-        if site and design.rooms:
-            self._titles |= {
-                key: f"{title} · {site}" for key, title in self._titles.items() if devices[key].what == "witness"
-            }
+        if site and "qdevice" in self._titles and any(cluster.rooms for cluster in design.clusters):
+            self._titles["qdevice"] += f" · {site}"
 
     def _rows_per_site(self, design: Design, formatter: Formatter) -> Iterator[_MachineRow]:
         sites = build_topology_graph(design, formatter).sites
