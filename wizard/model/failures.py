@@ -3,8 +3,9 @@
 Devices are named as in a design's links and cabling (``node-1``, ``qdevice``, ``backup``, ``lan``, ``array``, and
 switches by part and number). Further names are ``node-1/drive-2``, ``array/drive-2``, ``lan/1`` and ``array/1`` (one
 side of a redundant pair), ``cable-7``, ``feed-1``, ``rack-1``, ``site-1`` and ``site-link``. In a fleet, a site's
-devices are prefixed with its number: ``2:node-1``, ``2:site-1``, ``2:site-link``. A network card failure is modelled as
-the failure of all its cables.
+devices are prefixed with its number: ``2:node-1``, ``2:site-1``, ``2:site-link``. For a cluster across rooms,
+``site-link`` joins the rooms and ``wan-link`` leads to the other sites. Of identical branches, one can fail. A network
+card failure is modelled as the failure of all its cables.
 """
 
 from __future__ import annotations
@@ -83,7 +84,7 @@ class Failure:
     """The consequences of the simultaneous failure of some devices.
 
     Guest counts refer to today; the fill level refers to the end of the planning period. In a fleet, guests, cores and
-    memory cover all sites, and all other values refer to the worst-affected site.
+    memory cover all sites and branches, and all other values refer to the worst-affected site.
     """
 
     what: str
@@ -126,6 +127,7 @@ class Failure:
     dark: tuple[str, ...]
     """The failed devices, and the machines and switches that go down with them."""
     nodes: tuple[NodeGuests, ...]
+    """The nodes of each cluster; of identical branches, those of one."""
     calculations: tuple[Calculation, ...]
 
 
@@ -158,6 +160,11 @@ class Downtime:
     parameters: tuple[str, ...]
     """IDs of the underlying rules that a project may override."""
     calculations: tuple[Calculation, ...]
+
+
+def simulated_site_label(name: str, count: int) -> Text:
+    """Return the name of a fleet's cluster in the drill, where only one of identical branches fails."""
+    return Text("{text}", text=name) if count == 1 else Text("{site} (one of {n})", site=name, n=count)
 
 
 NO_PROMISE_NOTICE = Text("Failover and recovery cannot be promised until the blockers are resolved.")
