@@ -79,7 +79,7 @@ def _running(data, **changes):
 
 def _delivered(data):
     """The customer has what was offered for the main site alone, with more VMs."""
-    alone = _data(["rooms"] if data["availability"].get("survive_site_loss") else [], 36)
+    alone = project_data(["rooms"] if data["availability"].get("survive_site_loss") else [], 36)
     alone["preferences"]["topology"] = "stretch-ceph" if len(alone["sites"]) > 1 else "hci-ceph"
     configuration = SIZER.size(Project.model_validate(alone), DAY).chosen.configuration
     data["existing"] |= {"configuration": configuration, "keep_nodes": True}
@@ -148,7 +148,7 @@ def seeded_triples(count):
     return random.Random(3).sample(triples, min(count, len(triples)))
 
 
-def _data(names, guests=30):
+def project_data(names, guests=30):
     data = {
         "format": "rackwright-project/1",
         "customer": {"name": "Imaginary Instruments Ltd"},
@@ -167,7 +167,7 @@ def _data(names, guests=30):
 
 @cache
 def project_with(*names):
-    project = Project.model_validate(_data(names))
+    project = Project.model_validate(project_data(names))
     if "configured" not in names:
         return project
     server_quote = quote(count=4)

@@ -27,7 +27,10 @@ def summarise(path):
             f"{design.ports_per_node} ports, {design.price.total_net}"
             for topology, design in designs.items()
         ],
-        "bill": [f"{line.quantity} x {line.part} = {line.net}" for line in offer.sized.bill],
+        "bill": [
+            f"{line.quantity} x {line.part} = {line.net}" + (f" at {line.location}" if line.location else "")
+            for line in offer.sized.bill
+        ],
     }
 
 

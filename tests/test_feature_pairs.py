@@ -13,7 +13,8 @@ from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.offer.document import offer_document
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.offers import make_offer
-from wizard.flow.results.drill import offer_with_drill_results
+from wizard.flow.results.drill import build_drill, offer_with_drill_results
+from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.model.text import ENGLISH
 
@@ -124,7 +125,35 @@ def test_offer_drill_and_handover_agree(names):
     if design.blockers:
         return
     check_promises(random.Random(1), project, design)
+    counts = {site.name: site.count for site in project.sites}
+    guests = sum(group.count * counts[group.site or MAIN] for group in project.workload.groups)
+    assert build_drill(project, design).simulate([]).guests.run == guests
+    if all(line.group == "kept" for line in design.bill) and design.standby is None:
+        with pytest.raises(InputFault, match="nothing to install"):
+            build_handover_plan(offer, project.handover, SIZER)
+        return
     plan = build_handover_plan(offer, project.handover, SIZER)
+    assert not plan.faults
     assert sum(len(installation.nodes) for installation in plan.installations) == nodes
     assert len({machine.name for machine in plan.machines}) == len(plan.machines)
+    assert bool(plan.failovers) == (design.standby is not None)
+    if not any(installation.running for installation in plan.installations):
+        assert sum(len(installation.guests) for installation in plan.installations) == guests
     assert handover_text_files(plan, ENGLISH)["runbook.md"]
+
+
+@each(PAIRS + TRIPLES)
+def test_the_locations_account_for_everything(names):
+    design = assessment_of(*names).chosen
+    places = design.locations
+    hardware = [line for line in design.bill if line.sources and line.per == "once"]
+    if design.has_several_locations:
+        assert {one.site for one in design.nodes} | {line.location for line in hardware} <= {p.name for p in places}
+    else:
+        assert {line.location for line in design.bill} <= {None}
+    for place in places:
+        here = [line for line in hardware if line.location in (None, place.name) and line.location_count == place.count]
+        assert sum(line.quantity * line.rack_units for line in here) == place.count * place.power.rack_units
+    assert sum(place.count * place.power.rack_units for place in places) == design.power.rack_units
+    watts = sum(place.count * place.power.maximum_watts for place in places)
+    assert watts == pytest.approx(design.power.maximum_watts, abs=sum(place.count for place in places))

@@ -13,6 +13,7 @@ from wizard.cli.report import assessment_lines, inventory_lines
 from wizard.flow.inventory.importing import store_inventory
 from wizard.flow.results.exploring import exploration_lines
 from wizard.model.exploration import DesignSummary, Difference, Exploration, Relaxation, Sensitivity, Variant
+from wizard.model.location import MAIN_SITE, OFF_SITE
 from wizard.model.project import Topology
 from wizard.model.text import ENGLISH, Text
 from wizard.model.units import GIB, TIB
@@ -60,10 +61,10 @@ def test_assessment_output() -> None:
 def test_second_backup_server_without_a_site_is_labelled_off_site() -> None:
     design = sample.design()
     server = next(node_set for node_set in design.nodes if node_set.role == "backup")
-    both = (replace(server, site=None), replace(server, site=None))
+    both = (replace(server, site=MAIN_SITE), replace(server, site=OFF_SITE))
     lines = assessment_lines(sample.project(), sample.assessment(replace(design, nodes=both)), ENGLISH)
     labels = [line.partition(":")[0] for line in lines if "Backup server" in line and ":" in line]
-    assert labels == ["  1 × Backup server", "  1 × Backup server (off site)"]
+    assert labels == ["  1 × Backup server (Main site)", "  1 × Backup server (Off-site)"]
 
 
 def test_assessment_without_a_design_states_the_reason() -> None:

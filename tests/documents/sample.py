@@ -303,10 +303,17 @@ def stretch_design() -> Design:
     )
 
 
+def _branch(name: str) -> Design:
+    """Return one cluster of a fleet, which has no backup server or QDevice of its own."""
+    cluster = design(2, name)
+    links = tuple(link for link in cluster.links if link.network != "backup")
+    return replace(cluster, nodes=nodes(2, name, extras=False), links=links, locations=(location(name, 2),))
+
+
 def fleet(sites: int = 5) -> Design:
     """Return a design with one independent cluster per site."""
     site_designs = tuple(
-        SiteDesign(f"Branch {n}", Topology.TWO_NODE_REPLICATED, design(2, f"Branch {n}")) for n in range(sites)
+        SiteDesign(name, Topology.TWO_NODE_REPLICATED, _branch(name)) for name in (f"Branch {n}" for n in range(sites))
     )
     return replace(
         design(),

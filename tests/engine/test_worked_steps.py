@@ -266,8 +266,8 @@ def test_positions_begin_with_the_number_of_their_heading():
 
 MACHINES = {
     "one node, two backup servers, tape": [
-        (None, "compute", 1, {"boot": 2, "zfs": 8}, {"production": 2}),
-        *2 * [(None, "backup", 1, {"boot": 2, "backup": 6}, {"backup": 2})],
+        ("main site", "compute", 1, {"boot": 2, "zfs": 8}, {"production": 2}),
+        *((site, "backup", 1, {"boot": 2, "backup": 6}, {"backup": 2}) for site in ("main site", "off-site")),
     ],
     "four nodes with Ceph": [
         (None, "compute", 4, {"boot": 2, "osd": 4}, {"production": 2, "corosync": 1, "ceph": 2}),

@@ -17,8 +17,8 @@ from wizard.documents.blocks import (
     Row,
     SignatureBlock,
     Table,
-    truncate_line,
 )
+from wizard.documents.formatting import truncate_line
 from wizard.model.as_built import RESULT_LABELS, AsBuiltReport
 from wizard.model.text import Language, Text
 

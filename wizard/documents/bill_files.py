@@ -12,8 +12,7 @@ from collections.abc import Iterator
 from decimal import Decimal
 from typing import Any
 
-from wizard.documents.blocks import truncate_line
-from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.bill import article_texts, default_group_title
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.package_price import apply_package_price

@@ -5,7 +5,6 @@ Text in blocks is already translated; numbers stay typed until a renderer format
 
 from __future__ import annotations
 
-import re
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -22,7 +21,6 @@ Cell = str | int | Fraction | Decimal | None
 UNKNOWN_MARK = "–"
 CHECKBOX = "□"
 """An empty checkbox."""
-_SPACES = re.compile(r"[ \t\n\r\f\v\x1c-\x1f\x85\u2028\u2029]+")
 
 
 @dataclass(frozen=True, slots=True)
@@ -288,12 +286,6 @@ def format_cell(cell: Cell, kind: ColumnKind, language: Language) -> str:
                 cell if isinstance(cell, Decimal | int) else Decimal(cell.numerator) / cell.denominator
             )
     return language.number(cell)
-
-
-def truncate_line(text: str, length: int) -> str:
-    """Collapse external text to one line of at most ``length`` characters."""
-    text = _SPACES.sub(" ", text).strip()
-    return text if len(text) <= length else text[: length - 1].rstrip() + "…"
 
 
 def group_anchor(key: str) -> str:

@@ -21,6 +21,7 @@ MAX_NAME_LENGTH = 120
 MAX_SENTENCE_LENGTH = 700
 NBSP = "\u00a0"
 _UNIT_SYMBOLS = {"gbps": "Gbit/s", "hours": "h", "iops": "IOPS", "minutes": "min", "percent": "%", "watts": "W"}
+_SPACES = re.compile(r"[ \t\n\r\f\v\x1c-\x1f\x85\u2028\u2029]+")
 _DIMENSIONLESS = ("", "count", "factor", "ratio")
 """Units that are not printed, because their numbers are dimensionless."""
 _LAYOUT_WITH_COUNT = re.compile(r"(.+) \((\d+)\)")
@@ -226,3 +227,9 @@ class Formatter:
         names = COUNT_UNITS.get(unit)
         label = _UNIT_SYMBOLS.get(unit, unit) if names is None else self.language.usage.form(number, self.render(names))
         return f"{number}{NBSP}{label}"
+
+
+def truncate_line(text: str, length: int) -> str:
+    """Collapse external text to one line of at most ``length`` characters."""
+    text = _SPACES.sub(" ", text).strip()
+    return text if len(text) <= length else text[: length - 1].rstrip() + "…"

@@ -6,8 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 from typing import NamedTuple
 
-from wizard.documents.blocks import truncate_line
-from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, Formatter
+from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, Formatter, truncate_line
 from wizard.model.design import Design
 from wizard.model.location import FreePorts, Location, LocationLink, location_label
 from wizard.model.names import abbreviate_names

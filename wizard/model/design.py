@@ -219,7 +219,7 @@ class Design:
 
     @computed_field  # type: ignore[prop-decorator]
     @property
-    def clusters(self) -> tuple[Cluster, ...]:
+    def clusters(self) -> tuple[ClusterDesign, ...]:
         """Every cluster; a list of one for a single cluster, and empty for a backup server alone."""
         if self.per_site or self.topology is None:
             return tuple(
@@ -228,9 +228,9 @@ class Design:
         site = next((nodes.site for nodes in self.nodes if nodes.role == "compute"), None)
         return (self._as_cluster(site, self.topology, "main", 1),)
 
-    def _as_cluster(self, site: str | None, topology: Topology, role: ClusterRole, count: int) -> Cluster:
+    def _as_cluster(self, site: str | None, topology: Topology, role: ClusterRole, count: int) -> ClusterDesign:
         nodes = tuple(nodes for nodes in self.nodes if nodes.role in ("compute", "tie-breaker"))
-        return Cluster(site, role, count, self.rooms, topology, nodes, self)
+        return ClusterDesign(site, role, count, self.rooms, topology, nodes, self)
 
     @property
     def lasts_until(self) -> date | None:
@@ -354,7 +354,7 @@ class SiteDesign:
 
 
 @dataclass(frozen=True, slots=True)
-class Cluster:
+class ClusterDesign:
     """One cluster or single node of a design."""
 
     site: str | None

@@ -11,7 +11,7 @@ from wizard.model.assessment import Design, DriveSet, NodeSet, Storage
 from wizard.model.cabling import CableRun
 from wizard.model.catalogue import Catalogue
 from wizard.model.configuration import ClusterConfiguration
-from wizard.model.design import Cluster
+from wizard.model.design import ClusterDesign
 from wizard.model.faults import sanitise_line
 from wizard.model.node_group import NodeGroup, PoolLayout
 from wizard.model.offer import Offer
@@ -32,7 +32,7 @@ EntryKind = Literal[
 class ClusterInstance:
     """A cluster of a design as it is built: each of several identical branches is one."""
 
-    cluster: Cluster
+    cluster: ClusterDesign
     number: int
     """The position of the cluster in the design, from 1."""
     branch: int

@@ -56,7 +56,7 @@ FACTS = {
         Power: up to 3,400 W
         Cooling: 3,400 W (7,170 BTU/h)
         Witness (QDevice): a machine outside the cluster for the third vote
-        Link Vienna – Graz: 25 Gbit/s, round trip up to 1.2 ms""",
+        Link Vienna – Graz: Planned with: 25 Gbit/s, round trip up to 1.2 ms""",
     "availability": """
         High availability: yes
         Node failures tolerated: 1

@@ -191,9 +191,12 @@ def test_offer_lists_exclusions_and_customer_prerequisites() -> None:
     with_work = document_texts(offer_document(make_offer(project, assessment, on=DAY), ENGLISH))
     assert not any("Installation and migration" in text for text in with_work)
     assert "Installation" in with_work
-    ports = next(text for text in with_work if re.fullmatch(r"(\d+ × \d+\u00a0Gbit/s(, )?)+", text))
-    lan = sum(end.device == "lan" for run in assessment.best.design.cabling for end in (run.start, run.end))  # type: ignore[union-attr]
-    assert sum(int(number) for number in re.findall(r"(\d+) ×", ports)) == lan > 0
+    ports = next(text for text in with_work if re.match(r"\d+\s×\s\d+\sGbit/s.*for remote management", text))
+    design = assessment.best.design  # type: ignore[union-attr]
+    lan = [run for run in design.cabling if "lan" in (run.start.device, run.end.device)]
+    servers = sum(nodes.count for nodes in design.nodes if nodes.role != "qdevice")
+    assert sum(int(number) for number in re.findall(r"(\d+)\s×", ports)) == len(lan) + servers
+    assert f"({servers} for remote management)" in ports
 
 
 def test_parts_and_sources_are_translated_into_german() -> None:
@@ -251,7 +254,6 @@ def test_identical_sites_are_described_once() -> None:
     assert (
         sum("Branch 1, Branch 2 and 4 more" in text for text in headings) == 4
     )  # network, recovery, calculations, cabling
-    assert any(text.endswith("For all sites") for text in headings)
     listed = [text for text in document_texts(document) if text.startswith("Identical at each of these sites")]
     assert len(listed) == 4
     assert all("Branch 6" in text for text in listed)
@@ -300,8 +302,8 @@ def test_identical_fleet_racks_are_drawn_once() -> None:
     alt_text = next(
         block.alternative for block in document.blocks if isinstance(block, Figure) and "rack" in block.caption
     )
-    assert "Branch 1 and 5 more, from the bottom up: 1 × Node" in alt_text
-    assert alt_text.count("from the bottom up") == 3  # headquarters, the branches and the shared QDevice
+    assert "Branch 1, Branch 2 and 4 more, from the bottom up: 1 × Node" in alt_text
+    assert alt_text.count("from the bottom up") == 2  # the QDevice and the backup server stand at the headquarters
 
 
 @pytest.mark.parametrize("chapter", ["network", "recovery"])

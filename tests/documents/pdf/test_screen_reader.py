@@ -30,8 +30,8 @@ from wizard.documents.blocks import (
     SignatureBlock,
     Table,
     format_cell,
-    truncate_line,
 )
+from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.document import offer_document
 from wizard.documents.pdf.document import pdf, render_pdf
 from wizard.documents.pdf.tables import MAX_CELL_LENGTH

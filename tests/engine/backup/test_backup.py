@@ -502,7 +502,9 @@ def test_large_backup_is_split_across_fewest_servers(catalogue, rules):
     design = assess(project, catalogue, rules, DAY).judged(Topology.CLUSTER_SHARED).design
     servers = [nodes for nodes in design.nodes if nodes.role == "backup"]
     assert sum(server.count for server in servers) == plan.server_count
-    assert [server.site for server in servers] == ["A"] * plan.servers_per_location + [None] * plan.servers_per_location
+    assert [server.site for server in servers] == ["A"] * plan.servers_per_location + [
+        "off-site"
+    ] * plan.servers_per_location
     tapes = [line.quantity for line in design.bill if line.part == plan.media.tape.device.id]
     assert tapes == [plan.servers_per_location]
     assert any("VMs are split across" in str(finding.text) for finding in design.findings)

@@ -70,10 +70,10 @@ def assert_machine_parts_fit(nodes, catalogue):
 def test_cards_fit_into_slots_and_lanes(found, catalogue):
     for design in site_designs(found):
         nodes = next(entry for entry in design.nodes if entry.role == "compute")
-        count = sum(entry.count for entry in design.nodes if entry.role == "compute")
+        count = sum(entry.count for entry in design.nodes if entry.role == "compute" and entry.site == nodes.site)
         platform = catalogue.parts[nodes.platform]
         cards, lanes = Counter(), 0
-        for line in design.bill:
+        for line in (line for line in design.bill if line.location in (None, nodes.site)):
             part = catalogue.parts[line.part]
             if line.group == "nodes" and isinstance(part, Adapter | Controller):
                 assert line.quantity % count == 0

@@ -139,8 +139,8 @@ def test_new_switches_have_uplinks_to_the_existing_network(catalogue, rules):
     assert Counter((run.site, run.gbps) for run in inter_site) == {("A", 25): 2, ("B", 25): 2}
     texts = [str(finding.text) for finding in stretch.findings if finding.rule == "network.uplinks_per_switch"]
     assert sum("other site" in text for text in texts) == 1
-    lan = [run for run in stretch.cabling if run.end.device == "lan"]
-    free_ports_text = next(text for text in texts if "must be free" in text)
+    lan = [run for run in stretch.cabling if run.end.device == "lan" and run.site == "A"]
+    free_ports_text = next(text for text in texts if text.startswith("A, B, each: These ports must be free"))
     assert f"{sum(run.gbps == 1 for run in lan)} × 1 Gbit/s RJ45" in free_ports_text
 
 

@@ -132,7 +132,7 @@ def build_assessment(node_count, recommended=Topology.HCI_CEPH):
             return topology
         count = node_count + (topology.id is MESH)
         bill = (replace(topology.design.bill[0], quantity=count, net=120 * count),)
-        return replace(topology, design=replace(sample.design(count), bill=bill))
+        return replace(topology, design=replace(sample.design(count), bill=bill, topology=topology.id))
 
     return replace(
         SELLING_PRICE_ASSESSMENT,

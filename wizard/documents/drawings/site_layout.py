@@ -40,7 +40,7 @@ _DENSE_WIDTH = 46.0
 """Machine width in a dense column layout: just enough for the name."""
 _MIN_DETAILED_WIDTH = 88.0
 """Minimum width at which each machine's parts are listed below it."""
-_MAX_MESH_MACHINES = 16
+_MAX_MESH_MACHINES, _MAX_ROW_MACHINES = 16, 3
 _ARC_SEGMENTS = 12
 
 
@@ -73,16 +73,20 @@ class SiteLayout:
     areas: list[HoverArea] = field(default_factory=list)
 
     def preferred_width(self) -> float:
-        """Return the width needed to show all names in the top row and in a row of directly cabled machines."""
+        """Return the width needed to show all names, with the machines in a row or, if they are many, two columns."""
         has_direct_links = any(wire.start.is_machine and wire.end.is_machine for wire in self.site.wires)
-        machines = len(self.site.machines)
-        top_row_width = (
-            sum(device_name_width(top, self.measure) + _TIGHT_GAP for top in self.site.top_devices) - _TIGHT_GAP
-        )
-        return max(
-            top_row_width,
-            machines * (_MIN_NAMED_WIDTH + _GAP) - _GAP if has_direct_links and machines <= _MAX_MESH_MACHINES else 0.0,
-        )
+        machines = self.site.machines
+        if has_direct_links and len(machines) <= _MAX_MESH_MACHINES:
+            machines_width = len(machines) * (_MIN_NAMED_WIDTH + _GAP) - _GAP
+        elif len(machines) <= _MAX_ROW_MACHINES:
+            machines_width = self._row_width(machines)
+        else:
+            name_width = max(device_name_width(machine, self.measure) for machine in machines)
+            machines_width = 2 * (name_width + _LANE_SPACING * len(self._build_lanes()) + 2 * _GAP)
+        return max(self._row_width(self.site.top_devices), machines_width)
+
+    def _row_width(self, devices: Sequence[DiagramDevice]) -> float:
+        return sum(device_name_width(device, self.measure) + _TIGHT_GAP for device in devices) - _TIGHT_GAP
 
     def lay_out(self, x: float, y: float, width: float) -> float:
         """Position and draw the site starting at ``x``, ``y``; return its bottom edge."""

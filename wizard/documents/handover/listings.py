@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.documents.blocks import truncate_line
 from wizard.documents.drawings.topology_graph import switch_devices
-from wizard.documents.formatting import Formatter
+from wizard.documents.formatting import Formatter, truncate_line
 from wizard.documents.handover.steps import RunbookTable
 from wizard.model.assessment import Design
 from wizard.model.cabling import CableRun, PortEnd

@@ -21,9 +21,8 @@ from wizard.documents.blocks import (
     Paragraph,
     Row,
     Table,
-    truncate_line,
 )
-from wizard.documents.formatting import Formatter
+from wizard.documents.formatting import Formatter, truncate_line
 from wizard.documents.handover.backup import backup_steps, cluster_backup_steps
 from wizard.documents.handover.cluster import join_steps, qdevice_step, quorum_steps, redistribution_steps
 from wizard.documents.handover.drives import bought_drives

@@ -11,8 +11,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.documents.blocks import truncate_line
-from wizard.documents.formatting import Formatter
+from wizard.documents.formatting import Formatter, truncate_line
 from wizard.model.faults import sanitise_line
 from wizard.model.handover import Installation, Machine
 from wizard.model.text import Text

@@ -18,9 +18,8 @@ from wizard.documents.blocks import (
     calculation_anchor,
     price_anchor,
     rule_anchor,
-    truncate_line,
 )
-from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.input_labels import CONVERSION_FACTORS
 from wizard.documents.offer.choices import assign_letters, list_choices, remedy_label
 from wizard.documents.offer.failure_table import failure_scenarios

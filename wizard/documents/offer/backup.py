@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from wizard.documents.blocks import Block, Cell, Column, Fact, FactList, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.blocks import Block, Cell, Column, Fact, FactList, Heading, Paragraph, Row, Table
+from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.backup import BackupDesign, CopyRule, OffsiteCopy
 from wizard.model.names import BACKUP_MEDIA_LABELS, OFFSITE_LABELS, customer_backup_label

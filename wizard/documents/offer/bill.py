@@ -10,19 +10,8 @@ from dataclasses import replace
 from decimal import Decimal
 from itertools import groupby
 
-from wizard.documents.blocks import (
-    Block,
-    Cell,
-    Column,
-    Heading,
-    Paragraph,
-    Row,
-    Table,
-    group_anchor,
-    price_anchor,
-    truncate_line,
-)
-from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP
+from wizard.documents.blocks import Block, Cell, Column, Heading, Paragraph, Row, Table, group_anchor, price_anchor
+from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, truncate_line
 from wizard.documents.locations import location_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.package_price import PACKAGE_TITLE

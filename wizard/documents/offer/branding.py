@@ -15,8 +15,9 @@ from reportlab.pdfbase import pdfmetrics
 from reportlab.pdfbase.ttfonts import TTFError, TTFont
 
 from wizard.documents import fonts
-from wizard.documents.blocks import Block, Heading, Paragraph, truncate_line
+from wizard.documents.blocks import Block, Heading, Paragraph
 from wizard.documents.drawings.scene import PALETTE, ColourRole
+from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.brand_error import BrandError
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.page_theme import DEFAULT_THEME, FontRole, PageTheme

@@ -6,9 +6,10 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from wizard.documents.blocks import Block, Column, Fact, FactList, Figure, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.blocks import Block, Column, Fact, FactList, Figure, Heading, Paragraph, Row, Table
 from wizard.documents.drawings.cables import cable_alt_text, cable_scene
 from wizard.documents.drawings.topology_graph import switch_devices
+from wizard.documents.formatting import truncate_line
 from wizard.documents.locations import location_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import Design, SiteDesign, Traffic

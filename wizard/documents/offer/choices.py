@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from decimal import Decimal
 from string import ascii_uppercase
 
-from wizard.documents.blocks import CHECKBOX, UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table, truncate_line
-from wizard.documents.formatting import MAX_NAME_LENGTH, round_to_two_digits
+from wizard.documents.blocks import CHECKBOX, UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table
+from wizard.documents.formatting import MAX_NAME_LENGTH, round_to_two_digits, truncate_line
 from wizard.documents.offer.bill import line_location
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.money import ZERO, to_cents

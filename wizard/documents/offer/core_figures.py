@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, Row, Table
 from wizard.documents.drawings.capacity import capacity_alt_text, capacity_scene
-from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.design import MAX_DIAGRAM_HEIGHT, topology_blocks
 from wizard.documents.offer.network import MAX_SITE_TYPES
 from wizard.documents.offer.site_figures import short_site_name

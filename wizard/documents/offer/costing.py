@@ -15,8 +15,8 @@ from wizard.documents.blocks import (
     NoteBlock,
     Row,
     Table,
-    truncate_line,
 )
+from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.names import LEVEL_LABELS
 from wizard.model.offer import Costing, LineCost

@@ -2,14 +2,8 @@
 
 from __future__ import annotations
 
-from wizard.documents.blocks import (
-    CoverBlock,
-    Fact,
-    KeyFigure,
-    Table,
-    truncate_line,
-)
-from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.blocks import CoverBlock, Fact, KeyFigure, Table
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.cost import price_range_figures
 from wizard.documents.offer.parties import address_lines, reference_facts, sender_lines
 from wizard.documents.offer.price import SUMS_ANCHOR, indicative_price_notes, totals_table, validity_notes

@@ -9,18 +9,8 @@ from decimal import Decimal
 from textwrap import wrap
 from typing import Literal
 
-from wizard.documents.blocks import (
-    Block,
-    Column,
-    Heading,
-    PageBreak,
-    Paragraph,
-    Row,
-    SignatureBlock,
-    Table,
-    truncate_line,
-)
-from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH
+from wizard.documents.blocks import Block, Column, Heading, PageBreak, Paragraph, Row, SignatureBlock, Table
+from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, truncate_line
 from wizard.documents.offer.choices import OfferChoice, choice_blocks, list_choices
 from wizard.documents.offer.cost import price_range_section
 from wizard.documents.offer.deliverables import deliverables_blocks

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
-from wizard.documents.blocks import Block, Figure, Paragraph, truncate_line
+from wizard.documents.blocks import Block, Figure, Paragraph
 from wizard.documents.drawings.overview import MachineGroup, overview_scene
-from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.existing_servers import describe_addition, describe_existing_verdict, describe_service_life
 from wizard.documents.offer.site_figures import describe_site_capacity, short_site_name
 from wizard.documents.offer.source import DocumentSource

@@ -6,19 +6,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from math import ceil
 
-from wizard.documents.blocks import (
-    Block,
-    Cell,
-    Column,
-    Fact,
-    FactList,
-    Figure,
-    Heading,
-    Paragraph,
-    Row,
-    Table,
-    truncate_line,
-)
+from wizard.documents.blocks import Block, Cell, Column, Fact, FactList, Figure, Heading, Paragraph, Row, Table
 from wizard.documents.drawings.capacity import capacity_alt_text, capacity_scene
 from wizard.documents.drawings.descriptions import topology_alt_text
 from wizard.documents.drawings.rack import (
@@ -30,6 +18,7 @@ from wizard.documents.drawings.rack import (
 )
 from wizard.documents.drawings.topology import topology_scene
 from wizard.documents.drawings.topology_graph import build_topology_graph
+from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.backup import backup_chapter
 from wizard.documents.offer.datacenter_manager import datacenter_manager_section
 from wizard.documents.offer.machines import MAX_DESIGN_ROWS, machine_blocks

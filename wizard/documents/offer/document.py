@@ -11,9 +11,9 @@ from dataclasses import replace
 from functools import partial
 
 from wizard.documents import fonts
-from wizard.documents.blocks import Block, ContentsBlock, Document, Figure, Heading, NoteBlock, PageBreak, truncate_line
+from wizard.documents.blocks import Block, ContentsBlock, Document, Figure, Heading, NoteBlock, PageBreak
 from wizard.documents.drawings.scene import TextMeasurer
-from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.annex import (
     assumptions_chapter,
     calculation_chapter,

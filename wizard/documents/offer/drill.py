@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import groupby
 
-from wizard.documents.blocks import Block, Column, Heading, PageBreak, Paragraph, Row, Table, truncate_line
+from wizard.documents.blocks import Block, Column, Heading, PageBreak, Paragraph, Row, Table
 from wizard.documents.drill_labels import (
     CAUSE_HEADING,
     DOWNTIME_HEADING,
@@ -18,6 +18,7 @@ from wizard.documents.drill_labels import (
     drill_notices,
     format_cause_minutes,
 )
+from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.failures import SERVICE_STATE_LABELS, Downtime, Failure
 from wizard.model.names import join_texts

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from fractions import Fraction
 
-from wizard.documents.blocks import UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table, truncate_line
-from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
+from wizard.documents.blocks import UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.machines import MAX_DESIGN_ROWS
 from wizard.documents.offer.site_figures import short_site_name
 from wizard.documents.offer.source import DocumentSource

@@ -6,7 +6,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from math import ceil
 
-from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table
+from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.choices import CHOICES_ANCHOR, OfferChoice, assign_letters, remedy_label
 from wizard.documents.offer.plain_language import approximate_duration
 from wizard.documents.offer.source import DocumentSource

@@ -19,9 +19,8 @@ from wizard.documents.blocks import (
     Row,
     Table,
     group_anchor,
-    truncate_line,
 )
-from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.bill import discount_label
 from wizard.documents.offer.core_figures import core_figure_blocks
 from wizard.documents.offer.existing_servers import describe_existing_verdict, describe_work

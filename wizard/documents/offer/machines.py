@@ -5,19 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from wizard.documents.blocks import (
-    Block,
-    Cell,
-    Column,
-    Paragraph,
-    Row,
-    Table,
-    truncate_line,
-)
+from wizard.documents.blocks import Block, Cell, Column, Paragraph, Row, Table
+from wizard.documents.formatting import truncate_line
 from wizard.documents.locations import location_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import DriveSet, NodeSet, StorageSystem
-from wizard.model.design import Cluster
+from wizard.model.design import ClusterDesign
 from wizard.model.names import (
     DRIVE_USE_LABELS,
     ENDPOINT_LABELS,
@@ -51,10 +44,10 @@ def machine_blocks(source: DocumentSource) -> Iterable[Block]:
         yield Paragraph(render(Text("and {n:more row|more rows}", n=len(groups) - MAX_DESIGN_ROWS)), "small")
 
 
-def _storage_systems(source: DocumentSource) -> dict[StorageSystem, list[Cluster]]:
+def _storage_systems(source: DocumentSource) -> dict[StorageSystem, list[ClusterDesign]]:
     """Return each purchased storage system with the clusters that have one."""
     design = source.offer.design
-    sites_by_system: dict[StorageSystem, list[Cluster]] = {}
+    sites_by_system: dict[StorageSystem, list[ClusterDesign]] = {}
     for cluster in design.clusters:
         if (system := cluster.design.storage_system) is not None:
             sites_by_system.setdefault(system, []).append(cluster)
@@ -66,7 +59,7 @@ def _storage_system_name(system: StorageSystem, source: DocumentSource) -> str:
     return f"{source.formatter.label_for(ENDPOINT_LABELS, 'array')}: {name}"
 
 
-def _storage_system_row(system: StorageSystem, clusters: list[Cluster], source: DocumentSource) -> Row:
+def _storage_system_row(system: StorageSystem, clusters: list[ClusterDesign], source: DocumentSource) -> Row:
     names = [location_name(cluster.nodes[0].site, source.formatter, cluster.count) or "–" for cluster in clusters]
     site = (source.formatter.render(abbreviate_names(names)),) if has_sites(source) else ()
     return Row(

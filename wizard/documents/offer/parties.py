@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from wizard.documents.blocks import Fact, LetterOpening, truncate_line
-from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.blocks import Fact, LetterOpening
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import format_contact, format_offer_number
 from wizard.model.text import Text

@@ -6,16 +6,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from decimal import Decimal
 
-from wizard.documents.blocks import (
-    Block,
-    Column,
-    Heading,
-    Paragraph,
-    Row,
-    Table,
-    group_anchor,
-    truncate_line,
-)
+from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table, group_anchor
+from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.bill import (
     bill_table,
     discount_label,

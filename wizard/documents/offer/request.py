@@ -17,9 +17,8 @@ from wizard.documents.blocks import (
     Paragraph,
     Row,
     Table,
-    truncate_line,
 )
-from wizard.documents.formatting import MAX_SENTENCE_LENGTH
+from wizard.documents.formatting import MAX_SENTENCE_LENGTH, truncate_line
 from wizard.documents.offer.same_sites import MIN_BRANCHES_TO_MERGE
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.measured import total_measured_use

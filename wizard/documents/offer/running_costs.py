@@ -6,9 +6,9 @@ from collections.abc import Iterable
 from decimal import Decimal
 from typing import Literal
 
-from wizard.documents.blocks import Block, Cell, Column, Figure, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.blocks import Block, Cell, Column, Figure, Heading, Paragraph, Row, Table
 from wizard.documents.drawings.costs import cumulative_cost_alt_text, cumulative_cost_scene
-from wizard.documents.formatting import Formatter
+from wizard.documents.formatting import Formatter, truncate_line
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.money import ZERO
 from wizard.model.running import CostRow, Expansion, ExpansionPart, YearlyCosts

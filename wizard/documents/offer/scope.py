@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from wizard.documents.blocks import Block, Heading, SideBySideLists, truncate_line
-from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.blocks import Block, Heading, SideBySideLists
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.datacenter_manager import datacenter_manager_section
 from wizard.documents.offer.prerequisites import (
     PREREQUISITES_TITLE,

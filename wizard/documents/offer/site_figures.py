@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from wizard.documents.blocks import truncate_line
-from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.model.assessment import Design, SiteDesign
 from wizard.model.names import cluster_label
 from wizard.model.pools import describe_room

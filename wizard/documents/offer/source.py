@@ -9,9 +9,9 @@ from datetime import date
 from decimal import Decimal
 from functools import cached_property
 
-from wizard.documents.blocks import UNKNOWN_MARK, Fact, calculation_anchor, truncate_line
+from wizard.documents.blocks import UNKNOWN_MARK, Fact, calculation_anchor
 from wizard.documents.drawings.scene import TextMeasurer
-from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter
+from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS, OFFER_EDITIONS, Edition
 from wizard.documents.offer.same_sites import find_representative_sites, split_site_key
 from wizard.model.assessment import JudgedTopology, SiteDesign

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.documents.blocks import truncate_line
-from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.editions import EDITIONS
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.names import OFFER_MODE_LABELS, SOLUTION_LABELS

@@ -12,7 +12,8 @@ from xml.sax.saxutils import escape
 import pikepdf
 from PIL import ImageCms
 
-from wizard.documents.blocks import Document, truncate_line
+from wizard.documents.blocks import Document
+from wizard.documents.formatting import truncate_line
 from wizard.documents.pdf.attachment import Attachment, embed_attachment
 from wizard.documents.pdf.structure import write_structure_tree
 from wizard.documents.pdf.tags import StructElement

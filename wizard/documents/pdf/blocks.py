@@ -29,9 +29,9 @@ from wizard.documents.blocks import (
     SignatureBlock,
     Table,
     rule_anchor,
-    truncate_line,
 )
 from wizard.documents.drawings.scene import ColourRole
+from wizard.documents.formatting import truncate_line
 from wizard.documents.page_theme import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.contents import ContentsLine, tighten_to_fit
 from wizard.documents.pdf.facts import build_facts_table

@@ -14,8 +14,9 @@ from reportlab import rl_config
 from reportlab.platypus import BaseDocTemplate, Flowable, Frame, PageTemplate
 
 from wizard.documents import fonts
-from wizard.documents.blocks import CoverBlock, Document, truncate_line
+from wizard.documents.blocks import CoverBlock, Document
 from wizard.documents.drawings.scene import elide_text
+from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.branding import BrandStyle, load_brand_style
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition

@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from wizard.documents import fonts
-from wizard.documents.blocks import Fact, FactList, truncate_line
+from wizard.documents.blocks import Fact, FactList
+from wizard.documents.formatting import truncate_line
 from wizard.documents.page_theme import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.paragraphs import build_paragraph
 from wizard.documents.pdf.rows import LayoutCell, LayoutRow, RowsFlowable, RuleLine

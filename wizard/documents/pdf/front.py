@@ -16,8 +16,8 @@ from wizard.documents.blocks import (
     SignatureBlock,
     Table,
     format_cell,
-    truncate_line,
 )
+from wizard.documents.formatting import truncate_line
 from wizard.documents.page_theme import TEXT_HEIGHT, TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.paragraphs import build_paragraph
 from wizard.documents.pdf.rows import LayoutCell, LayoutRow, RowsFlowable, RuleLine

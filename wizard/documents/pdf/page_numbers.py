@@ -8,7 +8,8 @@ from typing import Any
 
 import pikepdf
 
-from wizard.documents.blocks import Document, Heading, truncate_line
+from wizard.documents.blocks import Document, Heading
+from wizard.documents.formatting import truncate_line
 
 
 def chapter_pages(document: Document, content: bytes) -> dict[str, tuple[str, int]]:

@@ -9,7 +9,8 @@ from decimal import Decimal
 from reportlab.lib.colors import Color
 
 from wizard.documents import fonts
-from wizard.documents.blocks import Block, Column, Derivation, Heading, Row, Table, format_cell, truncate_line
+from wizard.documents.blocks import Block, Column, Derivation, Heading, Row, Table, format_cell
+from wizard.documents.formatting import truncate_line
 from wizard.documents.page_theme import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.paragraphs import LinkTarget, build_paragraph
 from wizard.documents.pdf.rows import CarryRowBuilder, LayoutCell, LayoutRow, RowsFlowable, RuleLine

@@ -15,7 +15,8 @@ from docx.oxml.ns import qn
 from docx.shared import Pt
 from PIL import Image
 
-from wizard.documents.blocks import Document, truncate_line
+from wizard.documents.blocks import Document
+from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.branding import BrandStyle
 from wizard.documents.page_theme import BOTTOM_MARGIN, MARGIN, PAGE_HEIGHT, PAGE_WIDTH, TEXT_WIDTH, TOP_MARGIN
 from wizard.documents.word.blocks import WordBlockWriter

@@ -10,8 +10,7 @@ import io
 from datetime import UTC, datetime, time
 
 from wizard.documents import fonts
-from wizard.documents.blocks import truncate_line
-from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import format_document_name
 from wizard.documents.package_price import apply_package_price

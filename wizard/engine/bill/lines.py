@@ -23,6 +23,8 @@ from wizard.model.text import Text
 
 BILL_GROUP_ORDER = ("nodes", "network", "quorum", "backup", "subscriptions", KEPT_HEADING, LICENCE_HEADING)
 """Bill headings in order; a position number starts with the number of its heading."""
+_LineId = tuple[str, str, str, Text]
+"""Heading, part, period and purpose."""
 
 
 def build_bill(items: Iterable[BillItem], context: Context, locations: Sequence[str] = ()) -> tuple[BillLine, ...]:
@@ -56,23 +58,27 @@ def build_bill(items: Iterable[BillItem], context: Context, locations: Sequence[
 
 def _merge_items(items: Iterable[BillItem], *, by_location: bool) -> Iterator[tuple[str, BillItem]]:
     """Yield the merged items, with their keys if they have a location. Keys are numbered before the bill is sorted."""
-    merged: dict[tuple[str, str, str, Text], dict[str | None, BillItem]] = {}
+    shares: dict[tuple[_LineId, str | None], BillItem] = {}
+    share_counts = Counter[_LineId]()
     for item in (item for item in items if not item.is_included):
-        shares = merged.setdefault((item.group, item.part.id, item.per, item.purpose), {})
-        if (previous := shares.get(location := item.location if by_location else None)) is not None:
+        line: _LineId = (item.group, item.part.id, item.per, item.purpose)
+        previous = shares.get(share := (line, item.location if by_location else None))
+        if previous is not None:
             item = replace(
                 item,
                 quantity=previous.quantity + item.quantity,
                 sources=previous.sources + item.sources,
                 installed_in=previous.installed_in + item.installed_in,
             )
+        share_counts[line] += previous is None and item.quantity > 0
         if item.quantity:
-            shares[location] = item
-    seen = Counter[str]()
-    for (group, part, *_), shares in merged.items():
-        seen[name := f"{group}/{part}"] += bool(shares)
-        key = numbered_key(name, seen[name]) if by_location else ""
-        yield from ((share_key(key, at) if len(shares) > 1 else key, item) for at, item in shares.items())
+            shares[share] = item
+    seen, keys = Counter[str](), dict[_LineId, str]()
+    for line in +share_counts if by_location else ():
+        seen[name := f"{line[0]}/{line[1]}"] += 1
+        keys[line] = numbered_key(name, seen[name])
+    for (line, location), item in shares.items():
+        yield (share_key(keys[line], location) if share_counts[line] > 1 else keys.get(line, "")), item
 
 
 def _build_line(position: str, key: str, item: BillItem, context: Context) -> BillLine:

@@ -19,7 +19,7 @@ from wizard.engine.drill.figures import compute_failure_figures, remaining_compu
 from wizard.engine.drill.outcome import ClusterSimulator, FailureOutcome
 from wizard.engine.drill.scenarios import FailureScenario, fleet_devices, fleet_scenarios, worst_case_scenarios
 from wizard.engine.drill.standby import StandbyFailover
-from wizard.model.design import Cluster, Design
+from wizard.model.design import ClusterDesign, Design
 from wizard.model.failures import (
     SERVICE_STATE_LABELS,
     Device,
@@ -110,7 +110,7 @@ class FailureDrill:
         return {device.key: device for device in devices}
 
     @cached_property
-    def _clusters(self) -> dict[str, Cluster]:
+    def _clusters(self) -> dict[str, ClusterDesign]:
         return dict(zip(self._simulators, self._design.clusters, strict=False))
 
     def _with_site_name(self, prefix: str, text: Text) -> Text:

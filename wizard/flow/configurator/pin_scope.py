@@ -8,7 +8,7 @@ from typing import NamedTuple
 from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.project.site_layout import main_site_name
 from wizard.model.answers import with_answers
-from wizard.model.design import Cluster, Design
+from wizard.model.design import ClusterDesign, Design
 from wizard.model.pins import CLUSTER_PINS, with_contradicted_released
 from wizard.model.project import Preferences, Project
 from wizard.model.topology import ClusterRole, Topology
@@ -34,7 +34,7 @@ class PinScope(NamedTuple):
     def role(self) -> ClusterRole:
         return self.roles.get(self.site or "", "main")
 
-    def cluster_of(self, design: Design | None) -> Cluster | None:
+    def cluster_of(self, design: Design | None) -> ClusterDesign | None:
         """Return this cluster of a design, or else its main one."""
         clusters = design.clusters if design else ()
         return min(clusters, key=lambda one: (one.site != self.site, _ROLE_ORDER.index(one.role)), default=None)

@@ -59,11 +59,9 @@ def build_handover_plan(
     rules = sizer.rulebook.with_changes(project.rules)
     answers = resolve_answers(offer.project.model_copy(update={"workload": project.workload}), rules)
     answers = answers_for(design.configuration, answers)
-    planner, running = (
-        MachinePlanner(design, answers, overrides),
-        find_running_clusters(design.configuration, offer.project, rules),
-    )
-    allocator, installations = planner.allocator, planner.plan_installations(list(running))
+    planner = MachinePlanner(design, answers, overrides)
+    running = list(find_running_clusters(design.configuration, offer.project, rules))
+    allocator, installations = planner.allocator, planner.plan_installations(running)
     if not _has_work(design, installations):
         raise InputFault(Text("There is nothing to install: the offer adds nothing to the existing servers."))
     if gateway := next((machine.gateway for machine in planner.machines if not machine.running), None):
@@ -153,9 +151,8 @@ def _add_general_entries(allocator: AddressAllocator, project: Project, gateway:
 
 def _has_work(design: Design, clusters: Sequence[Installation]) -> bool:
     buys_parts = any(line.group != "kept" for line in design.bill)
-    return buys_parts or any(
-        cluster.running and (cluster.running.converts or cluster.running.retired) for cluster in clusters
-    )
+    changes_clusters = any(one.running and (one.running.converts or one.running.retired) for one in clusters)
+    return buys_parts or changes_clusters or design.standby is not None
 
 
 def _ordered_entries(allocator: AddressAllocator) -> tuple[Entry, ...]:

@@ -11,7 +11,6 @@ from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.media import groups_with_open_medium
 from wizard.model.answers import AnswerChanges, validated_copy
-from wizard.model.design import Cluster
 from wizard.model.node_group import StorageMedium
 from wizard.model.offer import Offer, Solution
 from wizard.model.project import Project, Topology
@@ -65,7 +64,7 @@ def _compute_node_count(offer: Offer) -> int:
     return max((_nodes_per_site(cluster) for cluster in offer.sized.clusters if cluster.role != "standby"), default=0)
 
 
-def _nodes_per_site(cluster: Cluster) -> int:
+def _nodes_per_site(cluster: ClusterDesign) -> int:
     return sum(nodes.count for nodes in cluster.nodes if nodes.role == "compute") // max(1, len(cluster.rooms))
 
 

@@ -8,11 +8,10 @@ from PySide6.QtCore import QSignalBlocker, Qt, QTimer
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QHBoxLayout, QSplitter, QVBoxLayout, QWidget
 
-from wizard.documents.blocks import truncate_line
 from wizard.documents.drawings.lines import LegendEntry, draw_legend
 from wizard.documents.drawings.scene import Scene, TextMeasurer
 from wizard.documents.drill_labels import DRILL_QUESTIONS, REMEDY_HEADING, drill_answers
-from wizard.documents.formatting import Formatter
+from wizard.documents.formatting import Formatter, truncate_line
 from wizard.model.assessment import Design
 from wizard.model.failures import Device, Failure, simulated_site_label
 from wizard.model.names import NETWORK_LABELS

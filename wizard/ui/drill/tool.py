@@ -8,9 +8,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QButtonGroup, QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
-from wizard.documents.blocks import truncate_line
 from wizard.documents.drill_labels import DOWNTIME_HEADING, DRILL_TITLE, drill_notices
-from wizard.documents.formatting import Formatter
+from wizard.documents.formatting import Formatter, truncate_line
 from wizard.engine.drill.simulation import FailureDrill
 from wizard.flow.results.drill import build_drill, can_drill, with_drill_results
 from wizard.flow.results.explaining import FigureExplanation, explanation_step
