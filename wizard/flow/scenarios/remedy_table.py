@@ -11,6 +11,7 @@ from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.media import groups_with_open_medium
 from wizard.model.answers import AnswerChanges, validated_copy
+from wizard.model.design import ClusterDesign
 from wizard.model.node_group import StorageMedium
 from wizard.model.offer import Offer, Solution
 from wizard.model.project import Project, Topology
