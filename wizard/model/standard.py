@@ -12,10 +12,24 @@ DESIGN_STANDARDS: tuple[DesignStandard, ...] = get_args(DesignStandard)
 DEFAULT_STANDARD: DesignStandard = "standard"
 
 StandardRule = Literal[
-    "subscription", "drives", "restore", "switches", "array", "headroom", "cards", "processors", "nodes", "ports"
+    "subscription",
+    "bays",
+    "drives",
+    "restore",
+    "switches",
+    "servers",
+    "zfs",
+    "array",
+    "capacity",
+    "headroom",
+    "cards",
+    "processors",
+    "nodes",
+    "ports",
+    "snapshots",
 ]
 STANDARD_RULES: tuple[StandardRule, ...] = get_args(StandardRule)
-"""The rules of a standard, in the order in which a budget relaxes them."""
+"""The rules of a standard, from the least important to the most."""
 
 SubscriptionLevel = Literal["community", "basic", "standard", "premium"]
 SUBSCRIPTION_LEVELS: tuple[SubscriptionLevel, ...] = get_args(SubscriptionLevel)
@@ -35,15 +49,20 @@ STANDARD_SUMMARIES: dict[DesignStandard, Text] = {
 
 STANDARD_RULE_LABELS: dict[str, Text] = {
     "subscription": Text("Subscription level"),
+    "bays": Text("Large drives and free bays"),
     "drives": Text("Drive class"),
     "restore": Text("Restore time"),
     "switches": Text("Switch class"),
+    "servers": Text("Server class"),
+    "zfs": Text("ZFS on single hosts"),
     "array": Text("Storage system class"),
+    "capacity": Text("Storage headroom"),
     "headroom": Text("Headroom"),
     "cards": Text("Bonds over two cards"),
     "processors": Text("Processor class"),
     "nodes": Text("Cluster size"),
     "ports": Text("Port speeds"),
+    "snapshots": Text("Fully supported snapshots"),
 }
 
 

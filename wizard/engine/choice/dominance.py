@@ -56,7 +56,9 @@ def _platform_key(part: Platform) -> tuple[tuple[object, ...], tuple[float, ...]
         part.maximum_cpu_watts or 0,
         part.sata_ports,
     )
-    return (*layout, *unknown, part.form, part.boot, part.roles, part.supply_watts), tuple(map(float, scores))
+    return (*layout, *unknown, part.form, part.edge, part.boot, part.roles, part.supply_watts), tuple(
+        map(float, scores)
+    )
 
 
 def _array_drive_key(drive: ArrayDrive) -> tuple[tuple[object, ...], tuple[float, ...]]:

@@ -154,7 +154,7 @@ def _has_more_room(other: PlatformVariant, variant: PlatformVariant, extra_bays:
     return (
         other.max_drives >= variant.max_drives + extra_bays
         and (other.sockets, new.boot, new.roles) == (variant.sockets, old.boot, old.roles)
-        and (new.form == "tower") == (old.form == "tower")
+        and (new.form, new.edge) == (old.form, old.edge)
         and (new.memory_type, new.dimm_slots, new.sockets) == (old.memory_type, old.dimm_slots, old.sockets)
         and set(new.cpu_families) >= set(old.cpu_families)
         and all(other.bay_counts[kind] >= variant.max_drives for kind in variant.bay_counts)

@@ -8,7 +8,7 @@ from typing import Any
 
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.equality_cache import EqualityCache
-from wizard.model.catalogue import Cpu, Drive
+from wizard.model.catalogue import Cpu, Drive, Platform
 from wizard.model.rulebook import Rulebook
 from wizard.model.standard import STANDARD_RULES, DesignStandard, StandardRule, SubscriptionLevel
 from wizard.model.units import BITS_PER_BYTE, GB, SECONDS_PER_HOUR, ceil_exact, percent_to_share
@@ -19,19 +19,29 @@ class Limits:
     """What a search keeps to. The defaults are those without a standard."""
 
     subscription: SubscriptionLevel = "community"
+    free_bays: int = 0
+    """Bays that stay free for more drives of a machine's largest pool."""
+    max_small_drives: int | None = None
+    """The most flash drives of a pool, unless each has at least ``large_drive_bytes``."""
+    large_drive_bytes: int = 0
     nvme: bool = False
+    ceph_nvme: bool = False
     min_dwpd: Fraction = Fraction(0)
     min_osds: int = 0
     max_osds: int | None = None
     restore_hours: Fraction | None = None
     """Longest restore of all guests on flash."""
     data_centre_switches: bool = False
+    max_edge_nodes: int | None = None
+    """The largest cluster that may have edge or tower servers."""
+    hardware_raid: bool = True
     entry_array: bool = True
     min_array_gbps: int = 0
     array_bay_fill: Fraction = Fraction(1)
     array_iops_fill: Fraction = Fraction(1)
+    storage_fill: Fraction = Fraction(1)
+    """Highest fill at the planning horizon, which also keeps today's limit; the same holds for memory and cores."""
     memory_fill: Fraction = Fraction(1)
-    """Highest fill at the planning horizon, which also keeps today's limit; the same holds for ``cpu_fill``."""
     cpu_fill: Fraction = Fraction(1)
     two_cards: bool = False
     efficiency_cores: bool = True
@@ -43,6 +53,8 @@ class Limits:
     vm_gbps: int = 1
     ceph_gbps: int | None = None
     """Lowest speed of the Ceph ports. If set, the number of NVMe drives does not raise it; their traffic does."""
+    preview_snapshots: bool = True
+    """Whether a new storage system may hold thick LVM, whose snapshots are a technology preview."""
     single_switch_pair: bool = False
     """Set by no standard, but to look for a design without the warning about several pairs."""
     wide_nodes: bool = True
@@ -58,9 +70,26 @@ class Limits:
         """Return whether a processor is of the required class."""
         return (self.efficiency_cores or cpu.core_share == 1) and cpu.base_ghz >= self.min_ghz
 
-    def allows_flash(self, drive: Drive) -> bool:
+    def allows_flash(self, drive: Drive, *, is_ceph: bool) -> bool:
         """Return whether a node's flash drive is of the required class; an unknown endurance passes."""
-        return (drive.kind == "nvme" or not self.nvme) and (drive.dwpd is None or drive.dwpd >= self.min_dwpd)
+        is_fast = drive.kind == "nvme" or not self.needs_nvme(is_ceph=is_ceph)
+        return is_fast and (drive.dwpd is None or drive.dwpd >= self.min_dwpd)
+
+    def needs_nvme(self, *, is_ceph: bool) -> bool:
+        return self.nvme or (is_ceph and self.ceph_nvme)
+
+    def max_drives_of(self, drive: Drive) -> int | None:
+        """Return how many drives of a model a pool may have; None if only the bays limit them."""
+        return self.max_small_drives if drive.kind != "hdd" and drive.bytes < self.large_drive_bytes else None
+
+    def allows_platform(self, platform: Platform, nodes: int) -> bool:
+        """Return whether a server model suits a cluster of this size."""
+        is_small = self.max_edge_nodes is None or nodes <= self.max_edge_nodes
+        return is_small or not (platform.edge or platform.form == "tower")
+
+    def with_storage_headroom(self, data_bytes: int) -> int:
+        """Return the usable capacity for this much data at the planning horizon [bytes]."""
+        return data_bytes if self.storage_fill == 1 else ceil_exact(data_bytes / self.storage_fill)
 
 
 NO_LIMITS = Limits()
@@ -69,15 +98,20 @@ LOOSEST_LIMITS = Limits(wide_nodes=False, assumed_iops=False)
 
 _FIELDS_BY_RULE: dict[StandardRule, tuple[str, ...]] = {
     "subscription": ("subscription",),
-    "drives": ("nvme", "min_dwpd", "min_osds", "max_osds"),
+    "bays": ("free_bays", "max_small_drives", "large_drive_bytes"),
+    "drives": ("nvme", "ceph_nvme", "min_dwpd", "min_osds", "max_osds"),
     "restore": ("restore_hours",),
     "switches": ("data_centre_switches",),
+    "servers": ("max_edge_nodes",),
+    "zfs": ("hardware_raid",),
     "array": ("entry_array", "min_array_gbps", "array_bay_fill", "array_iops_fill"),
+    "capacity": ("storage_fill",),
     "headroom": ("memory_fill", "cpu_fill"),
     "cards": ("two_cards",),
     "processors": ("efficiency_cores", "min_ghz"),
     "nodes": ("max_mesh_nodes", "min_ceph_nodes", "two_nodes", "vms_per_node"),
     "ports": ("vm_gbps", "ceph_gbps"),
+    "snapshots": ("preview_snapshots",),
 }
 
 _LIMITS_CACHE = EqualityCache[tuple[DesignStandard, Answers, Rulebook], Limits](maxsize=8)
@@ -137,6 +171,10 @@ class _LimitBuilder:
             subscription="premium" if premium else "standard" if standard else "basic",
             restore_hours=self._restore_hours(),
             data_centre_switches=self.exceeds("standard.data_centre_switches_above"),
+            max_edge_nodes=self.whole("standard.edge_nodes"),
+            hardware_raid=bool(self.value("standard.hardware_raid")),
+            preview_snapshots=bool(self.value("standard.preview_snapshots")),
+            storage_fill=min(Fraction(1), (self.value("standard.storage_fill_today") or 1) * self.growth),
             memory_fill=self._fill("standard.memory_fill_today", "standard.memory_fill"),
             cpu_fill=self._fill("standard.cpu_fill_today", "standard.cpu_fill"),
             two_cards=self.exceeds("standard.two_cards_above"),
@@ -168,6 +206,10 @@ class _LimitBuilder:
         has_nvme_rule = self.value("standard.nvme_above") is not None
         return {
             "nvme": self.exceeds("standard.nvme_above") or (has_databases and has_nvme_rule),
+            "ceph_nvme": self.exceeds("standard.ceph_nvme_above"),
+            "free_bays": self.whole("standard.free_bays") or 0,
+            "max_small_drives": self.whole("standard.small_drives"),
+            "large_drive_bytes": self.whole("standard.large_drive") or 0,
             "min_dwpd": self.value("standard.database_dwpd" if has_databases else "standard.dwpd") or Fraction(0),
             "min_osds": self.whole("standard.osds_minimum") or 0,
             "max_osds": self.whole("standard.osds_maximum"),

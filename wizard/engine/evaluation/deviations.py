@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from fractions import Fraction
 
-from wizard.engine.backup.restore import flash_restore_hours
+from wizard.engine.backup.deviations import missed_backup_limits
 from wizard.engine.choice.planned_networks import BONDED_NETWORKS
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
@@ -23,7 +23,6 @@ from wizard.model.configuration import Configuration
 from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.standard import STANDARD_RULES, SUBSCRIPTION_LEVELS, Deviation, StandardRule, SubscriptionLevel
 from wizard.model.text import Text
-from wizard.model.units import MINUTES_PER_HOUR, ceil_exact
 
 MissedLimits = Iterator[tuple[StandardRule, Text]]
 
@@ -54,16 +53,13 @@ def project_deviations(
 ) -> tuple[Deviation, ...]:
     """Return the rules that the subscriptions and the backup servers do not meet."""
     level = subscription_level(configuration)
-    # Branches restore over their site links, which the design does not choose.
-    hours = None if backup is None or len(configuration.clusters) > 1 else flash_restore_hours(backup, context)
 
     def check(limits: Limits) -> MissedLimits:
         if level is not None and SUBSCRIPTION_LEVELS.index(level) < SUBSCRIPTION_LEVELS.index(limits.subscription):
             text = Text("The subscription level is {level}; the standard asks for {least}.")
             yield "subscription", text.filled(level=level.title(), least=limits.subscription.title())
-        if hours is not None and limits.restore_hours is not None and hours > limits.restore_hours:
-            text = Text("A full restore takes {time:minutes}; the standard allows {most:number} h.")
-            yield "restore", text.filled(time=ceil_exact(hours * MINUTES_PER_HOUR), most=limits.restore_hours)
+        if backup is not None:
+            yield from missed_backup_limits(configuration, backup, limits, context)
 
     return _with_causes(check, context)
 
@@ -94,14 +90,16 @@ def _with_causes(check: Callable[[Limits], MissedLimits], context: Context) -> t
 
 
 def _check_drives(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
+    is_ceph = cluster.shape.storage is StorageKind.CEPH
     for pool in (pool for pool in cluster.node_pools if pool.medium == "flash"):
         drives = [component.part for _, layout in pool.members for component in layout.drives]
-        if limits.nvme and any(drive.kind != "nvme" for drive in drives):
+        weak = next((drive for drive in drives if not limits.allows_flash(drive, is_ceph=is_ceph)), None)
+        if limits.needs_nvme(is_ceph=is_ceph) and any(drive.kind != "nvme" for drive in drives):
             yield Text("The VM drives are not NVMe, which the standard asks for with this workload.")
-        elif (weak := next((drive for drive in drives if not limits.allows_flash(drive)), None)) is not None:
+        elif weak is not None:
             text = Text("The VM drives are rated for {dwpd:number} DWPD; the standard asks for {least:number}.")
             yield text.filled(dwpd=weak.dwpd, least=limits.min_dwpd)
-        counts = [layout.drive_count for _, layout in pool.members if cluster.shape.storage is StorageKind.CEPH]
+        counts = [layout.drive_count for _, layout in pool.members if is_ceph]
         for count in (min(counts), max(counts)) if counts and limits.max_osds is not None else ():
             if not limits.min_osds <= count <= (limits.max_osds or 0):
                 text = Text("A node has {n:OSD|OSDs}; the standard asks for {least} to {most}.")

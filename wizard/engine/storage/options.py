@@ -213,7 +213,7 @@ def _sufficient_pools(
     for drive in with_checkpoints(context.catalogue.drives):
         if not request.accepts_drive(drive) or not is_allowed_by_pins(drive, medium, context):
             continue
-        if medium == "flash" and not context.limits.allows_flash(drive):
+        if medium == "flash" and not context.limits.allows_flash(drive, is_ceph=shape.storage is StorageKind.CEPH):
             continue
         min_drives = request.min_drives(drive)
         if min_drives <= max_drives and min_drives * drive.cents <= budget:
