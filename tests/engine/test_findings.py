@@ -28,6 +28,7 @@ from wizard.model.project import Topology
 from wizard.persistence.catalogues import bundled_catalogue
 
 ADVICE, WARNING, BLOCKER = Level.ADVICE, Level.WARNING, Level.BLOCKER
+ONE_WINDOWS_VM = {"workload": {"groups": [group(count=1, software=["windows-server"]), group()]}}
 SITES = [{"name": "Wien"}, {"name": "Graz"}, {"name": "Linz", "role": "witness"}]
 
 
@@ -260,7 +261,7 @@ FINDING_PAIRS = [
         ADVICE,
         "Windows Server Standard for the current VMs: * cores, licensed per host. The licence desk confirms the count; "
         "client access licences (CALs) are extra.",
-        ("hci-ceph", with_groups(group(software=["windows-server"]), group(count=5))),
+        ("hci-ceph", ONE_WINDOWS_VM | {"licences": {"windows": "per-host"}}),
         ("hci-ceph", with_groups(group())),
     ),
     (
@@ -275,7 +276,21 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "Windows Server would cost less per VM; that needs Software Assurance, also for the CALs.",
+        "This licensing does not use the 16 owned cores of Windows Server Datacenter.",
+        ("hci-ceph", ONE_WINDOWS_VM | {"licences": {"owned": {"windows_datacenter": 16}}}),
+        ("hci-ceph", ONE_WINDOWS_VM | {"licences": {"owned": {"windows_datacenter": 999}}}),
+    ),
+    (
+        WARNING,
+        "The owned licences of Windows Server Standard are counted per VM, which needs Software Assurance for them. If "
+        "they have none, license per host or do not count them.",
+        ("hci-ceph", ONE_WINDOWS_VM | {"licences": {"owned": {"windows_standard": 8}}}),
+        ("hci-ceph", ONE_WINDOWS_VM | {"licences": {"windows": "per-vm", "owned": {"windows_standard": 8}}}),
+    ),
+    (
+        ADVICE,
+        "Licensing per VM holds on any node and for replicas in the same server farm, but only while the licences and "
+        "the CALs have Software Assurance. That of the CALs is not included.",
         ("hci-ceph", with_groups(group(count=1, software=["windows-server"]), group())),
         ("hci-ceph", with_groups(group(count=100, vcpus=1, memory="2 GiB", software=["windows-server"]))),
     ),

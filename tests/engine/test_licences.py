@@ -1,5 +1,6 @@
 """Windows Server and SQL Server licences, checked against resellers' worked examples."""
 
+import random
 from decimal import Decimal
 
 import pytest
@@ -33,10 +34,10 @@ LIST_PRICES = {
 """USD for 16 cores. They are used as pack prices because an eighth of 6,771 is not a whole number of cents."""
 
 
-def calculator_for(*groups, years=3, assurance=0.25, **licences):
+def calculator_for(*groups, years=3, assurance=0.25, windows="per-host", **licences):
     project = make_project(
         workload={"groups": groups},
-        licences=licences,
+        licences={"windows": windows, **licences},
         budget={"subscription_years": years},
         rules={**LIST_PRICES, "licence.assurance_share": assurance},
     )
@@ -67,13 +68,14 @@ def test_licensed_cores_have_a_minimum_and_come_in_pairs(sockets, cores, license
         ((1, 1, 24), 5, 1, 72, 5292),
         ((1, 2, 32), 10, 1, 320, 23_520),
         ((1, 2, 32), 11, 1, 384, 27_084),
-        ((3, 2, 32), 30, 3, 960, 70_560),
-        ((3, 2, 32), 30, 2, 1536, 81_252),
+        ((3, 2, 32), 2, 2, 192, 14_112),
+        ((3, 2, 32), 4, 2, 384, 28_224),
+        ((3, 2, 32), 30, 3, 2880, 81_252),
         ((2, 2, 32), 30, 1, 1920, 54_168),
-        ((3, 1, 32), 30, 2, 768, 40_626),
+        ((3, 1, 32), 30, 2, 1440, 40_626),
     ],
 )
-def test_hosts_get_the_cheaper_edition_for_the_planned_failure(hosts, guests, survivors, standard_cores, price):
+def test_each_host_gets_the_cheaper_edition_for_all_vms(hosts, guests, survivors, standard_cores, price):
     assert licensed_cores(WINDOWS_STANDARD, hosts, guests, survivors) == standard_cores
     assert list_price(calculator_for(group(count=guests, software=WINDOWS)), hosts, survivors) == price
 
@@ -114,6 +116,27 @@ def test_owned_licences_reduce_the_purchase_and_can_change_the_edition(owned, pr
     assert list_price(calculator_for(group(count=3, software=WINDOWS), owned=owned), (1, 2, 8)) == price
 
 
+@pytest.mark.parametrize(("guests", "price"), [(2, 2058), (78, 80_262), (79, 81_252)])
+def test_the_default_is_the_cheaper_method(guests, price):
+    """Per VM, each costs 588 and 75 % for Software Assurance; Datacenter costs 81,252 on these nodes."""
+    calculator = calculator_for(group(count=guests, software=WINDOWS), windows=None)
+    assert list_price(calculator, (3, 2, 32)) == price
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_the_cheapest_method_is_the_lesser_of_both_and_never_falls_with_more_vms_or_cores(seed):
+    pick = random.Random(seed).choice
+    count, vcpus, nodes, cores = pick((1, 2, 9, 10, 40)), pick((2, 9, 32)), pick((1, 2, 5)), pick((8, 17, 48))
+    owned = {"windows_standard": pick((0, 15, 64)), "windows_datacenter": pick((0, 0, 32))}
+
+    def price(windows="cheapest", count=count, cores=cores):
+        calculator = calculator_for(group(count=count, vcpus=vcpus, software=WINDOWS), windows=windows, owned=owned)
+        return list_price(calculator, (nodes, 2, cores))
+
+    assert price() == min(price("per-host"), price("per-vm"))
+    assert price() <= min(price(count=count + 1), price(cores=cores + 1))
+
+
 def windows_project(count=10, **parts):
     return {"workload": {"groups": [group(count=count, software=WINDOWS), group(count=5)], "years": 0}, **parts}
 
@@ -138,7 +161,7 @@ def test_licences_are_beside_the_bill_or_in_it_at_the_same_cost():
     assert beside.comparison_net == billed.comparison_net == billed.price.total_net
     assert billed.bill == (*beside.bill, *beside.separate_licences)
     results = {calculation.key: calculation.result for calculation in beside.calculations}
-    assert (results["licences.cores.windows_standard"], results["licences.packs.windows_standard"]) == (80, 40)
+    assert (results["licences.cores.windows_per_vm"], results["licences.packs.windows_standard"]) == (80, 40)
     assert results["licence_cost_net"] == beside.licence_cost_net
 
 
@@ -167,7 +190,7 @@ def test_a_dearer_processor_with_fewer_cores_wins():
     large = small.model_copy(update={"id": "large", "cores": 32, "threads": 64}).at(Decimal(1))
     catalogue = bundled_catalogue().replaced({"cpus": (small, large)})
     assert small.id not in drop_dominated_parts(catalogue, frozenset()).parts
-    for licences, winner in (({}, small), ({"windows": "per-vm"}, large)):
+    for licences, winner in (({"windows": "per-host"}, small), ({"windows": "per-vm"}, large)):
         design = assess(make_project(**windows_project(licences=licences)), catalogue, bundled_rulebook(), DAY).chosen
         assert design.nodes[0].cpu == winner.id
 
@@ -205,15 +228,18 @@ def test_licences_are_converted_to_the_currency_of_the_offer(in_offer):
     assert design.licence_cost_net == 2 * assessed(project).chosen.licence_cost_net
     (total,) = [calculation for calculation in design.calculations if calculation.key == "licence_cost_net"]
     assert (total.result, total.unit) == (design.licence_cost_net, "CHF")
+    converted, plain = design.windows_licensing, assessed(project).chosen.windows_licensing
+    assert (converted.per_host_net, converted.per_vm_net) == (2 * plain.per_host_net, 2 * plain.per_vm_net)
 
 
 @pytest.mark.slow
 def test_a_fleet_deducts_owned_licences_once():
     groups = [group(count=4, software=WINDOWS, site=site) for site in "AB"]
     parts = {"workload": {"groups": groups}, "sites": [{"name": "A"}, {"name": "B", "role": "branch"}]}
-    design = design_for("fleet", parts)
+    design = design_for("fleet", {**parts, "licences": {"windows": "per-host"}})
     assert design.licence_cost_net == sum(site.design.licence_cost_net for site in design.per_site) > 0
-    owning = design_for("fleet", {**parts, "licences": {"owned": {"windows_standard": 16}, "in_offer": True}})
+    licences = {"windows": "per-host", "owned": {"windows_standard": 16}, "in_offer": True}
+    owning = design_for("fleet", {**parts, "licences": licences})
     assert owning.licence_cost_net == design.licence_cost_net - 8 * Decimal("140.46")
     assert [line.part for line in owning.bill if line.group == "licences"] == ["windows-standard"]
     assert sum("licence desk" in str(finding.text) for finding in owning.findings) == 1
@@ -222,12 +248,14 @@ def test_a_fleet_deducts_owned_licences_once():
 @pytest.mark.slow
 def test_keeping_servers_is_compared_with_their_licences():
     servers = [{"count": 3, "sockets": 2, "cores": 256, "memory": "1 TiB"}]
+    per_host = {"windows": "per-host"}
     existing = {**EXISTING_STORAGE, "servers": servers, "keep_nodes": True}
-    extension = assessed(windows_project(30, existing=existing)).extension
+    assert assessed(windows_project(30, existing=existing)).extension.windows_licensing.method == "per-vm"
+    extension = assessed(windows_project(30, existing=existing, licences=per_host)).extension
     assert extension.licence_cost_net == 3 * 128 * Decimal("808.49")
 
     existing["servers"] = [{**servers[0], "memory": "128 GiB", "memory_type": "DDR5 RDIMM", "free_memory_slots": 16}]
-    assert assessed(windows_project(30, existing=existing)).existing.verdict == "replace"
+    assert assessed(windows_project(30, existing=existing, licences=per_host)).existing.verdict == "replace"
     owned = {"owned": {"windows_datacenter": 768}}
     assert assessed(windows_project(30, existing=existing, licences=owned)).extension.licence_cost_net == 0
 
@@ -240,3 +268,43 @@ def test_purchase_prices_are_converted_only_once():
     project["offer"]["currency"] = currency
     converted = assess(make_project(**project), catalogue, bundled_rulebook(), DAY).chosen
     assert converted.price.total_net == 2 * plain.price.total_net
+
+
+PACK_PER_VM = Decimal("140.46") + 3 * Decimal("35.12")
+
+
+def test_two_windows_vms_among_many_are_licensed_per_vm_unless_the_project_says_otherwise():
+    workload = {"groups": [group(count=200), group(count=2, software=WINDOWS)]}
+    design = design_for("hci-ceph", {"workload": workload})
+    (nodes,) = design.active_nodes
+    windows = design.windows_licensing
+    assert (windows.method, windows.per_vm_net, design.licence_cost_net) == ("per-vm", *[8 * PACK_PER_VM] * 2)
+    assert windows.per_host_net == nodes.count * nodes.cores // 2 * Decimal("140.46")
+    stated = design_for("hci-ceph", {"workload": workload, "licences": {"windows": "per-host"}})
+    assert (stated.windows_licensing.method, stated.windows_licensing.per_vm_net) == ("per-host", windows.per_vm_net)
+    assert stated.licence_cost_net == stated.windows_licensing.per_host_net
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("owned", [0, 20])
+def test_each_cluster_of_a_fleet_gets_its_cheaper_method(owned):
+    groups = [group(count=60, site="A"), group(count=1, software=WINDOWS, site="A")]
+    groups.append(group(count=2, vcpus=16, software=WINDOWS, site="B"))
+    sites = [{"name": "A"}, {"name": "B", "role": "branch", "ha": False, "preferences": {"cpu": "epyc-9124"}}]
+    licences = {"in_offer": True, "owned": {"windows_standard": owned}}
+    design = design_for("fleet", {"workload": {"groups": groups, "years": 0}, "sites": sites, "licences": licences})
+    windows = design.windows_licensing
+    assert windows.method == "mixed"
+    assert design.licence_cost_net < min(windows.per_host_net, windows.per_vm_net)
+    bought = {line.part: line.quantity for line in design.bill if line.group == "licences"}
+    assert bought == {"windows-standard": 2 if owned else 12, "windows-standard-assurance": 2 if owned else 4}
+
+
+@pytest.mark.slow
+def test_replicas_need_licences_per_host_but_not_per_vm():
+    sites = [{"name": "A"}, {"name": "B", "role": "standby"}]
+    design = design_for("fleet", {**windows_project(2), "sites": sites})
+    nodes = (*design.active_nodes, *design.standby_nodes)
+    assert (design.windows_licensing.method, design.licence_cost_net) == ("per-vm", 8 * PACK_PER_VM)
+    packs = sum(one.count * max(16, one.cores) for one in nodes) // 2
+    assert design.windows_licensing.per_host_net == packs * Decimal("140.46")

@@ -10,7 +10,7 @@ from wizard.flow.results import verdict
 from wizard.flow.results.outcome import describe_standard
 from wizard.model.assessment import Assessment, Design, DesignPrice, Finding, JudgedTopology, Storage
 from wizard.model.existing import ExistingAssessment
-from wizard.model.licence_notes import separate_licence_note
+from wizard.model.licence_notes import separate_licence_note, windows_method_note
 from wizard.model.loads import used_share
 from wizard.model.location import location_label
 from wizard.model.measured import total_measured_use
@@ -175,6 +175,8 @@ def _design_lines(design: Design, assessment: Assessment, language: Language) ->
         stale=sum(line.price_stale for line in design.bill),
         day=assessment.priced_on,
     ).render(language)
+    if note := windows_method_note(design, lambda amount: f"{language.estimate(amount)} {design.price.currency}"):
+        yield note.render(language)
     yield from (Text("Deviation: {text}", text=missed.text).render(language) for missed in design.deviations)
     yield from (_finding_line(finding, language) for finding in design.findings)
 

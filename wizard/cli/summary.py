@@ -14,7 +14,7 @@ from wizard.flow.results import verdict
 from wizard.flow.results.outcome import describe_misses, offered_solution_name
 from wizard.model.assessment import Assessment, Design, Finding, Level, NodeSet, SiteDesign
 from wizard.model.cabling import BMC_NETWORK
-from wizard.model.licence_notes import separate_licence_note
+from wizard.model.licence_notes import separate_licence_note, windows_method_note
 from wizard.model.loads import resource_loads, used_share
 from wizard.model.names import LEVEL_LABELS, NETWORK_LABELS, ROLE_LABELS, cluster_label, join_texts
 from wizard.model.pools import describe_capacity, stated_pools, with_pool_name
@@ -243,5 +243,6 @@ def _describe_price(design: Design, assessment: Assessment, language: Language) 
     yield Text("{once:estimate} one-off, {yearly:estimate} per year", once=price.once_net, yearly=price.per_year_net)
     if note := verdict.unpriced_items_note(design.bill):
         yield note
-    if note := separate_licence_note(design, lambda amount: f"{language.estimate(amount)} {price.currency}"):
-        yield note
+    for describe in (separate_licence_note, windows_method_note):
+        if note := describe(design, lambda amount: f"{language.estimate(amount)} {price.currency}"):
+            yield note

@@ -26,6 +26,7 @@ from wizard.model.standby import Standby
 from wizard.model.text import Text
 from wizard.model.topology import ClusterRole, Topology
 from wizard.model.units import Exact, IntOrUnknown
+from wizard.model.windows_licensing import WindowsLicensing
 
 
 @dataclass(frozen=True, slots=True)
@@ -208,6 +209,8 @@ class Design:
     """Whether this is a sent revision that stored no result, so that its hardware was evaluated again."""
     locations: tuple[Location, ...] = ()
     """Every site and room with what it must provide, in the order of the bill. Empty in an older stored result."""
+    windows_licensing: WindowsLicensing | None = None
+    """Null without Windows Server, and for a revision that was sent without this comparison."""
 
     @field_serializer("compute", "storage", "power", mode="wrap")
     def _with_unknown_as_null(self, record: object, serialise: SerializerFunctionWrapHandler):  # type: ignore[no-untyped-def]

@@ -19,6 +19,7 @@ from wizard.model.project import ExtensionKind, Server, Topology
 from wizard.model.runway import Resource as Resource
 from wizard.model.runway import ResourceRunway as ResourceRunway
 from wizard.model.text import Text
+from wizard.model.windows_licensing import WindowsLicensing
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,6 +71,7 @@ class Extension:
     """Whether this is the extension that is offered."""
     design: Annotated[Design | None, Field(exclude=True)] = None
     """The extended cluster. Prices, bill, findings and calculations above are views of it."""
+    windows_licensing: WindowsLicensing | None = None
 
     @classmethod
     def of(cls, design: Design, **description: Any) -> Extension:
@@ -94,6 +96,7 @@ def _design_views(design: Design) -> dict[str, Any]:
         "per_year_net": design.price.per_year_net,
         "price": design.price,
         "licence_cost_net": design.licence_cost_net,
+        "windows_licensing": design.windows_licensing,
         "bill": design.bill,
         "nodes": tuple(node_set for node_set in design.nodes if not node_set.owned),
         "backup": design.backup,

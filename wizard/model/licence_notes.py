@@ -7,6 +7,7 @@ from decimal import Decimal
 
 from wizard.model.commercial import LICENCE_HEADING
 from wizard.model.design import Design
+from wizard.model.names import join_texts
 from wizard.model.text import Text
 
 MoneyFormatter = Callable[[Decimal], str]
@@ -22,9 +23,39 @@ def separate_licence_note(design: Design | None, format_money: MoneyFormatter) -
     return Text("Plus an estimated {amount} for Microsoft licences.", amount=format_money(design.licence_cost_net))
 
 
-def licence_note(design: Design, format_money: MoneyFormatter) -> Text | None:
+def windows_method_note(design: Design | None, format_money: MoneyFormatter) -> Text | None:
+    """Return how Windows Server is licensed and what both methods cost; None without Windows Server.
+
+    If the licences are items, the seller may have changed their prices, so the bill alone states what they cost.
+    """
+    if design is None or (windows := design.windows_licensing) is None:
+        return None
+    if windows.method == "mixed":
+        text = Text(
+            "Each site licenses Windows Server by its cheaper method; all per host would cost an estimated {per_host}, "
+            "all per VM {per_vm}."
+        )
+    elif _has_licence_items(design):
+        text = Text("Windows Server is licensed per VM; per host, it would cost an estimated {per_host}.")
+        if windows.method == "per-host":
+            text = Text("Windows Server is licensed per host; per VM, it would cost an estimated {per_vm}.")
+    elif windows.method == "per-host":
+        text = Text("Windows Server is licensed per host for {per_host}; per VM, it would cost {per_vm}.")
+    else:
+        text = Text("Windows Server is licensed per VM for {per_vm}; per host, it would cost {per_host}.")
+    return text.filled(per_host=format_money(windows.per_host_net), per_vm=format_money(windows.per_vm_net))
+
+
+def licence_note(design: Design, format_money: MoneyFormatter, *, with_methods: bool = True) -> Text | None:
     """Return the note that accompanies the price of a design for which licences must be bought."""
     note = separate_licence_note(design, format_money)
-    if any(line.group == LICENCE_HEADING for line in design.bill):
+    if _has_licence_items(design):
         note = Text("Microsoft licences are listed as items.")
-    return None if note is None else Text("{note} {caveat}", note=note, caveat=LICENCE_CAVEAT)
+    if note is None:
+        return None
+    methods = windows_method_note(design, format_money) if with_methods else None
+    return join_texts(filter(None, (note, methods, LICENCE_CAVEAT)), " ")
+
+
+def _has_licence_items(design: Design) -> bool:
+    return any(line.group == LICENCE_HEADING for line in design.bill)

@@ -185,8 +185,10 @@ def expected_licence_cents(shape, sockets, cores, context):
         total += cents("sql_enterprise", shape.nodes * even(sockets * max(4, cores)))
     else:
         total += cents("sql_enterprise", sum(even(max(4, vcpus)) for vcpus in enterprise))
+    per_vm = cents("windows_standard", sum(even(max(8, vcpus)) for vcpus in windows))
     if not windows or terms.windows == "per-vm":
-        return total + cents("windows_standard", sum(even(max(8, vcpus)) for vcpus in windows))
+        return total + per_vm
     one_set = shape.nodes * max(16, even(sockets * max(8, cores)))
-    sets = -(-len(windows) // (2 * (shape.nodes - shape.failures)))
-    return total + min(cents("windows_datacenter", one_set, 0), cents("windows_standard", sets * one_set, 0))
+    sets = -(-len(windows) // 2)
+    per_host = min(cents("windows_datacenter", one_set, 0), cents("windows_standard", sets * one_set, 0))
+    return total + (per_host if terms.windows == "per-host" else min(per_host, per_vm))

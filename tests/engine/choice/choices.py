@@ -100,9 +100,16 @@ SEARCH_CASES = {
     "Windows Standard, partly owned": (
         Topology.HCI_CEPH,
         {
-            "workload": growing_workload(group(count=12, software=["windows-server"]), group(count=50, vcpus=2)),
-            "licences": {"owned": {"windows_standard": 101, "windows_datacenter": 16}},
+            "workload": growing_workload(group(count=5, software=["windows-server"]), group(count=57, vcpus=2)),
+            "licences": {"windows": "per-host", "owned": {"windows_standard": 101, "windows_datacenter": 16}},
             "preferences": {"max_nodes_per_site": 7},
+        },
+    ),
+    "Windows near the break-even of the methods": (
+        Topology.HCI_CEPH,
+        {
+            "workload": growing_workload(group(count=35, software=["windows-server"]), group(count=30, vcpus=2)),
+            "preferences": {"max_nodes_per_site": 5},
         },
     ),
     "Windows per VM and SQL Server per host": (

@@ -14,7 +14,9 @@ from wizard.cli.summary import build_summary
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer, bundled_sizer
+from wizard.model.answers import with_answers
 from wizard.model.licence_notes import licence_note
+from wizard.model.promised import RACK_UNITS_PATH
 from wizard.model.text import ENGLISH
 
 pytestmark = pytest.mark.slow
@@ -43,10 +45,18 @@ def test_licences_add_to_the_total_only_as_items():
         ("11.0020", 40, "year"),
     ]
     caveat = " The licence desk confirms the count; client access licences (CALs) are extra."
-    assert str(licence_note(beside.sized, str)) == f"Plus an estimated {COST} for Microsoft licences.{caveat}"
-    assert str(licence_note(billed.sized, str)) == f"Microsoft licences are listed as items.{caveat}"
+    per_host = beside.sized.windows_licensing.per_host_net
+    assert str(licence_note(beside.sized, str)) == (
+        f"Plus an estimated {COST} for Microsoft licences. Windows Server is licensed per VM for {COST}; per host, it "
+        f"would cost {per_host}.{caveat}"
+    )
+    assert str(licence_note(billed.sized, str)) == (
+        "Microsoft licences are listed as items. Windows Server is licensed per VM; per host, it would cost an "
+        f"estimated {per_host}.{caveat}"
+    )
     terminal = " ".join(line.strip() for line in build_summary(beside.project, beside.assessment, ENGLISH).lines)
     assert "Plus an estimated 9,833 EUR for Microsoft licences." in terminal
+    assert f"per VM for 9,833 EUR; per host, it would cost {per_host:,.0f} EUR." in terminal
 
 
 @pytest.mark.parametrize("in_offer", [False, True])
@@ -70,8 +80,42 @@ def test_pdf_and_workbook_state_the_cost_beside_the_offer(tmp_path):
     path = tmp_path / "project.json"
     path.write_text(windows_project().model_dump_json(exclude_defaults=True), encoding="utf-8")
     assert main(["quote", str(path), "--out", str(tmp_path)]) == 0
-    note = "Plus an estimated 9,832.80 EUR for Microsoft licences. The licence desk confirms the count"
+    note = "Plus an estimated 9,832.80 EUR for Microsoft licences. Windows Server is licensed per VM for 9,833 EUR; per host,"
     cells = openpyxl.load_workbook(next(tmp_path.glob("*.xlsx"))).worksheets[0].iter_rows(values_only=True)
     assert any(note in " ".join(str(value).split()) for row in cells for value in row)
     with closing(pypdfium2.PdfDocument(next(tmp_path.glob("*.pdf")))) as pdf:
         assert note.replace("9,832.80", "9,833") in " ".join(pdf[0].get_textpage().get_text_range().split())
+
+
+def licence_items(offer):
+    return {line.part: (line.quantity, str(line.because)) for line in offer.sized.bill if line.group == "licences"}
+
+
+def test_a_new_offer_for_sent_hardware_keeps_the_method_of_its_items():
+    project = sent(windows_project(windows="cheapest", in_offer=True))
+    assert set(licence_items(offer_of(project))) == {"windows-standard", "windows-standard-assurance"}
+    dear = Sizer(SIZER.catalogue, SIZER.rulebook.with_changes({"licence.assurance_share": 1}))
+    assert offer_of(windows_project(windows="cheapest"), dear).sized.windows_licensing.method == "per-host"
+    again = offer_of(with_answers(project, {"title": "Again"}), dear)
+    assert (again.sized.windows_licensing.method, licence_items(again)) == ("per-vm", licence_items(offer_of(project)))
+
+
+@pytest.mark.parametrize("changes", [{}, {"title": "Again"}])
+def test_a_revision_of_an_earlier_release_keeps_its_count_for_evenly_spread_vms(changes):
+    """Two VMs need one set on each node by either count, so four VMs were sold with the items of two."""
+
+    def project_with(count, windows):
+        groups = [group(count=count, software=["windows-server"]), group(count=10 - count)]
+        pins = {"topology": "hci-ceph", "nodes_per_site": 3, "cpu": "epyc-9124"}
+        return make_project(
+            workload={"groups": groups}, licences={"windows": windows, "in_offer": True}, preferences=pins
+        )
+
+    revision, asked = sent(project_with(2, "per-host")).revisions[0], project_with(4, None)
+    asked = asked.model_copy(update={"offer": revision.asked.offer})
+    promised = {path: value for path, value in revision.promised.items() if path != RACK_UNITS_PATH}
+    earlier = revision.model_copy(update={"asked": asked, "promised": promised, "result": None})
+    offer = offer_of(with_answers(asked.model_copy(update={"revisions": (earlier,)}), changes))
+    assert licence_items(offer) == {"windows-standard": (24, "48 cores, licensed per host")}
+    assert (offer.total_net, offer.sized.windows_licensing) == (revision.total_net, None)
+    assert any("evenly spread" in str(finding.text) for finding in offer.sized.findings)

@@ -35,6 +35,11 @@ def test_the_card_appears_with_licensed_software_and_the_cost_beside_the_price(o
 
     choose_software("SQL Standard", "Windows Server")
     assert person.session.project.workload.groups[0].software == ("windows-server",)
+    assert card.findChild(QWidget, "licences.windows").findChild(ComboBox).currentText() == "cheapest"
+    assert "Windows Server is licensed per VM for 9,833\xa0EUR; per host, it would cost" in person.words(card)
+    person.choose("licences.windows", "per host")
+    person.wait()
+    assert "per VM, it would cost 9,833\xa0EUR." in person.words(card)
     person.choose("licences.windows", "per VM")
     person.fill("licences.owned.windows_standard", "60")
     person.wait()
@@ -52,7 +57,9 @@ def test_the_guided_result_states_the_licence_cost_beside_the_price(open_window)
     person.go(StepId.RECOMMENDATION)
     person.wait()
     card = person.window.findChild(PlainResultPage).price_card
-    assert "Plus an estimated 9,832.80\u00a0EUR for Microsoft licences. The licence desk confirms" in person.words(card)
+    assert "Plus an estimated 9,832.80\u00a0EUR for Microsoft licences. Windows Server is licensed" in person.words(
+        card
+    )
     person.session.open(make_project(workload={"groups": [group()]}), None)
     person.session.set_plain(plain=True)
     person.go(StepId.RECOMMENDATION)

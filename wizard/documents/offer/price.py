@@ -53,7 +53,7 @@ def price_chapters(source: DocumentSource) -> Iterable[Block]:
 
 def licence_notes(source: DocumentSource) -> Iterator[str]:
     """Yield the note on Microsoft licences. A bid states no amount beside its price."""
-    note = licence_note(source.offer.sized, source.formatter.estimate)
+    note = licence_note(source.offer.sized, source.formatter.estimate, with_methods=not source.is_bid)
     if note is not None and not (source.is_bid and source.offer.sized.separate_licences):
         yield source.formatter.render(note)
 

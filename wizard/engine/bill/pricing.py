@@ -23,6 +23,7 @@ from wizard.model.promised import LICENCE_COST_PATH
 from wizard.model.selling import NO_EDIT, line_edits, markup_ratio, selling_price
 from wizard.model.shares import line_keys
 from wizard.model.text import Text
+from wizard.model.windows_licensing import WindowsLicensing
 
 _BILL_GROUP_BY_PART_LIST = {
     "switches": "network",
@@ -203,8 +204,18 @@ class OfferPrices:
             replace(site, design=self._reprice(site.design, site_edits))
             for site, site_edits in zip(design.per_site, _edits_by_site(design.per_site, edited), strict=True)
         )
-        licences = tuple(self._reprice_line(line, NO_EDIT, design.price.currency) for line in design.separate_licences)
-        return with_bill(replace(design, separate_licences=licences), lines, self.offer_currency, sites)
+        return with_bill(self._with_repriced_licences(design), lines, self.offer_currency, sites)
+
+    def _with_repriced_licences(self, design: Design) -> Design:
+        """Return a design with the licences that are stated beside its bill at these prices."""
+
+        def repriced(lines: Iterable[BillLine]) -> tuple[BillLine, ...]:
+            return tuple(self._reprice_line(line, NO_EDIT, design.price.currency) for line in lines)
+
+        if (windows := design.windows_licensing) is not None:
+            per_host, per_vm = repriced(windows.per_host_lines), repriced(windows.per_vm_lines)
+            windows = WindowsLicensing.of(windows.method, per_host, per_vm, design.price.years)
+        return replace(design, separate_licences=repriced(design.separate_licences), windows_licensing=windows)
 
     def reprice_existing(self, assessment: ExistingAssessment) -> ExistingAssessment:
         """Return an assessment of existing servers with its extensions at these prices."""

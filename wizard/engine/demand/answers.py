@@ -117,6 +117,8 @@ class Answers:
     """The data sites that one cluster of a fleet spans."""
     syncs_standby_only: bool = False
     """Whether the off-site backup exists only for the standby site, and leaves out the groups that do not go there."""
+    spreads_windows_vms: bool = False
+    """Whether Windows Server Standard is counted for evenly spread VMs, as in a revision of release 0.2.0."""
 
     @property
     def groups(self) -> tuple[GuestGroup, ...]:

@@ -32,7 +32,7 @@ from wizard.engine.evaluation.locations import ClusterSite, LocationPlanner
 from wizard.engine.evaluation.node_sets import auxiliary_node_sets, cluster_node_sets
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.runway import backup_runway, resource_runways
-from wizard.engine.licences.items import plan_licences, record_host_licences
+from wizard.engine.licences.items import PlannedLicences, plan_licences, record_cluster_licences
 from wizard.engine.network.cabling import describe_redundancy
 from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
 from wizard.engine.network.links import diagram_links
@@ -71,6 +71,7 @@ from wizard.model.runway import ResourceRunway
 from wizard.model.standard import Deviation
 from wizard.model.standby import Standby
 from wizard.model.text import Text
+from wizard.model.windows_licensing import WindowsLicensing
 
 
 def build_design(
@@ -135,7 +136,7 @@ def build_design(
 
 def _record_node_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> None:
     record_anti_affinity_nodes(cluster.shape, context, ledger)
-    record_host_licences(cluster, context, ledger)
+    record_cluster_licences(cluster, context, ledger)
     draws = [draw for group, _ in cluster.kinds if (draw := group_power_draw(group)) is not None]
     if draws:
         highest = max(draws, key=lambda draw: draw.value(context.rules)) if len(draws) > 1 else draws[0]
@@ -284,8 +285,8 @@ def complete_design(
 ) -> Design:
     """Add the QDevice host, the backup servers, the bill and the project-wide checks to the clusters' figures."""
     answers, parts = context.answers, configuration.parts()
-    licence_items, licence_findings = plan_licences(figures.per_site, context, ledger) if figures.nodes else ([], ())
-    licences, currency = build_bill(licence_items, context), context.catalogue.currency
+    planned = plan_licences(figures.per_site, context, ledger) if figures.nodes else PlannedLicences()
+    licences, currency = build_bill(planned.items, context), context.catalogue.currency
     licence_cost, licence_calculations = total_licences(licences, currency, answers.subscription_years)
     ledger.add_calculations(licence_calculations)
     own_nodes = () if figures.per_site else figures.nodes
@@ -300,7 +301,7 @@ def complete_design(
     findings = (
         *figures.findings,
         *check_site_targets(recovery, context),
-        *licence_findings,
+        *planned.findings,
         *as_blockers(backup_violations(configuration.backup, backup, context)),
         *as_blockers(quorum_cable_violations(configuration, context)),
         *check_cable_runs(runs.cables, machines, parts, context, cabled_locations),
@@ -342,5 +343,13 @@ def complete_design(
         runway=runway,
         licence_cost_net=licence_cost,
         separate_licences=() if answers.licences.in_offer else licences,
+        windows_licensing=_compare_windows_methods(planned, context),
         deviations=in_rule_order((*figures.deviations, *project_deviations(configuration, backup_design, context))),
     )
+
+
+def _compare_windows_methods(planned: PlannedLicences, context: Context) -> WindowsLicensing | None:
+    if planned.windows_method is None:
+        return None
+    per_host, per_vm = (build_bill(items, context) for items in (planned.per_host_items, planned.per_vm_items))
+    return WindowsLicensing.of(planned.windows_method, per_host, per_vm, context.answers.subscription_years)

@@ -20,7 +20,8 @@ from wizard.engine.fleet.findings import as_standby_findings, check_fleet, merge
 from wizard.engine.fleet.replication import with_backup_sync
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.fleet.site_cache import cached_for_site, site_key
-from wizard.engine.licences.items import LICENCE_FINDING_RULES, is_purchase_calculation
+from wizard.engine.licences.findings import LICENCE_FINDING_RULES
+from wizard.engine.licences.items import is_purchase_calculation
 from wizard.model.assessment import Compute, Design, Quorum, Recovery, SiteDesign, Storage
 from wizard.model.bought import PartSource
 from wizard.model.calculation import with_site_prefix

@@ -1,11 +1,12 @@
 """The cores to license and their cost, for both the search and the evaluation.
 
-A host licence is tied to the machine. VMs can move, so each node is counted with all that it may ever run.
+A host licence is tied to the machine, and may be reassigned only every 90 days. HA and live migration can put any VM on
+any node, so each node is counted with all licensed VMs of its cluster.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -18,7 +19,7 @@ from wizard.model.servers import ASSUMED_SOCKETS
 
 
 class Edition(NamedTuple):
-    """A product that is sold in packs of cores. ``key`` is its field in the owned licences."""
+    """A product that is sold in packs of cores. For those in ``EDITIONS``, ``key`` is a field of the owned licences."""
 
     key: str
     software: Software
@@ -44,10 +45,19 @@ SQL_ENTERPRISE = Edition(
     "sql_enterprise", "sql-server-enterprise", "SQL Server Enterprise", "sql.enterprise_price", "sql.pack_cores"
 )
 EDITIONS = (WINDOWS_STANDARD, WINDOWS_DATACENTER, SQL_STANDARD, SQL_ENTERPRISE)
+WINDOWS_PER_VM = WINDOWS_STANDARD._replace(key="windows_per_vm")
+"""The same product as Standard per host, but counted by vCPU and with Software Assurance."""
+WINDOWS_METHODS: Mapping[str, tuple[Edition, ...]] = {
+    "per-host": (WINDOWS_DATACENTER, WINDOWS_STANDARD),
+    "per-vm": (WINDOWS_PER_VM,),
+    "cheapest": (WINDOWS_DATACENTER, WINDOWS_STANDARD, WINDOWS_PER_VM),
+}
+"""What each method chooses from. At equal cost the first wins, which needs no Software Assurance."""
 
 _SOCKET_CORES_TERM = "ceil(sockets * max(socket_least, cores) / pack) * pack"
 DATACENTER_FORMULA = Formula(f"nodes * max(host_least, {_SOCKET_CORES_TERM})")
-STANDARD_FORMULA = Formula(f"nodes * ceil(ceil(guests / survivors) / per_set) * max(host_least, {_SOCKET_CORES_TERM})")
+STANDARD_FORMULA = Formula(f"nodes * ceil(guests / per_set) * max(host_least, {_SOCKET_CORES_TERM})")
+_SPREAD_FORMULA = Formula(f"nodes * ceil(ceil(guests / survivors) / per_set) * max(host_least, {_SOCKET_CORES_TERM})")
 SQL_HOST_FORMULA = Formula(f"nodes * {_SOCKET_CORES_TERM}")
 PER_VM_FORMULA = Formula("guests * ceil(max(least, vcpus) / pack) * pack")
 PACKS_FORMULA = Formula("ceil(max(0, sum(cores) - owned) / pack)")
@@ -73,9 +83,17 @@ class Hosts(NamedTuple):
 
 
 ClusterCores = Mapping[Edition, int]
-"""The cores that one cluster needs of each edition that can be licensed per host."""
+"""The cores that one cluster needs of each edition that it can choose."""
 RequiredCores = dict[Edition, list[int]]
 """The cores to license of each chosen edition: per cluster, or per VM size."""
+
+
+class Purchase(NamedTuple):
+    """The packs of an edition to buy, and those of them that need Software Assurance, if any do."""
+
+    edition: Edition
+    packs: BoundFormula
+    assured_packs: BoundFormula | None
 
 
 class LicenceCalculator:
@@ -84,15 +102,19 @@ class LicenceCalculator:
     def __init__(self, context: Context) -> None:
         self._rules, self._answers, self._guests = context.rules, context.answers, context.demand.licensed
         terms = context.answers.licences
-        per_host = {WINDOWS_STANDARD: terms.windows, SQL_ENTERPRISE: terms.sql_enterprise}
-        per_host[WINDOWS_DATACENTER] = terms.windows
         used = [edition for edition in EDITIONS if self.guest_count(edition)]
-        self.host_editions = tuple(edition for edition in used if per_host.get(edition) == "per-host")
-        self.vm_editions = tuple(
-            edition for edition in used if edition not in (*self.host_editions, WINDOWS_DATACENTER)
+        self.has_windows = WINDOWS_STANDARD in used
+        sql = [edition for edition in used if edition.software != "windows-server"]
+        self.sql_host_editions = tuple(
+            edition for edition in sql if edition is SQL_ENTERPRISE and terms.sql_enterprise == "per-host"
         )
+        self.sql_vm_editions = tuple(edition for edition in sql if edition not in self.sql_host_editions)
+        may_be_per_host = self.has_windows and terms.windows != "per-vm"
+        self.host_editions = (*(WINDOWS_METHODS["per-host"] if may_be_per_host else ()), *self.sql_host_editions)
+        """The editions that make the cost depend on the nodes' cores."""
         self._vm_cores = {
-            edition: [amount.value(self._rules) for amount in self.vm_formulas(edition)] for edition in self.vm_editions
+            edition: [amount.value(self._rules) for amount in self.vm_formulas(edition)]
+            for edition in (*self.sql_vm_editions, WINDOWS_PER_VM)
         }
         self._pack_cents = {edition: self._term_cents(edition) for edition in used}
         self._cluster_cents: dict[tuple[tuple[Hosts, ...], int], int] = {}
@@ -102,7 +124,10 @@ class LicenceCalculator:
         return sum(guests.number for guests in self._guests if guests.software == edition.software)
 
     def host_formula(self, edition: Edition, hosts: Hosts, survivors: int) -> BoundFormula:
-        """Return the cores to license on some nodes of a cluster that has ``survivors`` after the planned failure."""
+        """Return the cores to license on some nodes of a cluster.
+
+        ``survivors``, the nodes left after the planned failure, matter only to the count of an earlier release.
+        """
         given = {
             "nodes": (hosts.nodes, "nodes"),
             "sockets": (hosts.sockets, "sockets"),
@@ -112,12 +137,14 @@ class LicenceCalculator:
             return BoundFormula(SQL_HOST_FORMULA, given, socket_least="sql.socket_cores", pack="sql.pack_cores")
         if edition is WINDOWS_DATACENTER:
             return BoundFormula(DATACENTER_FORMULA, given, **_WINDOWS_HOST_RULES)
-        given |= {"guests": (self.guest_count(edition), "guests"), "survivors": (max(1, survivors), "nodes")}
-        return BoundFormula(STANDARD_FORMULA, given, per_set="windows.guests_per_set", **_WINDOWS_HOST_RULES)
+        given["guests"], formula = (self.guest_count(edition), "guests"), STANDARD_FORMULA
+        if self._answers.spreads_windows_vms:
+            given["survivors"], formula = (max(1, survivors), "nodes"), _SPREAD_FORMULA
+        return BoundFormula(formula, given, per_set="windows.guests_per_set", **_WINDOWS_HOST_RULES)
 
     def vm_formulas(self, edition: Edition) -> list[BoundFormula]:
         """Return the cores to license per VM, for each number of vCPUs."""
-        least = "windows.guest_cores" if edition is WINDOWS_STANDARD else "sql.guest_cores"
+        least = "windows.guest_cores" if edition is WINDOWS_PER_VM else "sql.guest_cores"
         return [
             BoundFormula(
                 PER_VM_FORMULA,
@@ -134,62 +161,85 @@ class LicenceCalculator:
         cores: int = getattr(self._answers.licences.owned, edition.key)
         return cores
 
-    def packs_formula(self, edition: Edition, cores: Sequence[int]) -> BoundFormula:
-        """Return the packs to buy after deducting the owned licences."""
-        given = {"cores": (list(cores), "cores"), "owned": (self.owned_cores(edition), "cores")}
-        return BoundFormula(PACKS_FORMULA, given, pack=edition.pack_rule)
-
-    def needs_assurance(self, edition: Edition) -> bool:
-        """Return whether an edition needs Software Assurance; only Windows Server per host does not."""
-        return edition.software != "windows-server" or edition in self.vm_editions
+    def purchases(self, required: RequiredCores) -> Iterator[Purchase]:
+        """Yield what to buy of each edition. Owned licences go first to the hosts, where they need no assurance."""
+        for edition in EDITIONS:
+            plain, assured = [], required.get(edition, [])
+            if edition.software == "windows-server":
+                plain, assured = assured, required.get(WINDOWS_PER_VM, []) if edition is WINDOWS_STANDARD else []
+            if plain or assured:
+                owned = self.owned_cores(edition)
+                packs = _packs_formula(edition, [*plain, *assured], owned)
+                some = _packs_formula(edition, assured, max(0, owned - sum(plain))) if plain and assured else packs
+                yield Purchase(edition, packs, some if assured else None)
 
     def pack_prices(self, edition: Edition) -> tuple[Decimal, Decimal]:
-        """Return the price of one pack, and that of its Software Assurance per year, which may be zero."""
+        """Return the price of one pack, and that of its Software Assurance per year."""
         price = self._rules(edition.price_rule)
-        share = self._rules("licence.assurance_share") if self.needs_assurance(edition) else 0
-        return to_cents(price), to_cents(price * share)
+        return to_cents(price), to_cents(price * self._rules("licence.assurance_share"))
 
-    def _term_cents(self, edition: Edition) -> int:
+    def _term_cents(self, edition: Edition) -> tuple[int, int]:
         once, yearly = self.pack_prices(edition)
-        return integer_cents(once + self._answers.subscription_years * yearly)
+        return integer_cents(once), integer_cents(self._answers.subscription_years * yearly)
 
     def required_cores(self, clusters: Sequence[ClusterCores]) -> RequiredCores:
-        """Return the cheapest way to license some clusters, each of which has one Windows Server edition."""
-        required = dict(self._vm_cores)
-        if SQL_ENTERPRISE in self.host_editions:
-            required[SQL_ENTERPRISE] = [cores[SQL_ENTERPRISE] for cores in clusters if SQL_ENTERPRISE in cores]
-        windows = [cores for cores in clusters if WINDOWS_STANDARD in cores]
-        editions = (WINDOWS_DATACENTER, WINDOWS_STANDARD)
-        cheaper = [min(editions, key=lambda edition: cores[edition] * self._pack_cents[edition]) for cores in windows]
+        """Return the cheapest way to license some clusters by the project's methods."""
+        required = self.windows_cores(clusters, self._answers.licences.windows)
+        required |= {edition: self._vm_cores[edition] for edition in self.sql_vm_editions}
+        for edition in self.sql_host_editions:
+            required[edition] = [cores[edition] for cores in clusters if edition in cores]
+        return required
+
+    def windows_cores(self, clusters: Sequence[ClusterCores], method: str) -> RequiredCores:
+        """Return the cheapest way to license Windows Server by a method, with one edition in each cluster."""
+        if not self.has_windows:
+            return {}
+        editions, windows = WINDOWS_METHODS[method], [cores for cores in clusters if WINDOWS_PER_VM in cores]
+        per_host = [edition for edition in editions if edition is not WINDOWS_PER_VM]
         # Owned licences can make one edition for all clusters cheaper than the cheaper edition of each.
-        choices = (cheaper, *([edition] * len(windows) for edition in editions))
-        return min((_by_edition(choice, windows) | required for choice in choices), key=self.cents)
+        choices = [_by_edition([edition] * len(windows), windows) for edition in per_host]
+        if per_host and len(windows) > 1:
+            choices.insert(0, self._cheapest_of_each(windows, per_host))
+        if WINDOWS_PER_VM in editions:
+            choices.append({WINDOWS_PER_VM: self._vm_cores[WINDOWS_PER_VM]})
+            # A VM that can fail over to another cluster is counted in both, which must then share one method.
+            is_separable = sum(cores[WINDOWS_PER_VM] for cores in windows) == sum(self._vm_cores[WINDOWS_PER_VM])
+            if per_host and len(windows) > 1 and is_separable:
+                choices += (self._cheapest_of_each(windows, (edition, WINDOWS_PER_VM)) for edition in per_host)
+                choices.append(self._cheapest_of_each(windows, editions))
+        return min(choices, key=self.cents)
+
+    def _cheapest_of_each(self, clusters: Sequence[ClusterCores], editions: Sequence[Edition]) -> RequiredCores:
+        per_pack = {edition: self._pack_cents[edition][0] for edition in WINDOWS_METHODS["per-host"]}
+        per_pack[WINDOWS_PER_VM] = sum(self._pack_cents[WINDOWS_STANDARD])
+        cheapest = (min(editions, key=lambda edition: cores[edition] * per_pack[edition]) for cores in clusters)
+        return _by_edition(cheapest, clusters)
 
     def cents(self, required: RequiredCores) -> int:
         """Return the cost of the licences to buy, with Software Assurance over the offer's years [cents]."""
-        return sum(
-            self.packs_formula(edition, cores).value(self._rules) * self._pack_cents[edition]
-            for edition, cores in required.items()
-        )
+        total = 0
+        for edition, packs, assured_packs in self.purchases(required):
+            licence, assurance = self._pack_cents[edition]
+            total += packs.value(self._rules) * licence
+            total += 0 if assured_packs is None else assured_packs.value(self._rules) * assurance
+        return total
 
     def cluster_cents(self, hosts: tuple[Hosts, ...], survivors: int) -> int:
-        """Return the licence cost of one cluster [cents]. More cores never cost less."""
+        """Return the licence cost of one cluster [cents]. More cores or VMs never cost less."""
         key = (hosts, survivors)
         if key not in self._cluster_cents:
             cores = {
                 edition: sum(self.host_formula(edition, nodes, survivors).value(self._rules) for nodes in hosts)
                 for edition in self.host_editions
             }
+            cores[WINDOWS_PER_VM] = sum(self._vm_cores[WINDOWS_PER_VM])
             self._cluster_cents[key] = self.cents(self.required_cores([cores]))
         return self._cluster_cents[key]
 
-    @property
-    def owned_cents(self) -> int:
-        """The most that the owned licences can save [cents]."""
-        return sum(
-            -(-self.owned_cores(edition) // self._rules.whole(edition.pack_rule)) * cents
-            for edition, cents in self._pack_cents.items()
-        )
+
+def _packs_formula(edition: Edition, cores: Sequence[int], owned: int) -> BoundFormula:
+    given = {"cores": (list(cores), "cores"), "owned": (owned, "cores")}
+    return BoundFormula(PACKS_FORMULA, given, pack=edition.pack_rule)
 
 
 def _by_edition(editions: Iterable[Edition], clusters: Iterable[ClusterCores]) -> RequiredCores:

@@ -1,11 +1,11 @@
-"""The licences of an evaluated design: their recorded calculations, bill items and findings."""
+"""The licences of an evaluated design: their recorded calculations and bill items."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from wizard.engine.bill_item import BillItem
 from wizard.engine.cluster import ResolvedCluster
@@ -13,25 +13,25 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.licences.calculator import (
-    EDITIONS,
-    WINDOWS_STANDARD,
+    WINDOWS_METHODS,
+    WINDOWS_PER_VM,
     ClusterCores,
     Edition,
     Hosts,
     LicenceCalculator,
+    Purchase,
     RequiredCores,
 )
-from wizard.model.assessment import Finding, Level, SiteDesign
+from wizard.engine.licences.findings import check_licences, describe_cores
+from wizard.model.assessment import Finding, SiteDesign
 from wizard.model.calculation import Calculation, with_site_prefix
 from wizard.model.catalogue import Part, Price
 from wizard.model.commercial import LICENCE_HEADING
-from wizard.model.licence_notes import LICENCE_CAVEAT
 from wizard.model.promised import LICENCE_COST_PATH
 from wizard.model.text import Text
+from wizard.model.windows_licensing import WindowsMethod
 
-WINDOWS_RULE, SQL_RULE, PRICE_RULE = "windows.host_cores", "sql.guest_cores", "licence.assurance_share"
-LICENCE_FINDING_RULES = (WINDOWS_RULE, SQL_RULE, PRICE_RULE)
-"""The rules of the licence findings, which a fleet states once for all sites."""
+ASSURANCE_SUFFIX = "-assurance"
 _PACKS_KEY = "licences.packs"
 
 
@@ -46,6 +46,8 @@ def is_purchase_calculation(calculation: Calculation) -> bool:
 
 def _record_cores(edition: Edition, amounts: Sequence[BoundFormula], ledger: Ledger) -> int:
     key, title = _cores_key(edition), Text("Cores to license for {edition}", edition=edition.name)
+    if edition is WINDOWS_PER_VM:
+        title = Text("Cores to license per VM for {edition}", edition=edition.name)
     if len(amounts) == 1:
         total: int = ledger.record_amount(key, title, amounts[0], "cores")
         return total
@@ -53,14 +55,21 @@ def _record_cores(edition: Edition, amounts: Sequence[BoundFormula], ledger: Led
     return ledger.record_figure(key, title, "sum(groups)", "cores", {"groups": (cores, "cores")})
 
 
-def record_host_licences(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> None:
-    """Record the cores that a cluster needs of each edition that can be licensed per host."""
+def record_cluster_licences(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> None:
+    """Record the cores that a cluster needs of each edition that it can choose, or that is compared with its choice."""
     if not context.demand.licensed:
         return
     calculator, survivors = LicenceCalculator(context), cluster.shape.survivors
-    for edition in calculator.host_editions:
-        amounts = [calculator.host_formula(edition, Hosts.of(group), survivors) for group, _ in cluster.kinds]
+    for edition in _cluster_editions(calculator):
+        if edition is WINDOWS_PER_VM:
+            amounts = calculator.vm_formulas(edition)
+        else:
+            amounts = [calculator.host_formula(edition, Hosts.of(group), survivors) for group, _ in cluster.kinds]
         _record_cores(edition, amounts, ledger)
+
+
+def _cluster_editions(calculator: LicenceCalculator) -> tuple[Edition, ...]:
+    return *(WINDOWS_METHODS["cheapest"] if calculator.has_windows else ()), *calculator.sql_host_editions
 
 
 def _recorded_cores(calculations: Iterable[Calculation], editions: Iterable[Edition]) -> ClusterCores:
@@ -68,52 +77,81 @@ def _recorded_cores(calculations: Iterable[Calculation], editions: Iterable[Edit
     return {by_key[calculation.key]: calculation.figure for calculation in calculations if calculation.key in by_key}
 
 
-def plan_licences(
-    sites: Sequence[SiteDesign], context: Context, ledger: Ledger
-) -> tuple[list[BillItem], tuple[Finding, ...]]:
-    """Return the licences to buy, and the findings that explain them.
+class PlannedLicences(NamedTuple):
+    """The licences to buy, the findings that explain them, and what each method for Windows Server would need."""
+
+    items: Sequence[BillItem] = ()
+    findings: tuple[Finding, ...] = ()
+    windows_method: WindowsMethod | None = None
+    per_host_items: Sequence[BillItem] = ()
+    per_vm_items: Sequence[BillItem] = ()
+
+
+def plan_licences(sites: Sequence[SiteDesign], context: Context, ledger: Ledger) -> PlannedLicences:
+    """Return the licences of a cluster or a fleet.
 
     Parameters
     ----------
     sites
-        The sites of a fleet. If there are none, the ledger has the cluster's :func:`record_host_licences`.
+        The sites of a fleet. If there are none, the ledger has the cluster's :func:`record_cluster_licences`.
     context
         The project's answers and demand, and the rules with the prices.
     ledger
         Records the calculations.
     """
     if not context.demand.licensed:
-        return [], ()
+        return PlannedLicences()
     calculator = LicenceCalculator(context)
+    editions = _cluster_editions(calculator)
     clusters: list[ClusterCores] = [
         {
             edition: with_site_prefix(cores, number)
-            for edition, cores in _recorded_cores(site.design.calculations, calculator.host_editions).items()
+            for edition, cores in _recorded_cores(site.design.calculations, editions).items()
         }
         for number, site in enumerate(sites, start=1)
         for _ in range(site.count)
-    ] or [_recorded_cores(ledger.calculations, calculator.host_editions)]
-    required = calculator.required_cores(clusters)
-    for edition in calculator.vm_editions:
+    ] or [_recorded_cores(ledger.calculations, editions)]
+    required = {edition: cores for edition, cores in calculator.required_cores(clusters).items() if cores}
+    method = _windows_method(required)
+    for edition in calculator.sql_vm_editions:
         required[edition] = [_record_cores(edition, calculator.vm_formulas(edition), ledger)]
-    required = {edition: required[edition] for edition in EDITIONS if required.get(edition)}
-    items = [
-        item for edition, cores in required.items() for item in _items(edition, cores, calculator, context, ledger)
-    ]
-    findings = (
-        *(_describe_edition(edition, sum(cores), calculator, context) for edition, cores in required.items()),
-        *_check_per_vm_saving(required, calculator, context),
-        *_check_price_currency(required, context),
+    if method == "per-vm" and sites:
+        required[WINDOWS_PER_VM] = [_record_cores(WINDOWS_PER_VM, calculator.vm_formulas(WINDOWS_PER_VM), ledger)]
+    elif method == "per-vm":
+        required[WINDOWS_PER_VM] = [clusters[0][WINDOWS_PER_VM]]
+    findings = tuple(check_licences(required, calculator, context))
+    items = _all_items(required, calculator, context, ledger)
+    if method is None or context.answers.spreads_windows_vms:
+        return PlannedLicences(items, findings)
+    per_host, per_vm = (
+        _all_items(calculator.windows_cores(clusters, one), calculator, context, Ledger(context.rules))
+        for one in ("per-host", "per-vm")
     )
-    return items, findings
+    return PlannedLicences(items, findings, method, per_host, per_vm)
+
+
+def _windows_method(required: RequiredCores) -> WindowsMethod | None:
+    is_per_host = any(edition in required for edition in WINDOWS_METHODS["per-host"])
+    if WINDOWS_PER_VM in required:
+        return "mixed" if is_per_host else "per-vm"
+    return "per-host" if is_per_host else None
+
+
+def _all_items(
+    required: RequiredCores, calculator: LicenceCalculator, context: Context, ledger: Ledger
+) -> list[BillItem]:
+    purchases = calculator.purchases(required)
+    return [item for one in purchases for item in _items(one, required, calculator, context, ledger)]
 
 
 def _items(
-    edition: Edition, cores: Sequence[int], calculator: LicenceCalculator, context: Context, ledger: Ledger
+    purchase: Purchase, required: RequiredCores, calculator: LicenceCalculator, context: Context, ledger: Ledger
 ) -> Iterator[BillItem]:
-    """Yield the packs of an edition and, if it needs that, their Software Assurance."""
-    title = Text("Licence packs to buy for {edition}", edition=edition.name)
-    packs = ledger.record_amount(f"{_PACKS_KEY}.{edition.key}", title, calculator.packs_formula(edition, cores), "")
+    """Yield the packs of an edition and, if they need that, their Software Assurance."""
+    edition, key = purchase.edition, f"{_PACKS_KEY}.{purchase.edition.key}"
+    packs = ledger.record_amount(
+        key, Text("Licence packs to buy for {edition}", edition=edition.name), purchase.packs, ""
+    )
     rule, pack_cores = context.rules[edition.price_rule], context.rules.whole(edition.pack_rule)
     is_default = rule.changed_from is None
 
@@ -126,57 +164,21 @@ def _items(
             confidence="C" if is_default else "A",
             indicative=is_default,
         )
-        return Part(id=edition.key.replace("_", "-") + suffix, vendor="Microsoft", name=edition.name, price=price)
+        return Part(id=part_id(edition) + suffix, vendor="Microsoft", name=edition.name, price=price)
 
     once, yearly = calculator.pack_prices(edition)
     text = Text("{edition}, licence for {n:core|cores}", edition=edition.name, n=pack_cores)
-    yield BillItem(LICENCE_HEADING, part("", once), packs, _describe_cores(edition, sum(cores), calculator), text=text)
-    if calculator.needs_assurance(edition):
-        text = Text("{edition}, Software Assurance for {n:core|cores}", edition=edition.name, n=pack_cores)
-        purpose = Text("Lets the licences move with the VMs")
-        yield BillItem(LICENCE_HEADING, part("-assurance", yearly), packs, purpose, "year", text=text)
-
-
-def _describe_cores(edition: Edition, cores: int, calculator: LicenceCalculator) -> Text:
-    text = Text("{n:core|cores}, licensed per host", n=cores)
-    if edition in calculator.vm_editions:
-        text = Text("{n:core|cores}, licensed per VM", n=cores)
-    owned = min(cores, calculator.owned_cores(edition))
-    return Text("{cores}, {n} already owned", cores=text, n=owned) if owned else text
-
-
-def _describe_edition(edition: Edition, cores: int, calculator: LicenceCalculator, context: Context) -> Finding:
-    text = Text(
-        "{edition} for the current VMs: {cores}. {caveat}",
-        caveat=LICENCE_CAVEAT,
-        edition=Text("{edition} with Software Assurance", edition=edition.name)
-        if calculator.needs_assurance(edition)
-        else edition.name,
-        cores=_describe_cores(edition, cores, calculator),
-    )
-    return context.finding(Level.ADVICE, WINDOWS_RULE if edition.software == "windows-server" else SQL_RULE, text)
-
-
-def _check_per_vm_saving(required: RequiredCores, calculator: LicenceCalculator, context: Context) -> Iterator[Finding]:
-    if WINDOWS_STANDARD not in calculator.host_editions:
+    yield BillItem(LICENCE_HEADING, part("", once), packs, describe_cores(edition, required, calculator), text=text)
+    if purchase.assured_packs is None:
         return
-    terms = context.answers.licences.model_copy(update={"windows": "per-vm"})
-    per_vm = LicenceCalculator(replace(context, answers=replace(context.answers, licences=terms)))
-    cores = [amount.value(context.rules) for amount in per_vm.vm_formulas(WINDOWS_STANDARD)]
-    per_host = {edition: amounts for edition, amounts in required.items() if edition.software == "windows-server"}
-    if per_vm.cents({WINDOWS_STANDARD: cores}) < calculator.cents(per_host):
-        text = Text("Windows Server would cost less per VM; that needs Software Assurance, also for the CALs.")
-        yield context.finding(Level.ADVICE, WINDOWS_RULE, text)
+    if purchase.assured_packs is not purchase.packs:
+        title = Text("Licence packs with Software Assurance for {edition}", edition=edition.name)
+        packs = ledger.record_amount(f"{key}.assurance", title, purchase.assured_packs, "")
+    text = Text("{edition}, Software Assurance for {n:core|cores}", edition=edition.name, n=pack_cores)
+    purpose = Text("Lets the licences move with the VMs")
+    yield BillItem(LICENCE_HEADING, part(ASSURANCE_SUFFIX, yearly), packs, purpose, "year", text=text)
 
 
-def _check_price_currency(editions: Iterable[Edition], context: Context) -> Iterator[Finding]:
-    currency, prices = context.catalogue.currency, (context.rules[edition.price_rule] for edition in editions)
-    if foreign := [rule for rule in prices if rule.changed_from is None and rule.unit != currency]:
-        text = Text(
-            "The default licence prices are in {default} and were not converted. Enter prices in {currency} for the "
-            "rules {rules}.",
-            default=foreign[0].unit,
-            currency=currency,
-            rules=", ".join(rule.id for rule in foreign),
-        )
-        yield context.seller_warning(PRICE_RULE, text)
+def part_id(edition: Edition) -> str:
+    """Return the id of an edition's packs in the bill."""
+    return edition.key.replace("_", "-")

@@ -31,6 +31,7 @@ from wizard.engine.revisions.positions import (
     split_key,
     with_backup_from_positions,
 )
+from wizard.engine.revisions.sent_licences import with_count_warning, with_sent_licensing
 from wizard.model.assessment import Assessment, BillLine, Design, Level
 from wizard.model.catalogue import Cable, Catalogue
 from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING, SentPosition
@@ -73,11 +74,13 @@ def with_sent_hardware(
             context, proposals = earlier_context(context, revision), []
         elif is_unchanged and predates_locations(revision) and configuration.has_owned_nodes:
             context, proposals = with_earlier_port_speeds(context), []
+        if (licensed := with_sent_licensing(context, project, is_unchanged=is_unchanged)) is not context:
+            context, proposals = licensed, []
         unedited = revision.unedited_configuration or configuration
         proposed = (design for design in proposals if design.configuration == unedited)
         design = next(proposed, None) or prices.reprice_design(evaluate(unedited, context))
         result = revision.configuration if revision.unedited_configuration and is_sold_alike else None
-        design = apply_reductions(design, context, prices, result)
+        design = with_count_warning(apply_reductions(design, context, prices, result), context)
     if is_unchanged:
         design = as_sent(design, revision, context)
     else:
@@ -277,7 +280,9 @@ def _merged_line(shares: Sequence[BillLine], design: Design) -> BillLine:
 def _without_licence_cost(design: Design) -> Design:
     """Return the design of a revision that stated no licence cost."""
     calculations = tuple(entry for entry in design.calculations if not is_purchase_calculation(entry))
-    return replace(design, licence_cost_net=ZERO, separate_licences=(), calculations=calculations)
+    return replace(
+        design, licence_cost_net=ZERO, separate_licences=(), windows_licensing=None, calculations=calculations
+    )
 
 
 def _sent_bill(bill: Sequence[BillLine], revision: Revision) -> Iterator[BillLine]:

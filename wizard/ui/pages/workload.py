@@ -230,7 +230,13 @@ class WorkloadPage(Page):
     def _build_licences_card(self) -> Card:
         self.licences_card = LicencesCard(self.session)
         self.register_refreshable(self.licences_card)
+        self.dim_while_outdated(self.licences_card.comparison)
+        self.session.assessed.connect(self._show_licence_costs)
         return self.licences_card
+
+    def _show_licence_costs(self) -> None:
+        self.licences_card.show_comparison()
+        self.refresh_dimmers()
 
     def refresh_in_steps(self) -> WorkSteps:
         """Refresh the rows, and hide the totals card once the project has individual groups."""

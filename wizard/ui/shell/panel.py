@@ -305,7 +305,7 @@ class SizingPanel(ScrollArea):
         notes = [
             blocker_notice(solution),
             unpriced_items_note(solution.bill),
-            licence_note(solution, partial(format_amount, assessment=assessment)),
+            licence_note(solution, partial(format_amount, assessment=assessment), with_methods=False),
             *savings,
         ]
         self.price_notes.setText("\n".join(localise(note) for note in notes if note is not None))

@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Final, get_args
 
+from wizard.model.licence_notes import windows_method_note
 from wizard.model.licences import Software
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
 from wizard.ui.models.columns import CellOption
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import NumberCodec
-from wizard.ui.widgets.base import Card
+from wizard.ui.widgets.base import Card, create_label
 from wizard.ui.widgets.fields.form import CheckField, ChoiceField, FieldGrid, FormField, LineField
+from wizard.ui.widgets.results.price import format_amount
 
+_CHEAPEST: Final = ("cheapest", Text("cheapest"))
 _PER_HOST: Final = ("per-host", Text("per host"))
 _PER_VM: Final = ("per-vm", Text("per VM"))
 
@@ -43,7 +47,9 @@ class LicencesCard(Card):
         self._session = session
         self.setObjectName("licences")
         hint = Text("Per VM needs Software Assurance.")
-        windows = ChoiceField(session, "licences.windows", Text("Windows Server"), (_PER_HOST, _PER_VM), hint)
+        windows = ChoiceField(
+            session, "licences.windows", Text("Windows Server"), (_CHEAPEST, _PER_HOST, _PER_VM), hint
+        )
         sql = ChoiceField(session, "licences.sql_enterprise", Text("SQL Server Enterprise"), (_PER_VM, _PER_HOST))
         self._fields: dict[FormField, Software] = {
             windows: "windows-server",
@@ -58,6 +64,9 @@ class LicencesCard(Card):
         for field in self._fields:
             grid.add(field)
         self.add(grid)
+        self.comparison = create_label(wrap=True)
+        self.comparison.setObjectName("windows-methods")
+        self.add(self.comparison)
         self.add(self._in_offer)
 
     def _owned_field(self, edition: str, name: Text) -> LineField:
@@ -74,3 +83,11 @@ class LicencesCard(Card):
         for field, software in self._fields.items():
             field.refresh()
             field.setVisible(software in used)
+        self.show_comparison()
+
+    def show_comparison(self) -> None:
+        """Show what both methods for Windows Server cost on the offered hardware."""
+        assessment = self._session.assessment
+        note = assessment and windows_method_note(assessment.chosen, partial(format_amount, assessment=assessment))
+        self.comparison.setText(localise(note) if note else "")
+        self.comparison.setVisible(bool(note))

@@ -1,0 +1,92 @@
+"""Findings on the licences of a design: how they are counted, and the conditions that the count depends on."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from wizard.engine.demand.context import Context
+from wizard.engine.licences.calculator import (
+    WINDOWS_METHODS,
+    WINDOWS_PER_VM,
+    WINDOWS_STANDARD,
+    Edition,
+    LicenceCalculator,
+    RequiredCores,
+)
+from wizard.model.assessment import Finding, Level
+from wizard.model.licence_notes import LICENCE_CAVEAT
+from wizard.model.names import join_texts
+from wizard.model.text import Text
+
+WINDOWS_RULE, SQL_RULE, PRICE_RULE = "windows.host_cores", "sql.guest_cores", "licence.assurance_share"
+LICENCE_FINDING_RULES = (WINDOWS_RULE, SQL_RULE, PRICE_RULE)
+"""The rules of the licence findings, which a fleet states once for all sites."""
+
+
+def check_licences(required: RequiredCores, calculator: LicenceCalculator, context: Context) -> Iterator[Finding]:
+    """Yield the count of each edition and its conditions."""
+    for edition, _, assured_packs in calculator.purchases(required):
+        name = Text("{edition} with Software Assurance", edition=edition.name)
+        is_assured = assured_packs is not None and not (edition is WINDOWS_STANDARD and edition in required)
+        text = Text(
+            "{edition} for the current VMs: {cores}. {caveat}",
+            caveat=LICENCE_CAVEAT,
+            edition=name if is_assured else edition.name,
+            cores=describe_cores(edition, required, calculator),
+        )
+        yield context.finding(Level.ADVICE, WINDOWS_RULE if edition.software == "windows-server" else SQL_RULE, text)
+    if calculator.has_windows:
+        yield from _check_windows(required, calculator, context)
+    yield from _check_price_currency(required, context)
+
+
+def describe_cores(edition: Edition, required: RequiredCores, calculator: LicenceCalculator) -> Text:
+    """Return how many cores of an edition are licensed by each method, and how many of them are owned."""
+    per_host, per_vm = sum(required.get(edition, ())), 0
+    if edition in calculator.sql_vm_editions:
+        per_host, per_vm = 0, per_host
+    elif edition is WINDOWS_STANDARD:
+        per_vm = sum(required.get(WINDOWS_PER_VM, ()))
+    counts = [Text("{n:core|cores}, licensed per host", n=per_host)] if per_host else []
+    counts += [Text("{n:core|cores}, licensed per VM", n=per_vm)] if per_vm else []
+    text, owned = join_texts(counts, "; "), min(per_host + per_vm, calculator.owned_cores(edition))
+    return Text("{cores}, {n} already owned", cores=text, n=owned) if owned else text
+
+
+def _check_windows(required: RequiredCores, calculator: LicenceCalculator, context: Context) -> Iterator[Finding]:
+    if WINDOWS_PER_VM in required:
+        yield from _check_assurance(required, calculator, context)
+    bought = {purchase.edition for purchase in calculator.purchases(required)}
+    for edition in WINDOWS_METHODS["per-host"]:
+        if edition not in bought and (owned := calculator.owned_cores(edition)):
+            text = Text("This licensing does not use the {n:owned core|owned cores} of {edition}.")
+            yield context.finding(Level.ADVICE, WINDOWS_RULE, text.filled(n=owned, edition=edition.name))
+
+
+def _check_assurance(required: RequiredCores, calculator: LicenceCalculator, context: Context) -> Iterator[Finding]:
+    text = Text(
+        "Licensing per VM holds on any node and for replicas in the same server farm, but only while the licences and "
+        "the CALs have Software Assurance. That of the CALs is not included."
+    )
+    yield context.finding(Level.ADVICE, WINDOWS_RULE, text)
+    left = calculator.owned_cores(WINDOWS_STANDARD) - sum(required.get(WINDOWS_STANDARD, ()))
+    if left > 0 and context.answers.licences.windows == "cheapest":
+        text = Text(
+            "The owned licences of Windows Server Standard are counted per VM, which needs Software Assurance for "
+            "them. If they have none, license per host or do not count them."
+        )
+        yield context.finding(Level.WARNING, WINDOWS_RULE, text)
+
+
+def _check_price_currency(editions: Iterable[Edition], context: Context) -> Iterator[Finding]:
+    currency = context.catalogue.currency
+    prices = (context.rules[rule] for rule in dict.fromkeys(edition.price_rule for edition in editions))
+    if foreign := [rule for rule in prices if rule.changed_from is None and rule.unit != currency]:
+        text = Text(
+            "The default licence prices are in {default} and were not converted. Enter prices in {currency} for the "
+            "rules {rules}.",
+            default=foreign[0].unit,
+            currency=currency,
+            rules=", ".join(rule.id for rule in foreign),
+        )
+        yield context.seller_warning(PRICE_RULE, text)
