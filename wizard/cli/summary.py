@@ -105,6 +105,8 @@ def _remainder_lines(findings: Sequence[Finding], language: Language) -> list[st
 def _summary_rows(project: Project, assessment: Assessment, language: Language) -> Iterator[_LabelledText]:
     design, existing = assessment.chosen, assessment.existing
     yield from ((Text("Not met:"), text) for text in describe_misses(project, assessment))
+    if (relaxation := assessment.budget_relaxation) is not None and relaxation.rules:
+        yield Text("Budget:"), relaxation.describe()
     if existing is not None:
         question = verdict.verdict_question(project)
         yield Text("Verdict:"), Text("{question} {answer}", question=question, answer=existing.answer)

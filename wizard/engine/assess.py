@@ -23,7 +23,7 @@ from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.limits import standard_limits
+from wizard.engine.demand.limits import near_tie_share, standard_limits
 from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.edits.reductions import with_sold_hardware
 from wizard.engine.evaluation.deviations import subscription_level
@@ -388,7 +388,10 @@ def _assess_existing_servers(
     context, unedited_prices = sized.context, replace(prices, apply_edits=False)
     inputs = _existing_inputs(project, hardware)
     feasible = (topology for topology in sized.judged if not topology.reasons)
-    ranked = rank_designs((other for other in feasible if context.answers.pinned in (None, other.id)), context.rules)
+    ranked = rank_designs(
+        (other for other in feasible if context.answers.pinned in (None, other.id)),
+        near_tie_share(context.answers, context.rules),
+    )
     best_new = next((topology.design for topology in ranked if topology.rank == 1), None)
 
     def assess_with(inputs: ExistingInputs) -> ExistingAssessment:

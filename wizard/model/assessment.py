@@ -37,9 +37,10 @@ from wizard.model.findings import Reason as Reason
 from wizard.model.judgement import Level as Level
 from wizard.model.judgement import Verdict as Verdict
 from wizard.model.money import Money
+from wizard.model.names import join_labels, join_texts
 from wizard.model.pools import Storage as Storage
 from wizard.model.project import Topology
-from wizard.model.standard import DesignStandard, StandardRule
+from wizard.model.standard import STANDARD_LABELS, STANDARD_RULE_LABELS, DesignStandard, LoweredRules, StandardRule
 from wizard.model.text import Text
 from wizard.model.units import Exact
 
@@ -96,13 +97,32 @@ class JudgedTopology:
 
 @dataclass(frozen=True, slots=True)
 class BudgetRelaxation:
-    """The rules of the standard that were lowered to those of economy because of the budget."""
+    """The rules of the standard that were lowered because of the budget."""
 
     rules: tuple[StandardRule, ...]
     standard_design: Design
     """The design that would be recommended without a budget."""
     affordable_guests: int | None = None
     """If even economy exceeds the budget: about how many of today's guests fit it, with all other requirements."""
+    to_standard: tuple[StandardRule, ...] = ()
+    """Those of ``rules`` that went only from performance to standard; the others have economy's limits."""
+
+    @property
+    def lowered(self) -> LoweredRules:
+        return LoweredRules(tuple(rule for rule in self.rules if rule not in self.to_standard), self.to_standard)
+
+    def describe(self) -> Text:
+        """Say which rules were lowered, and how far."""
+        if self.affordable_guests is not None:
+            return Text("Even with every rule relaxed to Economy, the budget is too small.")
+        text = Text("Relaxed to {level} for the budget: {rules}.")
+        levels = {STANDARD_LABELS["standard"]: self.to_standard, STANDARD_LABELS["economy"]: self.lowered.to_economy}
+        sentences = (
+            text.filled(level=level, rules=join_labels(STANDARD_RULE_LABELS, *rules))
+            for level, rules in levels.items()
+            if rules
+        )
+        return join_texts(sentences, " ")
 
 
 @dataclass(frozen=True, slots=True)

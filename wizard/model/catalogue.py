@@ -260,6 +260,11 @@ class Platform(Part):
         sold = tuple(name for name in named if self.sold_as.casefold().startswith(name.casefold()))
         return sold or (self.sold_as.split()[0],)
 
+    @property
+    def bay_count(self) -> int:
+        """Number of drive bays of all kinds."""
+        return sum(bay.count for bay in self.bays)
+
     def is_made_by(self, vendor: str) -> bool:
         """Return whether ``vendor`` is one of the makers, ignoring letter case."""
         return vendor.strip().casefold() in map(str.casefold, self.makers)

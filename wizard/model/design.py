@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from fractions import Fraction
 from typing import Annotated, Literal
 
 from pydantic import Field, SerializerFunctionWrapHandler, computed_field, field_serializer
@@ -18,7 +19,7 @@ from wizard.model.failures import Downtime, DriveGroups, Failure
 from wizard.model.findings import Finding
 from wizard.model.judgement import Level
 from wizard.model.location import Location
-from wizard.model.money import ZERO, Money
+from wizard.model.money import ZERO, Money, to_cents
 from wizard.model.pools import Storage
 from wizard.model.runway import ResourceRunway, first_limit
 from wizard.model.standard import Deviation
@@ -208,6 +209,10 @@ class Design:
     """Whether this is a sent revision that stored no result, so that its hardware was evaluated again."""
     locations: tuple[Location, ...] = ()
     """Every site and room with what it must provide, in the order of the bill. Empty in an older stored result."""
+    assumed_switches: tuple[BillLine, ...] = ()
+    """What a switch pair for the VMs would cost, if the design relies on existing switches of unknown speed."""
+    array_support_share: Exact = Fraction(0)
+    """The estimated yearly cost of a new storage system's support contract, as a share of its price."""
 
     @field_serializer("compute", "storage", "power", mode="wrap")
     def _with_unknown_as_null(self, record: object, serialise: SerializerFunctionWrapHandler):  # type: ignore[no-untyped-def]
@@ -298,6 +303,30 @@ class Design:
     def comparison_net(self) -> Decimal:
         """The amount by which designs are compared: the total of the bill plus the licences that it omits."""
         return self.price.total_net + self.licence_cost_net if self.separate_licences else self.price.total_net
+
+    @property
+    def ranking_net(self) -> Decimal:
+        """The amount by which new designs are ranked: all get switches for the VMs and the support that they need."""
+        return self.comparison_net + sum(one.count * one.design.unbilled_net for one in self.clusters)
+
+    @property
+    def unbilled_net(self) -> Decimal:
+        """The estimated cost of one cluster's :attr:`unbilled_needs` over the years of the offer."""
+        net = sum((line.net for line in self.assumed_switches), ZERO)
+        if share := self.array_support_share * self.price.years:
+            array = sum(line.net for line in self.bill if line.sources and "array" in line.sources[0].path)
+            net += to_cents(array * share.numerator / Decimal(share.denominator))
+        return net
+
+    @property
+    def unbilled_needs(self) -> list[Text]:
+        """What the design needs beside its bill, and other topologies include or do without."""
+        designs = [one.design for one in self.clusters]
+        needs = {
+            Text("switches for the VMs"): any(design.assumed_switches for design in designs),
+            Text("a support contract for the storage system"): any(design.array_support_share for design in designs),
+        }
+        return [text for text, applies in needs.items() if applies]
 
     @property
     def has_nodes(self) -> bool:

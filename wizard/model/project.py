@@ -301,6 +301,8 @@ class Preferences(Pins):
     """The design standard within which the lowest cost wins. Default: ``standard``."""
     waived: Annotated[tuple[StandardRule, ...], Field(max_length=20)] = ()
     """Rules of the standard for which the limits of ``economy`` apply instead."""
+    reduced: Annotated[tuple[StandardRule, ...], Field(max_length=20)] = ()
+    """Rules of ``performance`` for which the limits of ``standard`` apply instead."""
     subscription: Literal["community", "basic", "standard", "premium"] | None = None
     """Subscription level.
 

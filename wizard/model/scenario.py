@@ -65,15 +65,17 @@ class ScenarioRunner:
 
 
 def _without_budget_relaxation(project: Project, baseline: Design | None) -> Project:
-    """Return the project with the rules waived that the budget relaxed for the baseline, and with no budget.
+    """Return the project with the rules lowered that the budget relaxed for the baseline, and with no budget.
 
     Otherwise the budget would offset a scenario's cost by relaxing further rules.
     """
     if project.budget.net is None:
         return project
-    relaxed = (deviation.rule for deviation in (baseline.deviations if baseline else ()) if deviation.cause)
-    waived = tuple(dict.fromkeys((*project.preferences.waived, *relaxed)))
-    return with_answers(project, {"budget.net": None, "preferences.waived": waived})
+    changes: dict[str, object] = {"budget.net": None}
+    for name, level in (("waived", "economy"), ("reduced", "standard")):
+        relaxed = (missed.rule for missed in (baseline.deviations if baseline else ()) if missed.lowered_to == level)
+        changes[f"preferences.{name}"] = tuple(dict.fromkeys((*getattr(project.preferences, name), *relaxed)))
+    return with_answers(project, changes)
 
 
 def apply_scenario(project: Project, scenario: Scenario) -> Project:

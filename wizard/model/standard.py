@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Literal, get_args
+from typing import Literal, NamedTuple, get_args
 
 from wizard.model.text import Text
 
@@ -66,6 +66,20 @@ STANDARD_RULE_LABELS: dict[str, Text] = {
 }
 
 
+class LoweredRules(NamedTuple):
+    """The rules for which the limits of a lower standard apply. A rule in both lists has economy's."""
+
+    to_economy: tuple[StandardRule, ...] = ()
+    to_standard: tuple[StandardRule, ...] = ()
+
+    def level_of(self, rule: StandardRule) -> DesignStandard | None:
+        """Return the standard to which a rule is lowered, if it is."""
+        return "economy" if rule in self.to_economy else "standard" if rule in self.to_standard else None
+
+
+NOTHING_LOWERED = LoweredRules()
+
+
 @dataclass(frozen=True, slots=True)
 class Deviation:
     """A rule of the design standard that a design does not meet."""
@@ -75,3 +89,5 @@ class Deviation:
     """What the design has, and what the standard asks for."""
     cause: Literal["waived", "budget"] | None = None
     """Whether the user waived the rule or the budget relaxed it; null if pins, hardware or catalogue prevent it."""
+    lowered_to: DesignStandard | None = None
+    """If there is a cause: the standard whose limit the design keeps instead."""

@@ -95,6 +95,17 @@ def _needs_migration(source: DocumentSource) -> bool:
     return has_new_site or not design.keeps_servers or existing_as_sized(source.offer.project).needs_reinstallation
 
 
+def _lacks_array_support(source: DocumentSource) -> bool:
+    """Return whether a storage system is sold, but no support with it or as an item."""
+    design, lines = source.offer.design, [line for line in source.offer.lines if line.counted]
+    if not any(cluster.design.array_support_share for cluster in design.clusters):
+        return False
+    arrays = {cluster.array.chassis.part.id for cluster in design.configuration.clusters if cluster.array}
+    return not any(
+        line.group == "support" or (line.part in arrays and (line.support or line.article.promise)) for line in lines
+    )
+
+
 def _excluded_items(source: DocumentSource) -> Iterator[Text]:
     lines = [line for line in source.offer.lines if line.priced]
     if any(line.counted and line.group == LICENCE_HEADING for line in lines):
@@ -116,6 +127,8 @@ def _excluded_items(source: DocumentSource) -> Iterator[Text]:
         group_lines = [line for line in lines if line.group == group]
         if not any(line.counted for line in group_lines):
             yield Text("{what} (see options)", what=label) if group_lines and group != "other" else label
+    if _lacks_array_support(source):
+        yield Text("Support contract for the storage system")
     yield from source.offer.exclusions
     if _has_forum_support_only(source):
         yield Text("Proxmox support, other than the forum")

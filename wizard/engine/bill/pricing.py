@@ -203,8 +203,12 @@ class OfferPrices:
             replace(site, design=self._reprice(site.design, site_edits))
             for site, site_edits in zip(design.per_site, _edits_by_site(design.per_site, edited), strict=True)
         )
-        licences = tuple(self._reprice_line(line, NO_EDIT, design.price.currency) for line in design.separate_licences)
-        return with_bill(replace(design, separate_licences=licences), lines, self.offer_currency, sites)
+        licences, switches = (
+            tuple(self._reprice_line(line, NO_EDIT, design.price.currency) for line in unbilled)
+            for unbilled in (design.separate_licences, design.assumed_switches)
+        )
+        design = replace(design, separate_licences=licences, assumed_switches=switches)
+        return with_bill(design, lines, self.offer_currency, sites)
 
     def reprice_existing(self, assessment: ExistingAssessment) -> ExistingAssessment:
         """Return an assessment of existing servers with its extensions at these prices."""

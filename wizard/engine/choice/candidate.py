@@ -18,7 +18,7 @@ from wizard.model.node_group import BootDevices, Controllers, NodeGroup
 
 @dataclass(frozen=True, slots=True)
 class Candidate:
-    """A shape with every part chosen. ``cents`` covers the hardware, and subscriptions and licences over the years."""
+    """A shape with every part chosen. ``cents`` covers hardware, subscriptions, licences and an array's support."""
 
     shape: Shape
     variant: PlatformVariant

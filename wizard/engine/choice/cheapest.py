@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.choice.candidate import Candidate
-from wizard.engine.choice.platforms import LicenceCost, PlatformVariant
+from wizard.engine.choice.platforms import INFEASIBLE_CENTS, LicenceCost, PlatformVariant
 from wizard.engine.choice.power_supplies import has_sufficient_power
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.cluster import ComputeCapacity
@@ -103,7 +103,9 @@ def find_cheapest_design(
         if not state.would_improve(nodes * min_node_cents + fixed_cents, nodes):
             break
         array = search_cache.array_for(shape)
-        extra_cents = fixed_cents + (qdevice_price if shape.qdevice else 0) + (0 if array is None else array.cents)
+        extra_cents = (
+            fixed_cents + (qdevice_price if shape.qdevice else 0) + (array.cents_with_support(context) if array else 0)
+        )
         if nodes not in bounds:  # shapes with equally many nodes differ only in their storage system
             bounds[nodes] = _bound_nodes(shape, search_cache, fixed_cents, state)
         need, min_prices, min_cents = bounds[nodes]
@@ -161,7 +163,12 @@ def _min_node_prices(
     context = search_cache.context
     memory = installed_memory_for(need.memory + min_host_memory(shape, context), context.rules)
     per_node = None if licences is None else lambda sockets, cpu: licences(sockets, cpu) // shape.nodes
-    return [variant.min_cents_for(need.cores, memory, per_node) for variant in search_cache.compute_variants]
+    return [
+        variant.min_cents_for(need.cores, memory, per_node)
+        if context.limits.allows_platform(variant.platform, shape.nodes)
+        else INFEASIBLE_CENTS
+        for variant in search_cache.compute_variants
+    ]
 
 
 def _search_shape(
@@ -183,11 +190,12 @@ def _search_shape(
     nvme_shape: Shape | None = None
     # Try the potentially cheapest platforms first: an early good design prunes more of the search.
     cheap_first = sorted(zip(min_prices, search_cache.compute_variants, strict=True), key=lambda pair: pair[0])
-    for min_price, variant in with_checkpoints(cheap_first):
+    for min_price, variant in with_checkpoints(pair for pair in cheap_first if pair[0] != INFEASIBLE_CENTS):
+        max_drives = min(variant.max_drives, variant.platform.bay_count - context.limits.free_bays)
         for option in choices:
             if not state.would_improve(nodes * (min_price + option.cents) + min_extra_cents, nodes):
                 break
-            if not storage_fits_platform(variant, option) or sum(option.bays.values()) > variant.max_drives:
+            if not storage_fits_platform(variant, option) or sum(option.bays.values()) > max(0, max_drives):
                 continue
             final_shape = shape
             if context.limits.ceph_gbps is None and rebuild.needs_fast_ceph_ports(option.nvme_drives, context):

@@ -196,7 +196,7 @@ def _build_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFil
                 pcie_slots=limits.pcie_slots,
                 ocp_slots=limits.ocp_slots,
                 bay_counts=_count_bays(platform),
-                max_drives=sum(bay.count for bay in platform.bays),
+                max_drives=platform.bay_count,
             )
 
 

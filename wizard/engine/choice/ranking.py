@@ -10,10 +10,9 @@ from fractions import Fraction
 from wizard.engine.choice.pins import PIN_RULE
 from wizard.engine.demand.answers import Answers
 from wizard.model.assessment import Design, JudgedTopology, Level, Reason, Verdict
-from wizard.model.names import TOPOLOGY_LABELS, join_labels
+from wizard.model.names import TOPOLOGY_LABELS, join_labels, join_texts
 from wizard.model.pins import HARDWARE_PINS
 from wizard.model.project import Topology
-from wizard.model.rulebook import Rulebook
 from wizard.model.standard import STANDARD_RULE_LABELS, STANDARD_RULES, StandardRule
 from wizard.model.standby import REPLICATION_LABELS
 from wizard.model.text import Text
@@ -58,16 +57,16 @@ def unexplained_deviations(design: Design) -> set[StandardRule]:
     return {deviation.rule for deviation in design.deviations if deviation.cause is None}
 
 
-def rank_designs(judged: Iterable[JudgedTopology], rules: Rulebook) -> tuple[JudgedTopology, ...]:
+def rank_designs(judged: Iterable[JudgedTopology], near_tie: Fraction) -> tuple[JudgedTopology, ...]:
     """Assign ranks to the sized topologies, keeping the order of the list.
 
     Designs that miss no rules of the standard, or less important ones, come first, then cheaper ones. Among those
-    within rule ``standard.near_tie`` of the first, the one with the fewest warnings takes its place.
+    within the share ``near_tie`` of the first, the one with the fewest warnings takes its place.
     """
     judged = tuple(judged)
     sized = sorted((topology for topology in judged if topology.design is not None), key=rank_key)
     if sized:
-        best = _with_fewest_warnings(sized[0], _equally_compliant(sized[0], sized), rules)
+        best = _with_fewest_warnings(sized[0], _equally_compliant(sized[0], sized), near_tie)
         sized.sort(key=lambda topology: topology is not best)
     ranks = {topology.id: number for number, topology in enumerate(sized, start=1)}
     return tuple(
@@ -75,12 +74,14 @@ def rank_designs(judged: Iterable[JudgedTopology], rules: Rulebook) -> tuple[Jud
     )
 
 
-def _with_fewest_warnings(first: JudgedTopology, by_price: Sequence[JudgedTopology], rules: Rulebook) -> JudgedTopology:
+def _with_fewest_warnings(
+    first: JudgedTopology, by_price: Sequence[JudgedTopology], near_tie: Fraction
+) -> JudgedTopology:
     """Move on to the near tie with the fewest warnings, until no near tie has fewer."""
-    max_price = Fraction(_total_net(first)) * (1 + rules("standard.near_tie"))
-    ties = (other for other in by_price if Fraction(_total_net(other)) <= max_price)
+    max_price = Fraction(_ranking_net(first)) * (1 + near_tie)
+    ties = (other for other in by_price if Fraction(_ranking_net(other)) <= max_price)
     best = min(ties, key=_warning_count)
-    return first if best is first else _with_fewest_warnings(best, by_price, rules)
+    return first if best is first else _with_fewest_warnings(best, by_price, near_tie)
 
 
 def explain_ranking(judged: Iterable[JudgedTopology], answers: Answers) -> tuple[JudgedTopology, ...]:
@@ -123,14 +124,18 @@ def _total_net(topology: JudgedTopology) -> Decimal:
     return _design_of(topology).comparison_net
 
 
+def _ranking_net(topology: JudgedTopology) -> Decimal:
+    return _design_of(topology).ranking_net
+
+
 def rank_key(topology: JudgedTopology) -> tuple[int, Decimal, int]:
     """Return the sort key of a sized topology: the rules of the standard that it misses, then its price."""
     return *design_rank(_design_of(topology)), list(Topology).index(topology.id)
 
 
 def design_rank(design: Design) -> tuple[int, Decimal]:
-    """Return the weight of the missed rules and the price. Each rule outweighs all that a budget relaxes before it."""
-    return sum(1 << STANDARD_RULES.index(rule) for rule in unexplained_deviations(design)), design.comparison_net
+    """Return the weight of the missed rules and the price. Each rule outweighs all less important ones."""
+    return sum(1 << STANDARD_RULES.index(rule) for rule in unexplained_deviations(design)), design.ranking_net
 
 
 def _needs_manual_site_recovery(topology: JudgedTopology, answers: Answers) -> bool:
@@ -154,6 +159,9 @@ def _describe_rank(
         return Text(
             "{amount:number} {currency} less, but outside the design standard: {rules}.", rules=labels, **amount
         )
+    if _ranking_net(topology) >= _ranking_net(first):
+        text = Text("{amount:number} {currency} less, but more expensive with {what}.", **amount)
+        return text.filled(what=join_texts(design.unbilled_needs))
     if _warning_count(topology) > _warning_count(first):
         return Text("{amount:number} {currency} less, but with more warnings.", **amount)
     return Text("{amount:number} {currency} less than the first choice.", **amount)  # prices were edited manually
@@ -167,8 +175,10 @@ def _describe_first(first: JudgedTopology, judged: Sequence[JudgedTopology], ans
         return Text(
             "It meets every technical requirement, has fewer warnings than the cheapest design and costs little more."
         )
-    if _total_net(first) > min(map(_total_net, _equally_compliant(first, judged))):  # prices were edited manually
+    if _ranking_net(first) > min(map(_ranking_net, _equally_compliant(first, judged))):  # prices were edited manually
         return Text("It meets every technical requirement.")
+    if _total_net(first) > min(map(_total_net, _equally_compliant(first, judged))):
+        return Text("It meets every technical requirement and costs least once switches and support are counted.")
     if answers.has_pins(_PINS_BESIDES_TOPOLOGY):
         return Text("The best match for the requirements and the design standard with the specified hardware.")
     if _missed_weight(first):

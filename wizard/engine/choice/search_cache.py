@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import replace
+from fractions import Fraction
 from functools import cached_property, reduce
 from operator import or_
 from typing import Any
@@ -32,7 +33,7 @@ class SearchCache:
         self._catalogue_cache = catalogue_cache_for(context.catalogue, context.rules)
         self.placements = placements or GuestPlacements(context)
         self._by_limits: dict[Limits, SearchCache] = {context.limits: self}
-        self._arrays_by_iops: dict[int, tuple[PopulatedArray, ...]] = {}
+        self._sufficient_arrays: dict[tuple[int, Fraction], tuple[PopulatedArray, ...]] = {}
         self._wirings: dict[tuple[object, ...], CablingPlanner] = {}
 
     def with_limits(self, limits: Limits) -> SearchCache:
@@ -43,7 +44,7 @@ class SearchCache:
                 context = replace(context, demand=replace(context.demand, assumed_iops=0))
             cache = SearchCache(context, self.placements)
             cache._wirings, cache._by_limits = self._wirings, self._by_limits
-            cache._arrays_by_iops = self._arrays_by_iops
+            cache._sufficient_arrays = self._sufficient_arrays
             self._by_limits[limits] = cache
         return self._by_limits[limits]
 
@@ -95,10 +96,10 @@ class SearchCache:
     @cached_property
     def arrays(self) -> tuple[PopulatedArray, ...]:
         """New storage systems that meet the guests' demand."""
-        iops = self.context.demand.expected_iops
-        if iops not in self._arrays_by_iops:
-            self._arrays_by_iops[iops] = sufficient_arrays(self.context)
-        return cheapest_arrays(self.context, self._arrays_by_iops[iops])
+        key = self.context.demand.expected_iops, self.context.limits.storage_fill
+        if key not in self._sufficient_arrays:
+            self._sufficient_arrays[key] = sufficient_arrays(self.context)
+        return cheapest_arrays(self.context, self._sufficient_arrays[key])
 
     def array_for(self, shape: Shape) -> PopulatedArray | None:
         """Return the new storage system of a shape, if it has one."""

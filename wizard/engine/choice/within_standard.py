@@ -6,17 +6,17 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import cache
 
-from wizard.engine.capacity.external import BLOCK_KINDS
 from wizard.engine.choice.cheapest import SearchResult
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enforced_limits, standard_limits
+from wizard.engine.storage.options import is_allowed_by_pins
 from wizard.engine.storage.rebuild import can_self_heal
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.spec import Shape, StorageKind
-from wizard.model.catalogue import Array
 from wizard.model.standard import STANDARD_RULES
 
-_SEARCH_RULES = tuple(rule for rule in STANDARD_RULES if rule not in ("subscription", "restore"))
+_SEARCH_RULES = tuple(rule for rule in STANDARD_RULES if rule not in ("subscription", "restore", "zfs"))
 """The rules that limit a cluster's hardware."""
 
 
@@ -42,11 +42,14 @@ def search_closest_to_standard(
     return search(kept), kept
 
 
-def topology_limits(shapes: Sequence[Shape], context: Context) -> Limits:
+def topology_limits(shapes: Sequence[Shape], cache: SearchCache) -> Limits:
     """Return the limits to search within, without those that rule out all these shapes of a topology."""
+    context = cache.context
     limits = enforced_limits(context.answers, context.rules)
-    if shapes[0].storage is StorageKind.EXTERNAL:
-        limits = replace(limits, entry_array=limits.entry_array or _has_only_entry_arrays(context))
+    if any(shape.array for shape in shapes):
+        limits = _attainable_array_limits(limits, cache)
+    if limits.max_small_drives is not None and not _may_choose_large_drives(limits, shapes[0], context):
+        limits = replace(limits, max_small_drives=None)
     if limits.max_mesh_nodes == 0:
         limits = replace(limits, max_mesh_nodes=None)
     if all(any(missed_node_limits(shape, limits, context)) for shape in reversed(shapes)):
@@ -54,16 +57,28 @@ def topology_limits(shapes: Sequence[Shape], context: Context) -> Limits:
     return limits
 
 
-def _has_only_entry_arrays(context: Context) -> bool:
-    return all(array.grade != "data-centre" for array in context.catalogue.arrays)
+def _attainable_array_limits(limits: Limits, cache: SearchCache) -> Limits:
+    """Return the strictest limits that a storage system keeps. Snapshots count for more than its class."""
+    context = cache.context
+    has_midrange = any(array.grade == "data-centre" for array in context.catalogue.arrays)
+    limits = replace(limits, entry_array=limits.entry_array or not has_midrange)
+    any_class = limits.with_rule("array", NO_LIMITS)
+    trials = (limits, any_class, *(trial.with_rule("snapshots", NO_LIMITS) for trial in (limits, any_class)))
+    return next((trial for trial in trials if cache.with_limits(trial).arrays), limits)
 
 
-def has_avoidable_warning(shape: Shape, context: Context) -> bool:
-    """Return whether a shape brings a warning that another shape of its topology may not have.
+def _may_choose_large_drives(limits: Limits, shape: Shape, context: Context) -> bool:
+    """Return whether the search can avoid many small drives other than by adding nodes or unused capacity."""
+    is_ceph = shape.storage is StorageKind.CEPH
+    return context.answers.pins.drives_per_node is None and any(
+        limits.max_drives_of(drive) is None
+        and is_allowed_by_pins(drive, "flash", context)
+        and limits.allows_flash(drive, is_ceph=is_ceph)
+        for drive in context.catalogue.drives
+        if drive.kind != "hdd"
+    )
 
-    Ceph without a spare node cannot rebuild a failed one, and snapshots on a shared LUN are a technology preview.
-    """
-    array = context.catalogue.parts.get(shape.array or "")
-    if isinstance(array, Array):
-        return array.protocol in BLOCK_KINDS
+
+def cannot_rebuild_a_node(shape: Shape) -> bool:
+    """Return whether a shape is Ceph without a spare node, which brings a warning that a larger one avoids."""
     return shape.storage is StorageKind.CEPH and shape.sites == 1 and not can_self_heal(shape)

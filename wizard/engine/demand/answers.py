@@ -23,7 +23,7 @@ from wizard.model.project import (
     Topology,
 )
 from wizard.model.rulebook import Rulebook
-from wizard.model.standard import DesignStandard, StandardRule
+from wizard.model.standard import DesignStandard, LoweredRules
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,9 +94,9 @@ class Answers:
     subscription: str
     standard: DesignStandard | None
     """The design standard; None sizes without limits."""
-    waived: tuple[StandardRule, ...]
-    relaxed: tuple[StandardRule, ...]
-    """Further rules that are lowered to economy's because of the budget."""
+    waived: LoweredRules
+    relaxed: LoweredRules
+    """Further rules that are lowered because of the budget."""
     new_switches: bool
     pins: Pins
     """The pins of the main site: the project's, overridden by its own."""
@@ -117,6 +117,8 @@ class Answers:
     """The data sites that one cluster of a fleet spans."""
     syncs_standby_only: bool = False
     """Whether the off-site backup exists only for the standby site, and leaves out the groups that do not go there."""
+    is_standby: bool = False
+    """Whether these are the answers for a standby site, which keeps only some rules of the standard."""
 
     @property
     def groups(self) -> tuple[GuestGroup, ...]:

@@ -31,7 +31,7 @@ from wizard.model.project import (
 from wizard.model.revisions import existing_as_sized, keeps_hardware_without_standard
 from wizard.model.rulebook import Rulebook
 from wizard.model.site_settings import with_site_settings_in_groups
-from wizard.model.standard import DEFAULT_STANDARD, SUBSCRIPTION_LEVELS, DesignStandard, StandardRule
+from wizard.model.standard import DEFAULT_STANDARD, NOTHING_LOWERED, SUBSCRIPTION_LEVELS, DesignStandard, LoweredRules
 from wizard.model.text import Text, VmNames
 from wizard.model.units import percent_to_share
 
@@ -57,7 +57,7 @@ class _DefaultTracker:
         return int(self.value_or_rule(key, specified, rule_id, text))
 
 
-def resolve_answers(project: Project, rules: Rulebook, relaxed: tuple[StandardRule, ...] = ()) -> Answers:
+def resolve_answers(project: Project, rules: Rulebook, relaxed: LoweredRules = NOTHING_LOWERED) -> Answers:
     """Fill in every default of the project.
 
     Parameters
@@ -413,7 +413,7 @@ def _resolve_preferences(project: Project, main_site: Site, defaults: _DefaultTr
         ),
         "subscription": preferences.subscription or project.existing.subscription or "",
         "standard": _resolve_standard(project),
-        "waived": preferences.waived,
+        "waived": LoweredRules(preferences.waived, preferences.reduced),
         "new_switches": preferences.new_switches,
         "pins": pins,
         "shared_pins": shared_pins,

@@ -10,7 +10,14 @@ from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.model.catalogue import Cpu, Drive, Platform
 from wizard.model.rulebook import Rulebook
-from wizard.model.standard import STANDARD_RULES, DesignStandard, StandardRule, SubscriptionLevel
+from wizard.model.standard import (
+    DESIGN_STANDARDS,
+    NOTHING_LOWERED,
+    STANDARD_RULES,
+    DesignStandard,
+    StandardRule,
+    SubscriptionLevel,
+)
 from wizard.model.units import BITS_PER_BYTE, GB, SECONDS_PER_HOUR, ceil_exact, percent_to_share
 
 
@@ -20,7 +27,6 @@ class Limits:
 
     subscription: SubscriptionLevel = "community"
     free_bays: int = 0
-    """Bays that stay free for more drives of a machine's largest pool."""
     max_small_drives: int | None = None
     """The most flash drives of a pool, unless each has at least ``large_drive_bytes``."""
     large_drive_bytes: int = 0
@@ -113,6 +119,8 @@ _FIELDS_BY_RULE: dict[StandardRule, tuple[str, ...]] = {
     "ports": ("vm_gbps", "ceph_gbps"),
     "snapshots": ("preview_snapshots",),
 }
+_STANDBY_RULES: tuple[StandardRule, ...] = ("zfs", "capacity", "snapshots")
+"""The rules that a standby site keeps, since it holds the same data. Otherwise it follows economy."""
 
 _LIMITS_CACHE = EqualityCache[tuple[DesignStandard, Answers, Rulebook], Limits](maxsize=8)
 
@@ -122,23 +130,45 @@ def standard_limits(answers: Answers, rules: Rulebook, standard: DesignStandard 
     level = standard or answers.standard
     if level is None or not answers.groups:
         return NO_LIMITS
-    return _LIMITS_CACHE.get_or_compute((level, answers, rules), lambda: _LimitBuilder(level, answers, rules).build())
+    limits = _LIMITS_CACHE.get_or_compute((level, answers, rules), lambda: _LimitBuilder(level, answers, rules).build())
+    if not answers.is_standby or level == "economy":
+        return limits
+    kept = standard_limits(answers, rules, "economy")
+    for rule in _STANDBY_RULES:
+        kept = kept.with_rule(rule, limits)
+    return kept
 
 
 def enforced_limits(answers: Answers, rules: Rulebook) -> Limits:
-    """Return the limits of the search: the project's standard, with economy's for each waived or relaxed rule."""
+    """Return the limits of the search: the project's standard, with a lower one's for each waived or relaxed rule."""
     limits = standard_limits(answers, rules)
-    for rule in (*answers.waived, *answers.relaxed) if limits is not NO_LIMITS else ():
-        limits = limits.with_rule(rule, standard_limits(answers, rules, "economy"))
+    if limits is not NO_LIMITS and (answers.waived != NOTHING_LOWERED or answers.relaxed != NOTHING_LOWERED):
+        for rule in STANDARD_RULES:
+            if (level := lowered_level(rule, answers)) is not None:
+                limits = limits.with_rule(rule, standard_limits(answers, rules, level))
     return limits
 
 
-def relaxable_rules(answers: Answers, rules: Rulebook) -> tuple[StandardRule, ...]:
-    """Return the rules that ask for more than economy does, in the order in which a budget relaxes them."""
-    limits, economy = enforced_limits(answers, rules), standard_limits(answers, rules, "economy")
+def lowered_level(rule: StandardRule, answers: Answers) -> DesignStandard | None:
+    """Return the standard to which the project or the budget lowers a rule, if it does."""
+    levels = {answers.waived.level_of(rule), answers.relaxed.level_of(rule)}
+    lower = DESIGN_STANDARDS[: DESIGN_STANDARDS.index(answers.standard or "economy")]
+    return next((level for level in lower if level in levels), None)
+
+
+def relaxable_rules(answers: Answers, rules: Rulebook, level: DesignStandard = "economy") -> tuple[StandardRule, ...]:
+    """Return the rules that ask for more than a lower standard does, the least important first."""
+    limits, lower = enforced_limits(answers, rules), standard_limits(answers, rules, level)
     if limits is NO_LIMITS:
         return ()
-    return tuple(rule for rule in STANDARD_RULES if limits.with_rule(rule, economy) != limits)
+    higher = (rule for rule in STANDARD_RULES if lowered_level(rule, answers) != "economy")
+    return tuple(rule for rule in higher if limits.with_rule(rule, lower) != limits)
+
+
+def near_tie_share(answers: Answers, rules: Rulebook) -> Fraction:
+    """Return the extra cost within which fewer warnings win. With economy's limits, only the price counts."""
+    is_economy = enforced_limits(answers, rules) == standard_limits(answers, rules, "economy") != NO_LIMITS
+    return Fraction(0) if is_economy else rules("standard.near_tie")
 
 
 class _LimitBuilder:
@@ -181,11 +211,17 @@ class _LimitBuilder:
             efficiency_cores=bool(self.value("standard.efficiency_cores")) and not is_licensed,
             min_ghz=self.value("standard.base_ghz") or Fraction(0),
             vm_gbps=self._vm_gbps(),
-            ceph_gbps=self.whole("standard.ceph_gbps"),
+            ceph_gbps=self._ceph_gbps(),
             **self._drives(),
             **self._array(),
             **self._nodes(),
         )
+
+    def _ceph_gbps(self) -> int | None:
+        """Return the speed of the Ceph ports; performance asks no more of a small cluster than standard does."""
+        if self.level == "performance" and not self.exceeds("standard.fast_ceph_above"):
+            return self.rules.whole("standard.ceph_gbps.standard")
+        return self.whole("standard.ceph_gbps")
 
     def _size_without_branches(self) -> Fraction:
         """Return the size that sets the subscription level; many small branches do not call for more support."""

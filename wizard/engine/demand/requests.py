@@ -181,7 +181,7 @@ def _for_one_cluster(project: Answers, rooms: tuple[Site, ...], role: ClusterRol
         syncs_standby_only=False,
     ).without_unused_ha()
     if role == "standby":
-        answers = replace(answers, standard=answers.standard and "economy", waived=(), relaxed=())
+        answers = replace(answers, is_standby=True)
     if role == "standby" or (project.ha and not answers.ha):
         unbound = replace(answers, rpo_minutes=None, rpo_stated=None, rto_minutes=None)
         return replace(unbound, ha=False, node_failures=0, survive_rack_loss=False)

@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from fractions import Fraction
+from itertools import starmap
 
 from wizard.engine.backup.deviations import missed_backup_limits
 from wizard.engine.choice.planned_networks import BONDED_NETWORKS
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import Limits, enforced_limits, standard_limits
+from wizard.engine.demand.limits import Limits, enforced_limits, lowered_level, standard_limits
 from wizard.engine.network.port_findings import single_card_networks
-from wizard.engine.storage.arrays import missed_array_limits
+from wizard.engine.storage.arrays import has_preview_snapshots, missed_array_limits
+from wizard.engine.storage.bays import missed_bay_limits
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.engine.violations.assembly import part_text
@@ -21,27 +24,41 @@ from wizard.model.cabling import CableRun
 from wizard.model.catalogue import Switch
 from wizard.model.configuration import Configuration
 from wizard.model.names import NETWORK_LABELS, join_labels
-from wizard.model.standard import STANDARD_RULES, SUBSCRIPTION_LEVELS, Deviation, StandardRule, SubscriptionLevel
+from wizard.model.node_group import NodeGroup
+from wizard.model.pools import Storage, stated_pools, with_pool_name
+from wizard.model.standard import (
+    NOTHING_LOWERED,
+    STANDARD_RULES,
+    SUBSCRIPTION_LEVELS,
+    Deviation,
+    StandardRule,
+    SubscriptionLevel,
+)
 from wizard.model.text import Text
 
 MissedLimits = Iterator[tuple[StandardRule, Text]]
 
 
 def cluster_deviations(
-    cluster: ResolvedCluster, compute: Compute, runs: Sequence[CableRun], context: Context
+    cluster: ResolvedCluster, compute: Compute, storage: Storage, runs: Sequence[CableRun], context: Context
 ) -> tuple[Deviation, ...]:
     """Return the rules that a cluster does not meet."""
 
     def check(limits: Limits) -> MissedLimits:
         checks: dict[StandardRule, Iterator[Text]] = {
+            "bays": _check_bays(cluster, limits),
             "drives": _check_drives(cluster, limits),
             "switches": _check_switches(cluster, limits, context),
+            "servers": _check_servers(cluster, limits),
+            "zfs": _check_raid(cluster, limits),
             "array": _check_array(cluster, limits, context),
+            "capacity": _check_capacity(storage, limits),
             "headroom": _check_headroom(compute, limits),
             "cards": _check_cards(cluster, runs, limits),
             "processors": _check_processors(cluster, limits),
             "nodes": missed_node_limits(cluster.shape, limits, context),
             "ports": _check_ports(cluster, limits, context),
+            "snapshots": _check_snapshots(cluster, limits),
         }
         return ((rule, text) for rule, texts in checks.items() for text in texts)
 
@@ -80,17 +97,58 @@ def _with_causes(check: Callable[[Limits], MissedLimits], context: Context) -> t
     """Return the deviations. A waiver or the budget explains one only if the design still keeps the lowered limit."""
     answers = context.answers
     missed = tuple(check(standard_limits(answers, context.rules)))
-    lowered = {*answers.waived, *answers.relaxed}
-    if missed and lowered:
-        lowered -= {rule for rule, _ in check(enforced_limits(answers, context.rules))}
-    return tuple(
-        Deviation(rule, text, None if rule not in lowered else "waived" if rule in answers.waived else "budget")
-        for rule, text in missed
-    )
+    if not missed or answers.waived == answers.relaxed == NOTHING_LOWERED:
+        return tuple(Deviation(rule, text) for rule, text in missed)
+    still_missed = {rule for rule, _ in check(enforced_limits(answers, context.rules))}
+
+    def with_cause(rule: StandardRule, text: Text) -> Deviation:
+        if rule in still_missed or (level := lowered_level(rule, answers)) is None:
+            return Deviation(rule, text)
+        return Deviation(rule, text, "waived" if answers.waived.level_of(rule) == level else "budget", level)
+
+    return tuple(starmap(with_cause, missed))
+
+
+def _new_groups(cluster: ResolvedCluster) -> Iterator[NodeGroup]:
+    return (group for group, _ in cluster.kinds if not group.owned)
+
+
+def _check_bays(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
+    for group in _new_groups(cluster):
+        yield from missed_bay_limits(group, limits)
+
+
+def _check_servers(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
+    for platform in (group.chassis.part for group in _new_groups(cluster) if group.chassis):
+        if not limits.allows_platform(platform, cluster.shape.nodes):
+            text = Text("{server} is an edge or tower server; the standard allows these for up to {n:node|nodes}.")
+            yield text.filled(server=part_text(platform), n=limits.max_edge_nodes)
+
+
+def _check_raid(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
+    if cluster.shape.storage is StorageKind.RAID and not limits.hardware_raid:
+        yield Text("The host uses hardware RAID; the standard asks for ZFS.")
+
+
+def _check_capacity(storage: Storage, limits: Limits) -> Iterator[Text]:
+    for pool in stated_pools(storage) if limits.storage_fill < 1 else ():
+        if limits.storage_fill < (fill := _highest_fill((pool.needed_bytes, pool.usable_bytes))) <= 1:
+            text = Text("The storage fills to {fill:percent}; the standard allows {most:percent}.")
+            yield with_pool_name(
+                pool.medium if storage.pools[1:] else "", text.filled(fill=fill, most=limits.storage_fill)
+            )
+
+
+def _check_snapshots(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
+    array = cluster.hardware.array
+    if array and not array.chassis.owned and has_preview_snapshots(array.chassis.part) and not limits.preview_snapshots:
+        yield Text("Snapshots on this storage system are a technology preview; the standard does not rely on one.")
 
 
 def _check_drives(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
     is_ceph = cluster.shape.storage is StorageKind.CEPH
+    if any(group.owned for group, _ in cluster.kinds):
+        limits = replace(limits, ceph_nvme=False)
     for pool in (pool for pool in cluster.node_pools if pool.medium == "flash"):
         drives = [component.part for _, layout in pool.members for component in layout.drives]
         weak = next((drive for drive in drives if not limits.allows_flash(drive, is_ceph=is_ceph)), None)

@@ -18,7 +18,7 @@ from wizard.model.exploration import DesignSummary, Exploration, Relaxation, Sta
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
 from wizard.model.scenario import ScenarioRunner, feasible_design, with_recommendation_chosen
-from wizard.model.standard import STANDARD_LABELS
+from wizard.model.standard import NOTHING_LOWERED, STANDARD_LABELS
 
 
 def explore_alternatives(
@@ -60,7 +60,7 @@ def explore_alternatives(
 
     assessment = with_recommendation_chosen(assessment)
     rules, design = rulebook.with_changes(project.rules), feasible_design(assessment)
-    relaxed_rules = assessment.budget_relaxation.rules if assessment.budget_relaxation else ()
+    relaxed_rules = assessment.budget_relaxation.lowered if assessment.budget_relaxation else NOTHING_LOWERED
     answers, summary = resolve_answers(project, rules, relaxed_rules), summarise_design(design, total)
     runner = ScenarioRunner(project, size_scenario, design, total)
     baseline = Baseline(runner, answers, rules, assessment.priced_on, summary, is_closest_match(assessment))

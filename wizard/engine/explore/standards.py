@@ -9,7 +9,7 @@ from wizard.engine.demand.limits import relaxable_rules
 from wizard.engine.explore.baseline import Baseline, summarise_design
 from wizard.model.exploration import RuleCost, StandardOption
 from wizard.model.scenario import Scenario
-from wizard.model.standard import DESIGN_STANDARDS, STANDARD_LABELS, STANDARD_RULE_LABELS
+from wizard.model.standard import DESIGN_STANDARDS, NOTHING_LOWERED, STANDARD_LABELS, STANDARD_RULE_LABELS
 
 
 def standard_options(baseline: Baseline) -> Iterator[StandardOption]:
@@ -24,8 +24,10 @@ def standard_options(baseline: Baseline) -> Iterator[StandardOption]:
 
 def rule_costs(baseline: Baseline) -> Iterator[RuleCost]:
     """Yield what each rule that asks for more than economy adds to the price, with all other rules as they are."""
-    runner, waived = replace(baseline.runner, baseline=None), baseline.answers.waived
-    for rule in relaxable_rules(replace(baseline.answers, waived=(), relaxed=()), baseline.rules):
+    runner, waived = replace(baseline.runner, baseline=None), baseline.answers.waived.to_economy
+    for rule in relaxable_rules(
+        replace(baseline.answers, waived=NOTHING_LOWERED, relaxed=NOTHING_LOWERED), baseline.rules
+    ):
         others = tuple(other for other in waived if other != rule)
         kept, dropped = (
             runner.run(Scenario(rule, STANDARD_RULE_LABELS[rule], {"preferences.waived": rules})).design

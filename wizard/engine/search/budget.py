@@ -1,8 +1,7 @@
-"""Steer the design by the budget: relax the standard towards economy, and say how much of the workload fits."""
+"""Steer the design by the budget: lower the design standard step by step, and say how much of the workload fits."""
 
 from __future__ import annotations
 
-from bisect import bisect_left
 from collections.abc import Callable
 from fractions import Fraction
 from functools import cache
@@ -14,7 +13,7 @@ from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.model.assessment import BudgetRelaxation
 from wizard.model.design import Design
 from wizard.model.project import GuestGroup, Project
-from wizard.model.standard import StandardRule
+from wizard.model.standard import NOTHING_LOWERED, STANDARD_RULES, LoweredRules
 from wizard.model.text import Text
 
 ExtensionFunction = Callable[[Proposal], Design | None]
@@ -24,41 +23,74 @@ ExtensionFunction = Callable[[Proposal], Design | None]
 def propose_within_budget(
     project: Project, proposer: Proposer, extension_for: ExtensionFunction
 ) -> tuple[Proposal, BudgetRelaxation | None]:
-    """Return the proposal within the standard or, if its offer exceeds the budget, with the fewest rules relaxed.
+    """Return the proposal within the standard or, if its offer exceeds the budget, within the next one that fits.
 
-    Rules are lowered to economy's in their fixed order. Relaxing one never raises the lowest price, so their number is
-    found by bisection. The budget does not steer fixed hardware.
+    The rules of the standard above that one are then restored where the budget allows. It does not steer fixed
+    hardware.
     """
     rules = proposer.rules
 
     @cache
-    def propose(relaxed: tuple[StandardRule, ...]) -> Proposal:
+    def propose(relaxed: LoweredRules) -> Proposal:
         return proposer.propose(resolve_answers(project, rules, relaxed))
 
     def offered(proposal: Proposal) -> Design | None:
         return extension_for(proposal) or (proposal.best.design if proposal.best else None)
 
-    standard = propose(())
+    standard = propose(NOTHING_LOWERED)
     if (budget := standard.answers.budget_net) is None or project.configuration is not None:
         return standard, None
 
-    def fits(proposal: Proposal) -> bool:
-        return (design := offered(proposal)) is not None and proposer.total(design) <= budget
+    def fitting(relaxed: LoweredRules) -> Design | None:
+        design = offered(propose(relaxed))
+        return design if design is not None and proposer.total(design) <= budget else None
 
-    if (design := offered(standard)) is None or fits(standard):
+    if (design := offered(standard)) is None or fitting(NOTHING_LOWERED):
         return standard, None
+    is_performance = standard.answers.standard == "performance"
+    to_standard = relaxable_rules(standard.answers, rules, "standard") if is_performance else ()
     relaxable = relaxable_rules(standard.answers, rules)
-    if fits(economy := propose(relaxable)):
-        count = bisect_left(range(len(relaxable)), True, lo=1, key=lambda n: fits(propose(relaxable[:n])))
-        proposal = propose(relaxable[:count])
-        text = Text("The design standard was relaxed to fit the budget. {why}", why=proposal.recommendation)
-        return proposal._replace(recommendation=text), BudgetRelaxation(relaxable[:count], design)
+    for step in (LoweredRules((), to_standard), LoweredRules(relaxable, to_standard)):
+        if (found := fitting(step)) is not None:
+            proposal = propose(_restore_rules(step, found, fitting))
+            relaxation = _relaxation_of(offered(proposal) or found, proposal.answers.relaxed, design)
+            text = Text("{relaxed} {why}", relaxed=relaxation.describe(), why=proposal.recommendation)
+            return proposal._replace(recommendation=text), relaxation
+    economy = propose(LoweredRules(relaxable, to_standard))
     if (extension := extension_for(economy)) is not None:
         saves = proposer.total(extension) < proposer.total(design)
-        return (economy, BudgetRelaxation(relaxable, design)) if saves else (standard, None)
+        missed = tuple(dict.fromkeys(one.rule for one in extension.deviations if one.cause == "budget"))
+        return (economy, BudgetRelaxation(missed or relaxable, design)) if saves else (standard, None)
     guests = _affordable_guests(economy, proposer)
     text = _describe_affordable(guests, economy)
     return economy._replace(recommendation=text), BudgetRelaxation(relaxable, design, guests)
+
+
+def _restore_rules(
+    lowered: LoweredRules, design: Design, fitting: Callable[[LoweredRules], Design | None]
+) -> LoweredRules:
+    """Raise the lowest rules by one standard, the most important first, as long as a design fits the budget.
+
+    ``design`` fits with ``lowered``. A rule that it meets anyway is raised without a search.
+    """
+    field, known = "to_economy" if lowered.to_economy else "to_standard", lowered
+    for rule in reversed(getattr(lowered, field)):
+        trial = lowered._replace(**{field: tuple(other for other in getattr(lowered, field) if other != rule)})
+        if all(deviation.rule != rule for deviation in design.deviations):
+            lowered = trial
+        elif (found := fitting(trial)) is not None:
+            lowered, known, design = trial, trial, found
+    return lowered if fitting(lowered) else known
+
+
+def _relaxation_of(offered: Design, lowered: LoweredRules, standard_design: Design) -> BudgetRelaxation:
+    """Return the rules that had to be lowered. Those lowered to standard count only if the design misses them."""
+    missed = {deviation.rule for deviation in offered.deviations}
+    to_standard = tuple(rule for rule in lowered.to_standard if lowered.level_of(rule) == "standard")
+    if lowered.to_economy:
+        to_standard = tuple(rule for rule in to_standard if rule in missed)
+    rules = tuple(rule for rule in STANDARD_RULES if rule in (*lowered.to_economy, *to_standard))
+    return BudgetRelaxation(rules, standard_design, to_standard=to_standard)
 
 
 def _describe_affordable(guests: int, economy: Proposal) -> Text:

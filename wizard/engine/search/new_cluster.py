@@ -23,9 +23,9 @@ from wizard.engine.choice.planned_networks import with_planned_networks
 from wizard.engine.choice.port_pins import with_pinned_ports
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
-from wizard.engine.choice.within_standard import has_avoidable_warning, search_closest_to_standard, topology_limits
+from wizard.engine.choice.within_standard import cannot_rebuild_a_node, search_closest_to_standard, topology_limits
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
-from wizard.engine.demand.limits import LOOSEST_LIMITS, Limits
+from wizard.engine.demand.limits import LOOSEST_LIMITS, Limits, near_tie_share
 from wizard.engine.search.project_search import ClusterProposal
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons
 from wizard.engine.topologies.limits import missed_node_limits
@@ -55,7 +55,7 @@ def search_new_cluster(
         return ClusterProposal(None, (slow_restart_reason(allowed, context),))
     witness = cheapest_tie_breaker(cache) if shapes[0].tie_breaker else None
     search = _ShapeSearch(shapes, cache, backup, witness.cents if witness else 0)
-    limits = topology_limits(shapes, context)
+    limits = topology_limits(shapes, cache)
     if limit is None:
         result, limits = search_closest_to_standard(search.run, limits, context)
     else:
@@ -87,7 +87,7 @@ class _ShapeSearch:
         shapes = (
             shape
             for shape in _with_allowed_arrays(self.shapes, cache)
-            if not (avoid_warnings and has_avoidable_warning(shape, context))
+            if not (avoid_warnings and cannot_rebuild_a_node(shape))
             and not any(missed_node_limits(shape, limits, context))
         )
 
@@ -102,10 +102,13 @@ class _ShapeSearch:
         if cheapest is None or context.answers.standard is None:
             return result
         has_several_pairs = any(stack.sets > 1 and stack.width > 1 for stack in cheapest.network.stacks)
-        if not (has_several_pairs or has_avoidable_warning(cheapest.shape, context)):
+        if not (has_several_pairs or cannot_rebuild_a_node(cheapest.shape)):
             return result
-        total = cheapest.cents + (self.backup.cents if self.backup else 0)
-        max_cents = cheapest.cents + floor_exact(total * context.rules("standard.near_tie"))
+        if not (near_tie := near_tie_share(context.answers, context.rules)):
+            return result
+        max_cents = cheapest.cents + floor_exact(
+            near_tie * (cheapest.cents + (self.backup.cents if self.backup else 0))
+        )
         limits = replace(limits, single_switch_pair=has_several_pairs)
         shapes = [shape for shape in self.shapes if shape.array or result.min_cents.get(shape.nodes, 0) <= max_cents]
         better = replace(self, shapes=shapes).run(limits, max_cents, avoid_warnings=not has_several_pairs)

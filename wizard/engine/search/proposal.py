@@ -23,6 +23,7 @@ from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.limits import near_tie_share
 from wizard.engine.evaluation.omissions import block_omissions
 from wizard.engine.search.default_savings import RelaxedDefault, find_relaxed_defaults
 from wizard.engine.search.given_hardware import design_for_pins
@@ -149,7 +150,9 @@ class Proposer:
         sized, prices = _size_topologies(answers, self.catalogue, self.rules, self.on), self.prices
         offerable = (self._exclude_if_unpriced(topology, sized.context) for topology in sized.judged)
         # Manual edits to a bill line change the totals but never the ranking.
-        unedited = rank_designs(map(replace(prices, apply_edits=False).reprice_topology, offerable), self.rules)
+        unedited = rank_designs(
+            map(replace(prices, apply_edits=False).reprice_topology, offerable), near_tie_share(answers, self.rules)
+        )
         ranked = explain_ranking(map(prices.reprice_topology, unedited), answers)
         judged = tuple(apply_budget(topology, answers.budget_net, self.total) for topology in ranked)
         recommended, recommendation = recommend_topology(judged, answers)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
+from fractions import Fraction
 from functools import partial
 from itertools import chain
 from typing import NamedTuple
@@ -12,6 +13,7 @@ from wizard.engine.backup.plan import BackupPlan, backup_configuration, plan_bac
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.ranking import judge_topology, rank_designs, unexplained_deviations
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.demand.limits import near_tie_share
 from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.evaluation.fleet_design import evaluate_site
 from wizard.engine.extension.completion import completed_plan
@@ -30,7 +32,6 @@ from wizard.model.configuration import ClusterConfiguration
 from wizard.model.design import Design
 from wizard.model.money import integer_cents
 from wizard.model.names import TOPOLOGY_LABELS
-from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 from wizard.model.units import floor_exact
 
@@ -122,16 +123,17 @@ def _best_new_cluster(
     kinds: Sequence[TopologySpec], search: _ClusterSearch, limit: int | None = None
 ) -> ClusterProposal:
     """Return the best cluster. Once one meets the standard, the other topologies are searched only up to a near tie."""
-    rules, judged, cut_off = search.cache.context.rules, {}, {}
+    context, judged, cut_off = search.cache.context, {}, {}
+    near_tie = near_tie_share(context.answers, context.rules)
     for kind in kinds:
         judged[kind] = _judge(kind, search, limit)
         if (design := judged[kind].design) is None and not judged[kind].reasons:
             cut_off[kind] = limit
         elif design is not None and not unexplained_deviations(design) - {"subscription"}:
-            limit = min(_near_tie_cents(design, search), limit or INFEASIBLE_CENTS)
+            limit = min(_near_tie_cents(design, near_tie, search), limit or INFEASIBLE_CENTS)
     # A near tie with fewer warnings can win, and be beaten in turn by one that was cut off.
-    while (best := _first_ranked(judged.values(), rules)) is not None:
-        limit = _near_tie_cents(best, search)
+    while (best := _first_ranked(judged.values(), near_tie)) is not None:
+        limit = _near_tie_cents(best, near_tie, search)
         if not (again := [kind for kind, cents in cut_off.items() if (cents or 0) < limit]):
             break
         for kind in again:
@@ -143,10 +145,9 @@ def _best_new_cluster(
     return ClusterProposal(None, tuple(dict.fromkeys(chain.from_iterable(reasons))), candidates)
 
 
-def _near_tie_cents(design: Design, search: _ClusterSearch) -> int:
+def _near_tie_cents(design: Design, near_tie: Fraction, search: _ClusterSearch) -> int:
     """Return the highest price of a cluster whose design is a near tie with this one."""
-    near_tie = search.cache.context.rules("standard.near_tie")
-    return floor_exact(integer_cents(design.comparison_net) * (1 + near_tie)) - search.backup_cents
+    return floor_exact(integer_cents(design.ranking_net) * (1 + near_tie)) - search.backup_cents
 
 
 def _judge(kind: TopologySpec, search: _ClusterSearch, limit: int | None) -> JudgedTopology:
@@ -156,8 +157,8 @@ def _judge(kind: TopologySpec, search: _ClusterSearch, limit: int | None) -> Jud
     return judge_topology(kind.id, search.evaluate(cluster), candidates)
 
 
-def _first_ranked(judged: Iterable[JudgedTopology], rules: Rulebook) -> Design | None:
-    return next((topology.design for topology in rank_designs(judged, rules) if topology.rank == 1), None)
+def _first_ranked(judged: Iterable[JudgedTopology], near_tie: Fraction) -> Design | None:
+    return next((topology.design for topology in rank_designs(judged, near_tie) if topology.rank == 1), None)
 
 
 def extension_search(request: ClusterRequest, search: ProjectSearch) -> ExtensionSearch:

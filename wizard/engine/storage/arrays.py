@@ -51,6 +51,10 @@ class PopulatedArray:
         """Price with all drives [cents]."""
         return self.part.cents + sum(pool.cents + self.spares * pool.drive.cents for pool in self.pools)
 
+    def cents_with_support(self, context: Context) -> int:
+        """Return the price with the estimated support contract for the subscription term [cents]."""
+        return floor_exact(self.cents * (1 + context.rules("array.support_share") * context.answers.subscription_years))
+
 
 def sufficient_arrays(context: Context) -> tuple[PopulatedArray, ...]:
     """Return the new storage systems that meet the demand, cheapest first."""
@@ -75,9 +79,16 @@ def cheapest_arrays(context: Context, arrays: Iterable[PopulatedArray] | None = 
     best: dict[object, PopulatedArray] = {}
     for array in sufficient_arrays(context) if arrays is None else arrays:
         kind = array.part.protocol, array.part.ports
-        if kind not in best and not any(missed_array_limits(array.part, array.drive_count, context.limits, context)):
+        if kind in best or (has_preview_snapshots(array.part) and not context.limits.preview_snapshots):
+            continue
+        if not any(missed_array_limits(array.part, array.drive_count, context.limits, context)):
             best[kind] = array
     return tuple(best.values())
+
+
+def has_preview_snapshots(part: Array) -> bool:
+    """Return whether a storage system holds thick LVM, whose snapshots are a technology preview."""
+    return part.protocol in external.BLOCK_KINDS
 
 
 def missed_array_limits(part: Array, drives: int, limits: Limits, context: Context) -> Iterator[Text]:
@@ -107,9 +118,8 @@ def _array_pool_sets(
     ]
 
     def pools_for(medium: StorageMedium, pool_context: Context) -> list[DrivePool]:
-        request = PoolRequest(
-            ARRAY_SHAPE, pool_context, medium, pool_context.demand.disk_bytes, pool_context.demand.disk_bytes, bays
-        )
+        required = context.limits.with_storage_headroom(pool_context.demand.disk_bytes)
+        request = PoolRequest(ARRAY_SHAPE, pool_context, medium, required, required, bays)
         fitting = filter(request.accepts_drive, drives)
         return [
             pool for drive in fitting for pool in raid_pools(request, drive, lambda size: floor_exact(share * size))

@@ -1,13 +1,15 @@
-"""Selection of a node's storage controller and boot device."""
+"""A machine's bays: its storage controller, its boot device and what a design standard leaves free."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from wizard.engine.demand.limits import Limits
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.catalogue import BootDevice, Catalogue, Controller, Drive
 from wizard.model.node_group import Controllers, NodeGroup
+from wizard.model.text import Text
 
 
 def needs_controller(storage: StorageKind, drive: Drive) -> bool:
@@ -70,3 +72,17 @@ def cheapest_boot_mirror(catalogue: Catalogue) -> BootMirror:
     """Return the cheapest mirrored boot device: two single drives, or one unit that is a mirror itself."""
     options = [BootMirror(device, 1 if device.mirrored else 2) for device in catalogue.boot_devices]
     return min(options, key=lambda option: (option.cents, option.device.id))
+
+
+def missed_bay_limits(machine: NodeGroup, limits: Limits) -> Iterator[Text]:
+    """Yield the limits on small drives and free bays that a machine does not keep."""
+    pools = [pool for pool in machine.pools if pool.drives]
+    for pool in pools:
+        drive = min((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)
+        if (most := limits.max_drives_of(drive)) is not None and pool.drive_count > most:
+            text = Text("A server has {n} small drives of {size:sold}; the standard allows {most}, or larger ones.")
+            yield text.filled(n=pool.drive_count, size=drive.bytes, most=most)
+    used = sum(drives.count for pool in pools for drives in pool.components)
+    if used and machine.chassis and 0 <= (free := machine.chassis.part.bay_count - used) < limits.free_bays:
+        text = Text("A server has {n:free bay|free bays}; the standard asks for {least}.")
+        yield text.filled(n=free, least=limits.free_bays)

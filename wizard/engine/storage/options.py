@@ -92,12 +92,13 @@ def sum_pool_drives(node_pools: Sequence[DrivePool]) -> DriveTotals:
 
 
 def required_storage_bytes(shape: Shape, context: Context) -> int:
-    """Return the data that all nodes together must hold, including replicas and their snapshots [bytes]."""
+    """Return the capacity that all nodes together need, including replicas, their snapshots and headroom [bytes]."""
+    with_headroom = context.limits.with_storage_headroom
     if shape.storage is not StorageKind.ZFS or (factor := replica_factor(shape, context)) == 1:
-        return context.demand.disk_bytes
+        return with_headroom(context.demand.disk_bytes)
     # A guest's disks must fit on a single node, and all nodes are identical.
     largest = Fraction(context.demand.largest_disk_bytes * shape.nodes, shape.copies)
-    return ceil_exact(max(Fraction(context.demand.disk_bytes), largest) * factor)
+    return max(with_headroom(ceil_exact(context.demand.disk_bytes * factor)), ceil_exact(largest * factor))
 
 
 def min_raw_bytes(shape: Shape, context: Context) -> int:
@@ -215,9 +216,9 @@ def _sufficient_pools(
             continue
         if medium == "flash" and not context.limits.allows_flash(drive, is_ceph=shape.storage is StorageKind.CEPH):
             continue
-        min_drives = request.min_drives(drive)
-        if min_drives <= max_drives and min_drives * drive.cents <= budget:
-            yield from smallest_pools(request, drive)
+        min_drives, most = request.min_drives(drive), min(max_drives, context.limits.max_drives_of(drive) or max_drives)
+        if min_drives <= most and min_drives * drive.cents <= budget:
+            yield from smallest_pools(request if most == max_drives else replace(request, max_drives=most), drive)
 
 
 def pinned_drive_kind(context: Context) -> str | None:

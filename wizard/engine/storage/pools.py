@@ -384,4 +384,4 @@ def _min_osds_per_node(nodes: int, rules: Rulebook) -> int:
 
 def max_platform_bays(catalogue: Catalogue) -> int:
     """Return the largest number of drive bays of any platform."""
-    return max(sum(bay.count for bay in platform.bays) for platform in catalogue.platforms)
+    return max(platform.bay_count for platform in catalogue.platforms)

@@ -106,7 +106,7 @@ def _drive_counts(platforms: list[Platform], nodes: NodeGroup | None, cluster: C
     """Return the counts that fill whole mirrors or single OSDs, up to the bays."""
     pool = next(iter(shown_nodes(cluster).pools), None) if cluster else None
     step = 1 if pool is None else {"mirror": pool.width, "raid1": 2, "raid10": 2}.get(pool.layout, 1)
-    most = max((sum(bay.count for bay in platform.bays) for platform in platforms), default=0)
+    most = max((platform.bay_count for platform in platforms), default=0)
     if nodes is not None and nodes.chassis is not None and pool is not None:
         most = pool.drive_count + free_bays(nodes.chassis.part, nodes, pool.drives[-1].part)
     return range(step, most + 1, step)

@@ -29,6 +29,7 @@ ANSWER_NAMES: Mapping[str, Text] = {
     "own_network": Text("separate backup network"),
     "standard": Text("design standard"),
     "waived": Text("waived rules"),
+    "reduced": Text("reduced rules"),
     "new_switches": Text("new switches for the VM network"),
     "management_network": Text("separate management network"),
     "rpo_minutes": Text("data loss in minutes"),

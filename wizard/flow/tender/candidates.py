@@ -187,7 +187,7 @@ def _capacities(condition: RequirementCondition, situation: Situation) -> Iterat
     cluster, shortfall = situation.design and shown_cluster(situation.design), situation.shortfall(condition)
     if not cluster or shortfall is None or not (pools := shown_nodes(cluster).pools):
         return
-    bays = max((sum(bay.count for bay in platform.bays) for platform in _platforms(situation)), default=0)
+    bays = max((platform.bay_count for platform in _platforms(situation)), default=0)
     least = max(
         (_whole_amount(one) for one in situation.conditions("drives") if one.comparison not in UPPER_LIMITS), default=1
     )

@@ -219,7 +219,7 @@ def _part_name(part: Part) -> str:
 
 
 def _format_bay_count(part: Platform, formatter: Formatter) -> str:
-    return formatter.number(sum(bay.count for bay in part.bays))
+    return formatter.number(part.bay_count)
 
 
 _SpecColumn = tuple[Text, int, Callable[[Any, Formatter], str]]

@@ -1,0 +1,41 @@
+"""What a new cluster needs beside its bill. It counts in the ranking, so that topologies are compared fairly."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from fractions import Fraction
+
+from wizard.engine.bill_item import BillItem
+from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import enforced_limits
+from wizard.engine.network.switching import PortClass, SwitchPlanner, stack_request
+from wizard.model.text import Text
+
+
+def assumed_switch_items(cluster: ResolvedCluster, context: Context) -> Iterator[BillItem]:
+    """Yield the cheapest switch pair within the standard, if new nodes need fast ports on unknown switches."""
+    answers, shape = context.answers, cluster.shape
+    is_new = not any(group.owned for group in cluster.hardware.groups)
+    if not is_new or answers.switch_gbps_stated is not None or cluster.network.stack_for("production") is not None:
+        return
+    limits = enforced_limits(answers, context.rules)
+    if (gbps := answers.pins.vm_gbps or limits.vm_gbps) <= context.rules("default.switch_gbps"):
+        return
+    need = shape.networks[0]
+    need = replace(need, pin=need.pin._replace(data_centre=limits.data_centre_switches))
+    ports = (ports for switch in context.catalogue.switches for ports in switch.ports if ports.gbps >= gbps)
+    planner = SwitchPlanner(context.catalogue, context.rules)
+    stacks = (
+        planner.cheapest_stack(stack_request(shape, kind, [need], context.rules))
+        for kind in dict.fromkeys(PortClass(one.gbps, one.connector) for one in ports)
+    )
+    if stack := min(filter(None, stacks), key=lambda stack: (stack.sets, stack.cents), default=None):
+        yield BillItem("network", stack.switch, stack.switch_count, Text("switches for the VMs"))
+
+
+def array_support_share(cluster: ResolvedCluster, context: Context) -> Fraction:
+    """Return the yearly cost of the support contract as a share of the price of a new storage system, if any."""
+    array = cluster.hardware.array
+    return Fraction(0) if array is None or array.chassis.owned else context.rules("array.support_share")
