@@ -204,10 +204,10 @@ class OfferPrices:
             replace(site, design=self._reprice(site.design, site_edits))
             for site, site_edits in zip(design.per_site, _edits_by_site(design.per_site, edited), strict=True)
         )
-        return with_bill(self._with_repriced_licences(design), lines, self.offer_currency, sites)
+        return with_bill(self._with_unbilled_repriced(design), lines, self.offer_currency, sites)
 
-    def _with_repriced_licences(self, design: Design) -> Design:
-        """Return a design with the licences that are stated beside its bill at these prices."""
+    def _with_unbilled_repriced(self, design: Design) -> Design:
+        """Return a design with the items that count beside its bill at these prices."""
 
         def repriced(lines: Iterable[BillLine]) -> tuple[BillLine, ...]:
             return tuple(self._reprice_line(line, NO_EDIT, design.price.currency) for line in lines)
@@ -215,7 +215,8 @@ class OfferPrices:
         if (windows := design.windows_licensing) is not None:
             per_host, per_vm = repriced(windows.per_host_lines), repriced(windows.per_vm_lines)
             windows = WindowsLicensing.of(windows.method, per_host, per_vm, design.price.years)
-        return replace(design, separate_licences=repriced(design.separate_licences), windows_licensing=windows)
+        licences, switches = repriced(design.separate_licences), repriced(design.assumed_switches)
+        return replace(design, separate_licences=licences, assumed_switches=switches, windows_licensing=windows)
 
     def reprice_existing(self, assessment: ExistingAssessment) -> ExistingAssessment:
         """Return an assessment of existing servers with its extensions at these prices."""
