@@ -17,6 +17,7 @@ from wizard.model.node_group import NodeGroup, PoolLayout
 from wizard.model.offer import Offer
 from wizard.model.project import GuestGroup, Keep
 from wizard.model.rulebook import Rulebook
+from wizard.model.servers import Server
 from wizard.model.stored_inventory import SourceVm, VmObstacle
 from wizard.model.text import Text
 
@@ -247,6 +248,8 @@ class RunningCluster:
     """Whether the nodes run Ceph before the work."""
     retired: int = 0
     """Number of its servers that the offer retires."""
+    retired_servers: tuple[Server, ...] = ()
+    """These servers, if the project lists them."""
 
 
 @dataclass(frozen=True, slots=True)

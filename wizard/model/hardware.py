@@ -95,13 +95,14 @@ class Hardware:
         matches = [match for match in (self.model(server), self.generation(server)) if match is not None]
         if not matches:
             return server
-        slots = self.free_memory(server)
+        modules, free_slots = self._infer_memory_slots(server) or (None, None)
         derived = {
             "threads": self._infer_threads(server),
             "sockets": self._infer_sockets(server),
             "memory_type": matches[0].memory_type,
             "year": max(match.year for match in matches),
-            "free_memory_slots": slots and slots[0],
+            "memory_modules": modules,
+            "free_memory_slots": free_slots,
             "free_pcie_slots": self._infer_free_pcie_slots(server),
         }
         unset = {name: value for name, value in derived.items() if value is not None and getattr(server, name) is None}
@@ -120,18 +121,21 @@ class Hardware:
             (cpu.core_share for cpu in cpus if _find_generation(self, cpu.name) is generation), default=Fraction(1)
         )
 
-    def free_memory(self, server: Server) -> tuple[int, int] | None:
-        """Return the fewest memory slots left free by any set of identical modules, and that module size."""
+    def _infer_memory_slots(self, server: Server) -> tuple[int, int] | None:
+        """Return the fitted modules and the free slots; unless one is stated, the fullest set of identical modules."""
         model, sockets = self.model(server), self._infer_sockets(server)
         if model is None or model.memory_slots is None:
             return None
-        layouts = (
-            (model.memory_slots * cpu_count // model.sockets - server.memory // size, size)
-            for cpu_count in ([sockets] if sockets else range(1, model.sockets + 1))
-            for size in self.modules
-            if server.memory % size == 0
-        )
-        return min((layout for layout in layouts if layout[0] >= 0), default=None)
+        cpu_counts = [sockets] if sockets else range(1, model.sockets + 1)
+        totals = [model.memory_slots * cpu_count // model.sockets for cpu_count in cpu_counts]
+        counts = [server.memory // size for size in self.modules if server.memory % size == 0]
+        if server.memory_modules is not None:
+            counts = [server.memory_modules]
+        elif (free := server.free_memory_slots) is not None:
+            fitting = [total - free for total in totals if total > free]
+            return max(((n, free) for n in fitting), key=lambda slots: (slots[0] in counts, slots[0]), default=None)
+        layouts = ((count, total - count) for total in totals for count in counts if count <= total)
+        return min(layouts, key=lambda slots: (slots[1], -slots[0]), default=None)
 
     def _infer_free_pcie_slots(self, server: Server) -> int | None:
         model = self.model(server)

@@ -213,6 +213,8 @@ class NodeGroup(InputModel):
     """The processors."""
     memory: Annotated[tuple[Modules, ...], Field(max_length=20)] = ()
     """The memory modules."""
+    replaced_modules: Annotated[int, Field(ge=0, le=1000)] = 0
+    """Number of an existing server's own modules, if ``memory`` replaces them all instead of adding to them."""
     pools: Annotated[tuple[PoolLayout, ...], Field(max_length=2)] = ()
     """The drives for VM data or backups: at most one pool for each medium."""
     controller: Controllers | None = None
@@ -276,7 +278,12 @@ class NodeGroup(InputModel):
     def memory_bytes(self) -> int:
         """Memory of one machine."""
         modules = sum(modules.count * modules.part.size for modules in self.memory)
-        return modules + (self.server.memory if self.server else 0)
+        return modules + (self.server.memory if self.server and not (self.replaced_modules and modules) else 0)
+
+    @property
+    def replaces_memory(self) -> bool:
+        """Whether bought modules take the place of all that an existing server has."""
+        return bool(self.replaced_modules and self.memory) and not any(modules.owned for modules in self.memory)
 
     def included_parts(self) -> Counter[str]:
         """Return how many of each part the price of a configured server covers, by part id."""
@@ -300,3 +307,8 @@ class NodeGroup(InputModel):
         for pool in self.pools:
             yield from pool.components
         yield from filter(None, (self.controller, self.boot, *self.cards, *self.cables, self.subscription))
+
+
+def existing_servers_of(groups: Iterable[NodeGroup | None]) -> Iterator[Server]:
+    """Yield the existing servers among some machines, with their number and without the parts added to them."""
+    return (group.server.model_copy(update={"count": group.count}) for group in groups if group and group.server)

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Iterable
 from datetime import date
 from typing import Annotated, Literal
 
 from pydantic import Field
 
 from wizard.model.input_model import InputModel, Name
+from wizard.model.text import Text
 from wizard.model.units import CapacitySize, Exact
 
 ASSUMED_SOCKETS = 2
@@ -59,6 +62,8 @@ class Server(InputModel):
     """Installed memory per server."""
     memory_type: Name | None = None
     """Type of the memory modules. Default: inferred from ``name`` and ``cpu`` if possible, else ``DDR4 RDIMM``."""
+    memory_modules: Annotated[int, Field(ge=1, le=1000)] | None = None
+    """Fitted memory modules per server. Default: inferred from the model, else from rule ``existing.fitted_module``."""
     free_memory_slots: Annotated[int, Field(ge=0, le=1000)] | None = None
     """Free memory slots per server. Default: inferred from the model, else rule ``existing.free_memory_slots``."""
     drives: Annotated[tuple[ServerDrives, ...], Field(max_length=100)] = ()
@@ -75,3 +80,29 @@ class Server(InputModel):
     """Year of manufacture. Default: inferred from ``name`` and ``cpu`` if possible."""
     support_until: date | None = None
     """Last day of the manufacturer's support."""
+
+
+def describe_servers(server: Server) -> Text:
+    """Return the number, name and size of identical servers."""
+    name = server.name or Text("Server")
+    return Text(
+        "{count} × {name}, {n:core|cores}, {size:size}",
+        count=server.count,
+        name=name,
+        n=server.cores,
+        size=server.memory,
+    )
+
+
+def without_servers(servers: Iterable[Server], removed: Iterable[Server]) -> tuple[Server, ...]:
+    """Return the servers that are left without others, which may have further properties filled in."""
+    counts = Counter[object]()
+    for server in removed:
+        counts[server.name, server.cores, server.memory] += server.count
+    left = []
+    for server in servers:
+        key = server.name, server.cores, server.memory
+        taken = min(server.count, counts[key])
+        counts[key] -= taken
+        left += [server.model_copy(update={"count": server.count - taken})] * (taken < server.count)
+    return tuple(left)

@@ -80,7 +80,7 @@ def test_pdf_and_workbook_state_the_cost_beside_the_offer(tmp_path):
     path = tmp_path / "project.json"
     path.write_text(windows_project().model_dump_json(exclude_defaults=True), encoding="utf-8")
     assert main(["quote", str(path), "--out", str(tmp_path)]) == 0
-    note = "Plus an estimated 9,832.80 EUR for Microsoft licences. Windows Server is licensed per VM for 9,833 EUR; per host,"
+    note = "Plus an estimated 9,832.80 EUR for Microsoft licences. Windows Server is licensed per VM for 9,832.80 EUR"
     cells = openpyxl.load_workbook(next(tmp_path.glob("*.xlsx"))).worksheets[0].iter_rows(values_only=True)
     assert any(note in " ".join(str(value).split()) for row in cells for value in row)
     with closing(pypdfium2.PdfDocument(next(tmp_path.glob("*.pdf")))) as pdf:

@@ -18,6 +18,7 @@ from wizard.documents.handover.steps import (
 )
 from wizard.model.handover import HandoverPlan, Installation, Machine
 from wizard.model.names import TOPOLOGY_LABELS, join_texts, short_part_name
+from wizard.model.servers import describe_servers
 from wizard.model.text import Text
 
 _MAINTENANCE = 'ha-manager crm-command node-maintenance {} "$(hostname -s)"'
@@ -39,7 +40,13 @@ def added_parts(machine: Machine) -> list[Text]:
 
 
 def _parts_table(machines: list[Machine]) -> RunbookTable:
-    rows = [(machine.name, join_texts(parts, "; ") if (parts := added_parts(machine)) else "–") for machine in machines]
+    def work(machine: Machine) -> Text | str:
+        parts = join_texts(added, "; ") if (added := added_parts(machine)) else "–"
+        if added and machine.group is not None and machine.group.replaces_memory:
+            return Text("{parts}. Remove all fitted memory modules first.", parts=parts)
+        return parts
+
+    rows = [(machine.name, work(machine)) for machine in machines]
     return RunbookTable(((Text("Name"), 1), (Text("Parts to install"), 3)), rows)
 
 
@@ -223,9 +230,12 @@ def retirement_steps(cluster: Installation) -> Iterator[RunbookStep]:
     actions: list[StepAction] = [
         StepWarning(Text("A removed node must never be started in this network again without being reinstalled.")),
         Text(
-            "The offer retires {n:server|servers} of this cluster, oldest first. Remove them one at a time. First "
+            "The offer retires {n:server|servers} of this cluster ({which}). Remove them one at a time. First "
             "migrate the node’s VMs and local data, and take it out of all replication jobs and HA rules.",
             n=cluster.running.retired,
+            which=join_texts(map(describe_servers, cluster.running.retired_servers), "; ")
+            if cluster.running.retired_servers
+            else Text("oldest first"),
         ),
     ]
     if _runs_ceph(cluster) and cluster.keeps_storage:

@@ -189,9 +189,10 @@ def _controller_purpose(group: NodeGroup) -> Text:
 
 def _added_items(nodes: _Owner) -> Iterator[BillItem]:
     """Yield the parts that are added to machines which the customer has."""
-    yield from nodes.items(
-        "nodes", ["cpus", "memory"], lambda added: Text("For free slots, {n} per server", n=added.count)
-    )
+    for_free_slots = Text("For free slots, {n} per server")
+    memory = Text("In place of all fitted modules, {n} per server") if nodes.model.replaces_memory else for_free_slots
+    yield from nodes.items("nodes", ["cpus"], lambda added: for_free_slots.filled(n=added.count))
+    yield from nodes.items("nodes", ["memory"], lambda added: memory.filled(n=added.count))
     for pool in nodes.pools():
         yield from pool.items(
             "nodes", _DRIVE_FIELDS, lambda added: Text("For free bays, {n} per server", n=added.count)

@@ -101,7 +101,7 @@ def free_bays(platform: Platform, group: NodeGroup, drive: Drive) -> int:
 def used_slots(group: NodeGroup) -> dict[SlotKind, int]:
     """Return what the parts added to an existing server take of its free slots; its original drives have no id."""
     return {
-        "free_memory_slots": total_count(group.memory),
+        "free_memory_slots": total_count(group.memory) - (group.replaced_modules if group.memory else 0),
         "free_bays": sum(drives.count for pool in group.pools for drives in pool.components if drives.part.id),
         "free_pcie_slots": total_count(group.cards) + (group.controller is not None),
     }

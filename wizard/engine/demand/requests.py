@@ -16,6 +16,7 @@ from wizard.model.licences import Licences
 from wizard.model.node_group import NodeGroup
 from wizard.model.project import Existing, GuestGroup, Site
 from wizard.model.rulebook import Rulebook
+from wizard.model.servers import Server
 from wizard.model.text import Text
 from wizard.model.topology import ClusterRole, Topology
 
@@ -36,6 +37,10 @@ class OwnedServers:
     cpu_vendor: str | None = None
     """The manufacturer of most of their processors, which new nodes follow unless another is pinned."""
     needs_subscriptions: bool = False
+    unfit: tuple[Server, ...] = ()
+    """The servers that cannot run any of the cluster's VMs. They are not in ``existing``, unless ``is_unfit``."""
+    is_unfit: bool = False
+    """Whether no server can run a VM, so that they are assessed as they are, but never extended."""
 
 
 @dataclass(frozen=True)

@@ -51,14 +51,12 @@ def _check_looked_up_values(servers: Sequence[Server], hardware: Hardware, conte
     servers_by_assumption: dict[Text, list[Server]] = {}
     for server in servers:
         completed = hardware.completed(server)
-        free, size = hardware.free_memory(server) or (None, None)
         descriptions = {
             "sockets": Text("{n:processor|processors}", n=completed.sockets),
             "threads": Text("{n:thread|threads}", n=completed.threads),
             "memory_type": Text("{name}", name=completed.memory_type),
-            "free_memory_slots": Text(
-                "{n:free memory slot|free memory slots} if {size:size} modules are fitted", n=free, size=size
-            ),
+            "memory_modules": Text("{n:memory module|memory modules}", n=completed.memory_modules),
+            "free_memory_slots": Text("{n:free memory slot|free memory slots}", n=completed.free_memory_slots),
             "free_pcie_slots": Text("{n:free PCIe slot|free PCIe slots}", n=completed.free_pcie_slots),
             "year": Text("built in {year} or later", year=str(completed.year)),
         }

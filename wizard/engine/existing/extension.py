@@ -14,6 +14,7 @@ from wizard.engine.existing.compatibility import check_compatibility
 from wizard.engine.existing.findings import check_omitted_items, check_server_assumptions, check_upgrade_prerequisites
 from wizard.engine.existing.owned import ExistingInputs
 from wizard.engine.existing.reinstallation import check_reinstallation
+from wizard.engine.existing.unfit import check_unfit
 from wizard.engine.extension.inventory import server_of_group
 from wizard.engine.extension.plan import ExtensionPlan, has_additions
 from wizard.engine.search.first_limit import with_first_limit
@@ -67,6 +68,7 @@ def with_inventory_findings(
     for owned, plan in clusters:
         added = [server_of_group(group, None, context.on.year) for group in plan.new]
         findings += (*check_upgrade_prerequisites(plan), *check_server_assumptions(plan), *check_reinstallation(plan))
+        findings += check_unfit(owned, plan.kept, context)
         findings += check_compatibility(owned.as_stated, added, inputs.hardware, context) if plan.kept else ()
     subscribes = any(owned.needs_subscriptions for owned, _ in clusters)
     findings += check_omitted_items(inputs.existing, plans, context, subscriptions=subscribes)
@@ -80,7 +82,10 @@ def _replaced_servers(sized: SizedLayout, context: Context) -> Iterator[Finding]
         "{site}: the existing servers are replaced, because no upgrade suits the design for less than new ones."
     )
     for request, proposal in sized.clusters:
-        if request.owned is not None and proposal.plan is None:
+        if request.owned is not None and request.owned.is_unfit:
+            for finding in check_unfit(request.owned, (), context):
+                yield replace(finding, text=Text("{site}: {reason}", site=request.site, reason=finding.text))
+        elif request.owned is not None and proposal.plan is None:
             yield context.finding(Level.WARNING, "existing.nodes_beyond", text.filled(site=request.site))
 
 
@@ -106,9 +111,13 @@ def _extension_title(plans: Sequence[ExtensionPlan], design: Design, inputs: Exi
         return Text("Reinstall the servers with Proxmox VE")
     if inputs.needs_subscriptions:
         return Text("Add subscriptions")
-    return (
-        Text("Keep the other servers as they are") if inputs.existing.retire else Text("Keep the servers as they are")
-    )
+    if _retires_servers(plans, inputs.existing):
+        return Text("Keep the other servers as they are")
+    return Text("Keep the servers as they are")
+
+
+def _retires_servers(plans: Sequence[ExtensionPlan], existing: Existing) -> bool:
+    return bool(existing.retire) or any(plan.existing.retire for plan in plans)
 
 
 _ADDITION_LABELS = (
@@ -162,6 +171,7 @@ def _describe_work(plans: Sequence[ExtensionPlan], existing: Existing) -> Text:
         return Text("Each server is shut down once, along with its VMs")
     if opened:
         return Text("Servers are shut down one at a time")
-    if existing.retire or any(plan.hardware.array and not plan.hardware.array.chassis.owned for plan in plans):
+    buys_array = any(plan.hardware.array and not plan.hardware.array.chassis.owned for plan in plans)
+    if buys_array or _retires_servers(plans, existing):
         return Text("VMs migrate to the new hardware")
     return Text("No server has to be opened")

@@ -9,11 +9,13 @@ from wizard.engine.compute.chassis import SlotKind, used_slots
 from wizard.engine.demand.context import Context
 from wizard.engine.existing.conditions import verdict_conditions
 from wizard.engine.extension.inventory import server_of_group
-from wizard.engine.extension.memory import DEFAULT_MEMORY_TYPE
-from wizard.engine.extension.plan import ExtensionPlan, has_additions
+from wizard.engine.extension.memory import DEFAULT_MEMORY_TYPE, own_module_count
+from wizard.engine.extension.plan import ExtensionPlan, has_added_memory, has_additions
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.findings import CONVERSION_WORK_MISSING
+from wizard.model.names import join_texts
+from wizard.model.node_group import NodeGroup
 from wizard.model.project import Existing
 from wizard.model.text import Text
 
@@ -65,13 +67,13 @@ def check_upgrade_prerequisites(plan: ExtensionPlan) -> Iterator[Finding]:
     """Yield the prerequisites that the servers must meet for the additions to fit."""
     context, unlisted = plan.context, [group for group in plan.kept if group.server is not None]
     for kind, message in _UNKNOWN_SLOT_TEXTS.items():
-        if most := max(
-            (used_slots(group)[kind] for group in unlisted if getattr(group.server, kind) is None), default=0
-        ):
+        used = (used_slots(group)[kind] for group in unlisted if getattr(group.server, kind) is None)
+        if (most := max(used, default=0)) > 0:
             yield context.finding(Level.WARNING, f"existing.{kind}", message.filled(n=most))
     if any(group.memory and group.server is not None and group.server.memory_type is None for group in unlisted):
         text = Text("The memory type is unknown: {type} is offered.", type=DEFAULT_MEMORY_TYPE)
         yield context.finding(Level.WARNING, "existing.free_memory_slots", text)
+    yield from _check_fitted_memory(unlisted, context)
     if any(map(has_additions, unlisted)):
         text = Text(
             "Before ordering, check the added parts against the manufacturer’s rules for these servers: module "
@@ -86,6 +88,21 @@ def check_upgrade_prerequisites(plan: ExtensionPlan) -> Iterator[Finding]:
             "The new nodes have no Ceph drives: their VMs use the pool on the other nodes, which is large enough."
         )
         yield context.finding(Level.ADVICE, "existing.storage", text)
+
+
+def _check_fitted_memory(groups: Sequence[NodeGroup], context: Context) -> Iterator[Finding]:
+    upgraded = [(group, group.server) for group in groups if group.server and has_added_memory(group)]
+    if unknown := [server for _, server in upgraded if server.memory_modules is None]:
+        counts = dict.fromkeys((own_module_count(server, context.rules), server.memory) for server in unknown)
+        assumed = (Text("{size:size} in {n:module|modules}", size=size, n=count) for count, size in counts)
+        text = Text(
+            "Fitted memory modules not specified: {modules} assumed. Check this, because all modules of a server must "
+            "have the same size."
+        )
+        yield context.finding(Level.WARNING, "existing.fitted_module", text.filled(modules=join_texts(assumed)))
+    if replaced := sum(group.count for group, _ in upgraded if group.replaces_memory):
+        text = Text("All memory modules of {n:server|servers} are replaced, so that they have one size.", n=replaced)
+        yield context.finding(Level.ADVICE, "host.module_step", text)
 
 
 def check_omitted_items(

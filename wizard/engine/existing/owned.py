@@ -14,6 +14,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.requests import ClusterRequest, OwnedServers, answers_for, match_requests
 from wizard.engine.demand.sites import joinable_rooms
 from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.existing.unfit import is_unfit
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.topologies import fleet_exclusion_reason, fleet_layouts
@@ -40,6 +41,8 @@ class ExistingInputs:
     hardware: Hardware
     backup: bool = False
     subscription: str | None = None
+    keeps_unfit: bool = False
+    """Whether servers that cannot run any VM stay in their cluster."""
 
     @cached_property
     def existing(self) -> Existing:
@@ -132,9 +135,26 @@ def with_owned_servers(
         count = sum(server.count for server in own)
         described = described_for(existing, count, context.rules, is_first=request is running)
         stated = described.model_copy(update={"servers": tuple(own)})
-        return replace(request, owned=owned_servers(stated, inputs, context.catalogue)) if own else request
+        return replace(request, owned=_without_unfit(stated, request, inputs, context)) if own else request
 
     return tuple(map(with_servers, requests, servers))
+
+
+def _without_unfit(stated: Existing, request: ClusterRequest, inputs: ExistingInputs, context: Context) -> OwnedServers:
+    """Return a cluster's servers, of which those that cannot run any VM are retired. A witness need not run any."""
+    witnesses = {site.name for site in request.answers.witnesses}
+    nodes = [server for server in stated.servers if server.site not in witnesses]
+    unfit = tuple(
+        server
+        for server in (() if inputs.keeps_unfit else nodes)
+        if is_unfit(inputs.hardware.completed(server), request.answers.groups, context.rules)
+    )
+    is_all = bool(unfit) and len(unfit) == len(nodes)
+    if unfit and not is_all:
+        retired = stated.retire + sum(server.count for server in unfit)
+        servers = tuple(server for server in stated.servers if server not in unfit)
+        stated = stated.model_copy(update={"servers": servers, "retire": retired})
+    return replace(owned_servers(stated, inputs, context.catalogue), unfit=unfit, is_unfit=is_all)
 
 
 def described_for(existing: Existing, servers: int, rules: Rulebook, *, is_first: bool) -> Existing:

@@ -27,6 +27,7 @@ from wizard.engine.existing.owned import (
     owned_servers,
     with_owned_servers,
 )
+from wizard.engine.existing.unfit import check_unfit, describe_unfit
 from wizard.engine.extension.plan import ExtensionPlan
 from wizard.engine.extension.rebuild import is_rebuild
 from wizard.engine.extension.search import ExtensionSearch
@@ -73,7 +74,19 @@ def assess_existing(inputs: ExistingInputs, search: ProjectSearch, best_new: Des
     if best_new is not None:
         backup = plan_backup(search.cache)
         search = replace(search, max_cents=integer_cents(best_new.comparison_net) - (backup.cents if backup else 0))
-    layouts = owned_layouts(inputs, search, has_failover=bool(best_new and best_new.recovery.site_loss_survived))
+    has_failover = bool(best_new and best_new.recovery.site_loss_survived)
+    layouts = owned_layouts(inputs, search, has_failover=has_failover)
+    assessment = _assess_layouts(layouts, inputs, search)
+    retires = any(one.owned and one.owned.unfit and not one.owned.is_unfit for one in layouts[0].requests)
+    if retires and assessment.verdict != "enough" and inputs.existing.runs_proxmox and not inputs.needs_subscriptions:
+        # A running cluster that needs nothing is left alone, even if a node only provides a vote or drives.
+        inputs = replace(inputs, keeps_unfit=True)
+        unchanged = _assess_layouts(owned_layouts(inputs, search, has_failover=has_failover), inputs, search)
+        return unchanged if unchanged.verdict == "enough" else assessment
+    return assessment
+
+
+def _assess_layouts(layouts: Sequence[Layout], inputs: ExistingInputs, search: ProjectSearch) -> ExistingAssessment:
     results = ((layout, _size_extensions(layout, inputs, search)) for layout in layouts)
     layout, sized = next(((layout, sized) for layout, sized in results if sized), (layouts[0], []))
     unused = tuple(check_unused_servers(layout, inputs, search.context))
@@ -172,8 +185,13 @@ def _build_assessment(
     if sufficient and any(runway.needed > runway.available for runway in lasting if runway.resource == "backup"):
         sufficient, because = False, Text("The backup server is full before the end of the planning period.")
         answer = answer if until else Text("No, not as they are")
+    owned = [one.request.owned for one in searches if one.request.owned]
+    if search.request.owned is not None and search.request.owned.is_unfit:
+        because = describe_unfit(search.request.owned.unfit)
+    is_replaced = bool(owned) and all(one.is_unfit for one in owned)
     shortfalls = [site_plan.shortfall for site_plan in plans]
     findings = (
+        *(finding for one in owned for finding in check_unfit(one, (), context)),
         *(
             finding
             for design in designs
@@ -181,15 +199,10 @@ def _build_assessment(
             if finding.level is Level.WARNING and finding.rule != PIN_RULE
         ),
         *(finding for site_plan in plans for finding in check_server_assumptions(site_plan)),
-        *(
-            finding
-            for one in searches
-            if one.request.owned
-            for finding in check_compatibility(one.request.owned.as_stated, (), inputs.hardware, context)
-        ),
+        *(finding for one in owned for finding in check_compatibility(one.as_stated, (), inputs.hardware, context)),
     )
     return ExistingAssessment(
-        verdict="enough" if sufficient else "extend",
+        verdict="replace" if is_replaced else "enough" if sufficient else "extend",
         answer=qualify_answer(answer, plans) if months >= 0 and not has_ended(until, context.on) else answer,
         because=Text("{site}: {reason}", site=search.request.site, reason=because)
         if search.request.site and not sufficient
@@ -242,6 +255,8 @@ def select_extension(
     assessment: ExistingAssessment, existing: Existing, new_net: Decimal | None, rules: Rulebook
 ) -> ExistingAssessment:
     """Drop extensions that cost more than a new design from a priced assessment, and mark the offered one."""
+    if assessment.verdict == "replace":
+        return assessment
     affordable = [
         option
         for option in assessment.ways

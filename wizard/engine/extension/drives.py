@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from itertools import chain
+from operator import is_not
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.compute.chassis import free_bays
@@ -28,11 +30,12 @@ _DriveChoice = tuple[StorageMedium, Drive]
 def drive_upgrades(plan: ExtensionPlan, limit: int, *, upgrade_existing: bool) -> list[ExtensionPlan]:
     """Return the cheapest plan that holds the data for each drive model, below ``limit`` cents.
 
-    Data that suits hard disks may go to them after the flash pool has been extended for the rest.
+    Data that suits hard disks may go to them after the flash pool has been extended for the rest. A plan that gets
+    drives or nodes anyway also gets the storage headroom of its limits.
     """
-    demand, storage = plan.context.demand, plan.cluster.shape.storage
+    demand, storage = _demand_with_headroom(plan), plan.cluster.shape.storage
     needs_local_drives = storage is StorageKind.ZFS and any(not group.pools for group in plan.new)
-    if _storage_suffices(plan, demand) and not needs_local_drives:
+    if _storage_suffices(plan, demand if adds_storage(plan) else plan.context.demand) and not needs_local_drives:
         return [plan]
     if storage is StorageKind.EXTERNAL and plan.hardware.array is None:
         return []
@@ -54,6 +57,28 @@ def drive_upgrades(plan: ExtensionPlan, limit: int, *, upgrade_existing: bool) -
         starts = [plan] if _storage_suffices(plan, flash_demand) else plans_by_price(plan, "flash", flash_demand)[:1]
         plans += (extended for start in starts for extended in plans_by_price(start, "disk", demand))
     return plans
+
+
+def _demand_with_headroom(plan: ExtensionPlan) -> Demand:
+    """Return the demand that leaves the storage headroom; the customer's own storage system cannot be given any."""
+    demand, limits = plan.context.demand, plan.context.limits
+    if limits.storage_fill == 1 or plan.cluster.external is not None:
+        return demand
+    flash = demand.flash and replace(demand.flash, disk_bytes=limits.with_storage_headroom(demand.flash.disk_bytes))
+    return replace(demand, disk_bytes=limits.with_storage_headroom(demand.disk_bytes), flash=flash)
+
+
+def adds_storage(plan: ExtensionPlan) -> bool:
+    """Return whether a plan buys nodes or data drives."""
+    machines = filter(None, (*plan.kept, plan.hardware.array))
+    drives = (drives for machine in machines for pool in machine.pools for drives in pool.drives)
+    return bool(plan.new) or not all(component.owned for component in drives)
+
+
+def keeps_storage_headroom(plan: ExtensionPlan) -> bool:
+    """Return whether a plan has the storage headroom of its limits, or buys nothing that should provide it."""
+    pools = pool_capacities(plan.cluster, plan.context) if adds_storage(plan) else None
+    return pools is None or not pools.shortfall(_demand_with_headroom(plan))
 
 
 def _drive_choices(plan: ExtensionPlan) -> list[_DriveChoice]:
@@ -106,13 +131,30 @@ def _with_more_drives(plan: ExtensionPlan, choice: _DriveChoice, *, upgrade_exis
     if plan.cluster.shape.storage is StorageKind.CEPH and not any(kept_levels):
         lowest = min_guest_drives(plan.cluster.shape, context)
     targets = {level + added for level, free in zip(levels, room, strict=True) for added in range(1, free + 1)}
+    steps = [_GroupSteps(group, choice, free, plan) for group, free in zip(groups, room, strict=True)]
+    previous: list[NodeGroup] = []
     for target in sorted(target for target in targets if target >= lowest):
-        grown = [
-            _add_drives(group, choice, min(free, max(0, target - level)), plan)
-            for group, level, free in zip(groups, levels, room, strict=True)
-        ]
-        if all(grown):
-            yield plan.with_groups(filter(None, grown))
+        grown = [step.with_at_least(target - level) for step, level in zip(steps, levels, strict=True)]
+        if not previous or any(map(is_not, grown, previous)):
+            yield plan.with_groups(previous := grown)
+
+
+class _GroupSteps:
+    """The ways in which a group's pool grows by whole mirrors or RAID groups of one drive model."""
+
+    def __init__(self, group: NodeGroup, choice: _DriveChoice, free: int, plan: ExtensionPlan) -> None:
+        self._group, self._choice, self._free, self._plan = group, choice, free, plan
+        self._grown: dict[int, NodeGroup | None] = {0: group}
+
+    def with_at_least(self, wanted: int) -> NodeGroup:
+        """Return the group with at least this many more drives, or else with as many as fit."""
+        wanted = max(0, min(wanted, self._free))
+        for added in chain(range(wanted, self._free + 1), reversed(range(wanted))):
+            if added not in self._grown:
+                self._grown[added] = _add_drives(self._group, self._choice, added, self._plan)
+            if (grown := self._grown[added]) is not None:
+                return grown
+        return self._group
 
 
 def is_unconfigured(group: NodeGroup) -> bool:
@@ -129,19 +171,33 @@ def _free_bays(group: NodeGroup, drive: Drive, rules: Rulebook) -> int:
 
 def _add_drives(group: NodeGroup, choice: _DriveChoice, added: int, plan: ExtensionPlan) -> NodeGroup | None:
     """Return a group with more drives; None if its layout does not grow by that number."""
-    (medium, drive), storage = choice, plan.cluster.shape.storage
-    if not added:
-        return group
+    (medium, _), storage = choice, plan.cluster.shape.storage
     if group.chassis is None:
         current = group.pool(medium)
-        drives = (*(current.drives if current else ()), Drives(part=drive, count=added))
-        others = (pool for pool in group.pools if pool is not current)
-        pools = (largest_layout(storage, medium, drives, plan.context), *others)
-        if not pools[0].groups:
+        if (pool := _with_whole_groups(current, choice, added, plan)) is None:
             return None
+        pools = (pool, *(other for other in group.pools if other is not current))
         return group.changed(pools=tuple(sorted(pools, key=lambda pool: STORAGE_MEDIA.index(pool.medium))))
     grown = None if storage is StorageKind.SINGLE else _grown_pools(group.pools, medium, added, plan.context)
     return None if grown is None else with_controller(group.changed(pools=grown), storage, plan.context.catalogue)
+
+
+def _with_whole_groups(
+    current: PoolLayout | None, choice: _DriveChoice, added: int, plan: ExtensionPlan
+) -> PoolLayout | None:
+    """Return the pool of an existing server or a new node with more drives; None if any would stay unused.
+
+    A running ZFS pool only gets further vdevs of its kind; any other pool is laid out anew.
+    """
+    (medium, drive), storage = choice, plan.cluster.shape.storage
+    drives = (*(current.drives if current else ()), Drives(part=drive, count=added))
+    is_rebuilt = plan.needs_rebuild or plan.existing.needs_reinstallation
+    if storage is StorageKind.SINGLE and added > 1:
+        return None
+    if current is not None and current.groups and storage is StorageKind.ZFS and not is_rebuilt:
+        return None if added % current.width else current.model_copy(update={"drives": drives})
+    pool = largest_layout(storage, medium, drives, plan.context, uses_all=True)
+    return None if pool.drive_count % pool.width else pool
 
 
 def _grown_pools(

@@ -63,14 +63,19 @@ def _existing_drive(size: int, medium: StorageMedium) -> Drive:
 
 
 def largest_layout(
-    storage: StorageKind, medium: StorageMedium, drives: Sequence[Drives], context: Context
+    storage: StorageKind, medium: StorageMedium, drives: Sequence[Drives], context: Context, *, uses_all: bool = False
 ) -> PoolLayout:
-    """Return the layout with the most capacity that tolerates the required drive failures."""
+    """Return the layout with the most capacity that tolerates the required drive failures.
+
+    With ``uses_all``, layouts that leave no drive over are preferred.
+    """
     failures = max(1, context.answers.disk_failures)
     layouts = [
         PoolLayout.model_construct(medium=medium, layout=layout, width=width, drives=tuple(drives))
         for layout, width in _layout_options(storage, medium, total_count(drives), failures, context.rules)
     ]
+    if uses_all:
+        layouts = [pool for pool in layouts if pool.drive_count % pool.width == 0] or layouts[:1]
     if len(layouts) == 1:
         return layouts[0]
     return max(layouts, key=lambda pool: local_pool_size(storage, pool, context.rules).usable_bytes)
@@ -118,7 +123,9 @@ def server_of_group(group: NodeGroup, site: str | None, year: int) -> Server:
             if (stated := getattr(server, kind)) is not None
         }
         added = {"drives": (*server.drives, *drives), "ports": (*server.ports, *ports) if server.ports else ()}
-        return server.model_copy(update=common | free | added)
+        own_modules = group.replaced_modules or server.memory_modules
+        modules = {"memory_modules": own_modules and own_modules + used_slots(group)["free_memory_slots"]}
+        return server.model_copy(update=common | free | added | (modules if group.memory else {}))
     platform = group.chassis.part if group.chassis else None
     slots = platform and chassis_limits(platform, group.sockets or 1).memory_slots - total_count(group.memory)
     fields: dict[str, Any] = {
@@ -129,6 +136,7 @@ def server_of_group(group: NodeGroup, site: str | None, year: int) -> Server:
         "threads": group.threads,
         "core_share": Fraction(group.core_share),
         "memory_type": platform.memory_type if platform else None,
+        "memory_modules": total_count(group.memory) or None,
         "free_memory_slots": max(0, slots) if slots else None,
         "free_bays": max(0, sum(bay.count for bay in platform.bays) - occupied_bays(group).total())
         if platform

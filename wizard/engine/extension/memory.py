@@ -1,19 +1,39 @@
-"""Add memory to free slots, keeping identical machines identical."""
+"""Upgrade memory to populations that manufacturers support, keeping identical machines identical.
+
+All modules of a machine have one size: more of the fitted size are added, or all are replaced.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from fractions import Fraction
+from typing import NamedTuple
 
-from wizard.engine.compute.memory import MemorySet, larger_memory_sets
+from wizard.engine.compute.memory import is_supported_population, larger_memory_sets
 from wizard.engine.compute.node_capacity import node_capacity
 from wizard.engine.demand.context import Context
 from wizard.engine.extension.plan import ExtensionPlan, free_slots
 from wizard.model.catalogue import MemoryModule
-from wizard.model.node_group import Modules, NodeGroup, with_added
-from wizard.model.servers import ASSUMED_SOCKETS
+from wizard.model.node_group import Modules, NodeGroup, total_count, with_added
+from wizard.model.rulebook import Rulebook
+from wizard.model.servers import ASSUMED_SOCKETS, Server
 from wizard.model.units import GIB
 
 DEFAULT_MEMORY_TYPE = "DDR4 RDIMM"
+
+
+class _Kit(NamedTuple):
+    """Identical modules to buy for one machine, and the memory that it gains."""
+
+    module: MemoryModule
+    modules: int
+    gained_bytes: int
+    replaces: bool = False
+
+    @property
+    def cents(self) -> int:
+        """The price for comparing kits; a module on request is not free."""
+        return self.modules * (self.module.cents or self.module.size // GIB)
 
 
 def memory_upgrades(plan: ExtensionPlan) -> Iterator[ExtensionPlan]:
@@ -23,52 +43,99 @@ def memory_upgrades(plan: ExtensionPlan) -> Iterator[ExtensionPlan]:
     kits = [_memory_kits(group, context) for group in groups]
     amounts = [node_capacity(plan.cluster.shape.storage, group, context.rules).memory_bytes for group in groups]
     for level in sorted(
-        {current + kit.bytes for current, options in zip(amounts, kits, strict=True) for kit in options}
+        {current + kit.gained_bytes for current, options in zip(amounts, kits, strict=True) for kit in options}
     ):
         yield plan.with_groups(
-            _with_kit(group, options, level - current)
+            _with_kit(group, options, level - current, context.rules)
             for group, current, options in zip(groups, amounts, kits, strict=True)
         )
 
 
-def _with_kit(group: NodeGroup, kits: Sequence[MemorySet], missing: int) -> NodeGroup:
+def _with_kit(group: NodeGroup, kits: Sequence[_Kit], missing: int, rules: Rulebook) -> NodeGroup:
     if not kits or missing <= 0:
         return group
-    kit = next((option for option in kits if option.bytes >= missing), kits[-1])
+    kit = next((option for option in kits if option.gained_bytes >= missing), kits[-1])
     if group.server is None:
-        return group.changed(memory=with_added(group.memory, kit.count))
-    return group.changed(memory=(*group.memory, Modules(part=kit.module, count=kit.count)))
+        return group.changed(memory=with_added(group.memory, kit.modules))
+    bought = Modules(part=kit.module, count=kit.modules)
+    if kit.replaces:
+        return group.changed(memory=(bought,), replaced_modules=own_module_count(group.server, rules))
+    return group.changed(memory=(*group.memory, bought))
 
 
-def _memory_kits(group: NodeGroup, context: Context) -> list[MemorySet]:
-    """Return the kits of identical modules that a machine takes, equally many per processor, by rising size."""
+def _memory_kits(group: NodeGroup, context: Context) -> list[_Kit]:
+    """Return the kits that a machine takes by rising gain, without those that a cheaper one surpasses."""
     if group.server is None:
         sets = larger_memory_sets(group, context.rules)
-        return [
-            MemorySet(larger.module, larger.count - sets[0].count, larger.bytes - sets[0].bytes, 0)
-            for larger in sets[1:]
-        ]
-    step = group.server.sockets or ASSUMED_SOCKETS
-    free = min(free_slots(group, "free_memory_slots", context.rules), context.rules.whole("existing.modules_added"))
-    all_kits = (
-        MemorySet(module, n, n * module.size, n * (module.cents or 1))  # a module on request is not free
-        for module in _compatible_modules(group.server.memory_type or DEFAULT_MEMORY_TYPE, context)
-        for n in range(step, free + 1, step)
-    )
-    useful_kits: list[MemorySet] = []
-    for kit in sorted(all_kits, key=lambda option: (option.cents, -option.bytes, option.count)):
-        if not useful_kits or kit.bytes > useful_kits[-1].bytes:
+        return [_Kit(one.module, one.count - sets[0].count, one.bytes - sets[0].bytes) for one in sets[1:]]
+    useful_kits: list[_Kit] = []
+    all_kits = _server_kits(group, group.server, context)
+    for kit in sorted(all_kits, key=lambda option: (option.cents, -option.gained_bytes, option.modules)):
+        if not useful_kits or kit.gained_bytes > useful_kits[-1].gained_bytes:
             useful_kits.append(kit)
     return useful_kits
 
 
-def _compatible_modules(memory_type: str, context: Context) -> list[MemoryModule]:
-    """Return the catalogue's modules of a type, or else one that is priced on request."""
+def _server_kits(group: NodeGroup, server: Server, context: Context) -> Iterator[_Kit]:
+    """Yield the additions and replacements for an existing server. A replacement keeps most channels in use."""
+    rules, installed = context.rules, group.memory_bytes
+    fitted, size = fitted_modules(group, rules)
+    slots = fitted + free_slots(group, "free_memory_slots", rules)
+    most_bought, fewest = rules.whole("existing.modules_added"), fitted * rules("host.channel_share")
+    populations = _populations(slots, server.sockets or ASSUMED_SOCKETS, rules)
+    for module in _compatible_modules(server.memory_type or DEFAULT_MEMORY_TYPE, size, context):
+        for count in (count for count in populations if count * module.size > installed):
+            replaces = module.size != size
+            bought = count if replaces else count - fitted
+            if bought <= most_bought and count >= fewest:
+                yield _Kit(module, bought, count * module.size - installed, replaces)
+
+
+def _populations(slots: int, sockets: int, rules: Rulebook) -> list[int]:
+    """Return the supported numbers of modules. A memory channel has one slot or two."""
+    per_socket = slots // sockets
+    candidates = (Fraction(per_socket), Fraction(per_socket, 2))
+    channels = next((int(number) for number in candidates if f"host.module_step_{number}" in rules), 1)
+    return [count * sockets for count in range(1, per_socket + 1) if is_supported_population(count, channels, rules)]
+
+
+def fitted_modules(group: NodeGroup, rules: Rulebook) -> tuple[int, int | None]:
+    """Return the number of modules in an existing server with its upgrades, and their size if they are all equal."""
+    assert group.server is not None
+    count, sizes = total_count(group.memory), {Fraction(modules.part.size) for modules in group.memory}
+    if not (group.replaced_modules and group.memory):
+        own = own_module_count(group.server, rules)
+        count, sizes = count + own, sizes | {Fraction(group.server.memory, own)}
+    size = sizes.pop()
+    return count, None if sizes or size % GIB else int(size)
+
+
+def own_module_count(server: Server, rules: Rulebook) -> int:
+    """Return the number of modules that a server came with, assuming a usual population if it is unknown."""
+    if server.memory_modules is not None:
+        return server.memory_modules
+    sockets = server.sockets or ASSUMED_SOCKETS
+    per_socket = Fraction(server.memory, sockets * max(1, rules.whole("existing.fitted_module")))
+    while per_socket > max(1, rules("existing.fitted_modules_maximum")):
+        per_socket /= 2
+    for count in (per_socket, 2 * per_socket, 2 * 2 * per_socket):
+        if count <= rules("existing.fitted_modules_maximum") and is_supported_population(count, 1, rules):
+            return int(count) * sockets
+    return max(1, round(per_socket)) * sockets
+
+
+def _compatible_modules(memory_type: str, fitted_size: int | None, context: Context) -> list[MemoryModule]:
+    """Return the catalogue's modules of a type, or else those of the fitted and a usual size, priced on request."""
     tokens = set(memory_type.upper().replace("-", " ").split())
     if not any(token.endswith("DIMM") for token in tokens):
         tokens.add("RDIMM")
     if matching := [module for module in context.catalogue.memory if set(module.type.upper().split()) <= tokens]:
         return matching
-    size = context.rules.whole("existing.module_on_request")
-    part_id, name = f"memory-on-request-{'-'.join(sorted(tokens)).lower()}", f"{size // GIB} GB {memory_type}"
-    return [MemoryModule(id=part_id, vendor="generic", name=name, sold_as=name, type=memory_type, size=size, mts=0)]
+    usual, prefix = context.rules.whole("existing.module_on_request"), "-".join(sorted(tokens)).lower()
+
+    def on_request(size: int) -> MemoryModule:
+        part_id = f"memory-on-request-{prefix}" + (f"-{size // GIB}" if size != usual else "")
+        name = f"{size // GIB} GB {memory_type}"
+        return MemoryModule(id=part_id, vendor="generic", name=name, sold_as=name, type=memory_type, size=size, mts=0)
+
+    return [on_request(size) for size in dict.fromkeys((fitted_size or usual, usual))]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import islice, product
@@ -15,10 +15,10 @@ from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, enforced_limits
+from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enforced_limits
 from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.evaluation.wiring import connect_cluster
-from wizard.engine.extension.drives import drive_upgrades, is_unconfigured
+from wizard.engine.extension.drives import drive_upgrades, is_unconfigured, keeps_storage_headroom
 from wizard.engine.extension.inventory import group_of_server, with_disk_mirrors
 from wizard.engine.extension.memory import memory_upgrades
 from wizard.engine.extension.new_nodes import add_boot_drives_and_controller, configure_new_nodes
@@ -185,6 +185,8 @@ class ExtensionSearch:
 
         A running cluster keeps its topology if it can be extended in it. Pins are given up last, and then reported.
         """
+        if self.request.owned is not None and self.request.owned.is_unfit:
+            return {}
         counts = dict.fromkeys((self.context.answers.pins.nodes_per_site, None))
         for cache in self._caches():
             for needs_rebuild, nodes in product((False, True), counts):
@@ -205,27 +207,37 @@ class ExtensionSearch:
             yield SearchCache(replace(context, answers=context.answers.with_pins(**dict.fromkeys(pinned))))
 
     def _plans_with_headroom(self, needs_rebuild: bool) -> dict[ExtensionKind, ExtensionPlan]:
-        """Return the plans with the standard's headroom; else with that for memory only, or else with none.
+        """Return the plans with as much of the standard's headroom as can be reached.
 
-        Servers whose cores and memory suffice as they are get no more of either just for the headroom. A way
-        that the project asks for is kept even if it cannot reach the headroom.
+        Servers whose cores and memory suffice as they are get no more of either just for the headroom, and likewise
+        no drives. A way that the project asks for is kept even if it cannot reach the headroom.
         """
         unextended = [plan for plan in self.unextended_plans.values() if plan.needs_rebuild == needs_rebuild]
         if (sufficient := next((plan for plan in unextended if plan.is_sufficient), None)) is not None:
             return {"parts": sufficient}
         plans = self._plans(needs_rebuild)
-        cheapest = min(plans.values(), key=lambda plan: plan.cents, default=None)
-        if cheapest is None or not (cheapest.new or any(map(has_added_memory, cheapest.kept))):
+        if (cheapest := min(plans.values(), key=lambda plan: plan.cents, default=None)) is None:
             return plans
-        full = NO_LIMITS.with_rule("headroom", enforced_limits(self.context.answers, self.context.rules))
-        for limits in dict.fromkeys((full, replace(full, cpu_fill=NO_LIMITS.cpu_fill))):
+        adds_compute = bool(cheapest.new) or any(map(has_added_memory, cheapest.kept))
+        kept_ways = (self.existing.way, None if adds_compute else cheapest.way)
+        for limits in self._headroom_steps(adds_compute=adds_compute):
             context = replace(self.context, limits=limits)
-            if all(replace(plan, context=context).is_sufficient for plan in plans.values()):
+            judged = (replace(plan, context=context) for plan in plans.values())
+            if all(keeps_storage_headroom(plan) and (not adds_compute or plan.is_sufficient) for plan in judged):
                 break
             if roomy := replace(self, context=context)._plans(needs_rebuild):
-                requested = {way: plan for way, plan in plans.items() if way == self.existing.way}
-                return requested | {way: replace(plan, context=self.context) for way, plan in roomy.items()}
+                kept = {way: plan for way, plan in plans.items() if way in kept_ways}
+                return kept | {way: replace(plan, context=self.context) for way, plan in roomy.items()}
         return plans
+
+    def _headroom_steps(self, *, adds_compute: bool) -> Iterable[Limits]:
+        """Return ever less headroom to aim for: that of the cores is given up first, and that of the memory last."""
+        standard = enforced_limits(self.context.answers, self.context.rules)
+        full = NO_LIMITS.with_rule("headroom", standard) if adds_compute else NO_LIMITS
+        compute = (full, replace(full, cpu_fill=NO_LIMITS.cpu_fill))
+        with_storage = (limits.with_rule("capacity", standard) for limits in compute)
+        steps = (*with_storage, *compute, NO_LIMITS.with_rule("capacity", standard))
+        return dict.fromkeys(limits for limits in steps if limits != NO_LIMITS)
 
     def _plans(self, needs_rebuild: bool) -> dict[ExtensionKind, ExtensionPlan]:
         plans = (plan for kind in self.topology_kinds for plan in self.initial_plans(kind))

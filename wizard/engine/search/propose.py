@@ -192,7 +192,8 @@ def _propose_extension(request: ClusterRequest, search: ProjectSearch) -> Cluste
 
 def _propose_fixed(request: ClusterRequest, search: ProjectSearch) -> ClusterProposal:
     """Return the configured servers in the topology with the fewest blockers, and then in the preferred one."""
-    local, kept = _cluster_search(request, search), extension_search(request, search) if request.owned else None
+    local = _cluster_search(request, search)
+    kept = extension_search(request, search) if request.owned and not request.owned.is_unfit else None
     clusters = list(clusters_around(request, local.cache, local.backup, kept))
     if kept is not None and request.owned is not None:
         plans = (ExtensionPlan(cluster, kept.context, kept.existing, needs_rebuild=False) for cluster in clusters)

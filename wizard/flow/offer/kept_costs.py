@@ -4,9 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from wizard.model.node_group import existing_servers_of
 from wizard.model.offer import Offer
+from wizard.model.servers import without_servers
 from wizard.model.site_settings import branch_count
 from wizard.model.text import Text
+
+
+def retires_servers(offer: Offer) -> bool:
+    """Return whether any of the existing servers is not part of the offered design."""
+    existing, clusters = offer.project.existing, offer.design.configuration.clusters
+    kept = existing_servers_of(group for cluster in clusters for group in (*cluster.groups, cluster.tie_breaker))
+    return bool(existing.retire or without_servers(existing.servers, kept))
 
 
 def kept_server_watts(offer: Offer) -> int | None:
@@ -20,7 +29,7 @@ def kept_server_watts(offer: Offer) -> int | None:
         for group in cluster.groups
         if group.owned
     ]
-    if project.offer.costs.today_watts is not None and not project.existing.retire:
+    if project.offer.costs.today_watts is not None and not retires_servers(offer):
         return project.offer.costs.today_watts
     draws = [count * server.typical_watts for count, server in kept if server and server.typical_watts]
     return sum(draws) if kept and len(draws) == len(kept) else None

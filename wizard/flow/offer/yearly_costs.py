@@ -8,7 +8,7 @@ from decimal import ROUND_HALF_UP, Decimal
 
 from wizard.engine.demand.ledger import build_calculation
 from wizard.flow.offer.currency import convert_kwh_price
-from wizard.flow.offer.kept_costs import kept_server_assumptions, kept_server_watts
+from wizard.flow.offer.kept_costs import kept_server_assumptions, kept_server_watts, retires_servers
 from wizard.model.calculation import Calculation, FormulaInputs, traced_input
 from wizard.model.commercial import RunningCosts
 from wizard.model.money import ZERO, to_cents
@@ -48,7 +48,7 @@ def calculate_yearly_costs(offer: Offer, costs: RunningCosts, defaults: Mapping[
     existing_watts = kept_server_watts(offer)
     # Without kept servers, use the figure itself so that it stays linked to its calculation.
     watts = offer.sized.power.typical_watts + existing_watts if existing_watts else offer.sized.power.typical_watts
-    if existing_watts and costs.today_watts is None and not offer.project.existing.retire:
+    if existing_watts and costs.today_watts is None and not retires_servers(offer):
         costs = costs.model_copy(update={"today_watts": existing_watts})
     kwh = Decimal(watts) * HOURS_PER_DAY * _DAYS_PER_YEAR / _WATTS_PER_KW * pue
     factors = [(1 + rise / 100) ** year for year in range(costs.years)]

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from wizard.engine.demand.sites import resolve_sites
 from wizard.engine.existing.owned import described_for
 from wizard.engine.extension.rebuild import is_rebuild
 from wizard.model.configuration import ClusterConfiguration, Configuration, storage_family
 from wizard.model.handover import RunningCluster
+from wizard.model.node_group import existing_servers_of
 from wizard.model.project import Existing, Project, Topology
 from wizard.model.rulebook import Rulebook
+from wizard.model.servers import without_servers
 
 
 def find_running_clusters(
@@ -23,14 +26,15 @@ def find_running_clusters(
     known = {site.name for site in project.sites}
     for cluster in hardware.clusters:
         kept, own = _kept_nodes(cluster), existing
+        sites = {site or main_site for site in _site_names(cluster)} if cluster.site is None else _site_names(cluster)
+        stated = [one for one in existing.servers if (one.site if one.site in known else main_site) in sites]
         if kept and cluster.site is not None:
-            sites = _site_names(cluster)
-            stated = sum(
-                one.count for one in existing.servers if (one.site if one.site in known else main_site) in sites
-            )
             own = described_for(existing, kept, rules, is_first=cluster is first)
-            own = own.model_copy(update={"retire": min(existing.retire, max(0, stated - kept))})
-        yield _running_cluster(cluster, own) if kept else None
+        if existing.servers or cluster.site is not None:
+            own = own.model_copy(update={"retire": max(0, sum(one.count for one in stated) - kept)})
+        running = _running_cluster(cluster, own) if kept else None
+        retired = without_servers(stated, existing_servers_of(cluster.groups)) if own.retire else ()
+        yield running and replace(running, retired_servers=retired)
 
 
 def _kept_nodes(hardware: ClusterConfiguration) -> int:

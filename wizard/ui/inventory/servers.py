@@ -36,6 +36,7 @@ _ADVANCED_FIELDS: Final[tuple[tuple[str, Text, FieldCodec], ...]] = (
     ("sockets", Text("Populated sockets"), _INTEGER_ENTRY),
     ("threads", Text("Threads per server"), _INTEGER_ENTRY),
     ("memory_type", Text("Memory type"), _OPTIONAL_TEXT_ENTRY),
+    ("memory_modules", Text("Fitted memory modules"), _INTEGER_ENTRY),
     ("free_memory_slots", Text("Free memory slots"), _INTEGER_ENTRY),
     ("free_bays", Text("Free drive bays"), _INTEGER_ENTRY),
     ("free_pcie_slots", Text("Free PCIe slots"), _INTEGER_ENTRY),
