@@ -13,8 +13,8 @@ GOLD = {"cpu": "Xeon Gold 6226R"}
 COMPATIBILITY_PAIRS = [
     (
         ADVICE,
-        "Assumed for R740, based on its model or processor: 2 processors, 64 threads, DDR4 RDIMM, 8 free memory slots "
-        "if 16 GiB modules are fitted, 1 free PCIe slot, built in 2019 or later. Check this before ordering parts.",
+        "Assumed for R740, based on its model or processor: 2 processors, 64 threads, DDR4 RDIMM, 16 memory modules, "
+        "8 free memory slots, 1 free PCIe slot, built in 2019 or later. Check this before ordering parts.",
         {"name": "R740", **GOLD},
         {"name": "pve740"},
     ),

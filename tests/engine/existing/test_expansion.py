@@ -23,7 +23,7 @@ from tests.engine.test_properties import (
 from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.cheapest import find_cheapest_design, qdevice_cents
 from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.existing.owned import ExistingInputs
+from wizard.engine.existing.owned import ExistingInputs, search_with_owned
 from wizard.engine.existing.verdict import assess_existing
 from wizard.engine.search.topologies import size_topology
 from wizard.flow.export.preparing import build_full_offer
@@ -121,7 +121,8 @@ def test_expansion_matches_exhaustive_enumeration(guests, growth):
             extra = (drives - pool.drives) * pool.drive.cents + (modules - old.memory.count) * old.memory.module.cents
             prices.append(shape.nodes * (node_cents + extra) - old.shape.nodes * node_cents)
     inputs = ExistingInputs(Existing(configuration=sold.configuration), Hardware(), False, None)
-    extension = assess_existing(inputs, later, later.catalogue, plan_backup(SearchCache(later)), None).extension
+    search = search_with_owned(inputs, later, later.catalogue, plan_backup(SearchCache(later)))
+    extension = assess_existing(inputs, search, None).extension
     assert (extension and extension.price.total_net * 100) == min(prices, default=None)
 
 
