@@ -139,7 +139,7 @@ def test_the_drives_are_minimal(catalogue, rules):
     osd = next(drive for drive in nodes.drives if drive.use == "osd")
     assert osd.count > 4
     reduced_bytes = ceph.homogeneous_usable_bytes(nodes.count, osd.count - 1, osd.bytes, 3, 1, rules)
-    assert reduced_bytes < design.storage.needed_bytes
+    assert reduced_bytes * rules("standard.storage_fill_today.standard") < design.storage.needed_bytes
 
 
 def test_the_cheapest_within_the_standard_is_recommended(assessment):

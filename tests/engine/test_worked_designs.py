@@ -390,6 +390,7 @@ def test_smallest_raid_that_survives_the_failures_is_chosen(data, failures, layo
     project = make_project(
         workload={"groups": [group(count=1, disk=data)], "years": 0},
         availability={"ha": False, "disk_failures": failures},
+        preferences={"standard": "economy"},
     )
     design = design_from_catalogue(minimal_catalogue(), Topology.SINGLE_RAID, project)
     assert next(line.quantity for line in design.bill if line.part == "ssd-sata-ri-3.84tb") == drives

@@ -45,17 +45,22 @@ def bundled_catalogue() -> Catalogue:
 
 def catalogue_of(own: Path | None) -> Catalogue:
     """Return the user's own catalogue, or the bundled one if there is none."""
-    return bundled_catalogue() if own is None else _with_switch_grades(read_catalogue(own))
+    return bundled_catalogue() if own is None else _with_bundled_classes(read_catalogue(own))
 
 
-def _with_switch_grades(catalogue: Catalogue) -> Catalogue:
-    """Give bundled switches their grade in a copy of the catalogue that was made before there were grades."""
-    grades = {switch.id: switch.grade for switch in bundled_catalogue().switches}
-    switches = tuple(
-        switch.model_copy(update={"grade": grade}) if not switch.grade and (grade := grades.get(switch.id)) else switch
-        for switch in catalogue.switches
-    )
-    return catalogue if switches == catalogue.switches else catalogue.replaced({"switches": switches})
+def _with_bundled_classes(catalogue: Catalogue) -> Catalogue:
+    """Mark data-centre switches and edge servers in a copy of the catalogue that was made before these fields."""
+    bundled, changed = bundled_catalogue().parts, {}
+    for name, field in (("switches", "grade"), ("platforms", "edge")):
+        parts = tuple(
+            part.model_copy(update={field: value})
+            if not getattr(part, field) and (value := getattr(bundled.get(part.id), field, None))
+            else part
+            for part in catalogue.groups[name]
+        )
+        if parts != catalogue.groups[name]:
+            changed[name] = parts
+    return catalogue.replaced(changed) if changed else catalogue
 
 
 def write_catalogue(catalogue: Catalogue, path: Path) -> None:

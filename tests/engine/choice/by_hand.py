@@ -104,9 +104,18 @@ def keeps_node_limits(shape, context):
 
 def keeps_drive_limits(shape, drive, drive_count, limits):
     """Return whether the limits allow a node this many flash drives of this model."""
-    if (limits.nvme and drive.kind != "nvme") or (drive.dwpd is not None and drive.dwpd < limits.min_dwpd):
+    needs_nvme = limits.nvme or (limits.ceph_nvme and shape.storage is StorageKind.CEPH)
+    if (needs_nvme and drive.kind != "nvme") or (drive.dwpd is not None and drive.dwpd < limits.min_dwpd):
+        return False
+    if drive.bytes < limits.large_drive_bytes and drive_count > limits.max_small_drives:
         return False
     return shape.storage is not StorageKind.CEPH or limits.min_osds <= drive_count <= (limits.max_osds or drive_count)
+
+
+def keeps_server_limits(shape, platform, limits):
+    """Return whether the limits allow this server model in a cluster of this size."""
+    is_data_centre = platform.form == "rack" and not platform.edge
+    return is_data_centre or limits.max_edge_nodes is None or shape.nodes <= limits.max_edge_nodes
 
 
 def keeps_cpu_limits(cpu, limits):

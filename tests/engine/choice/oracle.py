@@ -5,14 +5,14 @@ linear constraints: one platform with a number of sockets, one processor per soc
 one count of one drive model, a controller, a boot device and one set of networks; then bays, lanes, slots, memory,
 cores and threads. Every drive count is a variable, not just the smallest sufficient one, and no part is dropped as
 dominated. Host reserves, node requirements, drive capacity, IOPS and licences are calculated independently
-(``by_hand``), as is the effect of a standard's limits on headroom, drives, processors and node counts. The values of
+(``by_hand``), as is the effect of a standard's limits on headroom, drives, servers and node counts. The values of
 the limits, ZFS pool capacity, the planned networks and their cost for a given number of slots come from the engine's
 functions, which have their own tests.
 
 Only totals are constrained here. The placement of individual guests is tested separately.
 """
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 import highspy
 import numpy as np
@@ -27,12 +27,14 @@ from tests.engine.choice.by_hand import (
     keeps_cpu_limits,
     keeps_drive_limits,
     keeps_node_limits,
+    keeps_server_limits,
     meets_iops,
     required_node_resources,
 )
 from wizard.engine.capacity import zfs
 from wizard.engine.choice.cheapest import qdevice_cents
 from wizard.engine.choice.search_cache import SearchCache, cheapest_subscription
+from wizard.engine.demand.limits import NO_LIMITS
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.options import required_storage_bytes
 from wizard.engine.topologies.spec import StorageKind
@@ -131,6 +133,8 @@ def _build_program(shape, context, cache, fixed_cents):
     max_drives = {(variant.platform.id, variant.sockets): variant.max_drives for variant in cache.compute_variants}
     bay_terms = {column: -max_drives.get((platform.id, sockets), 0) for column, (platform, sockets) in variants.items()}
     program.row(-INFINITY, 0, {**{column: option[1] for column, option in drives.items()}, **bay_terms})
+    usable = {column: context.limits.free_bays - platform.bay_count for column, (platform, _) in variants.items()}
+    program.row(-INFINITY, 0, {**{column: option[1] for column, option in drives.items()}, **usable})
     _constrain_slots_and_lanes(program, variants, controllers, networks, drives)
     _constrain_node_resources(program, shape, context, cpus, memory, drives)
     limits = {column: size / GIB for column, (_, _, size) in memory.items()}
@@ -156,7 +160,7 @@ def _build_program(shape, context, cache, fixed_cents):
 def _add_platform_variants(program, shape, context):
     columns = {}
     for platform in context.catalogue.platforms:
-        if "compute" not in platform.roles:
+        if "compute" not in platform.roles or not keeps_server_limits(shape, platform, context.limits):
             continue
         for sockets in range(1, platform.sockets + 1):
             subscription = cheapest_subscription(context, "pve", sockets)
@@ -267,7 +271,8 @@ def _add_drives(program, shape, context):
 
 def _sufficient_pool_bytes(shape, context, drive, number):
     """Return the node's pool size (0 without ZFS) if this many drives suffice, otherwise None."""
-    rules, required = context.rules, required_storage_bytes(shape, context)
+    data = required_storage_bytes(shape, replace(context, limits=NO_LIMITS))
+    rules, required = context.rules, data / context.limits.storage_fill
     if shape.storage is StorageKind.CEPH:
         enough = number * shape.nodes >= rules("ceph.osds_minimum") and number * rules("ceph.osd_share_maximum") >= 1
         ceph_usable = expected_ceph_usable_bytes(shape, number, drive.bytes, rules)

@@ -48,13 +48,18 @@ def rank_offers(*offers, budget=None, pinned=None, lost=False, then=(), **pins):
         survive_site_loss=lost,
         currency="EUR",
     ).with_pins(**pins)
-    ranked = ranking.rank_designs(offers, bundled_rulebook())
+    ranked = ranking.rank_designs(offers, bundled_rulebook()("standard.near_tie"))
     ranked = tuple(map(with_total_price, ranked, then)) if then else ranked
     judged = tuple(ranking.apply_budget(offer, money) for offer in ranking.explain_ranking(ranked, answers))
     chosen, why = ranking.recommend_topology(judged, answers)
     return judged, chosen, str(why)
 
 
+def without_switches(judged):
+    return replace(judged, design=replace(judged.design, assumed_switches=judged.design.bill[:1]))
+
+
+WITHOUT_SWITCHES = without_switches(make_offer(MESH, 90))
 TWO_OFFERS = (make_offer(MESH, 200), make_offer(CEPH, 100))
 WITHIN_STANDARD = "The cheapest design that meets every technical requirement and the design standard."
 
@@ -150,6 +155,12 @@ CASES = [
         CEPH,
         "This design comes closest, but misses a requirement for the loss of a site. It is 40 EUR over budget.",
     ),
+    (
+        (make_offer(CEPH, 100), WITHOUT_SWITCHES),
+        {},
+        CEPH,
+        "It meets every technical requirement and costs least once switches and support are counted.",
+    ),
     # --- prices set manually after the ranking make the first offer the most expensive
     (TWO_OFFERS, {"then": (200, 300)}, CEPH, "It meets every technical requirement."),
     (
@@ -186,6 +197,8 @@ def test_ranking_states_the_extra_cost_of_each_offer():
         (2, "1 EUR less, but with more warnings."),
         (4, "20 EUR less, but outside the design standard: Cluster size."),
     ]
+    (_, mesh), _, _ = rank_offers(make_offer(CEPH, 100), WITHOUT_SWITCHES)
+    assert str(mesh.ranking) == "10 EUR less, but more expensive with switches for the VMs."
     (closest, *_), _, _ = rank_offers(make_offer(CEPH, 100), make_offer(MESH, 101), lost=True)
     assert str(closest.ranking) == ("Closest match: if a site is lost, its VMs are started manually at another site.")
 

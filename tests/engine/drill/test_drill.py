@@ -45,7 +45,7 @@ CASES = {
     "nfs": ("single-external", NO_HA | with_storage("nfs")),
     "pair": ("two-node-replicated", RPO_15_MINUTES | {"existing": {}}),
     "vote on backup": ("two-node-replicated", RPO_15_MINUTES | {"backup": {"wanted": True, "qdevice": True}}),
-    "array": ("two-node-shared", {}),
+    "array": ("two-node-shared", {"preferences": {"array": "sas"}}),
     "large array": ("cluster-shared", with_node_count(9) | TWO_POOLS),
     "iscsi": ("cluster-shared", with_storage("iscsi")),
     "foreign ceph": ("cluster-shared", with_storage("ceph")),

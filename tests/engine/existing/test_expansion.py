@@ -193,9 +193,8 @@ def test_bays_stay_free_if_a_larger_chassis_costs_little_more(growth, euros, tib
     full = FULL_SIZER.catalogue
     two_platforms = full.replaced({"platforms": (full.parts["sr645-v3"], full.parts["sr665-v3"].at(Decimal(euros)))})
     guests = [group(count=1, disk=f"{tib} TiB", storage="flash")]
-    context = make_context(
-        growing_project(Topology.SINGLE_ZFS, guests, growth, pins={"drive": "ssd-sata-ri-3.84tb"}), two_platforms
-    )
+    pins = {"drive": "ssd-sata-ri-3.84tb", "waived": ["capacity", "bays"]}
+    context = make_context(growing_project(Topology.SINGLE_ZFS, guests, growth, pins=pins), two_platforms)
     assert (
         size_topology(SPECS_BY_TOPOLOGY[Topology.SINGLE_ZFS], SearchCache(context), None).design.nodes[0].platform
         == chassis

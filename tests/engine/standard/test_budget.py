@@ -1,4 +1,4 @@
-"""A budget relaxes the standard in a fixed order, and never below economy."""
+"""A budget steps from performance to standard to economy, and then restores the rules that still fit."""
 
 from decimal import Decimal
 
@@ -6,13 +6,14 @@ import pytest
 
 from tests.engine.conftest import DAY
 from tests.engine.standard.projects import missed, plain_project, size
+from wizard.cli.summary import build_summary
 from wizard.flow.offer.customer_view import customer_assessment
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.assessment import ASSESSMENT_ADAPTER, Verdict
+from wizard.model.text import ENGLISH
 
 pytestmark = pytest.mark.slow
 
-ORDER = ("subscription", "drives", "restore", "switches", "array", "headroom", "cards", "processors", "nodes", "ports")
 CENT = Decimal("0.01")
 
 
@@ -26,21 +27,42 @@ def test_a_budget_that_suffices_changes_nothing():
     assert assessment.chosen.deviations == ()
 
 
-def test_each_lower_budget_relaxes_the_next_rules_until_economy():
-    standard, economy, counts = size(plain_project(400)).chosen, price(400, standard="economy"), []
-    total = standard.price.total_net
-    while total > economy:
-        assessment = size(plain_project(400, budget=total - CENT))
-        relaxation, design = assessment.budget_relaxation, assessment.chosen
-        assert economy <= design.price.total_net < total
-        assert relaxation.rules == ORDER[: len(relaxation.rules)]
-        assert relaxation.standard_design == standard
-        assert set(missed(design).items()) <= {(rule, "budget") for rule in relaxation.rules}
-        assert relaxation.rules[-1] in missed(design)
-        total = design.price.total_net
-        counts.append(len(relaxation.rules))
-    assert counts[:2] == [1, 2]
-    assert counts == sorted(set(counts))
+@pytest.mark.parametrize(("count", "tenths"), [(60, 0), (60, 5), (400, 2), (400, 8)])
+def test_only_the_rules_that_do_not_fit_stay_relaxed(count, tenths):
+    standard, economy = size(plain_project(count)).chosen, price(count, standard="economy")
+    budget = round(economy + (standard.price.total_net - economy) * tenths / 10, 2)
+    assessment = size(plain_project(count, budget=budget))
+    relaxation, design = assessment.budget_relaxation, assessment.chosen
+    assert design.price.total_net <= budget
+    assert relaxation.standard_design == standard
+    assert missed(design) == dict.fromkeys(relaxation.rules, "budget")
+    for rule in relaxation.rules:
+        assert price(count, waived=[other for other in relaxation.rules if other != rule]) > budget, rule
+
+
+def test_the_least_important_rule_goes_first_and_is_named():
+    assessment = size(plain_project(200, budget=price(200) - CENT))
+    assert str(assessment.recommendation).startswith("Relaxed to Economy for the budget: Subscription level. ")
+
+
+def test_performance_steps_to_standard_before_economy():
+    standard, performance = price(100), price(100, standard="performance")
+    project = plain_project(100, standard="performance", budget=round((standard + performance) / 2))
+    assessment = size(project)
+    design, relaxation = assessment.chosen, assessment.budget_relaxation
+    assert standard < design.price.total_net <= project.budget.net
+    assert relaxation.rules == relaxation.to_standard != ()
+    assert {(one.cause, one.lowered_to) for one in design.deviations} == {("budget", "standard")}
+    assert size(plain_project(100, parts={"configuration": design.configuration})).chosen.deviations == ()
+    assert price(100, standard="performance", reduced=relaxation.rules) == design.price.total_net
+    assert build_summary(project, assessment, ENGLISH).lines[1].startswith("Budget:    Relaxed to Standard for the")
+
+
+def test_below_standard_performance_is_relaxed_like_standard():
+    budget = price(100) - 20_000
+    designs = [size(plain_project(100, standard=level, budget=budget)).chosen for level in ("standard", "performance")]
+    assert designs[0].configuration == designs[1].configuration
+    assert {one.lowered_to for one in designs[1].deviations} == {"standard", "economy"}
 
 
 def test_a_specified_subscription_is_not_relaxed():

@@ -27,6 +27,21 @@ PINNED = [
         "array switches",
         "has 10 Gbit/s ports",
     ),
+    (40, {"array": "sas", "topology": "cluster-shared"}, "snapshots", "are a technology preview"),
+    (60, {"drive": "ssd-nvme-ri-1.92tb"}, "bays", "small drives of 1.92 TB; the standard allows 4, or larger ones."),
+    (
+        20,
+        {"platform": "dl145-g11", "drive": "ssd-sata-ri-3.84tb", "drives_per_node": 6},
+        "bays",
+        "A server has 0 free bays; the standard asks for 2.",
+    ),
+    (120, {"platform": "dl145-g11"}, "servers", "is an edge or tower server; the standard allows these for up to 3"),
+    (
+        28,
+        {"drive": "ssd-sata-ri-1.92tb", "drives_per_node": 4, "nodes_per_site": 3},
+        "capacity",
+        "The storage fills to 95",
+    ),
     (120, {"cpu": "xeon-6710e"}, "processors", "has efficiency cores; the standard asks for full cores."),
     (120, {"cpu": "epyc-8635p"}, "processors", "runs at 1.6 GHz; the standard asks for 2."),
     (60, {"topology": "hci-ceph-mesh"}, "nodes", "Ceph runs on a mesh; for this workload"),
@@ -90,14 +105,17 @@ def test_a_waiver_does_not_excuse_less_than_economy():
 def test_every_deviation_has_a_case():
     designs = [size(plain_project(count, **pins)).chosen for count, pins, *_ in PINNED]
     designs += [stored_economy_design(count, "standard") for count in (60, 500)]
+    designs.append(size(plain_project(5, topology="single-raid", parts={"availability": {"ha": False}})).chosen)
     busy = plain_project(4, vm={"iops": 3000}, standard="performance", drive="ssd-nvme-ri-0.96tb")
     texts = [str(deviation.text) for design in (*designs, size(busy).chosen) for deviation in design.deviations]
     assert uncovered_templates((*sentence_templates(deviations), *sentence_templates(limits)), texts) == []
 
 
-def test_an_earlier_copy_of_the_catalogue_still_has_data_centre_switches(tmp_path):
+def test_an_earlier_copy_of_the_catalogue_still_has_data_centre_switches_and_edge_servers(tmp_path):
     full = bundled_catalogue()
     ungraded = tuple(switch.model_copy(update={"grade": None}) for switch in full.switches)
-    write_catalogue(full.replaced({"switches": ungraded}), tmp_path / "own.json")
+    plain = tuple(platform.model_copy(update={"edge": False}) for platform in full.platforms)
+    write_catalogue(full.replaced({"switches": ungraded, "platforms": plain}), tmp_path / "own.json")
     assert "grade" not in (tmp_path / "own.json").read_text(encoding="utf-8").replace("upgrade", "")
-    assert catalogue_of(tmp_path / "own.json").switches == full.switches
+    own = catalogue_of(tmp_path / "own.json")
+    assert (own.switches, own.platforms) == (full.switches, full.platforms)

@@ -32,8 +32,13 @@ def limits_of(project):
         ("standard", 100, "entry_array", True, False),
         ("standard", 150, "nvme", False, True),
         ("standard", 150, "vm_gbps", 10, 25),
-        ("performance", 1, "subscription", "premium", "premium"),
-        ("performance", 1, "min_ceph_nodes", 5, 5),
+        ("standard", 30, "ceph_nvme", False, True),
+        ("performance", 10, "two_nodes", True, False),
+        ("performance", 15, "max_mesh_nodes", 3, 0),
+        ("performance", 15, "vm_gbps", 10, 25),
+        ("performance", 50, "subscription", "standard", "premium"),
+        ("performance", 50, "min_ceph_nodes", 0, 5),
+        ("performance", 50, "ceph_gbps", 25, 100),
     ],
 )
 def test_a_limit_changes_above_its_threshold(standard, threshold, name, up_to, above):

@@ -1,7 +1,8 @@
-"""Seeded workloads of 5 to 1,000 VMs without pins or budget: would an architect sell the recommendation?"""
+"""Seeded workloads of 3 to 1,000 VMs without pins or budget: would an architect sell the recommendation?"""
 
 import random
 from decimal import Decimal
+from fractions import Fraction
 
 import pytest
 
@@ -9,15 +10,17 @@ from tests.engine.conftest import make_project
 from tests.engine.standard.projects import size
 from tests.examples import EXAMPLES_OVERRIDE
 from wizard.model.standard import DESIGN_STANDARDS
+from wizard.model.units import GIB, TB
 
 pytestmark = pytest.mark.slow
 
-NEAR_TIE = Decimal("1.03")
+NEAR_TIE, FIRST_DAY = Decimal("1.03"), Fraction("0.85")
 
 
-def random_project(seed, **preferences):
+def random_project(seed, total=None, **preferences):
     choose = random.Random(seed)
-    total, kinds = round(5 * 200 ** choose.random()), choose.randint(1, 3)
+    drawn, kinds = round(3 * 333 ** choose.random()), choose.randint(1, 3)
+    total = total or drawn
     groups = [
         {
             "name": f"group {number}",
@@ -36,23 +39,44 @@ def random_project(seed, **preferences):
     )
 
 
+def check_hardware(project, assessment):
+    """Check the rules of standard and performance on the hardware itself, not through the deviations."""
+    design, growth = assessment.chosen, (1 + Fraction(project.workload.growth_percent_per_year) / 100) ** 3
+    cluster = design.configuration.clusters[0]
+    nodes = cluster.groups[0]
+    assert "lvm.chain.snapshots" not in {finding.rule for finding in design.findings}
+    assert design.storage.needed_bytes / growth <= FIRST_DAY * design.storage.usable_bytes
+    assert cluster.nodes <= 3 or (nodes.chassis.part.form, nodes.chassis.part.edge) == ("rack", False)
+    for drives in (drives for pool in nodes.pools for drives in pool.drives):
+        assert drives.count <= nodes.chassis.part.bay_count - 2
+        assert drives.count <= 4 or drives.part.bytes > 3 * TB
+        assert drives.part.kind == "nvme" or sum(one.count * one.memory for one in project.workload.groups) <= 360 * GIB
+
+
 @pytest.mark.parametrize("seed", range(int(EXAMPLES_OVERRIDE or 24)))
 def test_the_recommendation_meets_its_standard_and_no_near_tie_has_fewer_warnings(seed):
     prices = []
     for standard in DESIGN_STANDARDS:
-        assessment = size(random_project(seed, standard=standard))
-        design = assessment.chosen
+        assessment = size(project := random_project(seed, standard=standard))
+        design, near_tie = assessment.chosen, 1 if standard == "economy" else NEAR_TIE
         assert design.deviations == (), standard
         assert design.compute.failures_tolerated == 1
-        price, nodes = design.price.total_net, design.configuration.clusters[0].nodes
+        if standard != "economy":
+            check_hardware(project, assessment)
+        price, nodes = design.ranking_net, design.configuration.clusters[0].nodes
         one_more = size(random_project(seed, standard=standard, nodes_per_site=nodes + 1))
         others = [judged.design for judged in (*assessment.topologies, *one_more.topologies) if judged.design]
         within_standard = [other for other in others if not other.deviations]
-        cheapest = min(other.price.total_net for other in within_standard)
-        assert price <= cheapest * NEAR_TIE**2, standard
+        assert price <= min(other.ranking_net for other in within_standard) * near_tie**2, standard
         warnings = {finding.rule for finding in design.warnings}
-        for other in (other for other in within_standard if other.price.total_net <= price * NEAR_TIE):
+        for other in (other for other in within_standard if other.ranking_net < price * near_tie):
             assert not {finding.rule for finding in other.warnings} < warnings, (standard, other.topology)
         prices.append(price)
-    assert prices[0] <= prices[1] * NEAR_TIE
-    assert prices[1] < prices[2]
+    assert prices[0] <= prices[1] < prices[2]
+
+
+@pytest.mark.parametrize("seed", range(int(EXAMPLES_OVERRIDE or 3)))
+def test_in_economy_more_vms_never_cost_less(seed):
+    totals = sorted({3 * round(1.3**step) for step in range(23)})
+    prices = [size(random_project(seed, total, standard="economy")).chosen.ranking_net for total in totals]
+    assert prices == sorted(prices)

@@ -16,7 +16,8 @@ from wizard.model.units import TIB
 from wizard.persistence.catalogues import bundled_catalogue
 
 NO_BACKUP = {"backup": {"wanted": False}}
-NO_HA = {"availability": {"ha": False}, **NO_BACKUP}
+NO_HEADROOM = {"preferences": {"waived": ["capacity", "bays"]}}
+NO_HA = {"availability": {"ha": False}, **NO_BACKUP, **NO_HEADROOM}
 ARCHIVE = {"name": "archive", "count": 1, "vcpus": 4, "memory": "16 GiB", "storage": "disk"}
 
 

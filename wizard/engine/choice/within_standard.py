@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from functools import cache
+from functools import cache, reduce
+from itertools import accumulate
 
 from wizard.engine.choice.cheapest import SearchResult
+from wizard.engine.choice.pins import SHARED_STORAGE_TOPOLOGIES
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enforced_limits, standard_limits
@@ -14,10 +17,11 @@ from wizard.engine.storage.options import is_allowed_by_pins
 from wizard.engine.storage.rebuild import can_self_heal
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.spec import Shape, StorageKind
-from wizard.model.standard import STANDARD_RULES
+from wizard.model.standard import STANDARD_RULES, StandardRule
 
-_SEARCH_RULES = tuple(rule for rule in STANDARD_RULES if rule not in ("subscription", "restore", "zfs"))
-"""The rules that limit a cluster's hardware."""
+_OTHER_RULES: tuple[StandardRule, ...] = ("subscription", "restore", "zfs")
+_SEARCH_RULES = tuple(rule for rule in STANDARD_RULES if rule not in _OTHER_RULES)
+"""The rules that limit the hardware of one topology's cluster."""
 
 
 def search_closest_to_standard(
@@ -29,6 +33,7 @@ def search_closest_to_standard(
     cannot be kept is lowered to economy, and dropped only if that is impossible too.
     """
     search, kept = cache(search), LOOSEST_LIMITS
+    wanted = reduce(lambda limits, rule: limits.with_rule(rule, NO_LIMITS), _OTHER_RULES, wanted)
     if search(wanted).candidate is not None:
         return search(wanted), wanted
     if search(kept).candidate is None:
@@ -36,9 +41,14 @@ def search_closest_to_standard(
     trials: Iterable[Limits] = (NO_LIMITS, replace(kept, wide_nodes=True), replace(kept, assumed_iops=True))
     kept = next((trial for trial in trials if search(trial).candidate is not None), kept)
     economy = standard_limits(context.answers, context.rules, "economy")
-    for rule in reversed(_SEARCH_RULES):
-        trials = (kept.with_rule(rule, source) for source in (wanted, economy))
-        kept = next((trial for trial in trials if search(trial).candidate is not None), kept)
+    undecided = [rule for rule in reversed(_SEARCH_RULES) if kept.with_rule(rule, wanted) != kept]
+    while undecided:
+        steps = list(accumulate(undecided, lambda limits, rule: limits.with_rule(rule, wanted), initial=kept))
+        if search(steps[-1]).candidate is not None:
+            return search(steps[-1]), steps[-1]
+        missed = bisect_left(steps, True, 1, len(undecided), key=lambda limits: search(limits).candidate is None) - 1
+        lowered = steps[missed].with_rule(undecided[missed], economy)
+        kept, undecided = lowered if search(lowered).candidate is not None else steps[missed], undecided[missed + 1 :]
     return search(kept), kept
 
 
@@ -58,12 +68,17 @@ def topology_limits(shapes: Sequence[Shape], cache: SearchCache) -> Limits:
 
 
 def _attainable_array_limits(limits: Limits, cache: SearchCache) -> Limits:
-    """Return the strictest limits that a storage system keeps. Snapshots count for more than its class."""
+    """Return the strictest limits that a storage system keeps.
+
+    Snapshots count for more than its class, unless the project asks for shared storage.
+    """
     context = cache.context
     has_midrange = any(array.grade == "data-centre" for array in context.catalogue.arrays)
     limits = replace(limits, entry_array=limits.entry_array or not has_midrange)
-    any_class = limits.with_rule("array", NO_LIMITS)
-    trials = (limits, any_class, *(trial.with_rule("snapshots", NO_LIMITS) for trial in (limits, any_class)))
+    any_class, with_preview = limits.with_rule("array", NO_LIMITS), limits.with_rule("snapshots", NO_LIMITS)
+    is_pinned = context.answers.pinned in SHARED_STORAGE_TOPOLOGIES
+    fallbacks = (with_preview, any_class) if is_pinned else (any_class, with_preview)
+    trials = (limits, *fallbacks, any_class.with_rule("snapshots", NO_LIMITS))
     return next((trial for trial in trials if cache.with_limits(trial).arrays), limits)
 
 

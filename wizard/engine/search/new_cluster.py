@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 
 from wizard.engine.availability.recovery import meets_rto
 from wizard.engine.backup.plan import (
@@ -25,6 +26,7 @@ from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.choice.within_standard import cannot_rebuild_a_node, search_closest_to_standard, topology_limits
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
+from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import LOOSEST_LIMITS, Limits, near_tie_share
 from wizard.engine.search.project_search import ClusterProposal
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons
@@ -55,7 +57,7 @@ def search_new_cluster(
         return ClusterProposal(None, (slow_restart_reason(allowed, context),))
     witness = cheapest_tie_breaker(cache) if shapes[0].tie_breaker else None
     search = _ShapeSearch(shapes, cache, backup, witness.cents if witness else 0)
-    limits = topology_limits(shapes, cache)
+    limits = search.with_attainable_switches(topology_limits(shapes, cache))
     if limit is None:
         result, limits = search_closest_to_standard(search.run, limits, context)
     else:
@@ -83,18 +85,31 @@ class _ShapeSearch:
 
     def run(self, limits: Limits, max_cents: int | None = None, *, avoid_warnings: bool = False) -> SearchResult:
         cache = self.cache.with_limits(limits)
-        context, servers = cache.context, local_server_count(self.backup)
+        context = cache.context
         shapes = (
             shape
             for shape in _with_allowed_arrays(self.shapes, cache)
             if not (avoid_warnings and cannot_rebuild_a_node(shape))
             and not any(missed_node_limits(shape, limits, context))
         )
+        return find_cheapest_design(shapes, cache, self.fixed_cents, max_cents, partial(self._planned, context))
 
-        def plan_networks(shape: Shape) -> Shape | None:
-            return next(with_pinned_ports(with_planned_networks([shape], context, servers), context), None)
+    def _planned(self, context: Context, shape: Shape) -> Shape | None:
+        planned = with_planned_networks([shape], context, local_server_count(self.backup))
+        return next(with_pinned_ports(planned, context), None)
 
-        return find_cheapest_design(shapes, cache, self.fixed_cents, max_cents, plan_networks)
+    def with_attainable_switches(self, limits: Limits) -> Limits:
+        """Drop the class of switches if none has the ports of an allowed storage system; this saves searches."""
+
+        def can_be_cabled(limits: Limits) -> bool:
+            cache, nodes = self.cache.with_limits(limits), self.shapes[0].nodes
+            smallest = _with_allowed_arrays([shape for shape in self.shapes if shape.nodes == nodes], cache)
+            return any(map(cache.best_case_cabling, filter(None, map(partial(self._planned, cache.context), smallest))))
+
+        if not (limits.data_centre_switches and self.shapes[0].array) or can_be_cabled(limits):
+            return limits
+        any_switch = replace(limits, data_centre_switches=False)
+        return any_switch if can_be_cabled(any_switch) else limits
 
     def without_warning(self, result: SearchResult, limits: Limits) -> SearchResult:
         """Return a result without the cheapest one's avoidable warning if it is a near tie, else the cheapest."""

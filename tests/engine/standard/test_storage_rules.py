@@ -1,0 +1,89 @@
+"""Which storage a standard sells, and how topologies with and without switches or an array are compared."""
+
+import pytest
+
+from tests.engine.conftest import DAY
+from tests.engine.standard.projects import missed, plain_project, size
+from tests.features import SIZER, project_data
+from wizard.documents.offer.document import offer_document
+from wizard.flow.offers import make_offer
+from wizard.model.answers import with_answers
+from wizard.model.project import Project, Topology
+from wizard.model.text import ENGLISH
+
+pytestmark = pytest.mark.slow
+NO_HA = {"availability": {"ha": False}}
+
+
+def judged(count, topology, **answers):
+    return size(plain_project(count, **answers)).judged(Topology(topology)).design
+
+
+@pytest.mark.parametrize("count", [51, 60, 80, 100])
+def test_a_mid_sized_project_gets_ceph_on_nvme(count):
+    design = size(plain_project(count)).chosen
+    assert design.topology == "hci-ceph"
+    assert design.configuration.clusters[0].groups[0].pools[0].drives[0].part.kind == "nvme"
+
+
+def test_the_customers_san_is_used_although_its_snapshots_are_a_preview():
+    san = {"storage": [{"kind": "fc", "usable": "40 TB", "redundant": True}]}
+    design = size(plain_project(60, existing=san)).chosen
+    assert (design.topology, design.deviations) == ("cluster-shared", ())
+    assert "lvm.chain.snapshots" in {finding.rule for finding in design.warnings}
+
+
+def test_a_nearly_full_san_has_a_named_deviation():
+    san = {"storage": [{"kind": "fc", "usable": "12 TiB", "redundant": True}]}
+    assert missed(judged(60, "cluster-shared", existing=san)) == {"capacity": None}
+
+
+@pytest.mark.parametrize(("standard", "topology"), [("economy", "single-raid"), ("standard", "single-zfs")])
+def test_standard_uses_zfs_on_a_single_host(standard, topology):
+    assert size(plain_project(20, standard=standard, parts=NO_HA)).chosen.topology == topology
+
+
+def test_planned_growth_may_use_the_headroom():
+    """With 10 % a year, the data of the first day is three quarters of the last."""
+    growth = {"growth_percent_per_year": 10}
+    kept, waived = (judged(100, "hci-ceph", workload=growth, waived=rules) for rules in ([], ["capacity"]))
+    assert kept.storage == waived.storage
+
+
+def test_a_standby_site_keeps_the_rules_for_storage():
+    design = SIZER.size(Project.model_validate(project_data(["standby"])), DAY).chosen
+    standby = design.clusters[-1].design
+    assert standby.topology == "single-zfs"
+    assert standby.storage.needed_bytes <= 0.85 * standby.storage.usable_bytes
+
+
+def test_performance_for_three_vms_has_three_nodes_and_no_switches():
+    cluster = size(plain_project(3, standard="performance")).chosen.configuration.clusters[0]
+    assert (cluster.nodes, cluster.switch_sets) == (3, ())
+
+
+def test_an_array_is_ranked_with_switches_and_support():
+    design = judged(80, "cluster-shared", array="sas")
+    array = sum(line.net for line in design.bill if line.part.startswith("array-"))
+    assert [(line.part, line.quantity) for line in design.assumed_switches] == [("sw-s5224f", 2)]
+    assert design.ranking_net - design.price.total_net == 2 * 5800 + array * 3 / 10
+
+
+@pytest.mark.parametrize("answers", [{"existing": {"switch_gbps": 25}}, {"new_switches": True}])
+def test_known_or_new_switches_are_not_counted_again(answers):
+    assert judged(80, "cluster-shared", array="sas", **answers).assumed_switches == ()
+
+
+def test_the_ranking_follows_the_currency_of_the_offer():
+    project = plain_project(80, array="sas", topology="cluster-shared")
+    doubled = with_answers(project, {"offer.currency": {"code": "USD", "rate": "2", "date": DAY}})
+    assert size(doubled).chosen.ranking_net == 2 * size(project).chosen.ranking_net
+
+
+def test_the_offer_excludes_the_support_contract_unless_it_sells_one():
+    project = plain_project(40, topology="cluster-shared")
+    item = {"id": "care", "text": "Array support", "group": "support", "unit_net": "3000"}
+    for changes, is_excluded in (({}, True), ({"offer.positions": [item]}, False)):
+        changed = with_answers(project, changes)
+        document = offer_document(make_offer(changed, size(changed), on=DAY), ENGLISH)
+        assert ("Support contract for the storage system" in repr(document.blocks)) == is_excluded
