@@ -176,6 +176,8 @@ _LABELS: Final[Mapping[str, Text]] = {
     "rounds": Text("HA scheduling rounds"),
     "sector": Text("Sector size"),
     "servers": Text("Backup servers"),
+    "offsite": Text("Off-site servers"),
+    "offsite_usable": Text("Backup capacity per off-site server"),
     "servers:copies": Text("On backup servers"),
     "servers_elsewhere": Text("On off-site backup servers"),
     "sets": Text("Tape sets"),

@@ -44,6 +44,19 @@ class OffsiteCopy:
 
 
 @dataclass(frozen=True, slots=True)
+class OffsiteServers:
+    """The servers that hold the off-site copy, if they differ from those that take the backups."""
+
+    count: int
+    stored_bytes: int
+    """Typical size of the copies on the fullest server."""
+    usable_bytes: int
+    """Backup capacity of each server."""
+    layout: str
+    memory_needed_bytes: int
+
+
+@dataclass(frozen=True, slots=True)
 class TapeCopy:
     """Tape device and cartridges. Native capacity is used because backups are already compressed."""
 
@@ -109,7 +122,7 @@ class BackupDesign:
     restore_all_minutes: int
     offsite: str
     side_by_side: int = 1
-    """Number of servers per location; the guests are divided among them."""
+    """Number of servers at the first location; the guests are divided among them."""
     verify_minutes: int | None = None
     cores_needed: int | None = None
     memory_needed_bytes: int | None = None
@@ -127,6 +140,10 @@ class BackupDesign:
     copy_rule: CopyRule | None = None
     gbps: int | None = None
     """Speed of the slowest link between the nodes and the backup server."""
+    offsite_servers: OffsiteServers | None = None
+    """Null if there is no second location, or it has the same servers as the first."""
+    interval_minutes: int | None = None
+    """Time between backups, if the site RPO needs them more often than daily."""
 
     @property
     def central(self) -> bool:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator
-from typing import Annotated, Any, Self, TypeVar
+from typing import Annotated, Any, NamedTuple, Self, TypeVar
 
 from pydantic import BaseModel, Field, model_validator
 
@@ -212,13 +212,36 @@ class TapeSetup(_Changeable):
     """The cleaning cartridges."""
 
 
-class BackupConfiguration(_Changeable):
-    """The backup servers and their media."""
+class BackupServers(_Changeable):
+    """Backup servers of one build."""
 
     servers: NodeGroup
-    """The backup servers of all locations, each with one pool."""
+    """The backup servers, each with one pool."""
     added_servers: Annotated[int, Field(ge=0, le=MAX_NODES)] = 0
     """Further servers of the same build that are bought, even if ``servers`` are owned."""
+
+    @model_validator(mode="after")
+    def _validate_servers(self) -> Self:
+        if len(self.servers.pools) != 1 or not self.servers.pools[0].groups:
+            raise ValueError("servers.pools: a backup server needs one pool with at least one complete vdev")
+        if not self.servers.connections:
+            raise ValueError("servers.connections: a backup server needs a network connection")
+        _require_layouts(self.servers.pools, "zfs")
+        return self
+
+    @property
+    def count(self) -> int:
+        """Number of servers of this build."""
+        return self.servers.count + self.added_servers
+
+    def delivered(self) -> Self:
+        """Return the servers with the added ones listed among the others."""
+        return self.changed(servers=self.servers.changed(count=self.count), added_servers=0)
+
+
+class BackupConfiguration(BackupServers):
+    """The backup servers and their media. ``servers`` are divided among the locations, unless ``offsite`` is set."""
+
     locations: Annotated[int, Field(ge=1, le=2)] = 1
     """Number of locations: two with an off-site server."""
     tape: TapeSetup | None = None
@@ -227,27 +250,55 @@ class BackupConfiguration(_Changeable):
     """The removable disks of all sets, for each server at the first location."""
     hosted: Annotated[tuple[HostedUnits, ...], Field(max_length=10)] = ()
     """The units of storage rented from a provider."""
+    offsite: BackupServers | None = None
+    """The servers at the second location, if they differ from those at the first in build or number."""
 
     @model_validator(mode="after")
-    def _validate_servers(self) -> Self:
-        if len(self.servers.pools) != 1 or not self.servers.pools[0].groups:
-            raise ValueError("servers.pools: a backup server needs one pool with at least one complete vdev")
-        if not self.servers.connections:
-            raise ValueError("servers.connections: a backup server needs a network connection")
-        if self.server_count % self.locations:
+    def _validate_locations(self) -> Self:
+        if self.offsite is not None and self.locations == 1:
+            raise ValueError("offsite: these servers need a second location")
+        if self.count % self.equal_locations:
             raise ValueError("servers.count: each location needs the same number of servers")
-        _require_layouts(self.servers.pools, "zfs")
         return self
+
+    @property
+    def builds(self) -> tuple[BackupServers, ...]:
+        """The servers of each build."""
+        return (self,) if self.offsite is None else (self, self.offsite)
+
+    @property
+    def equal_locations(self) -> int:
+        """Number of locations that ``servers`` are divided among."""
+        return self.locations if self.offsite is None else 1
 
     @property
     def server_count(self) -> int:
         """Number of servers at all locations."""
-        return self.servers.count + self.added_servers
+        return self.count if self.offsite is None else self.count + self.offsite.count
 
     @property
     def servers_per_location(self) -> int:
-        """Number of servers at each location."""
-        return self.server_count // self.locations
+        """Number of servers at the first location, and at the second unless ``offsite`` is set."""
+        return self.count // self.equal_locations
+
+    def machines(self) -> Iterator[BackupMachine]:
+        """Yield each server, in the order of the locations. The owned ones go to the locations of a build in turn."""
+        for first, build in enumerate(self.builds):
+            locations = self.equal_locations
+            for number in range(build.count):
+                location, position = divmod(number, build.count // locations)
+                is_added = position * locations + location >= build.servers.count
+                yield BackupMachine(first + location, build.servers, is_added)
+
+
+class BackupMachine(NamedTuple):
+    """One backup server."""
+
+    location: int
+    """0 for the first location, 1 for the second."""
+    build: NodeGroup
+    is_added: bool
+    """Whether it is bought even if its build is owned."""
 
 
 class Configuration(_Changeable):
@@ -293,8 +344,8 @@ class Configuration(_Changeable):
         """Return the configuration as the customer has it after delivery."""
         delivered, backup = self, self.backup
         if backup is not None:
-            servers = backup.servers.changed(count=backup.server_count)
-            delivered = self.changed(backup=backup.changed(servers=servers, added_servers=0))
+            offsite = backup.offsite and backup.offsite.delivered()
+            delivered = self.changed(backup=backup.delivered().changed(offsite=offsite))
         return map_components(delivered, lambda component: component.changed(owned=True))
 
 

@@ -20,6 +20,7 @@ from wizard.documents.handover.steps import (
 )
 from wizard.model.backup import BackupDesign, ObjectCopy, RemovableCopy, TapeCopy
 from wizard.model.handover import Failover, HandoverPlan, Installation, Machine, Target
+from wizard.model.node_group import PoolLayout
 from wizard.model.text import Text
 from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR
 
@@ -187,9 +188,11 @@ def _create_datastore_command(store: str, plan: HandoverPlan) -> str:
 
 
 def _datastores_step(plan: HandoverPlan, design: BackupDesign, stores: list[str]) -> RunbookStep:
-    servers = plan.to_install("backup")
-    assert servers[0].group is not None
-    lines = list(zpool_commands("backup", servers[0].group.pools[0], plan))
+    servers, lines = plan.to_install("backup"), list[str]()
+    by_pool: dict[PoolLayout, list[Machine]] = {}
+    for server in servers:
+        assert server.group is not None
+        by_pool.setdefault(server.group.pools[0], []).append(server)
     reverify = f"--ignore-verified true --outdated-after {int(plan.rules('backup.verify_days'))}"
     for store in stores:
         lines += [
@@ -197,12 +200,17 @@ def _datastores_step(plan: HandoverPlan, design: BackupDesign, stores: list[str]
             _prune_job_command(store, plan),
         ]
         lines.append(f"{PBS_MANAGER} verify-job create verify-{store} --store {store} --schedule 07:00 {reverify}")
-    expected = Text(
-        "The pool is ONLINE as {layout}; each datastore has a prune job and a verify job.", layout=design.layout
-    )
+    expected = Text("The pool is ONLINE as {layout}; each datastore has a prune job and a verify job.")
+    layouts = {server.name: design.layout for server in plan.having("backup")[: design.side_by_side]}
+    second = design.offsite_servers.layout if design.offsite_servers else design.layout
+    installed = list(dict.fromkeys(layouts.get(server.name, second) for server in servers))
+    layout = Text("{main}, off site {second}", main=design.layout, second=second) if installed[1:] else installed[0]
+    commands = (run_on(same, *zpool_commands("backup", pool, plan), *lines) for pool, same in by_pool.items())
     check = run_on(servers, "zpool status backup", f"{PBS_MANAGER} prune-job list", f"{PBS_MANAGER} verify-job list")
     preparation = [Text("Take out the removable disks first.")] if design.removable else []
-    return RunbookStep(Text("Create the datastores"), [*preparation, run_on(servers, *lines)], expected, [check])
+    return RunbookStep(
+        Text("Create the datastores"), [*preparation, *commands], expected.filled(layout=layout), [check]
+    )
 
 
 def _create_namespace_command(datastore: _Datastore) -> str:
@@ -317,7 +325,13 @@ def _sync_job_actions(
     operator = "RemoteSyncOperator" if direction == "pull" else "RemoteSyncPushOperator"
     endpoints = f"--store {here.store} --ns {here.namespace} --remote {job}"
     endpoints += f" --remote-store {there.store} --remote-ns {there.namespace}"
-    yield _run_with_prompts(replica, _create_namespace_command(_datastore(replica, target)))
+    sharing = (
+        one
+        for one in cluster.targets
+        if (one.copy, one.store, one.namespace) == (replica, target.store, target.namespace)
+    )
+    if next(sharing) is target:  # several servers may copy into one namespace
+        yield _run_with_prompts(replica, _create_namespace_command(_datastore(replica, target)))
     yield _run_with_prompts(remote, *api_token_commands(job, there.acl_path, remote_role))
     yield _run_with_prompts(
         initiator,

@@ -8,7 +8,7 @@ from dataclasses import replace
 from wizard.documents.blocks import Block, Cell, Column, Fact, FactList, Heading, Paragraph, Row, Table
 from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.backup import BackupDesign, CopyRule, OffsiteCopy
+from wizard.model.backup import BackupDesign, CopyRule, OffsiteCopy, OffsiteServers
 from wizard.model.names import BACKUP_MEDIA_LABELS, OFFSITE_LABELS, customer_backup_label
 from wizard.model.text import Text
 from wizard.model.units import MINUTES_PER_HOUR
@@ -80,6 +80,8 @@ def backup_server_facts(backup: BackupDesign, source: DocumentSource) -> Iterabl
     yield Fact(render(Text("Layout")), truncate_line(formatter.drive_layout(backup.layout), _MAX_TEXT_LENGTH))
     yield from _server_requirement_facts(backup, source)
     yield Fact(render(Text("Off-site copy")), formatter.label_for(OFFSITE_LABELS, backup.offsite))
+    if (offsite := backup.offsite_servers) is not None:
+        yield from _offsite_server_facts(offsite, source)
     if backup.encrypted:
         yield Fact(render(Text("Encrypted by the nodes")), formatter.yes_no(backup.encrypted))
     if backup.domains > 1:
@@ -87,6 +89,16 @@ def backup_server_facts(backup: BackupDesign, source: DocumentSource) -> Iterabl
         with_overhead = Text("{n}, using an extra {cost:size}", n=backup.domains, cost=cost)
         value = render(with_overhead) if cost else formatter.number(backup.domains)
         yield source.linked_fact(Text("Separate keys or datastores"), value, cost)
+
+
+def _offsite_server_facts(servers: OffsiteServers, source: DocumentSource) -> Iterable[Fact]:
+    formatter, render = source.formatter, source.formatter.render
+    count = Text("{n}, sized to hold the copy", n=servers.count)
+    yield source.linked_fact(Text("Off-site servers"), render(count), servers.stored_bytes)
+    capacity = formatter.size(servers.usable_bytes)
+    yield source.linked_fact(Text("Backup capacity per off-site server"), capacity, servers.usable_bytes)
+    layout = truncate_line(formatter.drive_layout(servers.layout), _MAX_TEXT_LENGTH)
+    yield Fact(render(Text("Layout off site")), layout)
 
 
 def backup_duration_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:

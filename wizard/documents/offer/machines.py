@@ -124,6 +124,9 @@ def _machine_links(nodes: NodeSet, source: DocumentSource) -> tuple[str | None, 
             cores = site_source.link_to(site_source.offer.design.compute.cores_after_failure)
             return cores, site_source.link_to(nodes.guest_memory_bytes) or cores
         case "backup" if design.backup is not None:
+            first = next(one for one in design.nodes if one.role == "backup")
+            if (offsite := design.backup.offsite_servers) is not None and nodes.site != first.site:
+                return source.link_to(offsite.stored_bytes), source.link_to(offsite.memory_needed_bytes)
             return source.link_to(design.backup.side_by_side), source.link_to(design.backup.memory_needed_bytes)
     return source.link_to(design.quorum.votes), source.link_to(design.quorum.votes)
 

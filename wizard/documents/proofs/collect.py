@@ -258,7 +258,7 @@ def _subscription_proofs(offer: Offer) -> Iterator[Proof]:
     label = Text("Years of Proxmox subscription included")
     groups = [group for cluster in offer.design.configuration.clusters for group in cluster.groups]
     if (backup := offer.design.configuration.backup) is not None:
-        groups.append(backup.servers)
+        groups += (build.servers for build in backup.builds)
     ranks = [SUBSCRIPTION_LEVELS.index(group.subscription.part.level) for group in groups if group.subscription]
     levels = SUBSCRIPTION_LEVELS[: min(ranks, default=-1) + 1]
     yield replace(_years_proof("subscription", label, offer.years), kinds=frozenset(levels))

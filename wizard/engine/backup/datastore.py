@@ -40,6 +40,11 @@ class Datastore:
         return self.width * self.groups
 
     @property
+    def layout_name(self) -> str:
+        """The groups with their layout and width, such as ``2 × raidz2 (8)``."""
+        return f"{self.groups} × {self.layout} ({self.width})"
+
+    @property
     def drive_quantities(self) -> tuple[tuple[Drive, int], ...]:
         """Each drive model with its quantity, including metadata drives."""
         data_drives = (self.drive, self.drive_count)

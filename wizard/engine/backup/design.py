@@ -10,14 +10,14 @@ from wizard.engine.backup.datastore import chunk_rate_rule, datastore_usable_byt
 from wizard.engine.backup.datastore_usage import guest_used_bytes, retention_gaps_days
 from wizard.engine.backup.media import REMOVABLE_CAPACITY_FORMULA, cartridges_per_set, disks_per_set
 from wizard.engine.backup.offsite import build_offsite_copy
-from wizard.engine.backup.plan import BackupPlan, required_hosted_units
+from wizard.engine.backup.plan import COPIED_BYTES_FORMULA, BackupPlan, required_hosted_units
 from wizard.engine.backup.restore import restore_rate_rule
 from wizard.engine.backup.server import BackupServer, backup_server_cores, backup_server_memory
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, compile_formula
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.topologies.site_pairs import slowest_site_gbps
-from wizard.model.backup import BackupDesign, ObjectCopy, OffsiteCopy, RemovableCopy, TapeCopy
+from wizard.model.backup import BackupDesign, ObjectCopy, OffsiteCopy, OffsiteServers, RemovableCopy, TapeCopy
 from wizard.model.names import short_part_name
 from wizard.model.text import Text
 from wizard.model.units import BITS_PER_BYTE, GB, MB, SECONDS_PER_HOUR, SECONDS_PER_MINUTE, floor_exact
@@ -96,7 +96,7 @@ def build_backup_design(
             datastore_usable_bytes(server.store.pool_bytes),
             "bytes",
         ),
-        layout=f"{server.store.groups} × {server.store.layout} ({server.store.width})",
+        layout=server.store.layout_name,
         offsite=context.answers.offsite,
         **_record_durations(server, plan, gbps, target_rate, context, ledger),
         **_record_server_requirements(server, context, ledger),
@@ -111,10 +111,31 @@ def build_backup_design(
         domains=backup.domains,
         domains_cost_bytes=_record_dedup_domain_overhead(context, ledger),
         offsite_copy=copy,
+        offsite_servers=_record_offsite_servers(plan, ledger),
         tape=_build_tape_copy(server, plan, ledger),
         removable=_build_removable_copy(plan, ledger),
         object_store=ObjectCopy(plan.stored.typical_bytes, plan.media.cache) if backup.s3 else None,
         copy_rule=evaluate_copy_rule(plan, _link_keeps_up(copy) and not _is_partial_copy(context), context, ledger),
+    )
+
+
+def _record_offsite_servers(plan: BackupPlan, ledger: Ledger) -> OffsiteServers | None:
+    if plan.offsite is None or plan.offsite.server is None:
+        return None
+    key, store, count = "backup.offsite_servers", plan.offsite.server.store, plan.offsite.servers_per_location
+    inputs = {
+        "stored": (plan.stored.typical_bytes, "bytes"),
+        "servers": (plan.servers_per_location, "servers"),
+        "offsite": (count, "servers"),
+    }
+    title = Text("Space used per off-site server")
+    usable, memory = datastore_usable_bytes(store.pool_bytes), backup_server_memory(store.pool_bytes)
+    return OffsiteServers(
+        count,
+        ledger.record_figure(f"{key}.stored_bytes", title, COPIED_BYTES_FORMULA, "bytes", inputs),
+        ledger.record_amount(f"{key}.usable_bytes", Text("Backup capacity per off-site server"), usable, "bytes"),
+        store.layout_name,
+        ledger.record_amount(f"{key}.memory_needed_bytes", Text("Off-site server memory"), memory, "bytes"),
     )
 
 
@@ -276,7 +297,9 @@ def _plan_offsite_copy(
         return None
     # If all servers are at one location there is no server to pull from, so the other sites push their backups.
     sync = "push" if plan.locations == 1 else context.answers.backup.sync
-    return build_offsite_copy(mode, sync, server, context, ledger)
+    ends = (server, plan.second_location.server or server)
+    slower = min(ends, key=lambda end: end.store.drive_count * context.rules(chunk_rate_rule(end.store.drive)))
+    return build_offsite_copy(mode, sync, slower, context, ledger)
 
 
 def _is_partial_copy(context: Context) -> bool:

@@ -5,10 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.engine.backup.restore import flash_restore_hours
+from wizard.engine.compute.chassis import free_bays
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import Limits
 from wizard.model.backup import BackupDesign
-from wizard.model.configuration import Configuration
+from wizard.model.catalogue import Drive
+from wizard.model.configuration import BackupConfiguration, Configuration
+from wizard.model.node_group import NodeGroup
 from wizard.model.standard import StandardRule
 from wizard.model.text import Text
 from wizard.model.units import MINUTES_PER_HOUR, ceil_exact
@@ -18,8 +21,49 @@ def missed_backup_limits(
     configuration: Configuration, backup: BackupDesign, limits: Limits, context: Context
 ) -> Iterator[tuple[StandardRule, Text]]:
     """Yield each missed rule with what the servers have and what the standard asks for."""
+    if (hardware := configuration.backup) is not None:
+        yield from _missed_server_limits(hardware, backup, limits)
     # Branches restore over their site links, which the design does not choose.
     hours = None if len(configuration.clusters) > 1 else flash_restore_hours(backup, context)
     if hours is not None and limits.restore_hours is not None and hours > limits.restore_hours:
         text = Text("A full restore takes {time:minutes}; the standard allows {most:number} h.")
         yield "restore", text.filled(time=ceil_exact(hours * MINUTES_PER_HOUR), most=limits.restore_hours)
+
+
+def _missed_server_limits(
+    hardware: BackupConfiguration, backup: BackupDesign, limits: Limits
+) -> Iterator[tuple[StandardRule, Text]]:
+    stored, offsite = -(-backup.stored.typical_bytes // backup.side_by_side), backup.offsite_servers
+    room = backup.usable_bytes - (backup.object_store.cache_bytes if backup.object_store else 0)
+    removable = hardware.removable[0].part if hardware.removable else None
+    reserved = backup.removable.per_set if backup.removable else 0
+    yield from _missed_headroom(stored, room, limits)
+    yield from _missed_bays(hardware.servers, limits, removable, reserved)
+    if offsite is not None and hardware.offsite is not None:
+        for rule, text in (
+            *_missed_headroom(offsite.stored_bytes, offsite.usable_bytes, limits),
+            *_missed_bays(hardware.offsite.servers, limits),
+        ):
+            yield rule, Text("Off-site copy: {text}", text=text)
+
+
+def _missed_headroom(stored: int, room: int, limits: Limits) -> Iterator[tuple[StandardRule, Text]]:
+    if limits.storage_fill < 1 and room < (least := limits.with_storage_headroom(stored)):
+        text = Text("A backup server has {room:size} for {stored:size} of backups; the standard asks for {least:size}.")
+        yield "capacity", text.filled(room=room, stored=stored, least=least)
+
+
+def _missed_bays(
+    servers: NodeGroup, limits: Limits, removable: Drive | None = None, reserved: int = 0
+) -> Iterator[tuple[StandardRule, Text]]:
+    """Check drive size and free bays; ``reserved`` bays take a set of ``removable`` disks."""
+    pool = servers.pools[0]
+    drive = pool.drives[-1].part
+    if (most := limits.max_drives_of(drive)) is not None and pool.drive_count > most:
+        text = Text("A backup server has {n} small flash drives; the standard asks for at most {most}, or larger ones.")
+        yield "bays", text.filled(n=pool.drive_count, most=most)
+    if limits.free_bays and servers.chassis is not None:
+        taken = reserved if removable is not None and removable.form == drive.form else 0
+        if (free := max(0, free_bays(servers.chassis.part, servers, drive) - taken)) < limits.free_bays:
+            text = Text("A backup server has {n:free bay|free bays}; the standard asks for {least}.")
+            yield "bays", text.filled(n=free, least=limits.free_bays)

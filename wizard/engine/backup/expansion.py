@@ -6,14 +6,14 @@ from collections.abc import Iterator
 
 from wizard.engine.backup.datastore import datastore_of, required_pool_bytes, required_special_bytes
 from wizard.engine.backup.media import cartridges_per_set, disks_per_set
-from wizard.engine.backup.plan import required_hosted_units, stored_backups
+from wizard.engine.backup.plan import copied_bytes, required_hosted_units, stored_backups
 from wizard.engine.backup.server import backup_server_memory
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.compute.memory import larger_memory_sets
 from wizard.engine.demand.context import Context
 from wizard.engine.storage.bays import with_controller
 from wizard.engine.topologies.spec import StorageKind
-from wizard.model.configuration import BackupConfiguration
+from wizard.model.configuration import BackupConfiguration, BackupServers
 from wizard.model.node_group import NodeGroup, total_count, with_added, with_total
 
 
@@ -24,8 +24,22 @@ def expanded_backups(owned: BackupConfiguration, context: Context) -> Iterator[B
         per_server = -(-stored // per_location)
         cache = context.rules.whole("s3.cache") if context.answers.backup.s3 else 0
         if (servers := _expand_servers(owned.servers, per_server + cache, context)) is not None:
-            added = per_location * owned.locations - servers.count
-            yield _with_media(owned.changed(servers=servers, added_servers=added), per_server, stored, context)
+            larger = owned.changed(servers=servers, added_servers=per_location * owned.equal_locations - servers.count)
+            for offsite in _expanded_offsite(owned.offsite, per_location, stored, context):
+                yield _with_media(larger.changed(offsite=offsite), per_server, stored, context)
+
+
+def _expanded_offsite(
+    owned: BackupServers | None, sources: int, stored: int, context: Context
+) -> Iterator[BackupServers | None]:
+    """Yield the fewest off-site servers that hold the copies of ``sources`` servers; None if they are the same."""
+    if owned is None:
+        yield None
+        return
+    for count in range(owned.count, max(owned.count, sources) + 1):
+        if (servers := _expand_servers(owned.servers, copied_bytes(stored, sources, count), context)) is not None:
+            yield BackupServers(servers=servers, added_servers=count - servers.count)
+            return
 
 
 def _expand_servers(servers: NodeGroup, stored_bytes: int, context: Context) -> NodeGroup | None:

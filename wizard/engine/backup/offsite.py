@@ -35,7 +35,7 @@ def build_offsite_copy(
     sync
         Which end starts the sync: the target (``pull``) or the source (``push``).
     server
-        The server at either end; its port and drives also limit the transfer.
+        The server at the slower end; its port and drives also limit the transfer.
     context
         Answers, demand and rules.
     ledger

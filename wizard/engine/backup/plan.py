@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import sys
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
+from itertools import product
 
 from wizard.engine.availability.recovery import RestoreSource
 from wizard.engine.backup.datastore import datastore_of, datastore_usable_bytes
 from wizard.engine.backup.datastore_usage import estimate_stored_bytes
 from wizard.engine.backup.media import BackupMedia, RemovableChoice, TapeChoice, choose_backup_media
+from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.backup.restore import required_restore_rate
 from wizard.engine.backup.server import (
     BackupServer,
     cheapest_backup_server,
     closest_pinned_server,
     lan_card_gbps,
+    with_lan_ports,
     with_server_ports,
 )
 from wizard.engine.choice.search_cache import SearchCache
@@ -25,7 +29,8 @@ from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.horizon import Demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.limits import enforced_limits, standard_limits
+from wizard.engine.demand.limits import NO_LIMITS, Limits, enforced_limits, standard_limits
+from wizard.engine.demand.sites import takeover_sites
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.spec import NetworkNeed, Shape
 from wizard.model.backup import BackupRange
@@ -33,6 +38,7 @@ from wizard.model.calculation import Calculation
 from wizard.model.catalogue import HostedBackup
 from wizard.model.configuration import (
     BackupConfiguration,
+    BackupServers,
     Cartridges,
     ClusterConfiguration,
     HostedUnits,
@@ -41,9 +47,10 @@ from wizard.model.configuration import (
 )
 from wizard.model.node_group import Adapters, Drives, total_count
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import BITS_PER_BYTE, GB, ceil_exact
+from wizard.model.units import BITS_PER_BYTE, GB, MB, ceil_exact
 
 HOSTED_UNITS_FORMULA = Formula("max(1, ceil(stored / each))")
+COPIED_BYTES_FORMULA = Formula("ceil(stored * ceil(servers / offsite) / servers)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,11 +75,18 @@ class BackupPlan:
     """Storage rented from a provider instead of a second server."""
     is_copy_remote: bool = False
     """Whether the second location is the standby site, and so not a room of the cluster that has the first."""
+    offsite: BackupPlan | None = None
+    """The servers at the second location, if they are sized for holding the copy."""
+
+    @property
+    def second_location(self) -> BackupPlan:
+        """The plan whose servers stand at the second location."""
+        return self.offsite or self
 
     @property
     def server_count(self) -> int:
         """Number of servers at all locations."""
-        return self.locations * self.servers_per_location
+        return self.servers_per_location + (self.locations - 1) * self.second_location.servers_per_location
 
     @property
     def bytes_per_server(self) -> int:
@@ -80,14 +94,23 @@ class BackupPlan:
         typical = self.stored.typical_bytes
         return typical if self.servers_per_location == 1 else -(-typical // self.servers_per_location)
 
+    def copied_bytes(self, servers: int) -> int:
+        """Return the data on the fullest of this many off-site servers [bytes]."""
+        return copied_bytes(self.stored.typical_bytes, self.servers_per_location, servers)
+
     @property
     def cents(self) -> int:
         """Price of the servers, including subscriptions for the whole term [cents]."""
-        return (
-            0
-            if self.server is None
-            else self.server_count * self.server.cents + self.servers_per_location * self.media.cents
-        )
+        if self.server is None:
+            return 0
+        one_location = self.servers_per_location * self.server.cents
+        second = (self.locations - 1) * one_location if self.offsite is None else self.offsite.cents
+        return one_location + second + self.servers_per_location * self.media.cents
+
+
+def copied_bytes(stored_bytes: int, sources: int, servers: int) -> int:
+    """Return the data on the fullest off-site server, if each takes the copies of whole source servers [bytes]."""
+    return int(COPIED_BYTES_FORMULA(stored=stored_bytes, servers=sources, offsite=servers))
 
 
 _STORED_CACHE = EqualityCache[tuple[Demand, Answers, Rulebook], tuple[BackupRange, tuple[Calculation, ...]]](maxsize=8)
@@ -122,45 +145,94 @@ def plan_backup(search_cache: SearchCache, min_restore_rate: int = 0) -> BackupP
     hosted = _cheapest_hosted_backup(stored_range.typical_bytes, context)
     locations = 1 if context.answers.offsite == "none" or hosted is not None else 2
     empty = BackupPlan(None, locations, 1, stored_range, calculations, hosted=hosted)
-    hours = enforced_limits(context.answers, context.rules).restore_hours
-    economy_hours = standard_limits(context.answers, context.rules, "economy").restore_hours
-    rates = [required_restore_rate(limit, context) for limit in (hours, economy_hours, None)]
-    for rate in dict.fromkeys((*(max(rate, min_restore_rate) for rate in rates), *rates)):
-        if (plan := _cheapest_servers(empty, rate, search_cache)) is not None:
-            return plan
+    for rate, limits in _goals(min_restore_rate, context):
+        if (plan := _servers_within_bays(empty, rate, limits, search_cache)) is not None:
+            return _with_offsite_servers(plan, rate, limits, search_cache)
     backup_media = choose_backup_media(stored_range.typical_bytes, context)
     server = closest_pinned_server(stored_range.typical_bytes, search_cache)
     return BackupPlan(server, locations, 1, stored_range, calculations, backup_media, hosted=hosted if server else None)
 
 
-def _cheapest_servers(empty: BackupPlan, restore_rate: int, search_cache: SearchCache) -> BackupPlan | None:
-    """Return the plan whose servers restore at this total rate [bytes/s].
+def _goals(min_restore_rate: int, context: Context) -> Iterator[tuple[int, Limits]]:
+    """Yield restore rates [bytes/s] with limits, the best first. Speed gives way before storage headroom."""
+    limits = enforced_limits(context.answers, context.rules)
+    best = max(min_restore_rate, required_restore_rate(limits.restore_hours, context)), limits
+    yield best
+    economy = standard_limits(context.answers, context.rules, "economy")
+    rates = [required_restore_rate(hours, context) for hours in (limits.restore_hours, economy.restore_hours, None)]
+    options = product((min_restore_rate, 0), (limits, limits.with_rule("capacity", NO_LIMITS)), rates)
+    yield from (
+        goal for goal in dict.fromkeys((max(least, rate), kept) for least, kept, rate in options) if goal != best
+    )
 
-    It has the fewest servers that suffice, unless a few more servers with hard disks cost less than those with flash.
+
+def _servers_within_bays(empty: BackupPlan, restore_rate: int, limits: Limits, cache: SearchCache) -> BackupPlan | None:
+    """Return the cheapest servers, if possible with large drives and free bays.
+
+    That rule adds no server to make up for pinned parts, or for a catalogue with only small drives.
     """
-    context, rules = search_cache.context, search_cache.context.rules
+    plan, loose = _cheapest_servers(empty, restore_rate, limits, cache), limits.with_rule("bays", NO_LIMITS)
+    if loose == limits or (plan is not None and plan.servers_per_location == 1):
+        return plan
+    full = _cheapest_servers(empty, restore_rate, loose, cache)
+    if plan is None or full is None or full.server is None or full.servers_per_location >= plan.servers_per_location:
+        return plan or full
+    answers = cache.context.answers
+    is_restricted = answers.backup_platform or answers.backup_drive or limits.max_drives_of(full.server.store.drive)
+    return full if is_restricted else plan
+
+
+def _cheapest_servers(empty: BackupPlan, restore_rate: int, limits: Limits, cache: SearchCache) -> BackupPlan | None:
+    """Return the cheapest plan whose servers restore at this total rate [bytes/s]."""
+    context, rules = cache.context, cache.context.rules
     gbps = rules("backup.gbps")
     if not context.answers.backup.own_network:
-        gbps = max(gbps, Fraction(context.answers.pins.vm_gbps or enforced_limits(context.answers, rules).vm_gbps))
+        gbps = max(gbps, Fraction(context.answers.pins.vm_gbps or limits.vm_gbps))
     fewest = max(1, ceil_exact(restore_rate / (gbps * GB / BITS_PER_BYTE * rules("backup.link_share"))))
-    with_disks = ceil_exact(restore_rate / rules("backup.rate_restore_hdd"))
-    extra = rules.whole("backup.extra_disk_servers")
     best: BackupPlan | None = None
     for count in range(fewest, rules.whole("backup.servers_of_a_place") + 1):
-        if best is None or count == with_disks <= best.servers_per_location + extra:
-            plan = _with_server(replace(empty, servers_per_location=count), -(-restore_rate // count), search_cache)
-            if plan is not None and (best is None or plan.cents < best.cents):
-                best = plan
+        max_cents = sys.maxsize if best is None else -(-best.cents // (count * empty.locations))
+        if not cache.backup_variants or cache.backup_variants[0].min_cents >= max_cents:
+            break
+        plan = _with_server(replace(empty, servers_per_location=count), restore_rate, limits, max_cents, cache)
+        if plan is not None and (best is None or plan.cents < best.cents):
+            best = plan
     return best
 
 
-def _with_server(plan: BackupPlan, restore_rate: int, search_cache: SearchCache) -> BackupPlan | None:
-    media = choose_backup_media(plan.bytes_per_server, search_cache.context)
-    server = cheapest_backup_server(plan.bytes_per_server, search_cache, media, restore_rate)
-    if server is None and media.removable is not None:  # no server has enough bays for a removable set
+def _with_server(
+    plan: BackupPlan, restore_rate: int, limits: Limits, max_cents: int, cache: SearchCache
+) -> BackupPlan | None:
+    media, rate = (
+        choose_backup_media(plan.bytes_per_server, cache.context),
+        -(-restore_rate // plan.servers_per_location),
+    )
+    server = cheapest_backup_server(plan.bytes_per_server, cache, media, rate, limits, max_cents)
+    # If no server has enough bays for a removable set, it is left out; but never to save money or to keep bays free.
+    if server is None and media.removable is not None and max_cents == sys.maxsize and not limits.free_bays:
         media = replace(media, removable=None)
-        server = cheapest_backup_server(plan.bytes_per_server, search_cache, media, restore_rate)
+        server = cheapest_backup_server(plan.bytes_per_server, cache, media, rate, limits)
     return None if server is None else replace(plan, server=server, media=media)
+
+
+def _with_offsite_servers(plan: BackupPlan, restore_rate: int, limits: Limits, cache: SearchCache) -> BackupPlan:
+    """Return the plan with the cheapest servers for a second location that only holds the copy.
+
+    They restore no faster than the line. Where VMs back up to that location or fail over to it, it repeats the first.
+    """
+    context, answers, sources = cache.context, cache.context.answers, plan.servers_per_location
+    if plan.server is None or plan.locations == 1 or answers.offsite == "two-way" or takeover_sites(answers):
+        return plan
+    mbps, rules = offsite_link_mbps("one-way", context) or 0, context.rules
+    line_rate = mbps * MB * rules("offsite.link_share") * rules("backup.compression") / BITS_PER_BYTE
+    rate, best, count = min(restore_rate, ceil_exact(line_rate)), plan.server, sources
+    for fewer in (number for number in range(1, sources + 1) if sources % number == 0):
+        max_cents = -(-count * best.cents // fewer)
+        if server := cheapest_backup_server(
+            plan.copied_bytes(fewer), cache, None, -(-rate // fewer), limits, max_cents
+        ):
+            best, count = server, fewer
+    return replace(plan, offsite=BackupPlan(with_lan_ports(best, cache), 1, count, plan.stored, ()))
 
 
 def with_ports_of(cluster: ClusterConfiguration, plan: BackupPlan | None, cache: SearchCache) -> BackupPlan | None:
@@ -231,8 +303,10 @@ def backup_configuration(plan: BackupPlan | None, context: Context) -> BackupCon
         return None
     tape, disks, hosted = plan.media.tape, plan.media.removable, plan.hosted
     units = required_hosted_units(plan.stored.typical_bytes, hosted).value(context.rules) if hosted else None
+    offsite = _offsite_configuration(plan)
     return BackupConfiguration(
-        servers=plan.server.machine.changed(count=plan.server_count),
+        servers=plan.server.machine.changed(count=plan.servers_per_location if offsite else plan.server_count),
+        offsite=offsite,
         locations=plan.locations,
         tape=TapeSetup(
             device=TapeDrives(part=tape.device),
@@ -247,17 +321,32 @@ def backup_configuration(plan: BackupPlan | None, context: Context) -> BackupCon
     )
 
 
+def _offsite_configuration(plan: BackupPlan) -> BackupServers | None:
+    """Return the servers at the second location, unless they are the same as at the first."""
+    if (offsite := plan.offsite) is None or offsite.server is None or plan.server is None:
+        return None
+    if (offsite.servers_per_location, offsite.server.machine) == (plan.servers_per_location, plan.server.machine):
+        return None
+    return BackupServers(servers=offsite.server.machine.changed(count=offsite.servers_per_location))
+
+
+def _resolve_server(hardware: BackupServers, rules: Rulebook) -> BackupServer:
+    store = datastore_of(hardware.servers.pools[0], rules)
+    return BackupServer(hardware.servers, store, datastore_usable_bytes(store.pool_bytes).value(rules))
+
+
 def resolve_backup(hardware: BackupConfiguration | None, context: Context) -> BackupPlan | None:
     """Return the plan that stored backup hardware implements."""
     if hardware is None:
         return None
-    store = datastore_of(hardware.servers.pools[0], context.rules)
-    server = BackupServer(hardware.servers, store, datastore_usable_bytes(store.pool_bytes).value(context.rules))
+    (stored, calculations), offsite = stored_backups(context), hardware.offsite
     return BackupPlan(
-        server,
+        _resolve_server(hardware, context.rules),
         hardware.locations,
         hardware.servers_per_location,
-        *stored_backups(context),
+        stored,
+        calculations,
+        offsite=offsite and BackupPlan(_resolve_server(offsite, context.rules), 1, offsite.count, stored, ()),
         media=_resolve_media(hardware, context),
         hosted=hardware.hosted[0].part if hardware.hosted else None,
     )

@@ -23,6 +23,7 @@ from wizard.engine.choice.platforms import PlatformVariant
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
+from wizard.engine.demand.limits import NO_LIMITS, Limits
 from wizard.engine.network.cabling import CablingPlanner
 from wizard.engine.network.switching import PortClass, cheapest_cable
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller, needs_controller
@@ -108,7 +109,12 @@ def _match_new_switch_ports(need: NetworkNeed, context: Context) -> NetworkNeed:
 
 
 def cheapest_backup_server(
-    typical_bytes: int, search_cache: SearchCache, media: BackupMedia | None = None, restore_rate: int = 0
+    typical_bytes: int,
+    search_cache: SearchCache,
+    media: BackupMedia | None = None,
+    restore_rate: int = 0,
+    limits: Limits = NO_LIMITS,
+    max_cents: int = sys.maxsize,
 ) -> BackupServer | None:
     """Return the cheapest backup server that holds the typical amount within the fill limit.
 
@@ -122,12 +128,15 @@ def cheapest_backup_server(
         Additional media that occupy slots, bays and datastore space.
     restore_rate
         Lowest rate at which the server restores [bytes/s].
+    limits
+        The storage headroom, free bays and drive counts to keep.
+    max_cents
+        The server must cost less than this.
     """
     media, context = media or BackupMedia(), search_cache.context
     rules, wiring = context.rules, search_cache.wiring_for(backup_server_shape(context))
-    need = _DatastoreNeed(
-        required_pool_bytes(typical_bytes + media.cache).value(rules), max(restore_rate, media.tape_feed_rate), media
-    )
+    pool_bytes = required_pool_bytes(limits.with_storage_headroom(typical_bytes) + media.cache).value(rules)
+    need = _DatastoreNeed(pool_bytes, max(restore_rate, media.tape_feed_rate), media, limits)
     drives = (drive for drive in search_cache.backup_drives if rules.number(restore_rate_rule(drive)) >= restore_rate)
     candidates = [pools for drive in drives if (pools := _PoolsOfDrive(drive, need, search_cache)).may_fit]
     boot_cents = cheapest_boot_mirror(context.catalogue).cents
@@ -136,7 +145,7 @@ def cheapest_backup_server(
     best: BackupServer | None = None
     min_pool_cents = min((pools.min_cents for pools in candidates), default=0)
     for variant in search_cache.backup_variants if candidates else ():
-        if best is not None and variant.min_cents + boot_cents + min_pool_cents >= best.cents:
+        if variant.min_cents + boot_cents + min_pool_cents >= max_cents:
             break
         processor = next((cpu for cpu in variant.cpus if cpu.cores * variant.sockets >= cores), None)
         memory = next((memory_set for memory_set in variant.memories if memory_set.bytes >= min_memory), None)
@@ -145,18 +154,19 @@ def cheapest_backup_server(
             continue
         min_cents = variant.cents + processor.cents * variant.sockets + memory.cents + network.cents + boot_cents
         for pools in candidates:
-            for store in pools.datastores(variant, sys.maxsize if best is None else best.cents - min_cents):
-                limit = best.cents if best else None
-                best = build_backup_server(store, variant, processor, media, wiring, context, limit) or best
+            for store in pools.datastores(variant, max_cents - min_cents):
+                if server := build_backup_server(store, variant, processor, media, wiring, context, max_cents):
+                    best, max_cents = server, server.cents
     return best
 
 
 class _DatastoreNeed(NamedTuple):
-    """The size [bytes] and read rate [bytes/s] of a datastore, and the media that share its bays."""
+    """The size [bytes] and read rate [bytes/s] of a datastore, the media that share its bays, and its limits."""
 
     pool_bytes: int
     read_rate: int
     media: BackupMedia
+    limits: Limits
 
 
 class _PoolsOfDrive:
@@ -164,7 +174,8 @@ class _PoolsOfDrive:
 
     def __init__(self, drive: Drive, need: _DatastoreNeed, search_cache: SearchCache) -> None:
         self._drive, self._need, self._context = drive, need, search_cache.context
-        self._max_bays = search_cache.max_backup_bays[drive.form, drive.interface]
+        bays = search_cache.max_backup_bays[drive.form, drive.interface] - need.limits.free_bays
+        self._max_bays = min(bays, need.limits.max_drives_of(drive) or bays)
         # A pool holds less than its raw size, which rules out most drives at once.
         self._min_drives = -(-need.pool_bytes // drive.bytes)
         self.may_fit = self._min_drives <= self._max_bays
@@ -184,7 +195,7 @@ class _PoolsOfDrive:
     def datastores(self, variant: PlatformVariant, max_cents: int) -> Iterator[Datastore]:
         """Yield the datastores that fit a platform and cost less than ``max_cents``."""
         drive, context = self._drive, self._context
-        bays = variant.bays_for(drive) - self._need.media.occupied_bays(drive)
+        bays = variant.bays_for(drive) - self._need.media.occupied_bays(drive) - self._need.limits.free_bays
         if self.min_cents >= max_cents or self._min_drives > bays:
             return
         for layout, width, groups in self._layouts:
@@ -271,14 +282,26 @@ def build_backup_server(
 def with_server_ports(server: BackupServer, ports: Connection, search_cache: SearchCache) -> BackupServer:
     """Return a proposed server with this type of port; unchanged if no such card fits."""
     context, current = search_cache.context, server.machine.connections[0]
-    if server.free_slots is None or (current.gbps, current.connector) == (ports.gbps, ports.connector):
+    if (current.gbps, current.connector) == (ports.gbps, ports.connector):
         return server
     shape = backup_server_shape(context)
     need = replace(shape.networks[0], gbps=ports.gbps, connector=ports.connector, pin=PortPin(ports.gbps))
-    network = search_cache.wiring_for(replace(shape, networks=(need,))).cheapest_cabling(*server.free_slots)
-    if network is None:
+    return _with_cabling(server, replace(shape, networks=(need,)), search_cache)
+
+
+def with_lan_ports(server: BackupServer, search_cache: SearchCache) -> BackupServer:
+    """Return a proposed server with ports for the customer's switches; unchanged if no such card fits."""
+    if not search_cache.context.answers.backup.own_network:
         return server
-    parts = {"cards": network.cards.as_components(), "cables": network.cable_components(context.catalogue)}
+    return _with_cabling(server, _shape_on_existing_switches(search_cache.context), search_cache)
+
+
+def _with_cabling(server: BackupServer, shape: Shape, search_cache: SearchCache) -> BackupServer:
+    network = server.free_slots and search_cache.wiring_for(shape).cheapest_cabling(*server.free_slots)
+    if not network:
+        return server
+    cables = network.cable_components(search_cache.context.catalogue)
+    parts = {"cards": network.cards.as_components(), "cables": cables}
     return replace(server, machine=server.machine.changed(connections=network.connections(), **parts))
 
 

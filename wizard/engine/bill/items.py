@@ -75,6 +75,8 @@ def _machine_owner(machine: NodeGroup, places: Mapping[ConfigurationPath, int], 
 
 
 _CLUSTER = ("clusters", 0)
+_BACKUP_SERVERS: ConfigurationPath = ("backup", "servers")
+_OFFSITE_SERVERS: ConfigurationPath = ("backup", "offsite", "servers")
 _DRIVE_FIELDS = ("drives", "special", "spares")
 
 
@@ -282,20 +284,19 @@ def auxiliary_items(configuration: Configuration, plan: BackupPlan | None, conte
     if (backup := configuration.backup) is None or plan is None or plan.server is None:
         return
     purpose = Text("Backup server with {usable:size} of backup capacity", usable=plan.server.usable_bytes)
-    # The servers that are listed first, which may be owned, go to the locations in turn; the added ones fill up.
-    first = [len(range(index, backup.servers.count, backup.locations)) for index in range(backup.locations)]
-    batches = [(backup, first, backup.servers.count)]
-    if backup.added_servers:
-        batches.append((unowned(backup), [backup.servers_per_location - n for n in first], backup.added_servers))
-    for hardware, counts, total in batches:
-        for index, count in enumerate(counts):
-            if count:
-                servers = _machine_owner(
-                    hardware.servers, {("backup", "servers"): count}, backup_location(index, context)
-                )
-                yield from _machine_items("backup", servers, purpose)
-        holders = _Owner(hardware, {("backup",): total // backup.locations}, backup_location(0, context))
-        yield from _media_items(holders, plan.media)
+    machines = Counter((machine.location, machine.is_added) for machine in backup.machines())
+    for is_added in (False, True) if any(build.added_servers for build in backup.builds) else (False,):
+        hardware = unowned(backup) if is_added else backup
+        for index in (index for index in range(backup.locations) if machines[index, is_added]):
+            servers, path, text = hardware.servers, _BACKUP_SERVERS, purpose
+            if index and hardware.offsite is not None and (server := plan.second_location.server) is not None:
+                servers, path = hardware.offsite.servers, _OFFSITE_SERVERS
+                text = purpose.filled(usable=server.usable_bytes)
+            owner = _machine_owner(servers, {path: machines[index, is_added]}, backup_location(index, context))
+            yield from _machine_items("backup", owner, text)
+        if total := backup.added_servers if is_added else backup.servers.count:
+            holders = _Owner(hardware, {("backup",): total // backup.equal_locations}, backup_location(0, context))
+            yield from _media_items(holders, plan.media)
     for hosted in (units for units in backup.hosted if not units.owned):
         purpose = Text("Backup copy at a provider: {size:sold} for 12 months", size=hosted.count * hosted.part.bytes)
         source = PartSource(("backup", "hosted"), MONTHS_PER_YEAR, hosted.count)

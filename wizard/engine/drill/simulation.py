@@ -197,11 +197,8 @@ class FailureDrill:
             return False
         if backup.tape or backup.removable or backup.object_store or backup.offsite == "hosted":
             return True
-        servers_per_copy = backup.side_by_side
-        return any(
-            lost.isdisjoint(servers[first : first + servers_per_copy])
-            for first in range(0, len(servers), servers_per_copy)
-        )
+        copies = servers[: backup.side_by_side], servers[backup.side_by_side :]
+        return any(copy and lost.isdisjoint(copy) for copy in copies)
 
     def simulate(self, keys: Iterable[str]) -> Failure:
         """Simulate the simultaneous failure of the given devices, before any recovery.

@@ -17,11 +17,13 @@ def with_backup_additions(offered: Configuration, proposed: Configuration) -> It
     if wanted is None:
         return
     if own is not None:
-        count = own.servers_per_location * wanted.locations
+        has_both = own.locations == wanted.locations
+        offsite = own.offsite if has_both else wanted.offsite
+        count = own.servers_per_location * (1 if offsite else wanted.locations)
         servers, added = own.servers.changed(count=count), 0
         if own.servers.owned:
             servers, added = own.servers, count - own.servers.count
-        kept = wanted.changed(servers=servers, added_servers=added, tape=own.tape or wanted.tape)
+        kept = wanted.changed(servers=servers, added_servers=added, offsite=offsite, tape=own.tape or wanted.tape)
         yield offered.changed(backup=kept)
         pool = servers.pools[0]
         for groups in range(1, pool.groups + 1) if len(pool.drives) == 1 else ():

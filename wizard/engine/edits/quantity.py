@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
+from typing import TypeVar
 
 from pydantic import ValidationError
 
@@ -18,9 +19,16 @@ from wizard.model.answers import validated_copy
 from wizard.model.assessment import BillLine
 from wizard.model.bought import ConfigurationPath, PartSource
 from wizard.model.catalogue import Part, Subscription
-from wizard.model.configuration import ClusterConfiguration, Configuration, map_components
+from wizard.model.configuration import (
+    BackupConfiguration,
+    BackupServers,
+    ClusterConfiguration,
+    Configuration,
+    map_components,
+)
 from wizard.model.node_group import MAX_POOL_DRIVES, Component, NodeGroup, PoolLayout, total_count
 
+_Servers = TypeVar("_Servers", bound=BackupServers)
 _SINGLE_FIELDS = ("chassis", "device", "quorum_host", "quorum_cable", "mirror_host", "subscription")
 """Fields that hold at most one part; any further one is a spare."""
 _DEFINING_FIELDS = ("chassis", "device", "switches")
@@ -34,8 +42,8 @@ def set_quantity(configuration: Configuration, line: BillLine, quantity: int, co
     Too few or too many parts are not refused, because the evaluation reports them. The configuration stays as it is
     only if the result cannot be described, such as a backup server without any drive.
 
-    The rooms of a cluster have equally many nodes, and both backup locations have the same servers. A change to one
-    location's share of these therefore changes the other locations too.
+    The rooms of a cluster have equally many nodes, and two backup locations of one build have equally many servers.
+    A change to one location's share of these therefore changes the other locations too.
 
     Parameters
     ----------
@@ -132,6 +140,39 @@ def _set_backup_servers(configuration: Configuration, line: BillLine, quantity: 
     """Set the number of bought backup servers; a single one leaves no second location."""
     backup = configuration.backup
     assert backup is not None
+    if backup.offsite is None:
+        changed = _with_equal_servers(backup, line, quantity, context)
+    else:
+        changed = _with_unequal_servers(backup, line, quantity)
+    configuration = configuration.changed(backup=changed)
+    for index, cluster in enumerate(configuration.clusters):
+        if any(group.connections_to("backup") for group in cluster.groups):
+            connected = connect_cluster(cluster, *cluster_context(configuration, index, context))
+            configuration = with_value(configuration, ("clusters", index), connected)
+    return configuration
+
+
+def _with_unequal_servers(backup: BackupConfiguration, line: BillLine, quantity: int) -> BackupConfiguration | None:
+    """Set the number of bought servers of each build on a line. Without the first location, no backup is left."""
+    builds = [PartSource(source.path[:-2], 1, source.machines) for source in line.sources]
+    counts = _distribute(builds, quantity)
+
+    def counted(build: _Servers, path: ConfigurationPath) -> _Servers | None:
+        if path not in counts:
+            return build
+        if build.servers.owned:
+            return validated_copy(build, added_servers=counts[path])
+        if not counts[path]:
+            return None
+        return validated_copy(build, servers=validated_copy(build.servers, count=counts[path]), added_servers=0)
+
+    main, offsite = counted(backup, ("backup",)), backup.offsite and counted(backup.offsite, ("backup", "offsite"))
+    return main and validated_copy(main, offsite=offsite, locations=main.locations if offsite else 1)
+
+
+def _with_equal_servers(
+    backup: BackupConfiguration, line: BillLine, quantity: int, context: Context
+) -> BackupConfiguration | None:
     owned = backup.servers.count if backup.servers.owned else 0
     locations = min(backup.locations, owned + quantity)
     if line.location is not None and backup.locations > 1:
@@ -140,20 +181,12 @@ def _set_backup_servers(configuration: Configuration, line: BillLine, quantity: 
             each, locations = backup.servers_per_location, int(line.location == backup_location(1, context))
         quantity = max(0, each * locations - owned)
     if not locations:
-        changed = None
-    elif owned:
-        changed = validated_copy(
-            backup, added_servers=max(0, quantity - (owned + quantity) % locations), locations=locations
-        )
-    else:
-        servers = validated_copy(backup.servers, count=quantity - quantity % locations)
-        changed = validated_copy(backup, servers=servers, added_servers=0, locations=locations)
-    configuration = configuration.changed(backup=changed)
-    for index, cluster in enumerate(configuration.clusters):
-        if any(group.connections_to("backup") for group in cluster.groups):
-            connected = connect_cluster(cluster, *cluster_context(configuration, index, context))
-            configuration = with_value(configuration, ("clusters", index), connected)
-    return configuration
+        return None
+    if owned:
+        added = max(0, quantity - (owned + quantity) % locations)
+        return validated_copy(backup, added_servers=added, locations=locations)
+    servers = validated_copy(backup.servers, count=quantity - quantity % locations)
+    return validated_copy(backup, servers=servers, added_servers=0, locations=locations)
 
 
 def _set_count(

@@ -70,15 +70,9 @@ def auxiliary_node_sets(configuration: Configuration, context: Context) -> Itera
             owned=host.owned,
         )
     if (backup := configuration.backup) is not None:
-        server = _node_set(backup.servers, "backup", None, "backup")
-        for number in range(backup.server_count):
-            location, position = divmod(number, backup.servers_per_location)
-            yield replace(
-                server,
-                count=1,
-                owned=server.owned and position * backup.locations + location < backup.servers.count,
-                site=backup_location(location, context),
-            )
+        for location, build, is_added in backup.machines():
+            server = _node_set(build, "backup", backup_location(location, context), "backup")
+            yield replace(server, count=1, owned=server.owned and not is_added)
 
 
 def _node_set(

@@ -62,15 +62,18 @@ def resource_runways(compute: Compute, storage: Storage, context: Context, ledge
 
 
 def backup_runway(backup: BackupDesign, context: Context, ledger: Ledger) -> ResourceRunway:
-    """Return the runway of the backup servers at one location. The stored backups grow in proportion to the data."""
+    """Return the runway of the backup location that is full first. The backups grow in proportion to the data."""
     cache = backup.object_store.cache_bytes if backup.object_store else 0
     inputs = {
         "servers": (backup.side_by_side, "servers"),
         "usable": (backup.usable_bytes, "bytes"),
         "cache": (cache, "bytes"),
     }
-    title = Text("Backup capacity per location")
-    room = ledger.record_figure("runway.backup_bytes", title, "servers * max(0, usable - cache)", "bytes", inputs)
+    formula = "servers * max(0, usable - cache)"
+    if (offsite := backup.offsite_servers) is not None:
+        formula = f"min({formula}, floor(offsite_usable * servers / ceil(servers / offsite)))"
+        inputs |= {"offsite": (offsite.count, "servers"), "offsite_usable": (offsite.usable_bytes, "bytes")}
+    room = ledger.record_figure("runway.backup_bytes", Text("Backup capacity per location"), formula, "bytes", inputs)
     stored = backup.stored.typical_bytes
     return _with_end_date(
         ResourceRunway("backup", 0, _today(stored, context), stored, room, None, None), context, ledger

@@ -150,7 +150,7 @@ def _record_restore(
 ) -> Any:
     """Return the time to restore the guests on the slowest of the clusters that take them over [minutes]."""
     assert plan is not None
-    durations = []
+    plan, durations = plan.second_location, []
     for hardware, request in clusters:
         local = request.context_in(context)
         cluster = resolve_cluster(hardware.changed(site=None), local)

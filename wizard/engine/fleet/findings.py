@@ -95,7 +95,7 @@ def _check_enterprise_repository(
         for group in cluster.groups
     ]
     if (backup := configuration.backup) is not None:
-        machines.append((backup.server_count, backup.servers.subscription))
+        machines += ((build.count, build.servers.subscription) for build in backup.builds)
     if any(key is None for _, key in machines):
         return
     qualifying = sum(count for count, key in machines if key is not None and key.part.level != "community")

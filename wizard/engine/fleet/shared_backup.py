@@ -19,7 +19,8 @@ def with_fleet_locations(backup: BackupPlan | None, answers: Answers) -> BackupP
     # Branches already back up to headquarters, which is the single location that all sites copy to.
     locations = 1 if answers.offsite == "many-to-one" else backup.locations
     # To restore at the other site, that site needs its own backup with room for everything.
-    return replace(backup, locations=max(2, locations) if has_mutual_standby(answers) else locations)
+    locations = max(2, locations) if has_mutual_standby(answers) else locations
+    return replace(backup, locations=locations, offsite=backup.offsite if locations > 1 else None)
 
 
 def backup_for(request: ClusterRequest, backup: BackupPlan | None, context: Context) -> BackupPlan | None:

@@ -39,7 +39,7 @@ def site_key(answers: Answers, plan: BackupPlan | None) -> Hashable:
     """Return the part of a site's answers and of the shared backup that affects its cluster."""
     backup: Hashable = None
     if plan is not None and plan.server is not None:
-        local = (plan.server.machine, plan.servers_per_location, plan.locations, plan.is_copy_remote)
+        local = (plan.server.machine, plan.servers_per_location, plan.locations, plan.is_copy_remote, not plan.offsite)
         backup = (plan.link_mbps,) if plan.remote else local
     # The retention and the further copies of the backups do not affect a site's cluster.
     stated, is_remote = answers.backup, plan is not None and plan.remote

@@ -21,7 +21,7 @@ from wizard.engine.topologies.site_pairs import backup_location, qdevice_locatio
 from wizard.engine.topologies.spec import Fabric, NetworkNeed
 from wizard.model.cabling import BMC_NETWORK, CableRun, PortEnd
 from wizard.model.catalogue import Cable
-from wizard.model.configuration import BackupConfiguration, Configuration
+from wizard.model.configuration import BackupConfiguration, BackupMachine, Configuration
 from wizard.model.names import short_part_name
 from wizard.model.node_group import Cables, Cards, NodeGroup
 from wizard.model.text import Text
@@ -262,16 +262,15 @@ def cluster_cable_runs(
     if backup is not None and (stack := cluster.network.backup_stack) is not None:
         allocator = _StackPortAllocator(stack, cluster.network.switch_names(stack))
         sites = stack.sites if cluster.backup is None or not cluster.backup.is_copy_remote else 1
+        sites = min(sites, backup.equal_locations)  # other off-site servers have ports for the customer's switches
         runs += tuple(_as_runs(_backup_network_links(backup, allocator, sites, runs, context), backup.servers.cables))
     return runs
 
 
-def _backup_server_devices(backup: BackupConfiguration, context: Context) -> Iterator[tuple[str, int, str | None]]:
-    """Yield each backup server's device name, with the index and name of its site."""
-    for number in range(backup.server_count):
-        site_index = number // backup.servers_per_location
-        device = "backup" if backup.server_count == 1 else f"backup-{number + 1}"
-        yield device, site_index, backup_location(site_index, context)
+def _backup_server_devices(backup: BackupConfiguration) -> Iterator[tuple[str, BackupMachine]]:
+    """Yield each backup server with its device name."""
+    for number, machine in enumerate(backup.machines(), start=1):
+        yield "backup" if backup.server_count == 1 else f"backup-{number}", machine
 
 
 def _backup_network_links(
@@ -283,8 +282,8 @@ def _backup_network_links(
 ) -> Iterator[Link]:
     """Yield the links of the backup servers at the first ``sites`` locations to the new switches there."""
     stack, used_ports = allocator.stack, {end for run in other_runs for end in (run.start, run.end)}
-    for device, site_index, site in _backup_server_devices(backup, context):
-        server = _NodePortAllocator(device, backup.servers.cards)
+    for device, (site_index, build, _) in _backup_server_devices(backup):
+        server, site = _NodePortAllocator(device, build.cards), backup_location(site_index, context)
         for link in range(context.rules.whole("backup.links") if site_index < sites else 0):
             switch = allocator.switch_set(site_index, 0)[link % stack.width]
             while (end := switch.allocate_first(stack.kind)) in used_ports:
@@ -303,12 +302,10 @@ def auxiliary_cable_runs(
     if (backup := configuration.backup) is None:
         return
     devices = {run.start.device for run in cabled}
-    links = [
-        (ports.network, [PortClass(ports.gbps, ports.connector)] * ports.count) for ports in backup.servers.connections
-    ]
-    for device, _, site in _backup_server_devices(backup, context):
+    for device, (location, build, _) in _backup_server_devices(backup):
         if device not in devices:
-            yield from _standalone_runs(device, backup.servers, links, site, context)
+            links = [(one.network, [PortClass(one.gbps, one.connector)] * one.count) for one in build.connections]
+            yield from _standalone_runs(device, build, links, backup_location(location, context), context)
 
 
 class CablingTable(NamedTuple):

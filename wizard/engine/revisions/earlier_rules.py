@@ -11,9 +11,19 @@ from wizard.model.project import Project, Revision
 from wizard.model.promised import RACK_UNITS_PATH
 from wizard.model.revisions import existing_as_sized
 from wizard.model.rulebook import Rulebook
+from wizard.model.units import MB
 
 _EARLIER_PORT_RULES = {"network.existing_port_gbps_maximum": 1}
+_RULES_BEFORE_LOCATIONS = {
+    "backup.rate_restore_hdd": 400 * MB,
+    **{
+        f"standard.{name}.{standard}": value
+        for name, value in (("storage_fill_today", 1), ("free_bays", 0), ("large_drive", 0))
+        for standard in ("standard", "performance")
+    },
+}
 _EARLIER_RULES = {
+    **_RULES_BEFORE_LOCATIONS,
     **_EARLIER_PORT_RULES,
     "built.memory_share": 0,
     "built.memory_fixed": 0,
@@ -35,9 +45,14 @@ def predates_locations(revision: Revision) -> bool:
     return RACK_UNITS_PATH not in revision.promised
 
 
-def with_earlier_port_speeds(context: Context) -> Context:
-    """Return the context in which the ports of existing servers are no faster than their network needs."""
-    return replace(context, rules=context.rules.with_values(_EARLIER_PORT_RULES))
+def context_before_locations(context: Context, *, has_owned_nodes: bool) -> Context:
+    """Return the context with the rules of release 0.2.0.
+
+    Backups are daily and restore more slowly, storage needs no headroom, and the ports of existing servers are no
+    faster than their network needs.
+    """
+    ports = _EARLIER_PORT_RULES if has_owned_nodes else {}
+    return replace(context, rules=context.rules.with_values({**_RULES_BEFORE_LOCATIONS, **ports}))
 
 
 def earlier_context(context: Context, revision: Revision) -> Context:

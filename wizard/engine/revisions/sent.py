@@ -18,10 +18,10 @@ from wizard.engine.edits.reductions import apply_reductions, renumber_lines, wit
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.licences.items import is_purchase_calculation
 from wizard.engine.revisions.earlier_rules import (
+    context_before_locations,
     earlier_context,
     predates_locations,
     predates_memory_overhead,
-    with_earlier_port_speeds,
 )
 from wizard.engine.revisions.fleet_positions import fleet_from_positions
 from wizard.engine.revisions.positions import (
@@ -71,8 +71,8 @@ def with_sent_hardware(
     else:
         if is_unchanged and predates_memory_overhead(revision):
             context, proposals = earlier_context(context, revision), []
-        elif is_unchanged and predates_locations(revision) and configuration.has_owned_nodes:
-            context, proposals = with_earlier_port_speeds(context), []
+        elif is_unchanged and predates_locations(revision):
+            context, proposals = context_before_locations(context, has_owned_nodes=configuration.has_owned_nodes), []
         unedited = revision.unedited_configuration or configuration
         proposed = (design for design in proposals if design.configuration == unedited)
         design = next(proposed, None) or prices.reprice_design(evaluate(unedited, context))

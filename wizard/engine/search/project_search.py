@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from wizard.engine.backup.plan import BackupPlan, backup_configuration, on_existing_switches, with_ports_of
@@ -92,6 +92,8 @@ def _connected_backup(
     """Return the backup servers with ports for the switches of a new cluster at their site, else the existing."""
     central = (None, search.context.answers.headquarters.name)
     local = next((cluster for cluster in clusters if cluster.site in central), None)
+    if local is not None and local.rooms > 1 and search.context.answers.standby is None:
+        backup = replace(backup, offsite=None)  # each room must be able to restore at full speed
     if local is None or any(group.owned for group in local.groups):
         return on_existing_switches(backup, search.context)
     return with_ports_of(local, backup, search.cache)

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from wizard.engine.backup.media import cartridges_per_set, disks_per_set
 from wizard.engine.backup.plan import BackupPlan, required_hosted_units
-from wizard.engine.backup.server import backup_server_memory
+from wizard.engine.backup.server import BackupServer, backup_server_memory
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.assembly import part_text
@@ -24,15 +25,11 @@ def backup_violations(
     """Yield the reasons why the backup servers of a configuration do not suffice."""
     if hardware is None or plan is None or plan.server is None:
         return
-    rules, server, stored = context.rules, plan.server, plan.bytes_per_server
-    yield from standalone_violations(hardware.servers, StorageKind.ZFS, context, plan.media.adapter_slots)
-    if (missing := stored + plan.media.cache - server.usable_bytes) > 0:
-        text = Text("The backup server is short of {size:size} of backup capacity.", size=missing)
-        yield context.reason("backup.fill_limit", text)
-    if (missing := backup_server_memory(server.store.pool_bytes).value(rules) - hardware.servers.memory_bytes) > 0:
-        yield context.reason(
-            "backup.memory_per_tib", Text("The backup server is short of {size:size} of memory.", size=missing)
-        )
+    rules, stored = context.rules, plan.bytes_per_server
+    yield from _server_violations(plan.server, stored + plan.media.cache, plan.media.adapter_slots, context)
+    if (offsite := plan.offsite) is not None and offsite.server is not None:
+        for reason in _server_violations(offsite.server, plan.copied_bytes(offsite.servers_per_location), 0, context):
+            yield replace(reason, text=Text("Off-site copy: {text}", text=reason.text))
     media: list[tuple[str, Part, int, int]] = []
     if (tape := plan.media.tape) is not None and hardware.tape is not None:
         per_set = cartridges_per_set(stored, tape.media.native_bytes or 1).value(rules)
@@ -47,3 +44,14 @@ def backup_violations(
         if needed > there:
             text = Text("Backup copies: {n} × {part} are needed; the configuration has {there}.")
             yield context.reason(rule, text.filled(n=needed, part=part_text(part), there=there))
+
+
+def _server_violations(server: BackupServer, stored: int, adapter_slots: int, context: Context) -> Iterator[Reason]:
+    yield from standalone_violations(server.machine, StorageKind.ZFS, context, adapter_slots)
+    if (missing := stored - server.usable_bytes) > 0:
+        text = Text("The backup server is short of {size:size} of backup capacity.", size=missing)
+        yield context.reason("backup.fill_limit", text)
+    memory = backup_server_memory(server.store.pool_bytes).value(context.rules)
+    if (missing := memory - server.machine.memory_bytes) > 0:
+        text = Text("The backup server is short of {size:size} of memory.", size=missing)
+        yield context.reason("backup.memory_per_tib", text)

@@ -40,7 +40,8 @@ def plan_backup_targets(
         directions = [*(directions if len(sites) > 1 else ()), (second, first)]
     for direction, (local, remote) in enumerate(directions):
         for number, server in enumerate(local):
-            exists, copy = server.running and cluster.running is not None, remote[number] if remote else None
+            exists = server.running and cluster.running is not None
+            copy = remote[number % len(remote)] if remote else None
             for domain in range(1, backup.domains + 1):
                 name = f"pbs{servers.index(server) + 1}" + f"-{domain}" * (backup.domains > 1)
                 yield Target(name, server, f"store{domain}", cluster.name + "_2" * direction, copy, exists)

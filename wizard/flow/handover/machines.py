@@ -129,10 +129,10 @@ class MachinePlanner:
 
     def _plan_backup_servers(self) -> Iterator[Machine]:
         servers, backup = list(self._backup_locations()), self._design.configuration.backup
-        for number, (location, node_set) in enumerate(servers, 1):
+        machines = backup.machines() if backup else ()
+        for number, ((location, node_set), machine) in enumerate(zip(servers, machines, strict=True), 1):
             device = "backup" if len(servers) == 1 else f"backup-{number}"
-            assert backup is not None
-            group = backup.servers if node_set.owned else unowned(backup.servers)
+            group = machine.build if node_set.owned else unowned(machine.build)
             slot = replace(self._next_slot(location, device, "backup", node_set), group=group, running=node_set.owned)
             yield self._add_auxiliary_machine(slot, f"pbs{number}")
 

@@ -94,7 +94,7 @@ def _cluster_days(
 
 
 def _backup_days(backup: BackupConfiguration | None, project: Project, rules: Rulebook) -> Iterator[Fraction]:
-    if backup is None or (backup.servers.owned and not backup.added_servers):
+    if backup is None or all(build.servers.owned and not build.added_servers for build in backup.builds):
         return
     has_object_store = project.backup is not None and project.backup.s3
     copies = (backup.locations > 1, backup.hosted, has_object_store, backup.tape, backup.removable)

@@ -52,8 +52,10 @@ def _rename_configuration(configuration: Configuration, rename: Renamer) -> Conf
         )
         for cluster in configuration.clusters
     )
-    backup = configuration.backup
-    return configuration.changed(clusters=clusters, backup=backup and backup.changed(servers=renamed(backup.servers)))
+    if (backup := configuration.backup) is not None:
+        offsite = backup.offsite and backup.offsite.changed(servers=renamed(backup.offsite.servers))
+        backup = backup.changed(servers=renamed(backup.servers), offsite=offsite)
+    return configuration.changed(clusters=clusters, backup=backup)
 
 
 def rename_inventory(inventory: StoredInventory, rename: Renamer) -> StoredInventory:

@@ -128,9 +128,11 @@ def _expansion_step(forecast: Expansion, grown: Design, horizon: int, offer: Off
         remarks.append(Text("The expansion takes it from {before} to {after:node|nodes}.", before=before, after=after))
     if after > before and grown.licence_cost_net > offer.sized.licence_cost_net:
         remarks.append(Text("Microsoft licences for the added nodes are extra."))
-    if (backup := grown.configuration.backup) is not None and backup.added_servers:
+    if (backup := grown.configuration.backup) is not None and (
+        added := sum(build.added_servers for build in backup.builds)
+    ):
         remark = Text("Backups also grow: the parts include {n:additional backup server|additional backup servers}.")
-        remarks.append(remark.filled(n=backup.added_servers))
+        remarks.append(remark.filled(n=added))
     if grown.topology is not None and grown.topology is not offer.sized.topology:
         remarks.append(Text("It is then recabled as: {topology}.", topology=TOPOLOGY_LABELS[grown.topology]))
     remarks.append(Text("Everything purchased now remains in use."))
