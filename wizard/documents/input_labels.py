@@ -176,6 +176,7 @@ _LABELS: Final[Mapping[str, Text]] = {
     "rounds": Text("HA scheduling rounds"),
     "sector": Text("Sector size"),
     "servers": Text("Backup servers"),
+    "runs": Text("Backups per day"),
     "offsite": Text("Off-site servers"),
     "offsite_usable": Text("Backup capacity per off-site server"),
     "servers:copies": Text("On backup servers"),

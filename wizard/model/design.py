@@ -110,6 +110,8 @@ class Recovery:
     """Recovery time if a site is lost, from the decision if failover is manual; null if servers must be bought."""
     site_text: Text | None = None
     """What happens if a site is lost."""
+    manual_restart: bool = False
+    """Whether an administrator starts a failed node's VMs on the others, which have room for them; HA is off."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -108,7 +108,7 @@ class Availability(InputModel):
     Default: true, unless ``existing.topology`` is a single node and no node or site failure must be tolerated.
     """
     node_failures: Annotated[int, Field(ge=0, le=16)] | None = None
-    """Simultaneous node failures to tolerate with HA. Default: rule ``default.node_failures``."""
+    """Simultaneous node failures to tolerate with HA or a manual restart. Default: rule ``default.node_failures``."""
     disk_failures: Annotated[int, Field(ge=0, le=3)] | None = None
     """Simultaneous drive failures to tolerate per node. Default: rule ``default.disk_failures``."""
     survive_site_loss: bool | None = None
@@ -123,7 +123,8 @@ class Availability(InputModel):
     rto_minutes: Annotated[Exact, Field(gt=0)] | None = None
     """Acceptable recovery time (RTO) after a node failure, in minutes. Default: no limit.
 
-    If some VMs use HA, this and ``rpo_minutes`` bind only those; otherwise they bind all VMs.
+    If some VMs use HA, this and ``rpo_minutes`` bind only those; otherwise they bind all VMs. Without HA, an RTO
+    shorter than a repair is met by room for a manual restart on another node.
     """
     site_rpo_minutes: Annotated[Exact, Field(ge=0)] | None = None
     """Acceptable data loss after the loss of a site, in minutes. Default: no limit."""

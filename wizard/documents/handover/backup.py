@@ -27,6 +27,7 @@ from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR
 PBS_MANAGER = "proxmox-backup-manager"
 _BACKUP_START_HOUR = 21
 """Hour at which the daily backup begins."""
+_HOURLY = "--schedule hourly"
 _CREDENTIAL_PROMPTS = (prompt_command("FINGERPRINT"), prompt_command("SECRET", secret=True))
 _CREDENTIAL_OPTIONS = '--fingerprint "$FINGERPRINT" --password "$SECRET"'
 _JOBS_SUCCEED = Text("Each job ends with TASK OK when started with “Run now” in the web interface.")
@@ -127,26 +128,32 @@ def _existing_server_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         names=join_machine_names(servers, ", "),
     )
     text = Text("For the site RPO, set the backup jobs of the replicated VMs on {name} to the schedule {schedule}.")
+    if plan.offer.design.standby is None:
+        text = Text("For the site RPO, set the backup jobs on {name} to the schedule {schedule}, and sync every hour.")
     schedules = (
         text.filled(name=cluster.name, schedule=interval_schedule(minutes).strip("'"))
         for cluster in plan.installations
-        if any(target.exists for target in cluster.targets) and (minutes := _standby_interval(cluster, plan))
+        if any(target.exists for target in cluster.targets) and (minutes := _site_rpo_interval(cluster, plan))
     )
     yield RunbookStep(Text("Check the existing backup"), [instructions, *schedules], _JOBS_SUCCEED)
 
 
 def _follow_up_schedule(design: BackupDesign) -> str:
-    """Return the schedule option for jobs that run after the daily backup."""
+    """Return the schedule option for jobs that copy each backup after it has run."""
+    if design.interval_minutes is not None:
+        return _HOURLY
     return (
         f"--schedule "
         f"{(_BACKUP_START_HOUR + 1 + design.backup_window_minutes // MINUTES_PER_HOUR) % HOURS_PER_DAY:02}:00"
     )
 
 
-def _standby_interval(cluster: Installation, plan: HandoverPlan) -> int | None:
-    """Return the minutes between a cluster's backups, if another site takes over from them more often than daily."""
-    standby = plan.offer.design.standby
-    if standby is None or standby.method != "backup-sync" or _failover_of(cluster, plan) is None:
+def _site_rpo_interval(cluster: Installation, plan: HandoverPlan) -> int | None:
+    """Return the minutes between a cluster's backups, if the site RPO needs them more often than daily."""
+    standby, backup = plan.offer.design.standby, plan.offer.design.backup
+    if standby is None:
+        return backup.interval_minutes if backup else None
+    if standby.method != "backup-sync" or _failover_of(cluster, plan) is None:
         return None
     return standby.interval_minutes if standby.interval_minutes < HOURS_PER_DAY * MINUTES_PER_HOUR else None
 
@@ -234,7 +241,7 @@ def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: Handove
     first = cluster.first_node
     uses_pools = uses_backup_pools(cluster)
     minutes = MINUTES_PER_HOUR if plan.keep.hourly else int(plan.rules("recovery.backup_interval_minutes"))
-    minutes = min(minutes, _standby_interval(cluster, plan) or minutes)
+    minutes = min(minutes, _site_rpo_interval(cluster, plan) or minutes)
     schedule = f"{_BACKUP_START_HOUR}:00" if minutes >= HOURS_PER_DAY * MINUTES_PER_HOUR else interval_schedule(minutes)
     actions: list[StepAction] = [
         *_encryption_warnings(design),
@@ -312,7 +319,7 @@ def _sync_job_actions(
     ends = [(replica, "DatastoreBackup"), (target.server, "DatastoreReader")]
     (initiator, initiator_role), (remote, remote_role) = ends if direction == "pull" else ends[::-1]
     here, there = _datastore(initiator, target), _datastore(remote, target)
-    options = "--schedule hourly" if _standby_interval(cluster, plan) else _follow_up_schedule(design)
+    options = _HOURLY if _site_rpo_interval(cluster, plan) else _follow_up_schedule(design)
     options += " --max-depth 0" * target.exists  # the root namespace would include those of the other clusters
     read_ids = []
     if plan.syncs_standby_only and failover is not None and failover.is_partial:

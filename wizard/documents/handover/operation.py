@@ -255,6 +255,14 @@ def failure_test_step(cluster: Installation) -> RunbookStep:
             prefix=str(first.leg("production").subnet.prefix),
         )
         actions.append(replication_note)
+    if design.recovery.manual_restart:
+        if design.storage.kind == "zfs":
+            actions.append(Text("Replicate the VM to {name}.", name=first.name))
+        text = Text(
+            "Power off its node from the BMC. Have the customer’s administrator follow the chapter on the loss of a "
+            "node, then power the node back on."
+        )
+        actions.append(text)
     if any(guest.ha for guest in cluster.guests) and design.compute.failures_tolerated:
         if design.storage.kind == "zfs":
             actions.append(Text("Replicate the VM to {name}.", name=first.name))

@@ -42,6 +42,7 @@ from wizard.documents.handover.machines import (
     preparation_steps,
     storage_network_steps,
 )
+from wizard.documents.handover.manual_restart import manual_restart_step
 from wizard.documents.handover.migration import migration_steps
 from wizard.documents.handover.operation import acceptance_steps, failure_test_step, operation_steps
 from wizard.documents.handover.readiness import readiness_steps
@@ -147,6 +148,8 @@ def _late_cluster_steps(cluster: Installation, late: HandoverPlan, plan: Handove
 def _emergency_chapters(plan: HandoverPlan) -> Iterator[tuple[Text, list[RunbookStep]]]:
     for cluster in (cluster for cluster in plan.installations if cluster.rooms):
         yield Text("Loss of a room"), list(room_loss_steps(cluster))
+    for cluster in (cluster for cluster in plan.installations if cluster.design.recovery.manual_restart):
+        yield Text("{name}: loss of a node", name=cluster.name), [manual_restart_step(cluster)]
     if (standby := plan.offer.design.standby) is not None:
         for failover in plan.failovers:
             title = Text(

@@ -94,7 +94,7 @@ def backup_server_facts(backup: BackupDesign, source: DocumentSource) -> Iterabl
 def _offsite_server_facts(servers: OffsiteServers, source: DocumentSource) -> Iterable[Fact]:
     formatter, render = source.formatter, source.formatter.render
     count = Text("{n}, sized to hold the copy", n=servers.count)
-    yield source.linked_fact(Text("Off-site servers"), render(count), servers.stored_bytes)
+    yield source.linked_fact(Text("Off-site servers"), render(count), servers.count)
     capacity = formatter.size(servers.usable_bytes)
     yield source.linked_fact(Text("Backup capacity per off-site server"), capacity, servers.usable_bytes)
     layout = truncate_line(formatter.drive_layout(servers.layout), _MAX_TEXT_LENGTH)
@@ -104,7 +104,11 @@ def _offsite_server_facts(servers: OffsiteServers, source: DocumentSource) -> It
 def backup_duration_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
     """Yield the durations of backup, restore and verification."""
     for title, minutes in (
-        (Text("Nightly backup duration"), backup.backup_window_minutes),
+        (Text("Time between backups"), backup.interval_minutes),
+        (
+            Text("Daily backup duration") if backup.interval_minutes else Text("Nightly backup duration"),
+            backup.backup_window_minutes,
+        ),
         (Text("Restore of the largest VM"), backup.restore_largest_minutes),
         (Text("Restore of all VMs"), backup.restore_all_minutes),
         (Text("Verification of all backups"), backup.verify_minutes),

@@ -58,7 +58,9 @@ def _describe_design(source: DocumentSource) -> Iterator[Text]:
         return
     if design.has_nodes:
         yield from _describe_nodes(offer)
-    if design.backup is not None:
+    if design.backup is not None and design.backup.interval_minutes is not None:
+        yield Text("Your data is backed up every {interval:minutes}.", interval=design.backup.interval_minutes)
+    elif design.backup is not None:
         yield Text("Your data is backed up every day.")
     if design.has_nodes:
         yield from _describe_capacity(offer)
@@ -87,6 +89,9 @@ def _describe_nodes(offer: Offer) -> Iterator[Text]:
     elif design.failover_rooms:
         text = Text("Your applications run on a failover cluster of {n:server|servers} across {sites:site|sites}.")
         yield text.filled(n=count, sites=design.active_site_count)
+    elif design.recovery.manual_restart:
+        text = Text("Your applications run on {n:server|servers}; if one fails, they are started manually on another.")
+        yield text.filled(n=count)
     elif design.compute.plans_failure:
         yield Text("Your applications run on a failover cluster of {n:server|servers}.", n=count)
     elif count == 1:

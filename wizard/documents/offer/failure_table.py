@@ -129,7 +129,8 @@ def _server_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failu
         follows = [_describe_downtime(matching, reserve=reserve), _describe_data_loss(offer, matching)]
         workload = with_site_settings_in_groups(offer.project).workload
         groups = [group for group in workload.groups if not sites or group.site in (None, *sites)]
-        if reserve and (waiting := sum(group.count for group in groups if group.ha is False)):
+        is_manual = any(design.recovery.manual_restart for design in matching)
+        if reserve and (waiting := sum(group.count for group in groups if group.ha is False and not is_manual)):
             follows.append(
                 Text("{n:less critical system|less critical systems} may have to wait for the repair.", n=waiting)
             )
@@ -143,6 +144,8 @@ def _describe_downtime(designs: Sequence[Design], *, reserve: bool) -> Text:
     if None in times:
         return Text("Its applications are down until it is repaired.")
     time = approximate_duration(max(minutes or 0 for minutes in times))
+    if any(design.recovery.manual_restart for design in designs):
+        return Text("An administrator starts its applications on another server; this takes {time}.", time=time)
     if reserve:
         return Text("Another server takes over after {time}.", time=time)
     return Text("It is repaired, and work resumes after {time}.", time=time)

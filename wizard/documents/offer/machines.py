@@ -126,7 +126,7 @@ def _machine_links(nodes: NodeSet, source: DocumentSource) -> tuple[str | None, 
         case "backup" if design.backup is not None:
             first = next(one for one in design.nodes if one.role == "backup")
             if (offsite := design.backup.offsite_servers) is not None and nodes.site != first.site:
-                return source.link_to(offsite.stored_bytes), source.link_to(offsite.memory_needed_bytes)
+                return source.link_to(offsite.count), source.link_to(offsite.memory_needed_bytes)
             return source.link_to(design.backup.side_by_side), source.link_to(design.backup.memory_needed_bytes)
     return source.link_to(design.quorum.votes), source.link_to(design.quorum.votes)
 

@@ -74,7 +74,9 @@ def collect_proofs(offer: Offer) -> tuple[Proof, ...]:
 
 def _failure_proofs(offer: Offer) -> Iterator[Proof]:
     design, groups = offer.design, with_site_settings_in_groups(offer.project).workload.groups
-    all_protected = all(group.ha is not False and group.migratable for group in groups)
+    all_protected = design.recovery.manual_restart or all(
+        group.ha is not False and group.migratable for group in groups
+    )
     if any(design.is_standby_site(group.site) for group in groups):
         return  # The figures do not cover the standby site's own VMs.
     if failures := tolerated_failures(design):
@@ -132,7 +134,9 @@ def _restart_proofs(design: Design, *, all_protected: bool) -> Iterator[Proof]:
             design.quorum.node_failures_tolerated,
         )
         yield count_proof("quorum", "failure", label, tolerated, scopes=CLUSTER_SCOPES)
-        if minutes is not None and design.compute.plans_failure and all_protected:
+        if minutes is not None and design.recovery.manual_restart:
+            yield duration_proof("restart", "failure", Text("VM recovery time after a server failure"), minutes)
+        elif minutes is not None and design.compute.plans_failure and all_protected:
             label = Text("Time until VMs restart automatically on other servers after a failure")
             yield duration_proof("restart", "failure", label, minutes, kinds=frozenset(("automatic",)))
     elif minutes is not None:

@@ -10,7 +10,12 @@ from wizard.engine.availability.site_recovery import with_automatic_failover
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.topologies.replication import replication_interval_minutes, replication_transfer
-from wizard.engine.topologies.restart import GUEST_STARTS_FORMULA, guest_start_inputs, ha_restart_minutes
+from wizard.engine.topologies.restart import (
+    GUEST_STARTS_FORMULA,
+    guest_start_inputs,
+    ha_restart_minutes,
+    restart_minutes,
+)
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.assessment import Reason, Recovery, RecoveryPart
 from wizard.model.text import Text
@@ -36,6 +41,8 @@ class RestoreSource:
     """Bandwidth to a remote datastore, if known."""
     target_rate: int | None = None
     """Write rate of the target drives [bytes/s], if known."""
+    interval_minutes: int | None = None
+    """Time between backups, if they run more often than usual."""
 
 
 def ha_restarts_guests(shape: Shape, context: Context) -> bool:
@@ -43,12 +50,16 @@ def ha_restarts_guests(shape: Shape, context: Context) -> bool:
     return context.answers.ha and shape.failures > 0 and context.demand.uses_ha
 
 
+def _restarts_manually(shape: Shape, context: Context) -> bool:
+    return shape.failures > 0 and context.answers.restarts_manually
+
+
 def meets_rto(shape: Shape, context: Context) -> bool:
-    """Return whether a shape's HA restart meets the RTO; shapes without one are checked on their design."""
+    """Return whether a shape's restart meets the RTO; shapes without one are checked on their design."""
     required = context.answers.rto_minutes
-    if required is None or not ha_restarts_guests(shape, context):
+    if required is None or not (ha_restarts_guests(shape, context) or _restarts_manually(shape, context)):
         return True
-    return bool(ha_restart_minutes(shape, context).value(context.rules) <= required)
+    return bool(restart_minutes(shape, context).value(context.rules) <= required)
 
 
 def rto_violation(result: Recovery, context: Context) -> Reason | None:
@@ -79,6 +90,8 @@ def compute_recovery(shape: Shape, source: RestoreSource | None, context: Contex
     """
     if shape.nodes == 1:
         return _single_node_recovery(shape, source, context, ledger)
+    if _restarts_manually(shape, context):
+        return _manual_recovery(shape, context, ledger)
     if not ha_restarts_guests(shape, context):
         return _recovery_without_ha(shape, context, ledger)
     minutes = ledger.record_amount(
@@ -143,15 +156,29 @@ def _replication_loss_parts(loss: Fraction, context: Context) -> tuple[RecoveryP
     )
 
 
+def _node_data_loss(shape: Shape, context: Context, ledger: Ledger) -> tuple[Fraction, tuple[RecoveryPart, ...]]:
+    """Return the data that a cluster loses with a node [minutes], and its breakdown."""
+    if shape.storage is not StorageKind.ZFS:
+        return ledger.record_fraction("recovery.rpo_minutes", Text("Data loss"), "0", "minutes"), ()
+    loss = _replication_loss(context, ledger)
+    return loss, _replication_loss_parts(loss, context)
+
+
+def _manual_recovery(shape: Shape, context: Context, ledger: Ledger) -> Recovery:
+    """Return the recovery of a cluster without HA that has room for the guests of a failed node."""
+    title = Text("Time until a failed node’s VMs are running again")
+    minutes = ledger.record_amount("recovery.rto_minutes", title, restart_minutes(shape, context), "minutes")
+    loss, parts = _node_data_loss(shape, context, ledger)
+    restart = RecoveryPart("rto", Text("Manual restart on another node"), Fraction(minutes * SECONDS_PER_MINUTE))
+    lost = Text("Changes since the last replication are lost.") if parts else Text("No written data is lost.")
+    text = Text("An administrator, who must be on call, starts the VMs manually on another node. {lost}", lost=lost)
+    return Recovery(loss, minutes, False, text, (*parts, restart), manual_restart=True)
+
+
 def _recovery_without_ha(shape: Shape, context: Context, ledger: Ledger) -> Recovery:
     """Return the recovery of a cluster whose guests wait for the repair of their node."""
     minutes = _record_repair_time(ledger)
-    parts: tuple[RecoveryPart, ...] = (_repair_part(minutes),)
-    if shape.storage is StorageKind.ZFS:
-        loss = _replication_loss(context, ledger)
-        parts = (*_replication_loss_parts(loss, context), *parts)
-    else:
-        loss = ledger.record_fraction("recovery.rpo_minutes", Text("Data loss"), "0", "minutes")
+    loss, parts = _node_data_loss(shape, context, ledger)
     text = Text(
         "Without HA, a failed node’s VMs stay down until it is repaired, or are started manually where there is "
         "capacity."
@@ -163,7 +190,7 @@ def _recovery_without_ha(shape: Shape, context: Context, ledger: Ledger) -> Reco
             "No node has spare capacity for another node’s VMs: they stay down until it is repaired, or are started "
             "manually."
         )
-    return Recovery(loss, minutes, False, text, parts)
+    return Recovery(loss, minutes, False, text, (*parts, _repair_part(minutes)))
 
 
 def _repair_part(minutes: int) -> RecoveryPart:
@@ -216,19 +243,20 @@ def _single_node_recovery(shape: Shape, source: RestoreSource | None, context: C
         return Recovery(None, None, False, text.filled(product=product))
     if source is None:
         return Recovery(None, None, False, Text("Without a backup, nothing can be restored if the node is lost."))
-    loss = ledger.record_fraction(
-        "recovery.rpo_minutes",
-        Text("Data loss: since the last backup"),
-        "interval",
-        "minutes",
-        interval="recovery.backup_interval_minutes",
-    )
+    age = _record_backup_age(source, ledger)
     if source.remote and source.mbps is None:
         text = Text("The server is repaired, then restored over the inter-site link, whose speed is unknown.")
-        return Recovery(loss, None, False, text)
+        return Recovery(age, None, False, text)
     minutes = _restore_minutes(source, context, ledger)
     text = Text("The server is repaired, then the VMs are restored from backup.")
-    return Recovery(loss, minutes, False, text, _restore_parts(loss, minutes, context))
+    return Recovery(age, minutes, False, text, _restore_parts(age, minutes, context))
+
+
+def _record_backup_age(source: RestoreSource, ledger: Ledger) -> Fraction:
+    key, title = "recovery.rpo_minutes", Text("Data loss: since the last backup")
+    if source.interval_minutes is None:
+        return ledger.record_fraction(key, title, "interval", "minutes", interval="recovery.backup_interval_minutes")
+    return ledger.record_fraction(key, title, "interval", "minutes", {"interval": (source.interval_minutes, "minutes")})
 
 
 def _restore_parts(loss: Fraction, minutes: int, context: Context) -> tuple[RecoveryPart, ...]:

@@ -12,8 +12,9 @@ from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.assessment import Finding, Level, Recovery
 from wizard.model.backup import BackupDesign
+from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
-from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR
+from wizard.model.units import BITS_PER_BYTE, HOURS_PER_DAY, MB, MINUTES_PER_HOUR, SECONDS_PER_MINUTE, floor_exact
 
 MINUTES_PER_DAY = HOURS_PER_DAY * MINUTES_PER_HOUR
 SITE_RPO_KEY, SITE_RPO_TITLE = "recovery.site_rpo_minutes", Text("Data loss if a site is lost")
@@ -21,6 +22,21 @@ SITE_RTO_KEY, SITE_RTO_TITLE = "recovery.site_rto_minutes", Text("Time until a l
 _BACKUP_LOSS_FORMULA = Formula(
     "interval + max(least, ceil(daily_backup * min(1, peak * interval / day))) + min(interval, window * hour)"
 )
+SYNC_MBPS_FORMULA = (
+    "ceil(daily * min(1, peak * interval / day){compression} * bits / (min(interval, window * hour) * minute)"
+    " / link_share / mega)"
+)
+"""Bandwidth that copies the changes of the busiest interval before the next backup, and within the window."""
+_COMPRESSED_SYNC_FORMULA = Formula(SYNC_MBPS_FORMULA.format(compression=""))
+
+
+def backup_intervals(shortest: int, rules: Rulebook) -> list[int]:
+    """Return the usual backup interval, then the shorter multiples of ``shortest`` that divide a day [minutes]."""
+    longest, steps = (
+        floor_exact(rules("recovery.backup_interval_minutes")),
+        range(MINUTES_PER_DAY, 0, -max(1, shortest)),
+    )
+    return [longest, *(minutes for minutes in steps if minutes < longest and MINUTES_PER_DAY % minutes == 0)]
 
 
 def sync_window_hours(context: Context) -> Fraction:
@@ -28,15 +44,31 @@ def sync_window_hours(context: Context) -> Fraction:
     return context.answers.backup.offsite_window_hours or context.rules("default.offsite_window_hours")
 
 
-def backup_sync_loss(interval: Fraction | int, daily_backup_minutes: int, context: Context) -> BoundFormula:
-    """Return the age of the newest backup at another site [minutes]: its interval, the backup run and the sync."""
-    inputs = {
+def sync_schedule_inputs(interval: Fraction | int, context: Context) -> dict[str, tuple[Any, str]]:
+    """Return the formula inputs for backups that are taken and copied every ``interval`` minutes."""
+    return {
         "interval": (interval, "minutes"),
-        "daily_backup": (daily_backup_minutes, "minutes"),
         "day": (MINUTES_PER_DAY, "minutes"),
         "window": (sync_window_hours(context), "hours"),
         "hour": (MINUTES_PER_HOUR, "minutes"),
     }
+
+
+def sync_mbps(daily_bytes: int, interval: int, context: Context) -> BoundFormula:
+    """Return the bandwidth for backups at an interval whose daily changes compress to ``daily_bytes`` [Mbit/s]."""
+    inputs = {
+        "daily": (daily_bytes, "bytes"),
+        **sync_schedule_inputs(interval, context),
+        "bits": (BITS_PER_BYTE, ""),
+        "minute": (SECONDS_PER_MINUTE, "s"),
+        "mega": (MB, ""),
+    }
+    return BoundFormula(_COMPRESSED_SYNC_FORMULA, inputs, peak="replication.peak", link_share="offsite.link_share")
+
+
+def backup_sync_loss(interval: Fraction | int, daily_backup_minutes: int, context: Context) -> BoundFormula:
+    """Return the age of the newest backup at another site [minutes]: its interval, the backup run and the sync."""
+    inputs = {**sync_schedule_inputs(interval, context), "daily_backup": (daily_backup_minutes, "minutes")}
     return BoundFormula(_BACKUP_LOSS_FORMULA, inputs, least="standby.backup_minutes", peak="replication.peak")
 
 
@@ -58,7 +90,8 @@ def with_offsite_backup(recovery: Recovery, backup: BackupDesign | None, context
         return replace(recovery, site_text=text.filled(product=context.answers.backup.product))
     if backup is None or backup.copy_rule is None or not backup.copy_rule.offsite:
         return replace(recovery, site_text=Text("New servers are needed, and no off-site copy is planned."))
-    loss = backup_sync_loss(context.rules("recovery.backup_interval_minutes"), backup.backup_window_minutes, context)
+    interval = backup.interval_minutes or context.rules("recovery.backup_interval_minutes")
+    loss = backup_sync_loss(interval, backup.backup_window_minutes, context)
     return replace(
         recovery,
         site_rpo_minutes=ledger.record_amount(SITE_RPO_KEY, SITE_RPO_TITLE, loss, "minutes"),

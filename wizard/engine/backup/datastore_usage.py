@@ -6,6 +6,7 @@ from decimal import Decimal, DefaultContext, localcontext
 from fractions import Fraction
 from functools import lru_cache
 
+from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.engine.backup.prune import daily_backup_gaps
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import Formula
@@ -20,10 +21,20 @@ _SHARE_PRECISION = Decimal("0.000001")
 STORED_BYTES_FORMULA = Formula(
     "ceil(data / compression * (1 / max(1, dedup / domains) + sum(changed) + change * (gc_days + 1)))"
 )
+FREQUENT_STORED_BYTES_FORMULA = Formula(
+    "ceil(data / compression * (1 / max(1, dedup / domains) + sum(changed) + change * min(runs, peak) * (gc_days + 1)))"
+)
+"""With several backups a day, blocks are stored again in each run, and stay until garbage collection."""
 
 
-def retention_gaps_days(keep: Keep, rules: Rulebook) -> tuple[int, ...]:
-    """Return the days between consecutive kept backups, in the steady state with one backup a day."""
+def retention_gaps_days(keep: Keep, rules: Rulebook, interval: int | None = None) -> tuple[int, ...]:
+    """Return the days between the kept backups of different days, in the steady state.
+
+    With an ``interval`` of less than a day [minutes], the last and the hourly backups cover fewer days.
+    """
+    if interval is not None:
+        days = {name: -(-getattr(keep, name) * interval // MINUTES_PER_DAY) for name in ("last", "hourly")}
+        keep = keep.model_copy(update=days)
     year = rules.whole("backup.days_per_year")
     # Every year after the second is identical, so only two are simulated.
     simulated = keep.model_copy(update={"yearly": min(keep.yearly, 2)})
@@ -71,8 +82,10 @@ def guest_used_bytes(context: Context) -> int:
     return disks if share == 1 else ceil_exact(disks * share)
 
 
-def estimate_stored_bytes(context: Context, ledger: Ledger) -> BackupRange:
+def estimate_stored_bytes(context: Context, ledger: Ledger, interval: int | None = None) -> BackupRange:
     """Estimate datastore usage at the planning horizon for low, typical and high change [bytes].
+
+    ``interval`` is the time between backups, if they run more often than usual [minutes].
 
     Returns
     -------
@@ -80,7 +93,8 @@ def estimate_stored_bytes(context: Context, ledger: Ledger) -> BackupRange:
         Monthly retention widens the range; a measured change rate narrows it.
     """
     keep, change = context.answers.keep, context.answers.daily_change
-    gaps = retention_gaps_days(keep, context.rules)
+    gaps = retention_gaps_days(keep, context.rules, interval)
+    runs = {} if interval is None else {"runs": (MINUTES_PER_DAY // interval, "backups")}
     figures = []
     for name, title in (
         ("low", Text("Backup space used, low change rate")),
@@ -94,17 +108,19 @@ def estimate_stored_bytes(context: Context, ledger: Ledger) -> BackupRange:
             ledger.record_figure(
                 f"backup.stored.{name}_bytes",
                 title,
-                STORED_BYTES_FORMULA,
+                FREQUENT_STORED_BYTES_FORMULA if runs else STORED_BYTES_FORMULA,
                 "bytes",
                 {
                     "data": (data, "bytes"),
                     "change": (change, "share"),
                     "changed": (changed, "share"),
                     "domains": (context.answers.backup.domains, ""),
+                    **runs,
                 },
                 compression="backup.compression",
                 gc_days="backup.gc_days",
                 dedup="backup.dedup",
+                **({"peak": "replication.peak"} if runs else {}),
             )
         )
     return BackupRange(*figures)

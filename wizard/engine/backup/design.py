@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.engine.backup.copy_rule import evaluate_copy_rule
 from wizard.engine.backup.datastore import chunk_rate_rule, datastore_usable_bytes, required_special_bytes
 from wizard.engine.backup.datastore_usage import guest_used_bytes, retention_gaps_days
@@ -105,17 +106,27 @@ def build_backup_design(
             Text("Age of the oldest backup"),
             "sum(gaps)",
             "days",
-            {"gaps": (retention_gaps_days(context.answers.keep, context.rules), "days")},
+            {"gaps": (retention_gaps_days(context.answers.keep, context.rules, plan.interval_minutes), "days")},
         ),
         encrypted=backup.encrypted,
         domains=backup.domains,
         domains_cost_bytes=_record_dedup_domain_overhead(context, ledger),
         offsite_copy=copy,
+        interval_minutes=_record_interval(plan, ledger),
         offsite_servers=_record_offsite_servers(plan, ledger),
         tape=_build_tape_copy(server, plan, ledger),
         removable=_build_removable_copy(plan, ledger),
         object_store=ObjectCopy(plan.stored.typical_bytes, plan.media.cache) if backup.s3 else None,
         copy_rule=evaluate_copy_rule(plan, _link_keeps_up(copy) and not _is_partial_copy(context), context, ledger),
+    )
+
+
+def _record_interval(plan: BackupPlan, ledger: Ledger) -> int | None:
+    if plan.interval_minutes is None:
+        return None
+    inputs = {"day": (MINUTES_PER_DAY, "minutes"), "runs": (MINUTES_PER_DAY // plan.interval_minutes, "backups")}
+    return ledger.record_figure(
+        "backup.interval_minutes", Text("Time between backups"), "floor(day / runs)", "minutes", inputs
     )
 
 
@@ -131,7 +142,9 @@ def _record_offsite_servers(plan: BackupPlan, ledger: Ledger) -> OffsiteServers 
     title = Text("Space used per off-site server")
     usable, memory = datastore_usable_bytes(store.pool_bytes), backup_server_memory(store.pool_bytes)
     return OffsiteServers(
-        count,
+        ledger.record_figure(
+            f"{key}.count", Text("Off-site servers"), "offsite", "servers", {"offsite": (count, "servers")}
+        ),
         ledger.record_figure(f"{key}.stored_bytes", title, COPIED_BYTES_FORMULA, "bytes", inputs),
         ledger.record_amount(f"{key}.usable_bytes", Text("Backup capacity per off-site server"), usable, "bytes"),
         store.layout_name,
@@ -299,7 +312,7 @@ def _plan_offsite_copy(
     sync = "push" if plan.locations == 1 else context.answers.backup.sync
     ends = (server, plan.second_location.server or server)
     slower = min(ends, key=lambda end: end.store.drive_count * context.rules(chunk_rate_rule(end.store.drive)))
-    return build_offsite_copy(mode, sync, slower, context, ledger)
+    return build_offsite_copy(mode, sync, slower, context, ledger, plan.interval_minutes)
 
 
 def _is_partial_copy(context: Context) -> bool:

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from wizard.engine.backup.datastore import datastore_of, required_pool_bytes, required_special_bytes
 from wizard.engine.backup.media import cartridges_per_set, disks_per_set
 from wizard.engine.backup.plan import copied_bytes, required_hosted_units, stored_backups
+from wizard.engine.backup.schedule import planned_interval
 from wizard.engine.backup.server import backup_server_memory
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.compute.memory import larger_memory_sets
@@ -19,7 +20,7 @@ from wizard.model.node_group import NodeGroup, total_count, with_added, with_tot
 
 def expanded_backups(owned: BackupConfiguration, context: Context) -> Iterator[BackupConfiguration]:
     """Yield, for each number of servers, the fewest additions that hold the backups; nothing if they do not fit."""
-    stored = stored_backups(context)[0].typical_bytes
+    stored = stored_backups(context, planned_interval(context))[0].typical_bytes
     for per_location in range(owned.servers_per_location, context.rules.whole("backup.servers_of_a_place") + 1):
         per_server = -(-stored // per_location)
         cache = context.rules.whole("s3.cache") if context.answers.backup.s3 else 0

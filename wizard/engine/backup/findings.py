@@ -9,6 +9,13 @@ from wizard.engine.backup.copy_rule import check_copy_rule
 from wizard.engine.backup.customer_product import check_backup_product
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.restore import flash_restore_hours
+from wizard.engine.backup.schedule import (
+    data_loss_by_interval,
+    interval_for_site_rpo,
+    mbps_for_interval,
+    planned_interval,
+    site_rpo_for_backups,
+)
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import enforced_limits
@@ -30,6 +37,7 @@ def check_backup(
         *_check_durations(design, nodes, context),
         *_check_slow_restore(plan, design, nodes, context),
         *_check_offsite_copy(plan, design, context),
+        *_check_schedule(design, context),
         *_check_tape_available(plan, context),
         *_check_tape_operation(plan, design, context),
         *_check_removable_disks(plan, design, context),
@@ -144,6 +152,34 @@ def _check_offsite_copy(plan: BackupPlan, design: BackupDesign, context: Context
             n=copy.namespaces,
         )
         yield context.finding(Level.ADVICE, "offsite.namespace_levels", text)
+
+
+def _check_schedule(design: BackupDesign, context: Context) -> Iterator[Finding]:
+    """Explain the backups that the site RPO needs during the day, or why they cannot meet it."""
+    rpo, copy, rule = site_rpo_for_backups(context), design.offsite_copy, "offsite.interval_minimum"
+    if rpo is None or copy is None:
+        return
+    if design.interval_minutes is not None:
+        text = Text(
+            "To meet the site RPO, backups run every {interval:minutes}. Their copies use the off-site link for up to "
+            "{hours:hour|hours} a day, also in working hours."
+        )
+        stated = context.answers.backup.offsite_window_hours
+        level = Level.WARNING if stated is not None and stated < copy.window_hours else Level.ADVICE
+        yield context.finding(level, rule, text.filled(interval=design.interval_minutes, hours=copy.window_hours))
+    elif (interval := interval_for_site_rpo(context)) is not None:
+        text = Text("Backups every {interval:minutes} would meet the site RPO, but need more backup capacity.")
+        if planned_interval(context) is None:
+            text = Text("Backups every {interval:minutes} would meet the site RPO, but need a link of {mbps} Mbit/s.")
+        yield context.finding(
+            Level.ADVICE, rule, text.filled(interval=interval, mbps=mbps_for_interval(interval, context))
+        )
+    elif len(losses := data_loss_by_interval(context)) > 1 and (least := min(losses.values())) > rpo:
+        text = Text(
+            "Even the most frequent backups lose up to {least:minutes} of data with a site. Allow that, or add a "
+            "standby site."
+        )
+        yield context.finding(Level.ADVICE, rule, text.filled(least=least))
 
 
 def _check_offsite_link(copy: OffsiteCopy, context: Context) -> Iterator[Finding]:

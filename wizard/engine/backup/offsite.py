@@ -5,7 +5,7 @@ from __future__ import annotations
 from fractions import Fraction
 from typing import Literal
 
-from wizard.engine.availability.site_recovery import sync_window_hours
+from wizard.engine.availability.site_recovery import MINUTES_PER_DAY, sync_mbps, sync_window_hours
 from wizard.engine.backup.datastore import chunk_rate_rule
 from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.backup.server import BackupServer
@@ -24,7 +24,12 @@ SEED_BYTES_FORMULA = "ceil(data * share / compression / max(1, dedup / domains))
 
 
 def build_offsite_copy(
-    mode: str, sync: Literal["pull", "push"], server: BackupServer, context: Context, ledger: Ledger
+    mode: str,
+    sync: Literal["pull", "push"],
+    server: BackupServer,
+    context: Context,
+    ledger: Ledger,
+    interval: int | None = None,
 ) -> OffsiteCopy:
     """Calculate the figures of the off-site copy.
 
@@ -40,6 +45,8 @@ def build_offsite_copy(
         Answers, demand and rules.
     ledger
         Records the calculations.
+    interval
+        Time between backups, if they run more often than daily [minutes]; each is copied within the window.
 
     Returns
     -------
@@ -53,6 +60,8 @@ def build_offsite_copy(
     """
     backup = context.answers.backup
     hours = sync_window_hours(context)
+    if interval is not None:
+        hours = min(Fraction(HOURS_PER_DAY), hours * (MINUTES_PER_DAY // interval))
     busiest_share, total_share = link_data_shares(mode, context)
     data = guest_used_bytes(context)
     daily = _record_daily_bytes(
@@ -81,10 +90,10 @@ def build_offsite_copy(
         daily_bytes=daily,
         window_hours=hours,
         mbps_needed=_record_required_mbps(
-            "mbps_needed", Text("Bandwidth required for the daily copy"), daily, hours, ledger
+            "mbps_needed", Text("Bandwidth required for the daily copy"), daily, interval, context, ledger
         ),
         mbps_everything=_record_required_mbps(
-            "mbps_everything", Text("Bandwidth where all links converge"), daily_total, hours, ledger
+            "mbps_everything", Text("Bandwidth where all links converge"), daily_total, interval, context, ledger
         ),
         mbps_stated=mbps,
         daily_minutes=_record_transfer_time(
@@ -189,11 +198,17 @@ def _record_daily_bytes(title: Text, key: str, data: int, share: Fraction, conte
     )
 
 
-def _record_required_mbps(key: str, title: Text, daily: int, hours: Fraction, ledger: Ledger) -> int:
+def _record_required_mbps(
+    key: str, title: Text, daily: int, interval: int | None, context: Context, ledger: Ledger
+) -> int:
+    if interval is not None:
+        needed = sync_mbps(daily, interval, context)
+        mbps: int = ledger.record_amount(f"backup.offsite_copy.{key}", title, needed, "Mbit/s")
+        return mbps
     inputs = {
         "daily": (daily, "bytes"),
         "bits": (BITS_PER_BYTE, ""),
-        "hours": (hours, "hours"),
+        "hours": (sync_window_hours(context), "hours"),
         "hour": (SECONDS_PER_HOUR, "s"),
         "mega": (MB, ""),
     }

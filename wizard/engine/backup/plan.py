@@ -14,6 +14,7 @@ from wizard.engine.backup.datastore_usage import estimate_stored_bytes
 from wizard.engine.backup.media import BackupMedia, RemovableChoice, TapeChoice, choose_backup_media
 from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.backup.restore import required_restore_rate
+from wizard.engine.backup.schedule import planned_interval
 from wizard.engine.backup.server import (
     BackupServer,
     cheapest_backup_server,
@@ -77,6 +78,8 @@ class BackupPlan:
     """Whether the second location is the standby site, and so not a room of the cluster that has the first."""
     offsite: BackupPlan | None = None
     """The servers at the second location, if they are sized for holding the copy."""
+    interval_minutes: int | None = None
+    """Time between backups, if the site RPO needs them more often than usual."""
 
     @property
     def second_location(self) -> BackupPlan:
@@ -113,17 +116,18 @@ def copied_bytes(stored_bytes: int, sources: int, servers: int) -> int:
     return int(COPIED_BYTES_FORMULA(stored=stored_bytes, servers=sources, offsite=servers))
 
 
-_STORED_CACHE = EqualityCache[tuple[Demand, Answers, Rulebook], tuple[BackupRange, tuple[Calculation, ...]]](maxsize=8)
+_StoredBackups = tuple[BackupRange, tuple[Calculation, ...]]
+_STORED_CACHE = EqualityCache[tuple[Demand, Answers, Rulebook, int | None], _StoredBackups](maxsize=8)
 
 
-def stored_backups(context: Context) -> tuple[BackupRange, tuple[Calculation, ...]]:
+def stored_backups(context: Context, interval: int | None = None) -> _StoredBackups:
     """Return the backup data at one location with its calculations. Cached, as it is the same for every topology."""
 
-    def estimate() -> tuple[BackupRange, tuple[Calculation, ...]]:
+    def estimate() -> _StoredBackups:
         ledger = Ledger(context.rules)
-        return estimate_stored_bytes(context, ledger), tuple(ledger.calculations)
+        return estimate_stored_bytes(context, ledger, interval), tuple(ledger.calculations)
 
-    return _STORED_CACHE.get_or_compute((context.demand, context.answers, context.rules), estimate)
+    return _STORED_CACHE.get_or_compute((context.demand, context.answers, context.rules, interval), estimate)
 
 
 def plan_backup(search_cache: SearchCache, min_restore_rate: int = 0) -> BackupPlan | None:
@@ -141,10 +145,11 @@ def plan_backup(search_cache: SearchCache, min_restore_rate: int = 0) -> BackupP
     context = search_cache.context
     if not context.answers.backup_wanted:
         return None
-    stored_range, calculations = stored_backups(context)
+    interval = planned_interval(context)
+    stored_range, calculations = stored_backups(context, interval)
     hosted = _cheapest_hosted_backup(stored_range.typical_bytes, context)
     locations = 1 if context.answers.offsite == "none" or hosted is not None else 2
-    empty = BackupPlan(None, locations, 1, stored_range, calculations, hosted=hosted)
+    empty = BackupPlan(None, locations, 1, stored_range, calculations, hosted=hosted, interval_minutes=interval)
     for rate, limits in _goals(min_restore_rate, context):
         if (plan := _servers_within_bays(empty, rate, limits, search_cache)) is not None:
             return _with_offsite_servers(plan, rate, limits, search_cache)
@@ -336,18 +341,36 @@ def _resolve_server(hardware: BackupServers, rules: Rulebook) -> BackupServer:
 
 
 def resolve_backup(hardware: BackupConfiguration | None, context: Context) -> BackupPlan | None:
-    """Return the plan that stored backup hardware implements."""
+    """Return the plan that stored backup hardware implements; with more frequent backups only if it holds them."""
     if hardware is None:
         return None
-    (stored, calculations), offsite = stored_backups(context), hardware.offsite
+    has_copy = hardware.locations > 1 or hardware.hosted or context.answers.backup.s3
+    if has_copy and (interval := planned_interval(context)) is not None:
+        frequent = _resolve_at_interval(hardware, interval, context)
+        if _holds_backups(frequent):
+            return frequent
+    return _resolve_at_interval(hardware, None, context)
+
+
+def _holds_backups(plan: BackupPlan) -> bool:
+    main, second = plan.server, plan.second_location
+    assert main is not None
+    assert second.server is not None
+    holds_copy = plan.copied_bytes(second.servers_per_location) <= second.server.usable_bytes
+    return holds_copy and plan.bytes_per_server + plan.media.cache <= main.usable_bytes
+
+
+def _resolve_at_interval(hardware: BackupConfiguration, interval: int | None, context: Context) -> BackupPlan:
+    (stored, calculations), offsite = stored_backups(context, interval), hardware.offsite
     return BackupPlan(
         _resolve_server(hardware, context.rules),
         hardware.locations,
         hardware.servers_per_location,
         stored,
         calculations,
-        offsite=offsite and BackupPlan(_resolve_server(offsite, context.rules), 1, offsite.count, stored, ()),
+        offsite=BackupPlan(_resolve_server(offsite, context.rules), 1, offsite.count, stored, ()) if offsite else None,
         media=_resolve_media(hardware, context),
+        interval_minutes=interval,
         hosted=hardware.hosted[0].part if hardware.hosted else None,
     )
 
@@ -378,4 +401,12 @@ def restore_source(plan: BackupPlan | None, node_gbps: int, target_rate: int | N
     if plan is None or plan.server is None:
         return None
     store, gbps = plan.server.store, min(plan.server.gbps, node_gbps)
-    return RestoreSource(store.drive.kind != "hdd", store.drive_count, gbps, plan.remote, plan.link_mbps, target_rate)
+    return RestoreSource(
+        store.drive.kind != "hdd",
+        store.drive_count,
+        gbps,
+        plan.remote,
+        plan.link_mbps,
+        target_rate,
+        plan.interval_minutes,
+    )

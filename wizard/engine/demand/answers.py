@@ -157,6 +157,11 @@ class Answers:
         """Return the answers with other values for some pins of the nodes; None releases a pin."""
         return replace(self, pins=self.pins.changed(**pins))
 
+    @property
+    def restarts_manually(self) -> bool:
+        """Whether the nodes keep room for a failed node's guests although HA is off."""
+        return not self.ha and self.node_failures > 0
+
     def without_unused_ha(self) -> Answers:
         """Return the answers with HA turned off if there are guests and none uses it."""
         uses_ha = (self.ha_unset if group.ha is None else group.ha for group in self.groups)

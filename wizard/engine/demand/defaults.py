@@ -131,7 +131,29 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: tuple[StandardRu
     answers = replace(answers, pinned=overall_topology(answers))
     if not answers.subscription:
         answers = _with_default_subscription(answers, rules)
-    return answers.without_unused_ha() if workload.groups else _without_workload_assumptions(answers)
+    answers = answers.without_unused_ha() if workload.groups else _without_workload_assumptions(answers)
+    return _with_manual_restart(answers, project, rules)
+
+
+def _with_manual_restart(answers: Answers, project: Project, rules: Rulebook) -> Answers:
+    """Return the answers with room for a failed node's VMs, if HA is off and a repair takes longer than the RTO."""
+    repair = rules("recovery.repair_minutes")
+    if answers.ha or answers.rto_minutes is None or answers.rto_minutes >= repair or project.availability is None:
+        return answers
+    stated = project.availability.node_failures
+    failures = rules.whole("default.node_failures") if stated is None else stated
+    if not failures or not all(group.migratable for group in answers.groups):
+        return answers
+    text = Text(
+        "A repair takes {repair:minutes}, more than the recovery time allows: without HA, the VMs of {n:failed "
+        "node|failed nodes} are started manually on the others.",
+        repair=repair,
+        n=failures,
+    )
+    key = "availability.node_failures"
+    others = (assumption for assumption in answers.assumptions if assumption.key != key)
+    assumed = [Assumption(key, str(failures), text)] if stated is None else []
+    return replace(answers, node_failures=failures, assumptions=(*others, *assumed))
 
 
 def _without_workload_assumptions(answers: Answers) -> Answers:

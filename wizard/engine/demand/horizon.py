@@ -92,7 +92,7 @@ class StorageDemand:
 
 @dataclass(frozen=True, slots=True)
 class Demand:
-    """Totals at the planning horizon. ``surviving_…`` covers the guests that HA must restart after a failure.
+    """Totals at the planning horizon. ``surviving_…`` covers the guests that must restart after a failure.
 
     vCPUs are weighted to the project-wide ratio, because a group may have its own.
     """
@@ -133,6 +133,8 @@ class Demand:
     """Today's guests with software that is licensed per core."""
     assumed_iops: int = 0
     """IOPS assumed for the guests on flash that specify none. Unlike ``iops``, missing them is only a warning."""
+    restarts_manually: bool = False
+    """Whether an administrator restarts the surviving guests instead of HA."""
 
     @property
     def expected_iops(self) -> int:
@@ -147,7 +149,7 @@ class Demand:
     @property
     def uses_ha(self) -> bool:
         """Whether HA, if it is on, restarts guests. Without any guests, it is assumed to restart future ones."""
-        return self.surviving_guests > 0 or not self.guests
+        return not self.restarts_manually and (self.surviving_guests > 0 or not self.guests)
 
     @property
     def summary(self) -> DemandSummary:
@@ -219,6 +221,7 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
     return Demand(
         guests=guests.guest_count,
         licensed=guests.licensed,
+        restarts_manually=answers.restarts_manually,
         vcpus=grown["vcpus"],
         memory_bytes=grown["memory_bytes"],
         memory_overhead_bytes=overhead,
@@ -368,7 +371,7 @@ def _merge_by_effective_ha(
     by_key: dict[tuple[object, ...], tuple[bool, list[IdenticalGuests]]] = {}
     for identical in guests:
         group = identical.first_group
-        ha = is_restarted_by_ha(group, answers)
+        ha = is_restarted_by_ha(group, answers) or answers.restarts_manually
         key = (
             group.vcpus,
             group.vcpus_per_core,

@@ -185,6 +185,11 @@ class ClusterModel:
         """Whether HA restarts guests."""
         return self.design.compute.failures_tolerated > 0 and self.demand.uses_ha
 
+    @property
+    def restarts_manually(self) -> bool:
+        """Whether an administrator starts the guests of a failed node on the others."""
+        return self.design.recovery.manual_restart
+
     @cached_property
     def witness(self) -> str | None:
         """The key of the external vote (tie-breaker or QDevice), if there is one."""

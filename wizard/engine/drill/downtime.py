@@ -73,19 +73,22 @@ class _DowntimeModel:
     def stopped_share(self, *keys: str) -> Fraction:
         """Return the share of placed guests that a failure stops; if the cluster has HA, only HA guests count."""
         down, by_node = self.simulator.simulate(frozenset(keys)).failover.down, self.simulator.placement.batches_by_node
-        stopped = sum(len(batch.names) for _, batch in down if batch.home and batch.ha == self.model.has_ha)
+        restarts = self.model.has_ha or self.model.restarts_manually
+        stopped = sum(len(batch.names) for _, batch in down if batch.home and batch.ha == restarts)
         if not stopped:
             return Fraction(0)
-        total = sum(
-            len(batch.names) for batches in by_node.values() for batch in batches if batch.ha == self.model.has_ha
-        )
+        total = sum(len(batch.names) for batches in by_node.values() for batch in batches if batch.ha == restarts)
         return Fraction(stopped, total)
 
     def add_node_failures(self) -> None:
         model = self.model
-        down = self.unavailability(
-            "node", Text("Node"), _NODE_FAILURE_RULE, None if model.has_ha else model.design.recovery.rto_minutes
-        )
+        restarts, rto = model.has_ha or model.restarts_manually, model.design.recovery.rto_minutes
+        down = self.unavailability("node", Text("Node"), _NODE_FAILURE_RULE, None if restarts else rto)
+        if model.restarts_manually:
+            title = Text("Manual restart on another node")
+            self.add_cause(
+                "restart", title, "down", {"down": self.unavailability("restart", title, _NODE_FAILURE_RULE, rto)}
+            )
         if model.has_ha:
             self.add_cause(
                 "restart",
@@ -97,6 +100,7 @@ class _DowntimeModel:
                 master="recovery.master_s",
                 boot="downtime.boot_s",
             )
+        if restarts:
             title = Text("Common-cause failure of all nodes")
             self.add_cause("common", title, COMMON_CAUSE, {"down": down}, common="downtime.common_share")
             self._add_multi_node_failures(down)
@@ -196,7 +200,7 @@ class _DowntimeModel:
         typical = self.ledger.record_figure(
             "downtime.typical", title, formula, "minutes", {**_YEAR_INPUT, **cause_inputs}
         )
-        dominant = "common" if self.model.has_ha else "node"
+        dominant = "common" if self.model.has_ha or self.model.restarts_manually else "node"
         uncertain_minutes = [cause.minutes for name, cause in self.causes.items() if name in (dominant, "storage")]
         inputs: FormulaInputs = {**_YEAR_INPUT, "typical": typical, "unsure": (uncertain_minutes, "minutes")}
 

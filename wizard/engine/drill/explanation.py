@@ -105,6 +105,8 @@ class FailureExplainer:
     backups_unreachable: bool
     has_backup: bool
     backup_product: str
+    backup_interval: int | None
+    """Time between backups, if they run more often than usual [minutes]."""
 
     def service_answer(self, guests: GuestCounts, outcomes: Sequence[FailureOutcome]) -> Answer:
         """Answer “Do we still work?” for the guests of all clusters."""
@@ -116,7 +118,9 @@ class FailureExplainer:
         elif self.outcome.state != "stops":
             summary = Text("Yes, after a brief outage") if guests.restart else Text("Yes")
         details = [Text("{n:VM keeps|VMs keep} running.", n=guests.run)] if guests.run else []
-        if guests.restart:
+        if guests.restart and self.model.restarts_manually:
+            details.append(Text("{n:VM is|VMs are} started manually on another node.", n=guests.restart))
+        elif guests.restart:
             details.append(Text("{n:VM restarts|VMs restart} automatically.", n=guests.restart))
         for reason, text in _DOWN_TEXTS.items():
             if names := [
@@ -198,6 +202,9 @@ class FailureExplainer:
             stall = [Text("Disk I/O on any VM can stall for about {n} s.", n=rules("ceph.recovery_grace_s"))]
         if not first:
             return Answer(Text("No interruption"), join_sentences([Text("No VM has to restart."), *stall]))
+        if self.model.restarts_manually:
+            text = Text("From the alert until an administrator has started the last VM on another node.")
+            return Answer(Text("About {time:minutes}", time=last // SECONDS_PER_MINUTE), text)
         low, high = first // SECONDS_PER_MINUTE, ceil_exact(Fraction(last, SECONDS_PER_MINUTE))
         evidence = Text("From the first VM restart to the last, plus application start-up time.")
         return Answer(Text("{low} to {high} min", low=low, high=high), join_sentences([evidence, *stall]))
@@ -212,7 +219,11 @@ class FailureExplainer:
             return Answer(Text("Until restored"), Text("The hardware is replaced, then the VMs are restored."))
         if self._only_unplaced_are_down:
             return Answer(Text("Until capacity is added"), Text("Some VMs have no room even without a failure."))
-        if list(self.kinds) == ["node"] and not model.has_ha and recovery.rto_minutes is not None:
+        if (
+            list(self.kinds) == ["node"]
+            and not (model.has_ha or model.restarts_manually)
+            and recovery.rto_minutes is not None
+        ):
             return Answer(Text("About {time:minutes}", time=recovery.rto_minutes), recovery.text)
         evidence = Text("The planned repair time is {time:minutes}.", time=model.rules("recovery.repair_minutes"))
         return Answer(Text("Until repaired"), evidence)
@@ -263,7 +274,7 @@ class FailureExplainer:
         if self.backup_product:
             evidence = unchecked_backup_notice(self.backup_product)
         if self.backups_survive:
-            age = self.model.rules("recovery.backup_interval_minutes")
+            age = self.backup_interval or self.model.rules("recovery.backup_interval_minutes")
             evidence = Text(
                 "A restore loses the changes since the last backup; backups run every {age:minutes}.", age=age
             )
@@ -320,6 +331,8 @@ class FailureExplainer:
         outcome = self.outcome
         if outcome.may_split:
             yield Text("If cluster and storage choose different sites, power off one site")
+        if self.model.restarts_manually and outcome.failover.moved:
+            yield Text("Make sure that the failed node is off, then start its VMs on another node")
         if affected := outcome.failover.count_down("gives-way"):
             yield Text("Manually shut down {n:VM|VMs} without HA to free memory", n=affected)
         if affected := sum(len(batch.names) for batch in outcome.failover.needs_migration):

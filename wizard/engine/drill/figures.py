@@ -11,7 +11,7 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.outcome import FailureOutcome
 from wizard.engine.drill.pool_state import pool_fill, recovery_time
-from wizard.engine.topologies.restart import GUEST_STARTS_FORMULA
+from wizard.engine.topologies.restart import GUEST_STARTS_FORMULA, start_duration
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_MINUTE, percent_to_share
 
@@ -62,6 +62,13 @@ def _outage_seconds(
     if outcome.awaits_recovery:
         inputs = {"rebuild": (recovery_minutes, "minutes"), "minute": (SECONDS_PER_MINUTE, "s")}
         pause = ledger.record_figure("failure.seconds", Text("VM downtime"), "rebuild * minute", "s", inputs)
+        return pause, pause
+    if model.restarts_manually:
+        guests = -(-model.demand.surviving_guests * len(outcome.lost) // len(model.nodes))
+        title = Text("Manual restart on another node")
+        minutes = ledger.record_amount("failure.restart_minutes", title, start_duration(guests), "minutes")
+        inputs = {"minutes": (minutes, "minutes"), "minute": (SECONDS_PER_MINUTE, "s")}
+        pause = ledger.record_figure("failure.seconds", Text("VM downtime"), "minutes * minute", "s", inputs)
         return pause, pause
     title = Text("Time until the first VM starts on another node")
     first = ledger.record_figure("failure.seconds", title, "first", "s", first="recovery.first_start_s")

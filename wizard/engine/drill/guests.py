@@ -182,7 +182,7 @@ def _batch_guests(model: ClusterModel) -> list[GuestBatch]:
     pool_index = pool_index_lookup(model)
     names_by_kind: dict[tuple[int, bool, str | None, int, str | None], list[str]] = {}
     for group, names in with_checkpoints(guest_names(model.groups)):
-        ha = model.has_ha and is_restarted_by_ha(group, model.answers)
+        ha = model.restarts_manually or (model.has_ha and is_restarted_by_ha(group, model.answers))
         memory = group.memory + memory_overhead(group, model.rules)
         names_by_kind.setdefault((memory, ha, group.apart, pool_index(group), group.site), []).extend(names)
     return _sort_for_placement(GuestBatch(*kind, tuple(names)) for kind, names in names_by_kind.items())

@@ -108,6 +108,8 @@ class ClusterSimulator:
         decides_alone = model.is_stretch or (len(model.sites) > 1 and model.external_storage is not None)
         may_split = "site-link" in failed and decides_alone and writable and off.isdisjoint(nodes)
         state = _classify_state(failover, awaits_recovery=awaits_recovery, may_split=may_split)
+        if state == "returns" and failover.moved and model.restarts_manually:
+            state = "manual"
         lacks_capacity = bool(failover.moved) and self._lacks_capacity(
             tuple(size for node, size in model.node_sizes.items() if node not in lost)
         )

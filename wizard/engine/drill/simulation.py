@@ -237,6 +237,7 @@ class FailureDrill:
                 backups_unreachable,
                 self._design.backup is not None,
                 self._design.backup_product,
+                self._design.backup.interval_minutes if self._design.backup else None,
             )
 
         if len(affected) > 1:

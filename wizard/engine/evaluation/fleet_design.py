@@ -321,6 +321,7 @@ def _worst_recovery(designs: Mapping[int, Design], context: Context) -> Recovery
         max(known_times) if len(known_times) == len(times) else None,
         False,
         sites[0].text if len(sites) == 1 else Text("Each site recovers independently; the worst case is shown."),
+        manual_restart=any(site.manual_restart for site in sites),
     )
     if (spanning := next((site for site in sites if site.site_loss_survived), None)) is None:
         return recovery

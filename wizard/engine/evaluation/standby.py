@@ -10,7 +10,6 @@ from wizard.engine.availability.site_recovery import SITE_RPO_KEY, SITE_RPO_TITL
 from wizard.engine.backup.design import backup_link_gbps, restore_duration
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.demand.sites import replicated_guests
@@ -27,6 +26,7 @@ from wizard.engine.fleet.replication import (
     replicated_groups,
 )
 from wizard.engine.storage.performance import restore_write_rate
+from wizard.engine.topologies.restart import start_duration
 from wizard.model.assessment import Finding, Level, Reason, Recovery
 from wizard.model.backup import BackupDesign
 from wizard.model.configuration import ClusterConfiguration, Configuration
@@ -34,9 +34,6 @@ from wizard.model.names import TOPOLOGY_LABELS, abbreviate_names
 from wizard.model.standby import MANUAL_FAILOVER_NOTICE, REPLICATION_LABELS, ReplicationMethod, SiteReplication, Standby
 from wizard.model.text import Text
 from wizard.model.units import HOURS_PER_DAY
-
-_START_FORMULA = Formula("ceil(decision + guests * each)")
-_START_AND_RESTORE_FORMULA = Formula("ceil(decision + max(guests * each, restore))")
 
 
 class SiteFailover(NamedTuple):
@@ -86,15 +83,6 @@ def _violations(
             text = Text("{method} does not work with the topology at {site}: {topology}.")
             values = {"method": REPLICATION_LABELS[method], "topology": TOPOLOGY_LABELS[cluster.topology]}
             yield context.reason("fleet.failover", text.filled(site=cluster.site, **values))
-
-
-def start_duration(guests: int, restore_minutes: int | None = None) -> BoundFormula:
-    """Return the time from the decision until all guests run at the other site [minutes]."""
-    rules = {"decision": "standby.decision_minutes", "each": "standby.guest_minutes"}
-    inputs = {"guests": (guests, "guests")}
-    if restore_minutes is None:
-        return BoundFormula(_START_FORMULA, inputs, **rules)
-    return BoundFormula(_START_AND_RESTORE_FORMULA, {**inputs, "restore": (restore_minutes, "minutes")}, **rules)
 
 
 def evaluate_site_failover(
@@ -195,7 +183,11 @@ def _check_standby(
 
 
 def _check_branches(takeover: Takeover, context: Context) -> Iterator[Finding]:
-    names = [one.rooms[0].name for one in takeover.sources if one.role == "branch" and not one.answers.ha]
+    names = [
+        one.rooms[0].name
+        for one in takeover.sources
+        if one.role == "branch" and not one.answers.node_failures and not one.answers.ha
+    ]
     if names and takeover.method.startswith("rbd"):
         text = Text(
             "{sites}: mirroring needs a Ceph cluster here, although no VM uses HA. One server suffices if these VMs "

@@ -13,7 +13,13 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
-from wizard.engine.availability.site_recovery import MINUTES_PER_DAY, backup_sync_loss, sync_window_hours
+from wizard.engine.availability.site_recovery import (
+    MINUTES_PER_DAY,
+    SYNC_MBPS_FORMULA,
+    backup_intervals,
+    backup_sync_loss,
+    sync_schedule_inputs,
+)
 from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
@@ -32,10 +38,8 @@ from wizard.model.units import (
     BITS_PER_BYTE,
     GB,
     MB,
-    MINUTES_PER_HOUR,
     SECONDS_PER_HOUR,
     SECONDS_PER_MINUTE,
-    floor_exact,
 )
 
 COMPATIBLE_TOPOLOGIES: dict[ReplicationMethod, tuple[Topology, ...]] = {
@@ -51,10 +55,7 @@ _SNAPSHOT_LOSS_FORMULA = Formula("intervals * interval")
 _JOURNAL_LOSS_FORMULA = Formula("lag")
 _SNAPSHOT_MBPS = "ceil(daily * peak * bits / (day * minute) / link_share / mega)"
 _JOURNAL_MBPS = "ceil(max(iops * write_share * io, daily / (day * minute)) * peak * bits / link_share / mega)"
-_BACKUP_MBPS = (
-    "ceil(daily * min(1, peak * interval / day) / compression * bits / (min(interval, window * hour) * minute)"
-    " / link_share / mega)"
-)
+_BACKUP_MBPS = SYNC_MBPS_FORMULA.format(compression=" / compression")
 
 
 def data_loss(replication: SiteReplication, daily_backup_minutes: int, context: Context) -> BoundFormula:
@@ -72,9 +73,7 @@ def plan_replication(method: ReplicationMethod, daily_backup_minutes: int, conte
     rules, rpo = context.rules, context.answers.site_rpo_minutes
     intervals = list(range(rules.whole("standby.interval_default"), rules.whole("standby.interval_minimum") - 1, -1))
     if method == "backup-sync":
-        longest, step = floor_exact(rules("recovery.backup_interval_minutes")), rules.whole("standby.backup_minutes")
-        intervals = [longest, *(minutes for minutes in range(MINUTES_PER_DAY, 0, -max(1, step)) if minutes < longest)]
-        intervals = [minutes for minutes in intervals if minutes == longest or MINUTES_PER_DAY % minutes == 0]
+        intervals = backup_intervals(rules.whole("standby.backup_minutes"), rules)
     elif method == "rbd-journal" or not intervals:
         intervals = [rules.whole("standby.journal_minutes" if intervals else "standby.interval_minimum")]
     options = [SiteReplication(method=method, interval_minutes=max(1, min(n, MINUTES_PER_DAY))) for n in intervals]
@@ -170,11 +169,7 @@ def _record_required_mbps(
         inputs |= {"iops": (int(demand.expected_iops), "iops"), "write_share": (demand.write_share, "share")}
         formula, rules = _JOURNAL_MBPS, rules | {"io": "network.operation_bytes"}
     elif replication.method == "backup-sync":
-        inputs |= {
-            "interval": (replication.interval_minutes, "minutes"),
-            "window": (sync_window_hours(context), "hours"),
-            "hour": (MINUTES_PER_HOUR, "minutes"),
-        }
+        inputs |= sync_schedule_inputs(replication.interval_minutes, context)
         formula, rules = _BACKUP_MBPS, rules | {"link_share": "offsite.link_share", "compression": "backup.compression"}
     return ledger.record_figure(key, Text("Bandwidth required to the standby site"), formula, "Mbit/s", inputs, **rules)
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.answers import with_answers
@@ -16,6 +17,7 @@ from wizard.model.units import MB
 _EARLIER_PORT_RULES = {"network.existing_port_gbps_maximum": 1}
 _RULES_BEFORE_LOCATIONS = {
     "backup.rate_restore_hdd": 400 * MB,
+    "offsite.interval_minimum": MINUTES_PER_DAY,
     **{
         f"standard.{name}.{standard}": value
         for name, value in (("storage_fill_today", 1), ("free_bays", 0), ("large_drive", 0))

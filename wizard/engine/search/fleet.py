@@ -20,7 +20,6 @@ from wizard.engine.demand.sites import (
     without_branches,
 )
 from wizard.engine.evaluation.evaluate import evaluate
-from wizard.engine.evaluation.standby import start_duration
 from wizard.engine.fleet.replication import (
     COMPATIBLE_TOPOLOGIES,
     data_loss,
@@ -35,6 +34,7 @@ from wizard.engine.fleet.replication import (
 from wizard.engine.fleet.shared_backup import with_fleet_locations
 from wizard.engine.search.layout import Layout, SizedLayout, prefix_reasons, size_clusters
 from wizard.engine.search.project_search import ProjectSearch
+from wizard.engine.topologies.restart import start_duration
 from wizard.model.assessment import Reason, Recovery
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.project import Topology

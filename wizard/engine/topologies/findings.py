@@ -257,7 +257,7 @@ def check_cluster_size(cluster: ResolvedCluster, context: Context) -> Iterator[F
             watchdog=context.rules("cluster.watchdog_s"),
         )
         yield context.finding(Level.WARNING, "cluster.nodes_token_warning", text)
-    if nodes > 1 and context.demand.surviving_guests > context.rules("cluster.ha_guests_static"):
+    if nodes > 1 and context.answers.ha and context.demand.surviving_guests > context.rules("cluster.ha_guests_static"):
         text = Text(
             "{n:HA VM|HA VMs} at the end of the planning period: use the basic or dynamic scheduler, not the "
             "static one.",

@@ -6,7 +6,7 @@ from fractions import Fraction
 
 from wizard.engine.capacity import external
 from wizard.engine.demand.context import Context
-from wizard.engine.topologies.restart import min_ha_restart_minutes
+from wizard.engine.topologies.restart import min_ha_restart_minutes, start_duration
 from wizard.model.assessment import Reason
 from wizard.model.project import ExternalStorage, Topology
 from wizard.model.text import Text
@@ -114,13 +114,27 @@ def check_repair_time(context: Context) -> Reason | None:
 
 
 def check_failover_time(context: Context) -> Reason | None:
-    """Return a reason if an HA restart, or a repair without HA or spare capacity, exceeds the RTO."""
-    if not context.answers.ha or not context.answers.node_failures:
+    """Return a reason if a restart, or a repair without spare capacity, exceeds the RTO; it names the way out."""
+    answers, rules = context.answers, context.rules
+    if answers.rto_minutes is None:
+        return None
+    if answers.restarts_manually:
         text = Text(
-            "VMs must recover within {asked:minutes}; without HA and failover capacity, they wait {least:minutes} for "
-            "a failed node to be repaired."
+            "VMs must recover within {asked:minutes}; a manual restart takes at least {least:minutes}. Turn on HA, "
+            "or allow a longer recovery time."
         )
-        return check_recovery_time(context, "recovery.repair_minutes", context.rules("recovery.repair_minutes"), text)
+        return check_recovery_time(context, "standby.decision_minutes", start_duration(1).value(rules), text)
+    if not answers.ha or not answers.node_failures:
+        text = Text(
+            "VMs must recover within {asked:minutes}; without failover capacity, they wait {least:minutes} for a "
+            "failed node to be repaired. Tolerate a node failure, or allow a longer recovery time."
+        )
+        if not answers.ha and not all(group.migratable for group in answers.groups):
+            text = Text(
+                "VMs must recover within {asked:minutes}; those tied to their node wait {least:minutes} for its "
+                "repair. Turn on HA for the others, or allow a longer recovery time."
+            )
+        return check_recovery_time(context, "recovery.repair_minutes", rules("recovery.repair_minutes"), text)
     text = Text("VMs must recover within {asked:minutes}; this takes at least {least:minutes}.")
     return check_recovery_time(context, "recovery.release_s", min_ha_restart_minutes().value(context.rules), text)
 

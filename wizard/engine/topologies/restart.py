@@ -1,4 +1,4 @@
-"""Time that HA needs to restart the guests of a failed node."""
+"""Time that HA or an administrator needs to restart the guests of a failed node."""
 
 from __future__ import annotations
 
@@ -9,12 +9,30 @@ from wizard.model.units import SECONDS_PER_MINUTE
 
 GUEST_STARTS_FORMULA = Formula("start * ceil(ceil(ceil(guests * failures / nodes) / survivors) / workers)")
 RESTART_FORMULA = Formula(f"ceil((release + master + rounds + {GUEST_STARTS_FORMULA.text}) / minute)")
+_START_FORMULA = Formula("ceil(decision + guests * each)")
+_START_AND_RESTORE_FORMULA = Formula("ceil(decision + max(guests * each, restore))")
 _ONE_GUEST_INPUTS = {
     "guests": (1, "guests"),
     "failures": (1, "nodes"),
     "nodes": (1, "nodes"),
     "survivors": (1, "nodes"),
 }
+
+
+def start_duration(guests: int, restore_minutes: int | None = None) -> BoundFormula:
+    """Return the time from the decision until an administrator has started the guests elsewhere [minutes]."""
+    rules = {"decision": "standby.decision_minutes", "each": "standby.guest_minutes"}
+    inputs = {"guests": (guests, "guests")}
+    if restore_minutes is None:
+        return BoundFormula(_START_FORMULA, inputs, **rules)
+    return BoundFormula(_START_AND_RESTORE_FORMULA, {**inputs, "restore": (restore_minutes, "minutes")}, **rules)
+
+
+def restart_minutes(shape: Shape, context: Context) -> BoundFormula:
+    """Return the time until the guests of the failed nodes run again, restarted manually or by HA [minutes]."""
+    if context.answers.restarts_manually:
+        return start_duration(-(-context.demand.surviving_guests * shape.failures // shape.nodes))
+    return ha_restart_minutes(shape, context)
 
 
 def ha_restart_minutes(shape: Shape, context: Context) -> BoundFormula:

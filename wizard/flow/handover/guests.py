@@ -61,7 +61,8 @@ def place_guests(cluster: Installation, model: ClusterModel, guests: Sequence[Gu
         failover = {key: device for device, batch in moved for key in batch.names}
         for batch in placement.batches_by_node[node.device]:
             placed += (
-                assigner.assign(by_id[key], node, batch.pool, failover.get(key), ha=batch.ha) for key in batch.names
+                assigner.assign(by_id[key], node, batch.pool, failover.get(key), ha=batch.ha and model.has_ha)
+                for key in batch.names
             )
     pool_index = pool_index_lookup(model)
     for group in sorted((group for group in singles if group.disks_only), key=lambda group: -group.disk):
@@ -99,7 +100,7 @@ class _StorageAssigner:
         return min(self._hosts[pool], key=lambda node: (site not in (None, node.site), self._stored[node.name]))
 
     def assign(self, guest: Guest, node: Machine, pool: int, failover: str | None, *, ha: bool) -> Guest:
-        """Return the guest on a node; ``failover`` is the device on which HA would restart it."""
+        """Return the guest on a node; ``failover`` is the device on which it would restart."""
         cluster = self._cluster
         nodes = (node, *self._replica_nodes(node, pool, failover))
         target = min(

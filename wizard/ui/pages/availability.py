@@ -91,7 +91,7 @@ class AvailabilityPage(Page):
             Text("VM recovery time (RTO)"),
             minutes,
             unit=tr("minutes"),
-            hint=Text("Empty: no requirement."),
+            hint=Text("Empty: no requirement. Without HA, less than a repair takes means a manual restart."),
             placeholder=tr("no requirement"),
         )
         rebuild = LineField(

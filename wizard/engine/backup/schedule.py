@@ -1,0 +1,58 @@
+"""The time between backups with which an off-site copy meets the site RPO."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from wizard.engine.availability.site_recovery import backup_intervals, backup_sync_loss, sync_mbps
+from wizard.engine.backup.datastore_usage import guest_used_bytes
+from wizard.engine.backup.offsite import offsite_link_mbps
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.limits import enforced_limits
+from wizard.model.units import BITS_PER_BYTE, GB, SECONDS_PER_MINUTE, ceil_exact
+
+
+def site_rpo_for_backups(context: Context) -> Fraction | None:
+    """Return the site RPO [minutes], if a synced copy of the backups has to meet it because no site takes over."""
+    answers = context.answers
+    if answers.site_rpo_minutes is None or answers.standby or sum(site.role == "data" for site in answers.sites) > 1:
+        return None
+    return (
+        answers.site_rpo_minutes if answers.offsite in ("one-way", "two-way", "hosted") or answers.backup.s3 else None
+    )
+
+
+def data_loss_by_interval(context: Context) -> dict[int, int]:
+    """Return the data lost with a site for each usual interval, longest first [minutes].
+
+    The servers are not known yet, so the backups are taken to run as one stream over the slowest planned network.
+    """
+    answers, rules = context.answers, context.rules
+    gbps = answers.switch_gbps_stated or answers.pins.vm_gbps or enforced_limits(answers, rules).vm_gbps
+    rate = min(gbps * rules("backup.link_share") * GB / BITS_PER_BYTE, rules("backup.rate_ingest"))
+    run = ceil_exact(context.demand.disk_bytes * answers.daily_change / rate / SECONDS_PER_MINUTE)
+    intervals = backup_intervals(rules.whole("offsite.interval_minimum"), rules)
+    return {interval: backup_sync_loss(interval, run, context).value(rules) for interval in intervals}
+
+
+def interval_for_site_rpo(context: Context) -> int | None:
+    """Return the longest interval that meets the site RPO [minutes]; None if the usual one does, or none."""
+    if (rpo := site_rpo_for_backups(context)) is None:
+        return None
+    losses = data_loss_by_interval(context)
+    interval = next((interval for interval, loss in losses.items() if loss <= rpo), None)
+    return None if interval == max(losses) else interval
+
+
+def mbps_for_interval(interval: int, context: Context) -> int:
+    """Return the bandwidth that copies all backups at this interval [Mbit/s]."""
+    daily = ceil_exact(guest_used_bytes(context) * context.answers.daily_change / context.rules("backup.compression"))
+    return int(sync_mbps(daily, interval, context).value(context.rules))
+
+
+def planned_interval(context: Context) -> int | None:
+    """Return :func:`interval_for_site_rpo`, unless the line is known to be too slow for it."""
+    if (interval := interval_for_site_rpo(context)) is None:
+        return None
+    stated = offsite_link_mbps("hosted", context)
+    return interval if stated is None or stated >= mbps_for_interval(interval, context) else None
