@@ -16,6 +16,7 @@ from wizard.engine.backup.plan import plan_backup
 from wizard.engine.backup.server import backup_server_cores, cheapest_backup_server
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.ledger import Ledger
+from wizard.engine.demand.limits import enforced_limits
 from wizard.model.assessment import Level
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import Topology
@@ -303,7 +304,7 @@ def test_removable_set_exceeding_the_bays_is_not_billed(catalogue, rules):
     workload = {"groups": [group(count=150, disk="1 TiB")], "years": 0}
     design = design_with_backup(
         catalogue,
-        rules.with_changes(ANY_RESTORE_TIME),
+        rules.with_changes(ANY_RESTORE_TIME | {"backup.servers_of_a_place": 1}),
         workload,
         removable=True,
         keep={"daily": 14, "weekly": 8, "monthly": 12},
@@ -483,8 +484,8 @@ def test_air_gap_assumes_standard_and_excludes_object_store(catalogue, rules):
     assert assumed.value == "standard"
 
 
-def test_large_backup_is_split_across_fewest_servers(catalogue, rules):
-    """Each server holds its share, and one server fewer would not be enough."""
+def test_large_backup_is_split_across_servers(catalogue, rules):
+    """Each server holds its share, and one server fewer would not be cheaper."""
     project = make_project(
         workload={"groups": [group(count=400, disk="3 TiB", memory="4 GiB")], "years": 0},
         existing={"storage": [{"kind": "fc", "usable": "2000 TiB", "redundant": True}]},
@@ -495,16 +496,17 @@ def test_large_backup_is_split_across_fewest_servers(catalogue, rules):
     cache = SearchCache(make_context(project, catalogue, rules))
     plan = plan_backup(cache)
     assert plan.servers_per_location > 1
-    assert plan.server_count == 2 * plan.servers_per_location
     assert plan.servers_per_location * plan.server.usable_bytes >= plan.stored.typical_bytes
     fewer = plan.servers_per_location - 1
-    assert cheapest_backup_server(-(-plan.stored.typical_bytes // fewer), cache, plan.media) is None
+    limits = enforced_limits(cache.context.answers, cache.context.rules)
+    larger = cheapest_backup_server(-(-plan.stored.typical_bytes // fewer), cache, plan.media, 0, limits)
+    assert larger is None or fewer * larger.cents >= plan.servers_per_location * plan.server.cents
     design = assess(project, catalogue, rules, DAY).judged(Topology.CLUSTER_SHARED).design
     servers = [nodes for nodes in design.nodes if nodes.role == "backup"]
     assert sum(server.count for server in servers) == plan.server_count
     assert [server.site for server in servers] == ["A"] * plan.servers_per_location + [
         "off-site"
-    ] * plan.servers_per_location
+    ] * plan.second_location.servers_per_location
     tapes = [line.quantity for line in design.bill if line.part == plan.media.tape.device.id]
     assert tapes == [plan.servers_per_location]
     assert any("VMs are split across" in str(finding.text) for finding in design.findings)
