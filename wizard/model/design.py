@@ -27,6 +27,7 @@ from wizard.model.standby import Standby
 from wizard.model.text import Text
 from wizard.model.topology import ClusterRole, Topology
 from wizard.model.units import Exact, IntOrUnknown
+from wizard.model.windows_licensing import WindowsLicensing
 
 
 @dataclass(frozen=True, slots=True)
@@ -211,6 +212,8 @@ class Design:
     """Whether this is a sent revision that stored no result, so that its hardware was evaluated again."""
     locations: tuple[Location, ...] = ()
     """Every site and room with what it must provide, in the order of the bill. Empty in an older stored result."""
+    windows_licensing: WindowsLicensing | None = None
+    """Null without Windows Server, and for a revision that was sent without this comparison."""
     assumed_switches: tuple[BillLine, ...] = ()
     """What a switch pair for the VMs would cost, if the design relies on existing switches of unknown speed."""
     array_support_share: Exact = Fraction(0)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from dataclasses import replace
 
 from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
@@ -15,12 +16,22 @@ from wizard.model.rulebook import Rulebook
 from wizard.model.units import MB
 
 _EARLIER_PORT_RULES = {"network.existing_port_gbps_maximum": 1}
+_WITHOUT_LATER_LIMITS = {
+    "storage_fill_today": 1,
+    "free_bays": 0,
+    "large_drive": 0,
+    "hardware_raid": 1,
+    "preview_snapshots": 1,
+    "edge_nodes": sys.maxsize,
+    "ceph_nvme_above": sys.maxsize,
+}
 _RULES_BEFORE_LOCATIONS = {
     "backup.rate_restore_hdd": 400 * MB,
     "offsite.interval_minimum": MINUTES_PER_DAY,
+    "array.support_share": 0,
     **{
         f"standard.{name}.{standard}": value
-        for name, value in (("storage_fill_today", 1), ("free_bays", 0), ("large_drive", 0))
+        for name, value in _WITHOUT_LATER_LIMITS.items()
         for standard in ("standard", "performance")
     },
 }
@@ -50,8 +61,8 @@ def predates_locations(revision: Revision) -> bool:
 def context_before_locations(context: Context, *, has_owned_nodes: bool) -> Context:
     """Return the context with the rules of release 0.2.0.
 
-    Backups are daily and restore more slowly, storage needs no headroom, and the ports of existing servers are no
-    faster than their network needs.
+    Backups are daily and restore more slowly, the design standards have fewer rules, and the ports of existing
+    servers are no faster than their network needs.
     """
     ports = _EARLIER_PORT_RULES if has_owned_nodes else {}
     return replace(context, rules=context.rules.with_values({**_RULES_BEFORE_LOCATIONS, **ports}))
