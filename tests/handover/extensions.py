@@ -13,6 +13,7 @@ from wizard.model.text import ENGLISH
 _SERVER = {"name": "host", "count": 3, "sockets": 1, "cores": 24, "threads": 48, "memory": "256 GiB"}
 _SERVER |= {"free_pcie_slots": 2, "free_bays": 8, "ports": [{"count": 6, "gbps": 25}]}
 _SERVER |= {"drives": [{"count": 4, "size": "3.84 TB", "kind": "flash"}]}
+_USELESS = {"name": "small", "count": 1, "cores": 4, "memory": "8 GiB"}
 _GUESTS = {"name": "Office", "count": 30, "vcpus": 2, "memory": "8 GiB", "disk": "100 GiB"}
 _FILES = {"name": "Files", "count": 1, "vcpus": 2, "memory": "8 GiB", "disk": "40 TB", "storage": "disk"}
 _SAN = [{"kind": "iscsi", "usable": "40 TiB", "redundant": True}]
@@ -36,6 +37,10 @@ RUNNING = {
     "ceph-hard-disks": _running("hci-ceph", more=[_FILES], way="parts"),
     "ceph-unlisted-drives": _running("hci-ceph", server={"drives": []}),
     "ceph-retire": _running("hci-ceph", retire=1),
+    "ceph-new-memory": _running(
+        "hci-ceph", server={"memory": "128 GiB", "memory_modules": 8, "free_memory_slots": 0}, way="parts"
+    ),
+    "ceph-useless-node": _running("hci-ceph", servers=[_USELESS, _SERVER]),
     "mesh-nodes": _running("hci-ceph-mesh", {"count": 80}, way="nodes"),
     "zfs-drives": _running("two-node-replicated", {"count": 10, "disk": "900 GiB"}, {"count": 2}, way="parts"),
     "zfs-third-node": _running("two-node-replicated", {"count": 40}, {"count": 2}, way="nodes"),

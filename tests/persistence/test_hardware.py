@@ -49,6 +49,10 @@ def test_no_model_name_shadows_another():
         ({"name": "R640"}, "free_memory_slots", 4),  # one processor: 8 × 32 GiB in 12 slots
         ({"name": "R640", "sockets": 2, "memory": "384 GiB"}, "free_memory_slots", 0),
         ({"name": "R640", "free_memory_slots": 0}, "free_memory_slots", 0),
+        ({"name": "R640", "sockets": 2}, "memory_modules", 16),
+        ({"name": "R640", "sockets": 2, "free_memory_slots": 20}, "memory_modules", 4),
+        ({"name": "R640", "free_memory_slots": 4}, "memory_modules", 8),  # 20 equal modules cannot have 256 GiB
+        ({"name": "R640", "sockets": 2, "memory_modules": 4}, "free_memory_slots", 20),
         ({"name": "room-r640", "cpu": "Ryzen 9"}, "memory_type", None),
     ],
 )

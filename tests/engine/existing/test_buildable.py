@@ -14,9 +14,10 @@ from tests.engine.existing.owned import (
     vm_group,
 )
 from wizard.engine.extension.memory import own_module_count
-from wizard.model.node_group import total_count
+from wizard.model.node_group import Modules, total_count
 from wizard.model.servers import Server
 from wizard.model.units import GIB
+from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook
 
 pytestmark = pytest.mark.slow
@@ -25,6 +26,9 @@ CEPH = {"topology": "hci-ceph", "hypervisor": "proxmox", "switch_gbps": 25, "kee
 ZFS = CEPH | {"topology": "two-node-replicated"}
 ECONOMY = {"preferences": {"standard": "economy"}}
 TINY = {"name": "old", "count": 3, "cores": 4, "sockets": 1, "memory": "16 GiB", "ports": [{"count": 2, "gbps": 1}]}
+UNSUPPORTED_MEMORY = (
+    "The memory of 3 servers would mix module sizes or have a number of modules that manufacturers do not support."
+)
 LARGE_VMS = vm_group(10, memory=24)
 
 
@@ -48,6 +52,19 @@ def test_memory_is_added_in_pairs_of_the_fitted_size():
     ]
 
 
+@pytest.mark.parametrize(
+    ("part", "count", "is_supported"),
+    [("ram-rdimm-32", 4, True), ("ram-rdimm-32", 3, False), ("ram-rdimm-48", 2, False)],
+)
+def test_other_memory_in_a_fixed_configuration_gets_a_warning(part, count, is_supported):
+    guests = vm_group(60, vcpus=1, disk=40)
+    hardware = assess_with_servers([r6615()], guests, there=CEPH, **ECONOMY).chosen.configuration
+    (cluster,), memory = hardware.clusters, (Modules(part=bundled_catalogue().parts[part], count=count),)
+    fixed = hardware.changed(clusters=(cluster.changed(groups=(cluster.groups[0].changed(memory=memory),)),))
+    design = assess_with_servers([r6615()], guests, there=CEPH, configuration=fixed, **ECONOMY).chosen
+    assert (UNSUPPORTED_MEMORY not in texts_of(design)) == is_supported
+
+
 def test_memory_is_replaced_if_the_slots_are_full():
     server = r6615(memory="192 GiB")
     result = existing_assessment([server], vm_group(40, vcpus=1, disk=40), there=CEPH, **ECONOMY)
@@ -56,7 +73,7 @@ def test_memory_is_replaced_if_the_slots_are_full():
     assert [(kept.memory, kept.memory_modules, kept.free_memory_slots) for kept in extension.kept] == [
         (256 * GIB, 8, 4)
     ]
-    assert str(extension.bill[0].because) == "In place of all fitted modules, 8 per server"
+    assert str(extension.bill[0].because).startswith("In place of all fitted modules, 8 per server")
     assert not extension.design.blockers
 
 
@@ -113,6 +130,7 @@ def test_every_extension_can_be_built(seed):
     servers, guests, options = random_case(seed)
     for extension in existing_assessment(servers, *guests, **options).ways:
         assert not extension.design.blockers
+        assert "would mix module sizes" not in texts_of(extension)
         for group in groups_of(extension):
             if group.server and group.memory:
                 assert_supported_memory(group)
@@ -156,13 +174,15 @@ def test_storage_headroom_alone_buys_neither_drives_nor_nodes():
 
     assert extension_for(0.95, 4).bill == ()
     assert all(part.startswith("ram-") for part in purchased_quantities(extension_for(0.95, 4, memory=24)))
-    tight = extension_for(1.45, 4, free_bays=1)  # the last bay takes 7.68 TB or more
-    assert tight.way == "parts"
+    tight = extension_for(1.3, 4, free_bays=1)
+    assert (tight.way, [deviation.rule for deviation in tight.design.deviations].count("capacity")) == ("parts", 1)
 
 
 def test_a_node_for_a_cluster_with_small_sata_drives_is_not_ruled_out_by_the_standard():
     server = existing_server(4, drives=flash_drives(12, "0.96 TB"), free_bays=0, ports=PORTS)
-    extension = assess_with_servers([server], vm_group(100, memory=8, disk=150), there=CEPH | {"way": "nodes"}).extension
+    extension = assess_with_servers(
+        [server], vm_group(100, memory=8, disk=150), there=CEPH | {"way": "nodes"}
+    ).extension
     drives = [drives for group in groups_of(extension) if not group.owned for drives in group.pools[0].drives]
     assert (extension.way, {one.part.kind for one in drives}) == ("nodes", {"sata-ssd"})
     assert storage_fill(extension) <= Fraction(85, 100)

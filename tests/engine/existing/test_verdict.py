@@ -15,6 +15,7 @@ from tests.engine.existing.owned import (
     purchased_quantities,
     vm_group,
 )
+from tests.engine.existing.test_buildable import UNSUPPORTED_MEMORY
 from tests.engine.storage.storage_pairs import STRETCHED
 from tests.sentences import sentence_templates, uncovered_templates
 from wizard.engine.existing import findings
@@ -47,7 +48,6 @@ def test_three_servers_suffice_if_the_load_fits_on_two():
             Shortfall(memory_bytes=2 * (174 * GIB + OVERHEAD - CEPH_NODE)),
         ),
         (vm_group(4, memory=86), vm_group(3, memory=87), Shortfall()),  # the sum fits, the third VM does not
-        (vm_group(1, vcpus=64), vm_group(1, vcpus=65), Shortfall()),
     ],
 )
 def test_exact_fits(fits, too_much, missing):
@@ -59,6 +59,14 @@ def test_exact_fits(fits, too_much, missing):
         missing,
         0,
     )
+
+
+def test_a_vm_needs_a_thread_for_each_vcpu():
+    fits, too_wide = vm_group(1, vcpus=64), vm_group(1, vcpus=65)
+    verdicts = [
+        existing_assessment([existing_server()], *vms).verdict for vms in ([fits], [too_wide, fits], [too_wide])
+    ]
+    assert verdicts == ["enough", "extend", "replace"]
 
 
 def test_largest_server_is_assumed_to_fail():
@@ -87,7 +95,7 @@ def test_growth_sets_the_runway_and_memory_fills_free_slots():
     with the standard's headroom 64 GiB more.
     """
     small = vm_group(250, vcpus=1, memory=1, disk=1, vcpus_per_core=20)
-    result = existing_assessment([existing_server(free_memory_slots=2)], small, growth=10)
+    result = existing_assessment([existing_server(sockets=1, free_memory_slots=2)], small, growth=10)
     assert (result.verdict, result.lasts_until) == ("extend", date(2028, 3, 22))
     assert str(result.answer).startswith("Yes, until March 2028, if the topology is")
     assert [kept.memory for kept in result.extension.kept] == [320 * GIB]
@@ -98,7 +106,7 @@ def test_growth_sets_the_runway_and_memory_fills_free_slots():
 def test_memory_missing_from_the_catalogue_is_on_request():
     line = existing_assessment([existing_server(memory_type="DDR3")], vm_group(memory=11)).extension.bill[0]
     assert (line.on_request, line.net, str(line.text)) == (True, 0, "32 GB DDR3")
-    assert line.quantity == 3 * 2  # two servers must hold 449.8 GiB: each needs 51.3 GiB more
+    assert line.quantity == 3 * 4  # each server needs 51.3 GiB more, and each processor a pair of modules
 
 
 def test_slow_ports_get_cards_and_slow_switches_a_pair():
@@ -219,9 +227,20 @@ FINDING_CASES = [
         vm_group(),
     ),
     ("Ceph and ZFS need*", [existing_server()], vm_group()),
-    ("Free memory slots not specified*has 2.", [existing_server()], vm_group(memory=10)),
-    ("The memory type is unknown*", [existing_server()], vm_group(memory=10)),
-    ("Free drive bays not specified*", [existing_server()], vm_group(disk=700)),
+    ("Free memory slots not specified*has 2.", [existing_server(sockets=1)], vm_group(memory=10)),
+    ("Fitted memory modules not specified: 256 GiB in 8 modules*", [existing_server(sockets=1)], vm_group(memory=10)),
+    (
+        "All memory modules of 3 servers are replaced*",
+        [existing_server(memory="128 GiB", memory_modules=8, free_memory_slots=0)],
+        vm_group(memory=4),
+    ),
+    (
+        "The hard disks are not used*",
+        [existing_server(2), existing_server(1, drives=flash_drives(4) + flash_drives(2, kind="disk"))],
+        vm_group(),
+    ),
+    ("The memory type is unknown*", [existing_server(sockets=1)], vm_group(memory=10)),
+    ("Free drive bays not specified*", [existing_server()], vm_group(disk=600, memory=4, vcpus=2)),
     ("Free PCIe slots not specified*has 1.", [existing_server(ports=[{"count": 4, "gbps": 1}])], vm_group()),
     ("The new nodes have no Ceph drives*", [existing_server()], vm_group(50)),
     ("No backup server is included*", [existing_server()], vm_group()),
@@ -236,6 +255,7 @@ def test_missing_information_is_reported_only_when_missing():
         known, there={**SAN, "subscription": "basic"}, backup={"wanted": True}
     ).extension.findings
     all_texts = ["The bill has the parts for the conversion, but not the work: add it as a service item."]
+    all_texts.append(UNSUPPORTED_MEMORY)
     for sentence, servers, guests in FINDING_CASES:
         texts = [
             str(finding.text) for finding in existing_assessment(servers, guests, there=PROXMOX).extension.findings

@@ -9,7 +9,7 @@ from wizard.engine.compute.chassis import SlotKind, used_slots
 from wizard.engine.demand.context import Context
 from wizard.engine.existing.conditions import verdict_conditions
 from wizard.engine.extension.inventory import server_of_group
-from wizard.engine.extension.memory import DEFAULT_MEMORY_TYPE, own_module_count
+from wizard.engine.extension.memory import DEFAULT_MEMORY_TYPE, has_supported_memory, own_module_count
 from wizard.engine.extension.plan import ExtensionPlan, has_added_memory, has_additions
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
@@ -55,12 +55,20 @@ def _check_drives(cluster: ResolvedCluster, context: Context) -> Iterator[Findin
     if context.demand.disk is None and any(pool.medium == "disk" for pool in cluster.node_pools):
         text = Text("The hard disks are not counted: no VM is marked as suitable for hard disks.")
         yield context.finding(Level.WARNING, "existing.storage", text)
+    if storage is StorageKind.CEPH and any(_has_unused_disks(group) for group, _ in cluster.groups):
+        text = Text("The hard disks are not used: too few servers have any for the copies of a Ceph pool.")
+        yield context.finding(Level.WARNING, "existing.storage", text)
     if storage in (StorageKind.CEPH, StorageKind.ZFS):
         text = Text(
             "Ceph and ZFS need drives without hardware RAID, flash with power-loss protection, and separate boot "
             "drives: check that the servers have these."
         )
         yield context.finding(Level.ADVICE, "existing.storage", text)
+
+
+def _has_unused_disks(group: NodeGroup) -> bool:
+    pool, listed = group.pool("disk"), group.server.drives if group.server else ()
+    return any(drives.kind == "disk" for drives in listed) and not (pool and pool.drives[0].owned)
 
 
 def check_upgrade_prerequisites(plan: ExtensionPlan) -> Iterator[Finding]:
@@ -100,6 +108,12 @@ def _check_fitted_memory(groups: Sequence[NodeGroup], context: Context) -> Itera
             "have the same size."
         )
         yield context.finding(Level.WARNING, "existing.fitted_module", text.filled(modules=join_texts(assumed)))
+    if unsupported := sum(group.count for group, _ in upgraded if not has_supported_memory(group, context.rules)):
+        text = Text(
+            "The memory of {n:server|servers} would mix module sizes or have a number of modules that manufacturers "
+            "do not support."
+        )
+        yield context.finding(Level.WARNING, "host.module_step", text.filled(n=unsupported))
     if replaced := sum(group.count for group, _ in upgraded if group.replaces_memory):
         text = Text("All memory modules of {n:server|servers} are replaced, so that they have one size.", n=replaced)
         yield context.finding(Level.ADVICE, "host.module_step", text)

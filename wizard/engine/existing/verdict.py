@@ -80,7 +80,7 @@ def assess_existing(inputs: ExistingInputs, search: ProjectSearch, best_new: Des
     retires = any(one.owned and one.owned.unfit and not one.owned.is_unfit for one in layouts[0].requests)
     if retires and assessment.verdict != "enough" and inputs.existing.runs_proxmox and not inputs.needs_subscriptions:
         # A running cluster that needs nothing is left alone, even if a node only provides a vote or drives.
-        inputs = replace(inputs, keeps_unfit=True)
+        inputs, search = replace(inputs, keeps_unfit=True), replace(search, extension_searches={})
         unchanged = _assess_layouts(owned_layouts(inputs, search, has_failover=has_failover), inputs, search)
         return unchanged if unchanged.verdict == "enough" else assessment
     return assessment

@@ -53,6 +53,13 @@ def with_disk_mirrors(group: NodeGroup, width: int) -> NodeGroup:
     )
 
 
+def without_incomplete_disk_pool(groups: list[NodeGroup], copies: int) -> list[NodeGroup]:
+    """Return existing servers without their hard disks if fewer have any than a Ceph pool needs for its copies."""
+    if not 0 < sum(group.count for group in groups if group.pool("disk")) < copies:
+        return groups
+    return [group.changed(pools=tuple(pool for pool in group.pools if pool.medium != "disk")) for group in groups]
+
+
 @lru_cache(maxsize=256)
 def _existing_drive(size: int, medium: StorageMedium) -> Drive:
     """Return a drive of which only size and medium are known. Flash counts as the slower kind."""

@@ -79,7 +79,7 @@ def _memory_kits(group: NodeGroup, context: Context) -> list[_Kit]:
 def _server_kits(group: NodeGroup, server: Server, context: Context) -> Iterator[_Kit]:
     """Yield the additions and replacements for an existing server. A replacement keeps most channels in use."""
     rules, installed = context.rules, group.memory_bytes
-    fitted, size = fitted_modules(group, rules)
+    fitted, size = _fitted_modules(group, rules)
     slots = fitted + free_slots(group, "free_memory_slots", rules)
     most_bought, fewest = rules.whole("existing.modules_added"), fitted * rules("host.channel_share")
     populations = _populations(slots, server.sockets or ASSUMED_SOCKETS, rules)
@@ -91,6 +91,13 @@ def _server_kits(group: NodeGroup, server: Server, context: Context) -> Iterator
                 yield _Kit(module, bought, count * module.size - installed, replaces)
 
 
+def has_supported_memory(group: NodeGroup, rules: Rulebook) -> bool:
+    """Return whether the modules of an upgraded existing server have one size and a supported number."""
+    count, size = _fitted_modules(group, rules)
+    slots = count + max(0, free_slots(group, "free_memory_slots", rules))
+    return size is not None and count in _populations(slots, group.sockets or ASSUMED_SOCKETS, rules)
+
+
 def _populations(slots: int, sockets: int, rules: Rulebook) -> list[int]:
     """Return the supported numbers of modules. A memory channel has one slot or two."""
     per_socket = slots // sockets
@@ -99,7 +106,7 @@ def _populations(slots: int, sockets: int, rules: Rulebook) -> list[int]:
     return [count * sockets for count in range(1, per_socket + 1) if is_supported_population(count, channels, rules)]
 
 
-def fitted_modules(group: NodeGroup, rules: Rulebook) -> tuple[int, int | None]:
+def _fitted_modules(group: NodeGroup, rules: Rulebook) -> tuple[int, int | None]:
     """Return the number of modules in an existing server with its upgrades, and their size if they are all equal."""
     assert group.server is not None
     count, sizes = total_count(group.memory), {Fraction(modules.part.size) for modules in group.memory}

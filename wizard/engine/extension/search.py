@@ -19,7 +19,7 @@ from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enfor
 from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.evaluation.wiring import connect_cluster
 from wizard.engine.extension.drives import drive_upgrades, is_unconfigured, keeps_storage_headroom
-from wizard.engine.extension.inventory import group_of_server, with_disk_mirrors
+from wizard.engine.extension.inventory import group_of_server, with_disk_mirrors, without_incomplete_disk_pool
 from wizard.engine.extension.memory import memory_upgrades
 from wizard.engine.extension.new_nodes import add_boot_drives_and_controller, configure_new_nodes
 from wizard.engine.extension.plan import ExtensionPlan, free_slots, has_added_memory
@@ -124,6 +124,8 @@ class ExtensionSearch:
             for server in self.existing.servers
             if server.site in sites
         ]
+        if shape.storage is StorageKind.CEPH:
+            groups = without_incomplete_disk_pool(groups, shape.copies)
         outside = (server for server in self.existing.servers if server.site in witnesses)
         witness = next((group_of_server(server, StorageKind.EXTERNAL, self.context) for server in outside), None)
         return ClusterConfiguration.model_construct(
