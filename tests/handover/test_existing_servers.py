@@ -137,3 +137,14 @@ def test_files_do_not_depend_on_the_catalogue(case):
 def test_blocked_or_empty_design_is_refused(case):
     with pytest.raises(InputFault, match="with blockers" if case in BLOCKED else "nothing to install"):
         plan_of(case)
+
+
+def test_the_runbook_says_when_all_memory_is_replaced():
+    sentence = "Remove all fitted memory modules first."
+    assert [sentence in files_of(case)["runbook.md"] for case in ("ceph-new-memory", "ceph-drives")] == [True, False]
+
+
+def test_the_runbook_names_and_removes_a_server_that_cannot_run_any_vm():
+    assert "retires 1 server of this cluster (1 × small, 4 cores, 8 GiB)" in files_of("ceph-useless-node")["runbook.md"]
+    assert "pvecm delnode" in commands("ceph-useless-node")
+    assert "pvecm delnode" not in commands("ceph-drives")

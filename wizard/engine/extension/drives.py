@@ -35,7 +35,7 @@ def drive_upgrades(plan: ExtensionPlan, limit: int, *, upgrade_existing: bool) -
     """
     demand, storage = _demand_with_headroom(plan), plan.cluster.shape.storage
     needs_local_drives = storage is StorageKind.ZFS and any(not group.pools for group in plan.new)
-    if _storage_suffices(plan, demand if adds_storage(plan) else plan.context.demand) and not needs_local_drives:
+    if _storage_suffices(plan, demand if _adds_storage(plan) else plan.context.demand) and not needs_local_drives:
         return [plan]
     if storage is StorageKind.EXTERNAL and plan.hardware.array is None:
         return []
@@ -68,16 +68,16 @@ def _demand_with_headroom(plan: ExtensionPlan) -> Demand:
     return replace(demand, disk_bytes=limits.with_storage_headroom(demand.disk_bytes), flash=flash)
 
 
-def adds_storage(plan: ExtensionPlan) -> bool:
+def _adds_storage(plan: ExtensionPlan) -> bool:
     """Return whether a plan buys nodes or data drives."""
-    machines = filter(None, (*plan.kept, plan.hardware.array))
-    drives = (drives for machine in machines for pool in machine.pools for drives in pool.drives)
-    return bool(plan.new) or not all(component.owned for component in drives)
+    array = plan.hardware.array
+    pools = (*(pool for group in plan.kept for pool in group.pools), *(array.pools if array else ()))
+    return bool(plan.new) or not all(drives.owned for pool in pools for drives in pool.drives)
 
 
 def keeps_storage_headroom(plan: ExtensionPlan) -> bool:
     """Return whether a plan has the storage headroom of its limits, or buys nothing that should provide it."""
-    pools = pool_capacities(plan.cluster, plan.context) if adds_storage(plan) else None
+    pools = pool_capacities(plan.cluster, plan.context) if _adds_storage(plan) else None
     return pools is None or not pools.shortfall(_demand_with_headroom(plan))
 
 

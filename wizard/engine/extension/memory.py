@@ -123,10 +123,11 @@ def own_module_count(server: Server, rules: Rulebook) -> int:
         return server.memory_modules
     sockets = server.sockets or ASSUMED_SOCKETS
     per_socket = Fraction(server.memory, sockets * max(1, rules.whole("existing.fitted_module")))
-    while per_socket > max(1, rules("existing.fitted_modules_maximum")):
+    most = max(1, rules.whole("existing.fitted_modules_maximum"))
+    while per_socket > most:
         per_socket /= 2
     for count in (per_socket, 2 * per_socket, 2 * 2 * per_socket):
-        if count <= rules("existing.fitted_modules_maximum") and is_supported_population(count, 1, rules):
+        if count <= most and is_supported_population(count, 1, rules):
             return int(count) * sockets
     return max(1, round(per_socket)) * sockets
 
