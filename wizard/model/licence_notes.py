@@ -54,7 +54,9 @@ def licence_note(design: Design, format_money: MoneyFormatter, *, with_methods: 
     if note is None:
         return None
     methods = windows_method_note(design, format_money) if with_methods else None
-    return join_texts(filter(None, (note, methods, LICENCE_CAVEAT)), " ")
+    is_per_vm = design.windows_licensing is not None and design.windows_licensing.method != "per-host"
+    condition = Text("Licensing per VM needs Software Assurance, also for the CALs.") if is_per_vm else None
+    return join_texts(filter(None, (note, methods, LICENCE_CAVEAT, condition)), " ")
 
 
 def _has_licence_items(design: Design) -> bool:

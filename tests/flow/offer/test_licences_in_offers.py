@@ -45,6 +45,7 @@ def test_licences_add_to_the_total_only_as_items():
         ("11.0020", 40, "year"),
     ]
     caveat = " The licence desk confirms the count; client access licences (CALs) are extra."
+    caveat += " Licensing per VM needs Software Assurance, also for the CALs."
     per_host = beside.sized.windows_licensing.per_host_net
     assert str(licence_note(beside.sized, str)) == (
         f"Plus an estimated {COST} for Microsoft licences. Windows Server is licensed per VM for {COST}; per host, it "
