@@ -72,7 +72,7 @@ def test_text_describes_the_selected_design(design):
     (osds,) = (drive for drive in node["drives"] if drive["use"] == "osd")
     for phrase in (
         f"{node['count']} nodes, each with {node['cores']} cores, {format_value(node['memory_bytes'])} of memory",
-        f"{osds['count']} SATA OSDs of {format_value(osds['bytes'])} ({osds['bytes'] / 10**12:.2f} TB)",
+        f"{osds['count']} NVMe OSDs of {format_value(osds['bytes'])} ({osds['bytes'] / 10**12:.2f} TB)",
         f"{compute['cores_after_failure']} cores remain for the {compute['cores_needed']} needed",
         f"{format_value(compute['memory_after_failure_bytes'])} for the {format_value(compute['memory_needed_bytes'])}",
         f"Memory is then {100 * compute['memory_needed_bytes'] / compute['memory_after_failure_bytes']:.0f} % full",

@@ -161,6 +161,7 @@ class Assessment:
     max_core_fill: Exact = Fraction(1)
     """The standard's highest share of the cores in use at the end of the planning period, after the planned failure."""
     max_memory_fill: Exact = Fraction(1)
+    max_storage_fill: Exact = Fraction(1)
     budget_relaxation: BudgetRelaxation | None = None
     """How the budget changed the recommendation; null if the design within the standard fits it."""
     configured: Annotated[Design | None, Field(exclude=True)] = None

@@ -132,7 +132,9 @@ class LoadCard(Card):
             button.setVisible(key in shown)
             if key in shown:
                 format_value = formatter.number if key == "cores" else formatter.size
-                button.show_load(shown[key], (1 + rate) ** years, limits.get(key, Fraction(1)), format_value)
+                button.show_load(
+                    shown[key], (1 + rate) ** years, limits.get(key, assessment.max_storage_fill), format_value
+                )
         values = [self.buttons[key].value for key in shown]
         width = max(value.fontMetrics().horizontalAdvance(value.text()) for value in values) + _VALUE_MARGIN
         for value in values:
