@@ -28,7 +28,7 @@ from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.edits.reductions import with_sold_hardware
 from wizard.engine.evaluation.deviations import subscription_level
 from wizard.engine.evaluation.evaluate import evaluate
-from wizard.engine.revisions.earlier_rules import inputs_of_last_revision
+from wizard.engine.revisions.earlier_rules import inputs_of_last_revision, predates_locations
 from wizard.engine.revisions.fingerprint import fingerprint, project_vm_aliases
 from wizard.engine.revisions.sent import with_sent_hardware
 from wizard.engine.search.budget import propose_within_budget
@@ -58,6 +58,8 @@ from wizard.model.topology import Topology
 if TYPE_CHECKING:
     from wizard.engine.existing.owned import ExistingInputs
     from wizard.model.hardware import Hardware
+
+_UPGRADES_RULE = "existing.supported_upgrades"
 
 
 def assess(
@@ -102,6 +104,8 @@ def assess(
     """
     if (sent := stored_assessment(project)) is not None:
         return sent
+    if (kept := revision_with_kept_hardware(project)) is not None and predates_locations(kept):
+        rulebook = rulebook.with_values({_UPGRADES_RULE: 0})  # so that the search finds the extension that was sold
     proposer = proposer_for(project, catalogue, rulebook, on, total)
     rules, prices, priced = proposer.rules, proposer.prices, proposer.catalogue
     _validate_project(project, (catalogue.currency, prices.offer_currency))
@@ -143,7 +147,10 @@ def assess(
         unpriced_kinds=tuple(unpriced_parts),
         unpriced_parts=unpriced_parts,
         configured=_fixed_design(project, sized, existing, context, prices),
-        rules_changed=(*_describe_rule_overrides(rules), *_describe_retired_rules(project)),
+        rules_changed=(
+            *(one for one in _describe_rule_overrides(rules) if one.key != _UPGRADES_RULE or one.key in project.rules),
+            *_describe_retired_rules(project),
+        ),
         fingerprint=fingerprint(project, catalogue, rules),
         vm_aliases=project_vm_aliases(project),
     )
@@ -153,7 +160,7 @@ def assess(
         asked = asked.model_copy(update={"offer": asked.offer.model_copy(update={"mode": "indication"})})
         return assess(asked, sold_parts, earlier_rules, on, total, hardware)
 
-    if revision_with_kept_hardware(project) is None:
+    if kept is None:
         assessment = with_sold_hardware(assessment, context, prices)
     else:
         assessment = with_sent_hardware(assessment, project, context, prices, resize)

@@ -231,3 +231,11 @@ def test_each_site_judges_its_servers_by_its_own_vms():
     result = existing_assessment(servers, *guests, there=CEPH, sites=sites)
     assert (result.verdict, {kept.site for kept in result.extension.kept}) == ("extend", {"Wien", "Linz"})
     assert "Graz: 1 server has too little memory" in texts_of(result.extension)
+
+
+def test_the_rules_that_rebuild_an_extension_of_an_earlier_release_only_add_up_capacity():
+    options = {"there": CEPH, "rules": {"existing.supported_upgrades": 0}, **ECONOMY}
+    extension = existing_assessment([r6615()], vm_group(52, vcpus=1, disk=40), **options).extension
+    assert purchased_quantities(extension) == {"ram-rdimm-32": 3}
+    assert UNSUPPORTED_MEMORY in texts_of(extension)
+    assert "retired" not in texts_of(existing_assessment([TINY], LARGE_VMS, **options))

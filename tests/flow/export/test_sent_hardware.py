@@ -151,6 +151,7 @@ def test_extension_sent_by_an_earlier_release_gets_no_reinstallation_until_it_is
     assert (offer.revision, str(offer.title)) == ("A", "Add 12 memory modules")
     assert (offer.total_net, positions_of(offer)) == (project.revisions[0].total_net, sent_positions_of(project))
     assert not any(reinstallation_signs(offer))
+    assert offer.assessment.rules_changed == ()
     assert all(reinstallation_signs(offer_of(with_next_revision(project, "size-again"))))
 
 

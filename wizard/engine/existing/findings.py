@@ -10,7 +10,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.existing.conditions import verdict_conditions
 from wizard.engine.extension.inventory import server_of_group
 from wizard.engine.extension.memory import DEFAULT_MEMORY_TYPE, has_supported_memory, own_module_count
-from wizard.engine.extension.plan import ExtensionPlan, has_added_memory, has_additions
+from wizard.engine.extension.plan import SUPPORTED_UPGRADES_RULE, ExtensionPlan, has_added_memory, has_additions
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.findings import CONVERSION_WORK_MISSING
@@ -100,7 +100,8 @@ def check_upgrade_prerequisites(plan: ExtensionPlan) -> Iterator[Finding]:
 
 def _check_fitted_memory(groups: Sequence[NodeGroup], context: Context) -> Iterator[Finding]:
     upgraded = [(group, group.server) for group in groups if group.server and has_added_memory(group)]
-    if unknown := [server for _, server in upgraded if server.memory_modules is None]:
+    unknown = [server for _, server in upgraded if server.memory_modules is None]
+    if unknown and context.rules(SUPPORTED_UPGRADES_RULE):
         counts = dict.fromkeys((own_module_count(server, context.rules), server.memory) for server in unknown)
         assumed = (Text("{size:size} in {n:module|modules}", size=size, n=count) for count, size in counts)
         text = Text(
@@ -113,7 +114,7 @@ def _check_fitted_memory(groups: Sequence[NodeGroup], context: Context) -> Itera
             "The memory of {n:server|servers} would mix module sizes or have a number of modules that manufacturers "
             "do not support."
         )
-        yield context.finding(Level.WARNING, "host.module_step", text.filled(n=unsupported))
+        yield context.seller_warning("host.module_step", text.filled(n=unsupported))
     if replaced := sum(group.count for group, _ in upgraded if group.replaces_memory):
         text = Text("All memory modules of {n:server|servers} are replaced, so that they have one size.", n=replaced)
         yield context.finding(Level.ADVICE, "host.module_step", text)

@@ -15,6 +15,7 @@ from wizard.engine.demand.requests import ClusterRequest, OwnedServers, answers_
 from wizard.engine.demand.sites import joinable_rooms
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.existing.unfit import is_unfit
+from wizard.engine.extension.plan import SUPPORTED_UPGRADES_RULE
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.topologies import fleet_exclusion_reason, fleet_layouts
@@ -146,7 +147,7 @@ def _without_unfit(stated: Existing, request: ClusterRequest, inputs: ExistingIn
     nodes = [server for server in stated.servers if server.site not in witnesses]
     unfit = tuple(
         server
-        for server in (() if inputs.keeps_unfit else nodes)
+        for server in (nodes if context.rules(SUPPORTED_UPGRADES_RULE) and not inputs.keeps_unfit else ())
         if is_unfit(inputs.hardware.completed(server), request.answers.groups, context.rules)
     )
     is_all = bool(unfit) and len(unfit) == len(nodes)

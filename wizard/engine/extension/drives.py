@@ -12,7 +12,7 @@ from wizard.engine.compute.chassis import free_bays
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import Demand
 from wizard.engine.extension.inventory import largest_layout
-from wizard.engine.extension.plan import ExtensionPlan, free_slots
+from wizard.engine.extension.plan import SUPPORTED_UPGRADES_RULE, ExtensionPlan, free_slots
 from wizard.engine.storage.bays import with_controller
 from wizard.engine.storage.growth import grow_pool
 from wizard.engine.storage.options import is_allowed_by_pins, pinned_drive_kind
@@ -191,6 +191,9 @@ def _with_whole_groups(
     """
     (medium, drive), storage = choice, plan.cluster.shape.storage
     drives = (*(current.drives if current else ()), Drives(part=drive, count=added))
+    if not plan.context.rules(SUPPORTED_UPGRADES_RULE):
+        pool = largest_layout(storage, medium, drives, plan.context)
+        return pool if pool.groups else None
     is_rebuilt = plan.needs_rebuild or plan.existing.needs_reinstallation
     if storage is StorageKind.SINGLE and added > 1:
         return None

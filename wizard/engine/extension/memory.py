@@ -12,7 +12,7 @@ from typing import NamedTuple
 from wizard.engine.compute.memory import is_supported_population, larger_memory_sets
 from wizard.engine.compute.node_capacity import node_capacity
 from wizard.engine.demand.context import Context
-from wizard.engine.extension.plan import ExtensionPlan, free_slots
+from wizard.engine.extension.plan import SUPPORTED_UPGRADES_RULE, ExtensionPlan, free_slots
 from wizard.model.catalogue import MemoryModule
 from wizard.model.node_group import Modules, NodeGroup, total_count, with_added
 from wizard.model.rulebook import Rulebook
@@ -69,14 +69,23 @@ def _memory_kits(group: NodeGroup, context: Context) -> list[_Kit]:
         sets = larger_memory_sets(group, context.rules)
         return [_Kit(one.module, one.count - sets[0].count, one.bytes - sets[0].bytes) for one in sets[1:]]
     useful_kits: list[_Kit] = []
-    all_kits = _server_kits(group, group.server, context)
+    find_kits = _supported_kits if context.rules(SUPPORTED_UPGRADES_RULE) else _kits_for_free_slots
+    all_kits = find_kits(group, group.server, context)
     for kit in sorted(all_kits, key=lambda option: (option.cents, -option.gained_bytes, option.modules)):
         if not useful_kits or kit.gained_bytes > useful_kits[-1].gained_bytes:
             useful_kits.append(kit)
     return useful_kits
 
 
-def _server_kits(group: NodeGroup, server: Server, context: Context) -> Iterator[_Kit]:
+def _kits_for_free_slots(group: NodeGroup, server: Server, context: Context) -> Iterator[_Kit]:
+    """Yield any modules that fit the free slots, equally many per processor."""
+    rules, step = context.rules, server.sockets or ASSUMED_SOCKETS
+    free = min(free_slots(group, "free_memory_slots", rules), rules.whole("existing.modules_added"))
+    for module in _compatible_modules(server.memory_type or DEFAULT_MEMORY_TYPE, None, context):
+        yield from (_Kit(module, count, count * module.size) for count in range(step, free + 1, step))
+
+
+def _supported_kits(group: NodeGroup, server: Server, context: Context) -> Iterator[_Kit]:
     """Yield the additions and replacements for an existing server. A replacement keeps most channels in use."""
     rules, installed = context.rules, group.memory_bytes
     fitted, size = _fitted_modules(group, rules)
