@@ -42,7 +42,7 @@ STANDARD_LABELS: dict[DesignStandard, Text] = {
 }
 
 STANDARD_SUMMARIES: dict[DesignStandard, Text] = {
-    "economy": Text("Every requirement met, with little headroom and entry-level parts."),
+    "economy": Text("The lowest price, with little headroom and entry-level parts."),
     "standard": Text("Headroom after a failure, and parts that suit the size of the workload."),
     "performance": Text("More headroom, NVMe, fast cores and the fastest networks."),
 }

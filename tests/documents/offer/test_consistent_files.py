@@ -72,11 +72,11 @@ def test_workbook_prints_at_seven_points_or_more(name: str) -> None:
 
 def test_fleet_prerequisites_are_per_site() -> None:
     offer = example_offer("fleet")
-    space, power, ports = prerequisites(offer)["Branch 1, Branch 2 and 4 more"]
+    space, power, ports = prerequisites(offer)["Branch 1, Branch 2 and 4 more, each"]
     branch = offer.design.per_site[1].design
     assert space.startswith(f"{branch.power.rack_units} rack unit")
     assert power.startswith(f"{branch.power.maximum_watts} W")
-    assert ports.startswith(f"{len(branch.cabling)} × ")
+    assert ports.startswith(f"{len(branch.cabling) + 1} × 1 Gbit/s (1 for remote management)")
 
 
 def test_stretch_cluster_states_each_site_and_the_figures_of_its_links() -> None:
@@ -84,7 +84,7 @@ def test_stretch_cluster_states_each_site_and_the_figures_of_its_links() -> None
     rows, link = prerequisites(offer), offer.project.site_links[0]
     assert "Linz" in rows
     assert "Space in the rack" not in rows
-    assert rows["Link Vienna – Graz"][0].startswith(f"{link.gbps} Gbit/s, round trip up to")
+    assert f"Planned with: {link.gbps} Gbit/s, round trip up to" in rows["Link Graz – Vienna"][0]
 
 
 def test_rack_failure_needs_several_racks() -> None:

@@ -341,22 +341,25 @@ def _merge_into(site: DiagramSite, other: DiagramSite) -> None:
     site.devices.sort(key=lambda device: not device.is_machine)
 
 
+_ROLES_OF_COLLAPSED_KINDS = {"node": "compute", "extra": "backup"}
+"""Of the machines without VMs, a location has several identical ones only for backups."""
+
+
 def collapse_identical_nodes(site: DiagramSite, formatter: Formatter) -> DiagramSite:
-    """Return a copy of a site in which one node represents each run of identical nodes."""
+    """Return a copy of a site in which one machine represents each run of identical nodes or backup servers."""
     representatives: dict[DiagramDevice, DiagramDevice] = {}
     last: DiagramDevice | None = None
     for device in site.devices:
-        if last is None or device.kind != "node" or (last.parts, last.units) != (device.parts, device.units):
-            last = replace(device) if device.kind == "node" else None
+        if last is None or (last.kind, last.parts, last.units) != (device.kind, device.parts, device.units):
+            last = replace(device) if device.kind in _ROLES_OF_COLLAPSED_KINDS else None
         representatives[device] = last or device
     for device, representative in representatives.items():
         if representative is not device and device.keys != representative.keys:
             representative.multiplicity += 1
     for representative in representatives.values():
         if representative.multiplicity > 1:
-            representative.title = formatter.render(
-                Text("{n} × {role}", n=representative.multiplicity, role=formatter.label_for(ROLE_LABELS, "compute"))
-            )
+            role = formatter.label_for(ROLE_LABELS, _ROLES_OF_COLLAPSED_KINDS[representative.kind])
+            representative.title = formatter.render(Text("{n} × {role}", n=representative.multiplicity, role=role))
     wires = dict.fromkeys(
         Wire(representatives[wire.start], representatives[wire.end], wire.network, wire.count, wire.gbps)
         for wire in site.wires

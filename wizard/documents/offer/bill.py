@@ -113,6 +113,8 @@ def grouped_branches_notice(source: DocumentSource) -> Iterator[str]:
 def _quantity_per_site(source: DocumentSource, line: OfferLine) -> str:
     if line.location_count == 1 or line.unit != "piece" or not line.priced or line.quantity % line.location_count:
         return ""
+    if source.edition == "short" and not line.article.machine:
+        return ""
     return source.formatter.render(Text("{n:number} at each site", n=line.quantity / line.location_count))
 
 

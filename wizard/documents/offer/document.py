@@ -42,7 +42,7 @@ from wizard.documents.offer.parties import build_opening
 from wizard.documents.offer.price import changes_chapter, price_chapters
 from wizard.documents.offer.request import requirements_chapter
 from wizard.documents.offer.running_costs import running_cost_chapters
-from wizard.documents.offer.same_sites import with_equal_branches_merged
+from wizard.documents.offer.same_sites import with_equal_sites_merged
 from wizard.documents.offer.scope import scope_chapter
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.technical_data import technical_data_chapter
@@ -120,7 +120,7 @@ def offer_document(
     """Return an offer document in ``language`` with the branding's texts; ``measure`` fits the drawings."""
     source = offer_source(offer, language, measure, edition)
     formatter = replace(source.formatter, whole_estimates=can_omit_cents(source.offer))
-    printed = with_equal_branches_merged(source.offer, formatter)
+    printed = with_equal_sites_merged(source.offer, formatter, is_short=edition == "short")
     source = replace(source, offer=printed, formatter=formatter, merge_identical_sites=True, chapters=chapters)
     render = source.formatter.render
     title = truncate_line(offer.project.title, MAX_NAME_LENGTH) or render(default_title(source))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Any, TypeVar
 
@@ -18,6 +18,7 @@ from wizard.model.text import Text
 
 MIN_BRANCHES_TO_MERGE = 3
 """From this count on, separately listed branches share their rows."""
+_MIN_ROOMS_TO_MERGE = 2
 _COST_TOTALS = ("quantity", "cost_net", "net", "margin_net", "paid_net")
 _Line = TypeVar("_Line", OfferLine, LineCost)
 
@@ -47,29 +48,42 @@ def find_representative_sites(design: Design) -> dict[int, int]:
     return representatives
 
 
-def with_equal_branches_merged(offer: Offer, formatter: Formatter) -> Offer:
+def with_equal_sites_merged(offer: Offer, formatter: Formatter, *, is_short: bool) -> Offer:
     """Return the offer with the items of many identical branches as those of the first, with their total quantity.
 
-    The ``location`` of such items is a text that names the branches.
+    The ``location`` of such items is a text that names the branches. The short offer does the same for other locations
+    with identical items under one heading, and lists each subscription once.
     """
-    groups = _equal_branches(offer)
-    if not groups:
+    roles = {location.name: location.role for location in offer.design.locations}
+    located = [line for line in offer.lines if line.location is not None and line.location in roles]
+    if not located or any(line.kind == "subtotal" for line in offer.lines):
         return offer
-    merged: dict[str, OfferLine] = {}
-    costs = {cost.position: cost for cost in (offer.costing.lines if offer.costing else ())}
-    omitted: set[str] = set()
+    keys = [line for line in located if is_short and line.group == "subscriptions"]
+    located = [line for line in located if not (is_short and line.group == "subscriptions")]
+    groups = _equal_sites([line for line in located if roles[line.location] == "branch"], offer, MIN_BRANCHES_TO_MERGE)
+    for heading in offer.groups if is_short else ():
+        others = [line for line in located if line.group == heading.key and roles[line.location] != "branch"]
+        groups += _equal_sites(others, offer, _MIN_ROOMS_TO_MERGE)
+    rows: list[tuple[Sequence[OfferLine], str | None, int]] = [(lines, None, 1) for lines in _equal_items(keys, offer)]
     for branches in groups:
         sites = sum(lines[0].location_count for lines in branches.values())
         names = abbreviate_names([location_name(name, formatter) for name in branches])
         title = formatter.render(Text("{n:site|sites}: {sites}", n=sites, sites=names))
-        for first, *others in zip(*branches.values(), strict=True):
-            merged[first.position] = replace(
-                _summed(first, others, "quantity", "net"), location=title, location_count=sites
-            )
-            omitted.update(line.position for line in others)
-            if first.position in costs:
-                rest = [costs[line.position] for line in others]
-                costs[first.position] = _summed(costs[first.position], rest, *_COST_TOTALS)
+        rows += ((lines, title, sites) for lines in zip(*branches.values(), strict=True))
+    return _with_rows_merged(offer, rows) if rows else offer
+
+
+def _with_rows_merged(offer: Offer, rows: Sequence[tuple[Sequence[OfferLine], str | None, int]]) -> Offer:
+    """Replace each set of lines by their sum, with a location and the number of sites that it stands for."""
+    merged: dict[str, OfferLine] = {}
+    costs = {cost.position: cost for cost in (offer.costing.lines if offer.costing else ())}
+    omitted: set[str] = set()
+    for (first, *others), title, sites in rows:
+        merged[first.position] = replace(_summed(first, others, "quantity", "net"), location=title, location_count=sites)
+        omitted.update(line.position for line in others)
+        if first.position in costs:
+            rest = [costs[line.position] for line in others]
+            costs[first.position] = _summed(costs[first.position], rest, *_COST_TOTALS)
     bill = tuple(
         replace(group, lines=tuple(merged.get(one.position, one) for one in group.lines if one.position not in omitted))
         for group in offer.groups
@@ -78,30 +92,39 @@ def with_equal_branches_merged(offer: Offer, formatter: Formatter) -> Offer:
     return replace(offer, groups=bill, costing=offer.costing and replace(offer.costing, lines=kept_costs))
 
 
-def _equal_branches(offer: Offer) -> list[dict[str, list[OfferLine]]]:
-    """Return the lines of each set of branches whose items differ in nothing but location, key and number."""
-    names = {location.name for location in offer.design.locations if location.role == "branch"}
-    lines = offer.lines
-    if len(names) < MIN_BRANCHES_TO_MERGE or any(line.kind == "subtotal" for line in lines):
+def _equal_sites(candidates: Sequence[OfferLine], offer: Offer, least: int) -> list[dict[str, list[OfferLine]]]:
+    """Return the lines of each set of locations whose items differ in nothing but location, key and number."""
+    if len({line.location for line in candidates}) < least:
         return []
-    replaced = {position for line in lines for position in line.bases}
-    purchase = {cost.position: cost.purchase_net for cost in (offer.costing.lines if offer.costing else ())}
-    by_location: dict[str, list[OfferLine]] = {}
-    for line in lines:
-        if line.location is not None and line.location in names:
-            by_location.setdefault(line.location, []).append(line)
+    identity, by_location = _item_identities(candidates, offer), dict[str, list[OfferLine]]()
+    for line in candidates:
+        by_location.setdefault(line.location or "", []).append(line)
     groups: dict[object, dict[str, list[OfferLine]]] = {}
     for name, own in by_location.items():
-        if all(line.counted and line.position not in replaced for line in own):
-            items = tuple(
-                (
-                    replace(line, position="", key=base_key(line.key), location=None, inherited=None),
-                    purchase.get(line.position),
-                )
-                for line in own
-            )
-            groups.setdefault(items, {})[name] = own
-    return [branches for branches in groups.values() if len(branches) >= MIN_BRANCHES_TO_MERGE]
+        items = tuple((identity[line.position], line.quantity, line.location_count) for line in own)
+        groups.setdefault(items, {})[name] = own
+    return [branches for branches in groups.values() if len(branches) >= least]
+
+
+def _equal_items(candidates: Sequence[OfferLine], offer: Offer) -> Iterable[list[OfferLine]]:
+    """Return the sets of lines that sell the same item on the same terms."""
+    identity, items = _item_identities(candidates, offer), dict[object, list[OfferLine]]()
+    for line in candidates:
+        items.setdefault(identity[line.position], []).append(line)
+    return items.values()
+
+
+def _item_identities(lines: Iterable[OfferLine], offer: Offer) -> dict[str, object]:
+    """Return by position what lines must share to be merged. An option, or a line with an alternative, never is."""
+    replaced = {position for line in offer.lines for position in line.bases}
+    purchase = {cost.position: cost.purchase_net for cost in (offer.costing.lines if offer.costing else ())}
+    blank: dict[str, Any] = dict.fromkeys(("position", "location", "location_count", "inherited", "quantity", "net"))
+    return {
+        line.position: (replace(line, key=base_key(line.key), **blank), purchase.get(line.position))
+        if line.counted and line.position not in replaced
+        else line.position
+        for line in lines
+    }
 
 
 def _summed(first: _Line, others: Sequence[_Line], *fields: str) -> _Line:

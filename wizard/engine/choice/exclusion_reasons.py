@@ -13,7 +13,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.storage.options import find_storage_options, required_storage_bytes
 from wizard.engine.storage.pools import max_platform_bays
 from wizard.engine.storage.rebuild import rebuild_time_reason
-from wizard.engine.topologies.restart import ha_restart_minutes
+from wizard.engine.topologies.restart import restart_minutes
 from wizard.engine.topologies.spec import Shape
 from wizard.model.assessment import Reason
 from wizard.model.text import Text, VmNames
@@ -22,7 +22,7 @@ from wizard.model.units import ceil_exact, floor_exact
 
 def slow_restart_reason(shapes: Sequence[Shape], context: Context) -> Reason:
     """Return the reason, with the shortest restart time, when no node count restarts the guests in time."""
-    quickest = min(ha_restart_minutes(shape, context).value(context.rules) for shape in shapes)
+    quickest = min(restart_minutes(shape, context).value(context.rules) for shape in shapes)
     return context.reason(
         "recovery.release_s",
         Text(
