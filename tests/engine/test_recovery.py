@@ -123,6 +123,7 @@ BRANCH = {
 }
 BRANCH_LINK = {"site_links": [{"between": ["Wien", "Graz"], "gbps": 0.1}]}
 
+MANUAL_FROM_REPLICA = "An administrator, who must be on call, starts the VMs on another node; changes since the last replication are lost."
 OUTCOMES = [
     # A release after 120 s, 60 s more for a lost HA master, rounds of 30 s, a start of 20 s: 230 s
     ("hci-ceph", {}, 0, 4, "HA restarts the VMs; no written data is lost."),
@@ -165,6 +166,14 @@ OUTCOMES = [
         None,
         "The server is repaired, then restored with Veeam, whose schedule and speed are unknown.",
     ),
+    # An hour until the first VM starts, and a minute for each of a node's four
+    (
+        "hci-ceph",
+        {"availability": {"ha": False, "rto_minutes": 240}, "preferences": {"nodes_per_site": 3}},
+        0,
+        64,
+        "An administrator, who must be on call, starts the VMs on another node; no written data is lost.",
+    ),
     # Ten guests of 100 GiB, written onto one mirror of 520 MB/s: 34.4 min after the repair
     (
         "single-zfs",
@@ -203,8 +212,13 @@ def test_replication_loses_its_interval_and_the_time_of_a_run():
     assert str(result.text) == "HA restarts the VMs; changes since the last replication are lost."
 
 
+def test_a_manual_restart_from_replicas_loses_the_last_changes():
+    result = design_for("two-node-replicated", {"availability": {"ha": False, "rto_minutes": 240}}).recovery
+    assert (result.rto_minutes, str(result.text)) == (65, MANUAL_FROM_REPLICA)
+
+
 def test_every_recovery_text_has_a_test_case():
-    covered = [sentence for *_, sentence in OUTCOMES]
+    covered = [MANUAL_FROM_REPLICA, *(sentence for *_, sentence in OUTCOMES)]
     assert (
         uncovered_templates(
             sentence_templates(recovery),

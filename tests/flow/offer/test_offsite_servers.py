@@ -16,6 +16,7 @@ from wizard.flow.offer import positions
 from wizard.flow.results.drill import build_drill
 from wizard.model.answers import with_answer
 from wizard.model.project import Project
+from wizard.model.shares import base_key
 from wizard.model.text import ENGLISH
 
 pytestmark = pytest.mark.slow
@@ -41,7 +42,9 @@ def test_one_server_holds_the_copies_of_two():
         (drives,) = build.servers.pools[0].drives
         sold = [line.quantity for line in design.bill if (line.part, line.location) == (drives.part.id, location)]
         assert sold == [drives.count * build.count]
-    assert sum(line.quantity for line in design.bill if line.part.startswith("pbs")) == 3
+    subscriptions = [line for line in design.bill if line.part.startswith("pbs")]
+    assert [line.quantity for line in subscriptions] == [2, 1]
+    assert len({base_key(line.key) for line in design.bill}) == len({(line.group, line.part) for line in design.bill})
     facts = {fact.label: fact.value for fact in backup_server_facts(design.backup, offer_source(offer, ENGLISH))}
     assert facts["Off-site servers"] == "1, sized to hold the copy"
 
@@ -112,7 +115,7 @@ def test_delivered_off_site_servers_grow_with_the_backups():
     project = with_answer(project, "workload.groups.0.disk", "7 TB")
     existing = project.existing.model_copy(update={"configuration": delivered, "keep_nodes": True})
     design = SIZER.size(project.model_copy(update={"existing": existing}), DAY).chosen
-    offsite = design.configuration.backup.offsite.servers
-    assert offsite.owned
-    assert offsite.pools[0].drive_count > delivered.backup.offsite.servers.pools[0].drive_count
+    offsite, before = design.backup.offsite_servers, offer_for(large_project()).design.backup.offsite_servers
+    assert design.configuration.backup.offsite.servers.owned
+    assert offsite.count * offsite.usable_bytes > before.usable_bytes
     assert not design.blockers

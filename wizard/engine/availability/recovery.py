@@ -170,8 +170,12 @@ def _manual_recovery(shape: Shape, context: Context, ledger: Ledger) -> Recovery
     minutes = ledger.record_amount("recovery.rto_minutes", title, restart_minutes(shape, context), "minutes")
     loss, parts = _node_data_loss(shape, context, ledger)
     restart = RecoveryPart("rto", Text("Manual restart on another node"), Fraction(minutes * SECONDS_PER_MINUTE))
-    lost = Text("Changes since the last replication are lost.") if parts else Text("No written data is lost.")
-    text = Text("An administrator, who must be on call, starts the VMs manually on another node. {lost}", lost=lost)
+    text = Text("An administrator, who must be on call, starts the VMs on another node; no written data is lost.")
+    if shape.storage is StorageKind.ZFS:
+        text = Text(
+            "An administrator, who must be on call, starts the VMs on another node; changes since the last "
+            "replication are lost."
+        )
     return Recovery(loss, minutes, False, text, (*parts, restart), manual_restart=True)
 
 

@@ -64,6 +64,7 @@ def _missed_bays(
         yield "bays", text.filled(n=pool.drive_count, most=most)
     if limits.free_bays and servers.chassis is not None:
         taken = reserved if removable is not None and removable.form == drive.form else 0
-        if (free := max(0, free_bays(servers.chassis.part, servers, drive) - taken)) < limits.free_bays:
+        free = max(0, free_bays(servers.chassis.part, servers, drive, taken + limits.free_bays) - taken)
+        if free < limits.free_bays:
             text = Text("A backup server has {n:free bay|free bays}; the standard asks for {least}.")
             yield "bays", text.filled(n=free, least=limits.free_bays)

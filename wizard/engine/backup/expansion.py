@@ -62,8 +62,10 @@ def _expand_servers(servers: NodeGroup, stored_bytes: int, context: Context) -> 
         grown = grown.model_copy(update={"special": with_added(pool.special, more_mirrors)})
     servers = with_controller(servers.changed(pools=(grown,)), StorageKind.ZFS, context.catalogue)
     sets, memory = larger_memory_sets(servers, rules), backup_server_memory(after).value(rules)
-    modules = next((option.count - sets[0].count for option in sets if option.bytes >= memory), 0)
-    return servers.changed(memory=with_added(servers.memory, modules))
+    if servers.memory_bytes >= memory:
+        return servers
+    modules = next((option.count - sets[0].count for option in sets if option.bytes >= memory), None)
+    return None if modules is None else servers.changed(memory=with_added(servers.memory, modules))
 
 
 def _with_media(backup: BackupConfiguration, per_server: int, stored: int, context: Context) -> BackupConfiguration:

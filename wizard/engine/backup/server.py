@@ -147,13 +147,17 @@ def cheapest_backup_server(
     for variant in search_cache.backup_variants if candidates else ():
         if variant.min_cents + boot_cents + min_pool_cents >= max_cents:
             break
+        left, bays = max_cents - variant.min_cents - boot_cents, variant.bay_counts
+        fitting = [pools for pools in candidates if pools.min_cents < left and pools.min_drives <= bays[pools.bay_kind]]
+        if not fitting:
+            continue
         processor = next((cpu for cpu in variant.cpus if cpu.cores * variant.sockets >= cores), None)
         memory = next((memory_set for memory_set in variant.memories if memory_set.bytes >= min_memory), None)
         network = wiring.cheapest_cabling(variant.pcie_slots, variant.ocp_slots)
         if processor is None or memory is None or network is None or _lacks_removable_bays(media, variant):
             continue
         min_cents = variant.cents + processor.cents * variant.sockets + memory.cents + network.cents + boot_cents
-        for pools in candidates:
+        for pools in fitting:
             for store in pools.datastores(variant, max_cents - min_cents):
                 if server := build_backup_server(store, variant, processor, media, wiring, context, max_cents):
                     best, max_cents = server, server.cents
@@ -174,19 +178,21 @@ class _PoolsOfDrive:
 
     def __init__(self, drive: Drive, need: _DatastoreNeed, search_cache: SearchCache) -> None:
         self._drive, self._need, self._context = drive, need, search_cache.context
-        bays = search_cache.max_backup_bays[drive.form, drive.interface] - need.limits.free_bays
+        self.bay_kind = (drive.form, drive.interface)
+        bays = search_cache.max_backup_bays[self.bay_kind] - need.limits.free_bays
         self._max_bays = min(bays, need.limits.max_drives_of(drive) or bays)
-        # A pool holds less than its raw size, which rules out most drives at once.
-        self._min_drives = -(-need.pool_bytes // drive.bytes)
-        self.may_fit = self._min_drives <= self._max_bays
-        self.min_cents = self._min_drives * drive.cents
+        # A pool holds less than its raw size and has a redundant drive, which rules out most drives at once.
+        self._min_data_drives = -(-need.pool_bytes // drive.bytes)
+        self.min_drives = self._min_data_drives + 1
+        self.may_fit = self.min_drives <= self._max_bays
+        self.min_cents = self.min_drives * drive.cents
 
     @cached_property
     def _layouts(self) -> list[tuple[str, int, int]]:
         """Each layout with its width and its number of groups."""
         need, rules, layouts = self._need, self._context.rules, []
         for layout, width in datastore_layouts(rules):
-            if width * -(-self._min_drives // zfs_data_drives(layout, width)) <= self._max_bays:
+            if width * -(-self._min_data_drives // zfs_data_drives(layout, width)) <= self._max_bays:
                 most = self._max_bays // width
                 if groups := min_drive_groups(need.pool_bytes, self._drive, layout, width, most, need.read_rate, rules):
                     layouts.append((layout, width, groups))
@@ -196,7 +202,7 @@ class _PoolsOfDrive:
         """Yield the datastores that fit a platform and cost less than ``max_cents``."""
         drive, context = self._drive, self._context
         bays = variant.bays_for(drive) - self._need.media.occupied_bays(drive) - self._need.limits.free_bays
-        if self.min_cents >= max_cents or self._min_drives > bays:
+        if self.min_cents >= max_cents or self.min_drives > bays:
             return
         for layout, width, groups in self._layouts:
             if width * groups > bays or width * groups * drive.cents >= max_cents:

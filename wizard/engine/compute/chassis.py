@@ -90,10 +90,10 @@ def _count_matching_bays(platform: Platform, kinds: tuple[BayKind, ...], trays: 
     )
 
 
-def free_bays(platform: Platform, group: NodeGroup, drive: Drive) -> int:
-    """Return how many more of these drives a machine has bays for."""
+def free_bays(platform: Platform, group: NodeGroup, drive: Drive, most: int | None = None) -> int:
+    """Return how many more of these drives a machine has bays for, counting no further than ``most``."""
     bays, kind, free = occupied_bays(group), bay_kind_of(drive), 0
-    while find_bay_shortage(platform, {**bays, kind: bays[kind] + free + 1}) is None:
+    while free != most and find_bay_shortage(platform, {**bays, kind: bays[kind] + free + 1}) is None:
         free += 1
     return free
 

@@ -12,11 +12,10 @@ from wizard.model.project import Project, Revision
 from wizard.model.promised import RACK_UNITS_PATH
 from wizard.model.revisions import existing_as_sized
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import MB
 
 _EARLIER_PORT_RULES = {"network.existing_port_gbps_maximum": 1}
 _RULES_BEFORE_LOCATIONS = {
-    "backup.rate_restore_hdd": 400 * MB,
+    "backup.rate_restore_hdd": "400 MB",
     "offsite.interval_minimum": MINUTES_PER_DAY,
     **{
         f"standard.{name}.{standard}": value
