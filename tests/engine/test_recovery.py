@@ -123,7 +123,10 @@ BRANCH = {
 }
 BRANCH_LINK = {"site_links": [{"between": ["Wien", "Graz"], "gbps": 0.1}]}
 
-MANUAL_FROM_REPLICA = "An administrator, who must be on call, starts the VMs on another node; changes since the last replication are lost."
+MANUAL_FROM_REPLICA = (
+    "An administrator, who must be on call, starts the VMs on another node; "
+    "changes since the last replication are lost."
+)
 OUTCOMES = [
     # A release after 120 s, 60 s more for a lost HA master, rounds of 30 s, a start of 20 s: 230 s
     ("hci-ceph", {}, 0, 4, "HA restarts the VMs; no written data is lost."),

@@ -44,7 +44,7 @@ def test_one_server_holds_the_copies_of_two():
         assert sold == [drives.count * build.count]
     subscriptions = [line for line in design.bill if line.part.startswith("pbs")]
     assert [line.quantity for line in subscriptions] == [2, 1]
-    assert len({base_key(line.key) for line in design.bill}) == len({(line.group, line.part) for line in design.bill})
+    assert len({base_key(line.key) for line in subscriptions}) == 1
     facts = {fact.label: fact.value for fact in backup_server_facts(design.backup, offer_source(offer, ENGLISH))}
     assert facts["Off-site servers"] == "1, sized to hold the copy"
 

@@ -176,32 +176,37 @@ def _servers_within_bays(empty: BackupPlan, restore_rate: int, limits: Limits, c
 
     That rule adds no server to make up for pinned parts, or for a catalogue with only small drives.
     """
-    plan, loose = _cheapest_servers(empty, restore_rate, limits, cache), limits.with_rule("bays", NO_LIMITS)
-    if loose == limits or (plan is not None and plan.servers_per_location == 1):
-        return plan
-    full = _cheapest_servers(empty, restore_rate, loose, cache)
-    if plan is None or full is None or full.server is None or full.servers_per_location >= plan.servers_per_location:
+    most, loose = cache.context.rules.whole("backup.servers_of_a_place"), limits.with_rule("bays", NO_LIMITS)
+    plan = _cheapest_servers(empty, most, restore_rate, limits, cache)
+    fewer = most if plan is None else plan.servers_per_location - 1
+    full = _cheapest_servers(empty, fewer, restore_rate, loose, cache) if fewer and loose != limits else None
+    if plan is None or full is None or full.server is None:
         return plan or full
     answers = cache.context.answers
     is_restricted = answers.backup_platform or answers.backup_drive or limits.max_drives_of(full.server.store.drive)
     return full if is_restricted else plan
 
 
-def _cheapest_servers(empty: BackupPlan, restore_rate: int, limits: Limits, cache: SearchCache) -> BackupPlan | None:
-    """Return the cheapest plan whose servers restore at this total rate [bytes/s]."""
+def _cheapest_servers(
+    empty: BackupPlan, most: int, restore_rate: int, limits: Limits, cache: SearchCache
+) -> BackupPlan | None:
+    """Return the cheapest plan of at most ``most`` servers per location that restore at this total rate [bytes/s]."""
     context, rules = cache.context, cache.context.rules
     gbps = rules("backup.gbps")
     if not context.answers.backup.own_network:
         gbps = max(gbps, Fraction(context.answers.pins.vm_gbps or limits.vm_gbps))
-    fewest = max(1, ceil_exact(restore_rate / (gbps * GB / BITS_PER_BYTE * rules("backup.link_share"))))
+    link_rate = gbps * GB / BITS_PER_BYTE * rules("backup.link_share")
+    fastest = min(link_rate, max(rules("backup.rate_restore_flash"), rules("backup.rate_restore_hdd")))
     best: BackupPlan | None = None
-    for count in range(fewest, rules.whole("backup.servers_of_a_place") + 1):
+    for count in range(max(1, ceil_exact(restore_rate / fastest)), most + 1):
         max_cents = sys.maxsize if best is None else -(-best.cents // (count * empty.locations))
         if not cache.backup_variants or cache.backup_variants[0].min_cents >= max_cents:
             break
         plan = _with_server(replace(empty, servers_per_location=count), restore_rate, limits, max_cents, cache)
         if plan is not None and (best is None or plan.cents < best.cents):
             best = plan
+        elif best is not None and best.server is not None and best.server.store.drive.kind == "hdd":
+            break  # further servers pay off only while they allow cheaper drives
     return best
 
 
@@ -237,6 +242,7 @@ def _with_offsite_servers(plan: BackupPlan, restore_rate: int, limits: Limits, c
             plan.copied_bytes(fewer), cache, None, -(-rate // fewer), limits, max_cents
         ):
             best, count = server, fewer
+            break
     return replace(plan, offsite=BackupPlan(with_lan_ports(best, cache), 1, count, plan.stored, ()))
 
 

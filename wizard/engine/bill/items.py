@@ -284,16 +284,17 @@ def auxiliary_items(configuration: Configuration, plan: BackupPlan | None, conte
     if (backup := configuration.backup) is None or plan is None or plan.server is None:
         return
     purpose = Text("Backup server with {usable:size} of backup capacity", usable=plan.server.usable_bytes)
+    if (second := plan.second_location.server) is not None and second.usable_bytes != plan.server.usable_bytes:
+        purpose = Text("Backup server")  # a part with one purpose is one line, with one price for both locations
     machines = Counter((machine.location, machine.is_added) for machine in backup.machines())
     for is_added in (False, True) if any(build.added_servers for build in backup.builds) else (False,):
         hardware = unowned(backup) if is_added else backup
         for index in (index for index in range(backup.locations) if machines[index, is_added]):
-            servers, path, text = hardware.servers, _BACKUP_SERVERS, purpose
-            if index and hardware.offsite is not None and (server := plan.second_location.server) is not None:
+            servers, path = hardware.servers, _BACKUP_SERVERS
+            if index and hardware.offsite is not None:
                 servers, path = hardware.offsite.servers, _OFFSITE_SERVERS
-                text = purpose.filled(usable=server.usable_bytes)
             owner = _machine_owner(servers, {path: machines[index, is_added]}, backup_location(index, context))
-            yield from _machine_items("backup", owner, text)
+            yield from _machine_items("backup", owner, purpose)
         if total := backup.added_servers if is_added else backup.servers.count:
             holders = _Owner(hardware, {("backup",): total // backup.equal_locations}, backup_location(0, context))
             yield from _media_items(holders, plan.media)
