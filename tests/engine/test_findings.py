@@ -14,7 +14,7 @@ from importlib import import_module
 import pytest
 
 import wizard.engine
-from tests.engine.backup.backup_pairs import BACKUP_PAIRS, TAPE, static_data_project
+from tests.engine.backup.backup_pairs import BACKUP_PAIRS, NO_ROOM_FOR_FREQUENT_BACKUPS, TAPE, static_data_project
 from tests.engine.conftest import group, make_project
 from tests.engine.designs import design_for, design_from_catalogue
 from tests.engine.existing.test_compatibility import COMPATIBILITY_PAIRS
@@ -1041,7 +1041,7 @@ def test_every_finding_has_a_test_case():
     )  # site prefix
     templates = uncovered_templates(templates, [sentence for _, sentence, *_ in COMPATIBILITY_PAIRS])
     templates = uncovered_templates(templates, [sentence for *_, sentence in EDITED_CASES])
-    templates = uncovered_templates(templates, UNKNOWN_HARDWARE_TEXTS)
+    templates = uncovered_templates(templates, [*UNKNOWN_HARDWARE_TEXTS, NO_ROOM_FOR_FREQUENT_BACKUPS])
     templates = uncovered_templates(templates, [sentence for sentence, *_ in SITE_FINDINGS])
     assert (
         uncovered_templates(

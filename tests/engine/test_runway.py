@@ -37,7 +37,8 @@ def full_offer(project):
 )
 def test_backup_server_is_the_first_limit_of_an_example(name, month):
     """The date is that of the last whole month before the backups fill the server."""
-    offer = full_offer(read_project(Path(f"templates/examples/{name}.json")))
+    example = read_project(Path(f"templates/examples/{name}.json"))
+    offer = full_offer(with_answer(example, "preferences.waived", ("bays", "capacity")))
     backup, limit = offer.sized.backup, first_limit(offer.sized.runway)
     assert (limit.resource, limit.available) == ("backup", backup.side_by_side * backup.usable_bytes)
     growth, years = growth_parameters(offer.assessment)

@@ -34,6 +34,7 @@ SINGLE_NODE = {
     "workload": {"groups": [group(count=17, vcpus=2, memory="4 GiB", disk="512 GiB")], "years": 0},
     "availability": {"ha": False},
     "backup": {**DAILY_BACKUP, "tape": True, "offsite": "one-way", "offsite_mbps": 1000, "streams": 6},
+    "preferences": {"waived": ["capacity"]},
 }
 """8.5 TiB compress 1.7 : 1 to 5 TiB; with the changes awaiting garbage collection they take 10 TiB."""
 CEPH = {"preferences": {"nodes_per_site": 4}, "existing": {"quorum_host": False, "switch_gbps": 10}}

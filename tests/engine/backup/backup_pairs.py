@@ -14,6 +14,9 @@ ADVICE, WARNING = Level.ADVICE, Level.WARNING
 WIEN, GRAZ, LINZ = {"name": "Wien"}, {"name": "Graz"}, {"name": "Linz"}
 ANY_RESTORE_TIME = {"standard.restore_hours.standard": 10_000}
 """Rules under which capacity alone decides the backup servers."""
+NO_ROOM_FOR_FREQUENT_BACKUPS = "Backups every 60 min would meet the site RPO, but need more backup capacity."
+"""Only given servers cause this finding; see ``test_recovery_targets``."""
+ONE_SERVER = {**ANY_RESTORE_TIME, "backup.servers_of_a_place": 1}
 
 
 def backup_project(*sites, **backup):
@@ -53,6 +56,10 @@ def multi_site_project(*sites, **backup):
         *(group(count=per_site, disk="1 TiB", site=site["name"]) for site in sites[1:]),
     ]
     return {**backup_project(*sites, **backup), "workload": {"groups": groups, "years": 0}}
+
+
+def site_rpo_case(minutes, **backup):
+    return "hci-ceph", backup_project(offsite="one-way", **backup) | {"availability": {"site_rpo_minutes": minutes}}
 
 
 SLOW_NETWORK = {"backup": {}, "existing": {"quorum_host": True, "switch_gbps": 1}, "preferences": {"vm_gbps": 1}}
@@ -347,9 +354,30 @@ BACKUP_PAIRS = [
         Level.BLOCKER,
         "Removable disks were requested but are not included. They need hard disks from the catalogue, and a backup "
         "server with free bays for a set.",
+        ("cluster-shared", static_data_project(40, removable=True) | {"rules": ONE_SERVER}),
         ("cluster-shared", static_data_project(40, removable=True)),
         ("cluster-shared", static_data_project(1, removable=True)),
         ("cluster-shared", static_data_project(40)),
+    ),
+    # --- site RPO: the daily changes take up to 3 hours to back up
+    (
+        ADVICE,
+        "To meet the site RPO, backups run every 12 h. Their copies use the off-site link for up to 16 hours a day, "
+        "also in working hours.",
+        site_rpo_case(1440),
+        site_rpo_case(2100),
+    ),
+    (
+        ADVICE,
+        "Backups every 6 h would meet the site RPO, but need a link of 637 Mbit/s.",
+        site_rpo_case(900, offsite_mbps=636),
+        site_rpo_case(900, offsite_mbps=637),
+    ),
+    (
+        ADVICE,
+        "Even the most frequent backups lose up to 3 h of data with a site. Allow that, or add a standby site.",
+        site_rpo_case(179),
+        site_rpo_case(180),
     ),
     # --- object store
     (

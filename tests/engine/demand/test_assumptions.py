@@ -40,6 +40,13 @@ def with_import_note(*, is_doubt):
 
 KEPT_SERVERS = with_existing(servers=[{"count": 3, "cores": 32, "memory": "256 GiB"}], keep_nodes=True)
 CASES = [
+    (
+        "availability.node_failures",
+        "A repair takes 24 h, more than the recovery time allows: without HA, the VMs of 1 failed node are started "
+        "manually on the others.",
+        {"availability": {"ha": False, "rto_minutes": 240}},
+        {"availability": {"ha": False, "rto_minutes": 240, "node_failures": 1}},
+    ),
     ("sites", "No site specified: everything is planned at a single site.", {}, {"sites": SITES[:1]}),
     (
         "backup.wanted",

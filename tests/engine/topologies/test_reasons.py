@@ -104,10 +104,24 @@ CASES = [
     ),
     (
         "hci-ceph",
-        "VMs must recover within 23 h 59 min; without HA and failover capacity, they wait 24 h for a failed node to "
-        "be repaired.",
+        "VMs must recover within 23 h 59 min; without failover capacity, they wait 24 h for a failed node to be "
+        "repaired. Tolerate a node failure, or allow a longer recovery time.",
+        with_availability(ha=False, node_failures=0, rto_minutes=1439),
         with_availability(ha=False, rto_minutes=1439),
-        with_availability(ha=True, rto_minutes=1439),
+    ),
+    (
+        "hci-ceph",
+        "VMs must recover within 60 min; a manual restart takes at least 61 min. Turn on HA, or allow a longer "
+        "recovery time.",
+        with_availability(ha=False, rto_minutes=60),
+        with_availability(ha=False, rto_minutes=61),
+    ),
+    (
+        "hci-ceph",
+        "VMs must recover within 4 h; those tied to their node wait 24 h for its repair. Turn on HA for the others, "
+        "or allow a longer recovery time.",
+        with_group(migratable=False) | with_availability(ha=False, rto_minutes=240),
+        with_availability(ha=False, rto_minutes=240),
     ),
     (
         "cluster-shared",

@@ -5,6 +5,7 @@ from functools import cache
 
 import pytest
 
+from tests.engine.backup.backup_pairs import NO_ROOM_FOR_FREQUENT_BACKUPS
 from tests.engine.drill.test_promises import check_promises
 from tests.features import DAY, SIZER, project_data
 from wizard.documents.handover.folder import handover_text_files
@@ -98,7 +99,7 @@ def test_given_servers_without_room_keep_daily_backups():
     fixed = off_site(180).model_copy(update={"configuration": offer_for(small).design.configuration})
     design = offer_for(fixed).design
     assert (design.backup.interval_minutes, design.blockers) == (None, ())
-    assert "need more backup capacity" in schedule_finding(design)[1]
+    assert schedule_finding(design)[1] == NO_ROOM_FOR_FREQUENT_BACKUPS
 
 
 @pytest.mark.parametrize("is_reduced", [False, True])

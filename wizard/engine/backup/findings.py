@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
+from wizard.engine.availability.site_recovery import sync_window_hours
 from wizard.engine.backup.copy_rule import check_copy_rule
 from wizard.engine.backup.customer_product import check_backup_product
 from wizard.engine.backup.plan import BackupPlan
@@ -164,8 +165,8 @@ def _check_schedule(design: BackupDesign, context: Context) -> Iterator[Finding]
             "To meet the site RPO, backups run every {interval:minutes}. Their copies use the off-site link for up to "
             "{hours:hour|hours} a day, also in working hours."
         )
-        stated = context.answers.backup.offsite_window_hours
-        level = Level.WARNING if stated is not None and stated < copy.window_hours else Level.ADVICE
+        is_assumed = any(one.key == "backup.offsite_window_hours" for one in context.answers.assumptions)
+        level = Level.ADVICE if is_assumed or copy.window_hours <= sync_window_hours(context) else Level.WARNING
         yield context.finding(level, rule, text.filled(interval=design.interval_minutes, hours=copy.window_hours))
     elif (interval := interval_for_site_rpo(context)) is not None:
         text = Text("Backups every {interval:minutes} would meet the site RPO, but need more backup capacity.")

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from itertools import product
+from typing import NamedTuple
 
 from wizard.engine.availability.recovery import RestoreSource
 from wizard.engine.backup.datastore import datastore_of, datastore_usable_bytes
@@ -150,36 +151,48 @@ def plan_backup(search_cache: SearchCache, min_restore_rate: int = 0) -> BackupP
     hosted = _cheapest_hosted_backup(stored_range.typical_bytes, context)
     locations = 1 if context.answers.offsite == "none" or hosted is not None else 2
     empty = BackupPlan(None, locations, 1, stored_range, calculations, hosted=hosted, interval_minutes=interval)
-    for rate, limits in _goals(min_restore_rate, context):
-        if (plan := _servers_within_bays(empty, rate, limits, search_cache)) is not None:
-            return _with_offsite_servers(plan, rate, limits, search_cache)
+    # Removable disks are left out only if no number of servers has bays for them.
+    for omits_removable in (False, True) if context.answers.backup.removable else (False,):
+        for goal in _goals(min_restore_rate, omits_removable, context):
+            if (plan := _servers_within_bays(empty, goal, search_cache)) is not None:
+                return _with_offsite_servers(plan, goal, search_cache)
     backup_media = choose_backup_media(stored_range.typical_bytes, context)
     server = closest_pinned_server(stored_range.typical_bytes, search_cache)
     return BackupPlan(server, locations, 1, stored_range, calculations, backup_media, hosted=hosted if server else None)
 
 
-def _goals(min_restore_rate: int, context: Context) -> Iterator[tuple[int, Limits]]:
-    """Yield restore rates [bytes/s] with limits, the best first. Speed gives way before storage headroom."""
+class _Goal(NamedTuple):
+    """What the servers of one location must achieve together."""
+
+    restore_rate: int
+    """[bytes/s]"""
+    limits: Limits
+    omits_removable: bool
+
+
+def _goals(min_restore_rate: int, omits_removable: bool, context: Context) -> Iterator[_Goal]:
+    """Yield the goals, the best first. Speed gives way before storage headroom, and ``min_restore_rate`` last."""
     limits = enforced_limits(context.answers, context.rules)
-    best = max(min_restore_rate, required_restore_rate(limits.restore_hours, context)), limits
+    best = _Goal(max(min_restore_rate, required_restore_rate(limits.restore_hours, context)), limits, omits_removable)
     yield best
     economy = standard_limits(context.answers, context.rules, "economy")
     rates = [required_restore_rate(hours, context) for hours in (limits.restore_hours, economy.restore_hours, None)]
     options = product((min_restore_rate, 0), (limits, limits.with_rule("capacity", NO_LIMITS)), rates)
-    yield from (
-        goal for goal in dict.fromkeys((max(least, rate), kept) for least, kept, rate in options) if goal != best
-    )
+    goals = dict.fromkeys(_Goal(max(least, rate), kept, omits_removable) for least, kept, rate in options)
+    yield from (goal for goal in goals if goal != best)
 
 
-def _servers_within_bays(empty: BackupPlan, restore_rate: int, limits: Limits, cache: SearchCache) -> BackupPlan | None:
+def _servers_within_bays(empty: BackupPlan, goal: _Goal, cache: SearchCache) -> BackupPlan | None:
     """Return the cheapest servers, if possible with large drives and free bays.
 
     That rule adds no server to make up for pinned parts, or for a catalogue with only small drives.
     """
-    most, loose = cache.context.rules.whole("backup.servers_of_a_place"), limits.with_rule("bays", NO_LIMITS)
-    plan = _cheapest_servers(empty, most, restore_rate, limits, cache)
-    fewer = most if plan is None else plan.servers_per_location - 1
-    full = _cheapest_servers(empty, fewer, restore_rate, loose, cache) if fewer and loose != limits else None
+    most, limits = cache.context.rules.whole("backup.servers_of_a_place"), goal.limits
+    plan = _cheapest_servers(empty, most, goal, cache)
+    if not (fewer := most if plan is None else plan.servers_per_location - 1):
+        return plan
+    loose = goal._replace(limits=limits.with_rule("bays", NO_LIMITS))
+    full = None if loose == goal else _cheapest_servers(empty, fewer, loose, cache)
     if plan is None or full is None or full.server is None:
         return plan or full
     answers = cache.context.answers
@@ -187,22 +200,20 @@ def _servers_within_bays(empty: BackupPlan, restore_rate: int, limits: Limits, c
     return full if is_restricted else plan
 
 
-def _cheapest_servers(
-    empty: BackupPlan, most: int, restore_rate: int, limits: Limits, cache: SearchCache
-) -> BackupPlan | None:
-    """Return the cheapest plan of at most ``most`` servers per location that restore at this total rate [bytes/s]."""
+def _cheapest_servers(empty: BackupPlan, most: int, goal: _Goal, cache: SearchCache) -> BackupPlan | None:
+    """Return the cheapest plan with at most ``most`` servers per location."""
     context, rules = cache.context, cache.context.rules
     gbps = rules("backup.gbps")
     if not context.answers.backup.own_network:
-        gbps = max(gbps, Fraction(context.answers.pins.vm_gbps or limits.vm_gbps))
+        gbps = max(gbps, Fraction(context.answers.pins.vm_gbps or goal.limits.vm_gbps))
     link_rate = gbps * GB / BITS_PER_BYTE * rules("backup.link_share")
     fastest = min(link_rate, max(rules("backup.rate_restore_flash"), rules("backup.rate_restore_hdd")))
     best: BackupPlan | None = None
-    for count in range(max(1, ceil_exact(restore_rate / fastest)), most + 1):
+    for count in range(max(1, ceil_exact(goal.restore_rate / fastest)), most + 1):
         max_cents = sys.maxsize if best is None else -(-best.cents // (count * empty.locations))
         if not cache.backup_variants or cache.backup_variants[0].min_cents >= max_cents:
             break
-        plan = _with_server(replace(empty, servers_per_location=count), restore_rate, limits, max_cents, cache)
+        plan = _with_server(replace(empty, servers_per_location=count), goal, max_cents, cache)
         if plan is not None and (best is None or plan.cents < best.cents):
             best = plan
         elif best is not None and best.server is not None and best.server.store.drive.kind == "hdd":
@@ -210,22 +221,15 @@ def _cheapest_servers(
     return best
 
 
-def _with_server(
-    plan: BackupPlan, restore_rate: int, limits: Limits, max_cents: int, cache: SearchCache
-) -> BackupPlan | None:
-    media, rate = (
-        choose_backup_media(plan.bytes_per_server, cache.context),
-        -(-restore_rate // plan.servers_per_location),
-    )
-    server = cheapest_backup_server(plan.bytes_per_server, cache, media, rate, limits, max_cents)
-    # If no server has enough bays for a removable set, it is left out; but never to save money or to keep bays free.
-    if server is None and media.removable is not None and max_cents == sys.maxsize and not limits.free_bays:
-        media = replace(media, removable=None)
-        server = cheapest_backup_server(plan.bytes_per_server, cache, media, rate, limits)
+def _with_server(plan: BackupPlan, goal: _Goal, max_cents: int, cache: SearchCache) -> BackupPlan | None:
+    media = choose_backup_media(plan.bytes_per_server, cache.context)
+    media = replace(media, removable=None) if goal.omits_removable else media
+    rate = -(-goal.restore_rate // plan.servers_per_location)
+    server = cheapest_backup_server(plan.bytes_per_server, cache, media, rate, goal.limits, max_cents)
     return None if server is None else replace(plan, server=server, media=media)
 
 
-def _with_offsite_servers(plan: BackupPlan, restore_rate: int, limits: Limits, cache: SearchCache) -> BackupPlan:
+def _with_offsite_servers(plan: BackupPlan, goal: _Goal, cache: SearchCache) -> BackupPlan:
     """Return the plan with the cheapest servers for a second location that only holds the copy.
 
     They restore no faster than the line. Where VMs back up to that location or fail over to it, it repeats the first.
@@ -235,11 +239,11 @@ def _with_offsite_servers(plan: BackupPlan, restore_rate: int, limits: Limits, c
         return plan
     mbps, rules = offsite_link_mbps("one-way", context) or 0, context.rules
     line_rate = mbps * MB * rules("offsite.link_share") * rules("backup.compression") / BITS_PER_BYTE
-    rate, best, count = min(restore_rate, ceil_exact(line_rate)), plan.server, sources
+    rate, best, count = min(goal.restore_rate, ceil_exact(line_rate)), plan.server, sources
     for fewer in (number for number in range(1, sources + 1) if sources % number == 0):
         max_cents = -(-count * best.cents // fewer)
         if server := cheapest_backup_server(
-            plan.copied_bytes(fewer), cache, None, -(-rate // fewer), limits, max_cents
+            plan.copied_bytes(fewer), cache, None, -(-rate // fewer), goal.limits, max_cents
         ):
             best, count = server, fewer
             break

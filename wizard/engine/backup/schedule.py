@@ -7,6 +7,7 @@ from fractions import Fraction
 from wizard.engine.availability.site_recovery import backup_intervals, backup_sync_loss, sync_mbps
 from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.backup.offsite import offsite_link_mbps
+from wizard.engine.backup.restore import required_restore_rate
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import enforced_limits
 from wizard.model.units import BITS_PER_BYTE, GB, SECONDS_PER_MINUTE, ceil_exact
@@ -25,11 +26,14 @@ def site_rpo_for_backups(context: Context) -> Fraction | None:
 def data_loss_by_interval(context: Context) -> dict[int, int]:
     """Return the data lost with a site for each usual interval, longest first [minutes].
 
-    The servers are not known yet, so the backups are taken to run as one stream over the slowest planned network.
+    The servers are not known yet, so the backups are taken to run as one stream over the slowest planned network, to
+    the slowest datastore that the standard allows.
     """
     answers, rules = context.answers, context.rules
-    gbps = answers.switch_gbps_stated or answers.pins.vm_gbps or enforced_limits(answers, rules).vm_gbps
-    rate = min(gbps * rules("backup.link_share") * GB / BITS_PER_BYTE, rules("backup.rate_ingest"))
+    limits = enforced_limits(answers, rules)
+    gbps = answers.switch_gbps_stated or answers.pins.vm_gbps or limits.vm_gbps
+    drives = max(2 * rules("backup.rate_chunk_hdd"), Fraction(required_restore_rate(limits.restore_hours, context)))
+    rate = min(gbps * rules("backup.link_share") * GB / BITS_PER_BYTE, rules("backup.rate_ingest"), drives)
     run = ceil_exact(context.demand.disk_bytes * answers.daily_change / rate / SECONDS_PER_MINUTE)
     intervals = backup_intervals(rules.whole("offsite.interval_minimum"), rules)
     return {interval: backup_sync_loss(interval, run, context).value(rules) for interval in intervals}
