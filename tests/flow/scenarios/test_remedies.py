@@ -51,7 +51,7 @@ def remedies_by_key(project: Project, sizer: Sizer = SIZER) -> dict[str, RemedyT
         ("backup", "server-check", {}),
         ("offsite", "server-check", {"backup.wanted": True}),
         ("drives", "branch-shop", {"availability.disk_failures": 0, "preferences.topology": "single-disk"}),
-        ("failover", "branch-shop", {}),
+        ("failover", "branch-shop", NO_BUDGET),
         ("offsite", "branch-shop", {"offer.currency": {"code": "CHF", "rate": "0.93", "date": DAY}}),
         ("offline", "branch-shop", {}),
         ("history", "branch-shop", {"backup.keep": {"daily": 3}}),
