@@ -98,7 +98,7 @@ def _offsite_server_facts(servers: OffsiteServers, source: DocumentSource) -> It
     capacity = formatter.size(servers.usable_bytes)
     yield source.linked_fact(Text("Backup capacity per off-site server"), capacity, servers.usable_bytes)
     layout = truncate_line(formatter.drive_layout(servers.layout), _MAX_TEXT_LENGTH)
-    yield Fact(render(Text("Layout off site")), layout)
+    yield source.linked_fact(Text("Layout off site"), layout, servers.usable_bytes)
 
 
 def backup_duration_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
