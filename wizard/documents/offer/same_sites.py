@@ -79,7 +79,9 @@ def _with_rows_merged(offer: Offer, rows: Sequence[tuple[Sequence[OfferLine], st
     costs = {cost.position: cost for cost in (offer.costing.lines if offer.costing else ())}
     omitted: set[str] = set()
     for (first, *others), title, sites in rows:
-        merged[first.position] = replace(_summed(first, others, "quantity", "net"), location=title, location_count=sites)
+        merged[first.position] = replace(
+            _summed(first, others, "quantity", "net"), location=title, location_count=sites
+        )
         omitted.update(line.position for line in others)
         if first.position in costs:
             rest = [costs[line.position] for line in others]
