@@ -137,7 +137,7 @@ def test_stored_hardware_reports_the_pins_that_it_misses():
 
 @pytest.mark.slow
 def test_an_extension_has_headroom_unless_the_budget_prevents_it():
-    project = project_with("running short")
+    project = with_answer(project_with("running short"), "workload.groups.0.count", 46)  # nearly fills 256 GiB
     roomy = size(project).chosen
     assert "headroom" not in {deviation.rule for deviation in roomy.deviations}
     tight = size(with_answer(project, "budget.net", offered_total(project, DAY, roomy) - 1)).chosen
@@ -147,7 +147,7 @@ def test_an_extension_has_headroom_unless_the_budget_prevents_it():
 
 @pytest.mark.slow
 def test_servers_that_are_replaced_or_unused_are_named():
-    tiny = {"count": 1, "cores": 1, "memory": "2 GiB", "free_memory_slots": 0, "free_bays": 0, "site": "Shop"}
+    tiny = {"count": 1, "cores": 4, "memory": "16 GiB", "free_memory_slots": 0, "free_bays": 0, "site": "Shop"}
     project = project_with("branch", "running")
     project = with_answer(project, "sites", (*project.sites, Site(name="Cellar", role="branch")))
     servers = (*project.existing.servers, tiny, {**HOST, "count": 2, "site": "Cellar"})
