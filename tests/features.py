@@ -108,6 +108,16 @@ def _licences(data):
         group["software"] = ["windows-server"]
 
 
+def _site_rpo(data):
+    data["backup"] = {"wanted": True, "offsite": "one-way"}
+    data["availability"].setdefault("site_rpo_minutes", 1440)
+
+
+def _manual_restart(data):
+    if not data["availability"].get("survive_site_loss"):
+        data["availability"] |= {"ha": False, "rto_minutes": 240}
+
+
 FEATURES = {
     "rooms": _rooms,
     "branch": _shop("Shop"),
@@ -127,6 +137,8 @@ FEATURES = {
     "licences": _licences,
     "air gap": lambda data: data.update(air_gapped=True),
     "off-site": lambda data: data.update(backup={"wanted": True, "offsite": "one-way"}),
+    "site RPO": _site_rpo,
+    "manual restart": _manual_restart,
 }
 """The features in the order in which they are applied."""
 _ALTERNATIVES = (
@@ -134,6 +146,7 @@ _ALTERNATIVES = (
     {"running", "running short", "vmware", "delivered"},
     {"old standby", "delivered"},
     {"site pins", "small pin"},
+    {"off-site", "site RPO"},
 )
 """Features that fill the same fields, so that a project has at most one of each set."""
 

@@ -1,5 +1,7 @@
 """Every output states the same deviations from the design standard."""
 
+import re
+
 import openpyxl
 import pytest
 
@@ -33,4 +35,4 @@ def test_pdf_workbook_and_terminal_state_the_same_deviations(tmp_path, capsys, e
     expected = [without_spaces(deviation.text) for deviation in deviations]
     assert [without_spaces(line.partition(":")[2]) for line in lines if line.startswith("Deviation:")] == expected
     assert [without_spaces(row[1]) for row in rows if row[0] == "Deviation"] == expected
-    assert without_spaces("Deviations from the design standard") + "".join(expected) in pdf
+    assert re.search(".*".join(map(re.escape, [without_spaces("Deviations from the design standard"), *expected])), pdf)

@@ -8,6 +8,7 @@ from wizard.engine.backup.restore import flash_restore_hours
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import Limits
+from wizard.engine.storage.bays import missed_drive_sizes
 from wizard.model.backup import BackupDesign
 from wizard.model.catalogue import Drive
 from wizard.model.configuration import BackupConfiguration, Configuration
@@ -57,11 +58,8 @@ def _missed_bays(
     servers: NodeGroup, limits: Limits, removable: Drive | None = None, reserved: int = 0
 ) -> Iterator[tuple[StandardRule, Text]]:
     """Check drive size and free bays; ``reserved`` bays take a set of ``removable`` disks."""
-    pool = servers.pools[0]
-    drive = pool.drives[-1].part
-    if (most := limits.max_drives_of(drive)) is not None and pool.drive_count > most:
-        text = Text("A backup server has {n} small flash drives; the standard asks for at most {most}, or larger ones.")
-        yield "bays", text.filled(n=pool.drive_count, most=most)
+    yield from (("bays", Text("Backup: {text}", text=text)) for text in missed_drive_sizes(servers, limits))
+    drive = servers.pools[0].drives[-1].part
     if limits.free_bays and servers.chassis is not None:
         taken = reserved if removable is not None and removable.form == drive.form else 0
         free = max(0, free_bays(servers.chassis.part, servers, drive, taken + limits.free_bays) - taken)

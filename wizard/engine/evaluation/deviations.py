@@ -10,11 +10,12 @@ from itertools import starmap
 from wizard.engine.backup.deviations import missed_backup_limits
 from wizard.engine.choice.planned_networks import BONDED_NETWORKS
 from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.compute.chassis import occupied_bays
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import Limits, enforced_limits, lowered_level, standard_limits
 from wizard.engine.network.port_findings import single_card_networks
 from wizard.engine.storage.arrays import has_preview_snapshots, missed_array_limits
-from wizard.engine.storage.bays import missed_bay_limits
+from wizard.engine.storage.bays import missed_drive_sizes
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.engine.violations.assembly import part_text
@@ -115,7 +116,11 @@ def _new_groups(cluster: ResolvedCluster) -> Iterator[NodeGroup]:
 
 def _check_bays(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
     for group in _new_groups(cluster):
-        yield from missed_bay_limits(group, limits)
+        yield from missed_drive_sizes(group, limits)
+        used = occupied_bays(group).total()
+        if used and group.chassis and 0 <= (free := group.chassis.part.bay_count - used) < limits.free_bays:
+            text = Text("A server has {n:free bay|free bays}; the standard asks for {least}.")
+            yield text.filled(n=free, least=limits.free_bays)
 
 
 def _check_servers(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:

@@ -74,15 +74,10 @@ def cheapest_boot_mirror(catalogue: Catalogue) -> BootMirror:
     return min(options, key=lambda option: (option.cents, option.device.id))
 
 
-def missed_bay_limits(machine: NodeGroup, limits: Limits) -> Iterator[Text]:
-    """Yield the limits on small drives and free bays that a machine does not keep."""
-    pools = [pool for pool in machine.pools if pool.drives]
-    for pool in pools:
+def missed_drive_sizes(machine: NodeGroup, limits: Limits) -> Iterator[Text]:
+    """Yield a text for each pool of a machine that has too many small drives."""
+    for pool in (pool for pool in machine.pools if pool.drives):
         drive = min((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)
         if (most := limits.max_drives_of(drive)) is not None and pool.drive_count > most:
             text = Text("A server has {n} small drives of {size:sold}; the standard allows {most}, or larger ones.")
             yield text.filled(n=pool.drive_count, size=drive.bytes, most=most)
-    used = sum(drives.count for pool in pools for drives in pool.components)
-    if used and machine.chassis and 0 <= (free := machine.chassis.part.bay_count - used) < limits.free_bays:
-        text = Text("A server has {n:free bay|free bays}; the standard asks for {least}.")
-        yield text.filled(n=free, least=limits.free_bays)
