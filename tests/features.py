@@ -77,6 +77,11 @@ def _running(data, **changes):
     _keep(data, _hosts(data, **changes), topology=topology)
 
 
+def _with_useless_host(data):
+    _running(data, memory="128 GiB", memory_modules=8, free_memory_slots=0)
+    _keep(data, [{"name": "small", "count": 1, "cores": 2, "memory": "4 GiB", "site": MAIN}])
+
+
 def _delivered(data):
     """The customer has what was offered for the main site alone, with more VMs."""
     alone = project_data(["rooms"] if data["availability"].get("survive_site_loss") else [], 36)
@@ -126,6 +131,7 @@ FEATURES = {
     "old standby": _standby_on_old_hosts,
     "running": _running,
     "running short": lambda data: _running(data, memory="128 GiB"),
+    "useless host": _with_useless_host,
     "vmware": lambda data: _keep(data, _hosts(data), hypervisor="vmware"),
     "delivered": _delivered,
     "pin": _pin(vm_gbps=25),
@@ -143,7 +149,7 @@ FEATURES = {
 """The features in the order in which they are applied."""
 _ALTERNATIVES = (
     {"standby", "old standby"},
-    {"running", "running short", "vmware", "delivered"},
+    {"running", "running short", "useless host", "vmware", "delivered"},
     {"old standby", "delivered"},
     {"site pins", "small pin"},
     {"off-site", "site RPO"},

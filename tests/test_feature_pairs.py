@@ -20,7 +20,7 @@ from wizard.model.text import ENGLISH
 
 pytestmark = pytest.mark.slow
 PAIRS, TRIPLES = combinations_of(2), seeded_triples(example_count(30))
-OWNED = {"running": 4, "running short": 4, "vmware": 4, "old standby": 3}
+OWNED = {"running": 4, "running short": 4, "useless host": 4, "vmware": 4, "old standby": 3}
 
 
 def each(cases):
