@@ -217,7 +217,7 @@ class Design:
     assumed_switches: tuple[BillLine, ...] = ()
     """What a switch pair for the VMs would cost, if the design relies on existing switches of unknown speed."""
     array_support_share: Exact = Fraction(0)
-    """The estimated yearly cost of a new storage system's support contract, as a share of its price."""
+    """The estimated yearly cost of a new storage system's support that the ranking counts, as a share of its price."""
 
     @field_serializer("compute", "storage", "power", mode="wrap")
     def _with_unknown_as_null(self, record: object, serialise: SerializerFunctionWrapHandler):  # type: ignore[no-untyped-def]

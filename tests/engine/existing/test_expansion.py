@@ -55,10 +55,10 @@ def growing_project(topology, guests, growth=10, years=3, pins=None, **overrides
     )
 
 
-def owned_parts(configuration):
+def owned_parts(cluster):
     """Count the owned parts of the nodes."""
     counts = Counter()
-    for group_ in (group_ for cluster in configuration.clusters for group_ in cluster.groups):
+    for group_ in cluster.groups:
         for component in group_.components():
             counts[component.part.id] += group_.count * component.count * component.owned
     return counts
@@ -88,7 +88,9 @@ def test_expansion_keeps_all_parts_and_meets_later_demand(topology, guests, grow
     for option in later.existing.ways:
         grown = option.design
         assert not [finding for finding in grown.blockers if not finding.rule.startswith("backup")]
-        assert owned_parts(grown.configuration) == owned_parts(sold.configuration.all_owned())
+        for before, after in zip(sold.configuration.all_owned().clusters, grown.configuration.clusters, strict=True):
+            is_replaced = topology is Topology.FLEET and not any(nodes.owned for nodes in after.groups)
+            assert is_replaced or owned_parts(after) == owned_parts(before)
         assert grown.compute.memory_needed_bytes >= later.demand.memory_bytes
         assert all(runway.needed <= runway.available for runway in grown.runway)
 

@@ -71,12 +71,12 @@ def test_the_recommendation_meets_its_standard_and_no_near_tie_has_fewer_warning
         warnings = {finding.rule for finding in design.warnings}
         for other in (other for other in within_standard if other.ranking_net < price * near_tie):
             assert not {finding.rule for finding in other.warnings} < warnings, (standard, other.topology)
-        prices.append(price)
+        prices.append(design.price.total_net)
     assert prices[0] <= prices[1] < prices[2]
 
 
 @pytest.mark.parametrize("seed", range(int(EXAMPLES_OVERRIDE or 3)))
 def test_in_economy_more_vms_never_cost_less(seed):
     totals = sorted({3 * round(1.3**step) for step in range(23)})
-    prices = [size(random_project(seed, total, standard="economy")).chosen.ranking_net for total in totals]
+    prices = [size(random_project(seed, total, standard="economy")).chosen.price.total_net for total in totals]
     assert prices == sorted(prices)

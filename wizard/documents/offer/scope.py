@@ -98,9 +98,9 @@ def _needs_migration(source: DocumentSource) -> bool:
 def _lacks_array_support(source: DocumentSource) -> bool:
     """Return whether a storage system is sold, but no support with it or as an item."""
     design, lines = source.offer.design, [line for line in source.offer.lines if line.counted]
-    if not any(cluster.design.array_support_share for cluster in design.clusters):
+    chassis = (cluster.array.chassis for cluster in design.configuration.clusters if cluster.array)
+    if design.is_rebuilt or not (arrays := {array.part.id for array in chassis if not array.owned}):
         return False
-    arrays = {cluster.array.chassis.part.id for cluster in design.configuration.clusters if cluster.array}
     return not any(
         line.group == "support" or (line.part in arrays and (line.support or line.article.promise)) for line in lines
     )

@@ -9,7 +9,7 @@ from fractions import Fraction
 from wizard.engine.bill_item import BillItem
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import enforced_limits
+from wizard.engine.demand.limits import array_support_share, enforced_limits, ranks_by_price_alone
 from wizard.engine.network.switching import PortClass, SwitchPlanner, stack_request
 from wizard.model.text import Text
 
@@ -21,7 +21,8 @@ def assumed_switch_items(cluster: ResolvedCluster, context: Context) -> Iterator
     if not is_new or answers.switch_gbps_stated is not None or cluster.network.stack_for("production") is not None:
         return
     limits = enforced_limits(answers, context.rules)
-    if (gbps := answers.pins.vm_gbps or limits.vm_gbps) <= context.rules("default.switch_gbps"):
+    gbps = answers.pins.vm_gbps or limits.vm_gbps
+    if gbps <= context.rules("default.switch_gbps") or ranks_by_price_alone(answers, context.rules):
         return
     need = shape.networks[0]
     need = replace(need, pin=need.pin._replace(data_centre=limits.data_centre_switches))
@@ -35,7 +36,7 @@ def assumed_switch_items(cluster: ResolvedCluster, context: Context) -> Iterator
         yield BillItem("network", stack.switch, stack.switch_count, Text("switches for the VMs"))
 
 
-def array_support_share(cluster: ResolvedCluster, context: Context) -> Fraction:
+def assumed_support_share(cluster: ResolvedCluster, context: Context) -> Fraction:
     """Return the yearly cost of the support contract as a share of the price of a new storage system, if any."""
     array = cluster.hardware.array
-    return Fraction(0) if array is None or array.chassis.owned else context.rules("array.support_share")
+    return Fraction(0) if array is None or array.chassis.owned else array_support_share(context.answers, context.rules)

@@ -102,10 +102,7 @@ def find_cheapest_design(
         state.nodes = nodes = shape.nodes
         if not state.would_improve(nodes * min_node_cents + fixed_cents, nodes):
             break
-        array = search_cache.array_for(shape)
-        extra_cents = (
-            fixed_cents + (qdevice_price if shape.qdevice else 0) + (array.cents_with_support(context) if array else 0)
-        )
+        extra_cents = fixed_cents + (qdevice_price if shape.qdevice else 0) + search_cache.array_cents(shape)
         if nodes not in bounds:  # shapes with equally many nodes differ only in their storage system
             bounds[nodes] = _bound_nodes(shape, search_cache, fixed_cents, state)
         need, min_prices, min_cents = bounds[nodes]

@@ -15,7 +15,7 @@ from wizard.engine.compute.chassis import BayKind
 from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import NO_LIMITS, Limits
+from wizard.engine.demand.limits import NO_LIMITS, Limits, array_support_share
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
 from wizard.engine.network.cabling import Cabling, CablingPlanner
 from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays, sufficient_arrays
@@ -104,6 +104,16 @@ class SearchCache:
     def array_for(self, shape: Shape) -> PopulatedArray | None:
         """Return the new storage system of a shape, if it has one."""
         return None if shape.array is None else next(array for array in self.arrays if array.part.id == shape.array)
+
+    def array_cents(self, shape: Shape) -> int:
+        """Return the price of a shape's new storage system with the support that the ranking counts [cents]."""
+        return 0 if shape.array is None else self._array_cents[shape.array]
+
+    @cached_property
+    def _array_cents(self) -> dict[str, int]:
+        answers = self.context.answers
+        factor = 1 + array_support_share(answers, self.context.rules) * answers.subscription_years
+        return {array.part.id: floor_exact(array.cents * factor) for array in self.arrays}
 
     @cached_property
     def backup_variants(self) -> tuple[PlatformVariant, ...]:

@@ -165,10 +165,19 @@ def relaxable_rules(answers: Answers, rules: Rulebook, level: DesignStandard = "
     return tuple(rule for rule in higher if limits.with_rule(rule, lower) != limits)
 
 
+def ranks_by_price_alone(answers: Answers, rules: Rulebook) -> bool:
+    """Return whether economy's limits apply, so that neither warnings nor costs outside the bill count."""
+    return enforced_limits(answers, rules) == standard_limits(answers, rules, "economy") != NO_LIMITS
+
+
 def near_tie_share(answers: Answers, rules: Rulebook) -> Fraction:
-    """Return the extra cost within which fewer warnings win. With economy's limits, only the price counts."""
-    is_economy = enforced_limits(answers, rules) == standard_limits(answers, rules, "economy") != NO_LIMITS
-    return Fraction(0) if is_economy else rules("standard.near_tie")
+    """Return the extra cost within which fewer warnings win."""
+    return Fraction(0) if ranks_by_price_alone(answers, rules) else rules("standard.near_tie")
+
+
+def array_support_share(answers: Answers, rules: Rulebook) -> Fraction:
+    """Return the yearly cost of a new storage system's support that the ranking counts, as a share of its price."""
+    return Fraction(0) if ranks_by_price_alone(answers, rules) else rules("array.support_share")
 
 
 class _LimitBuilder:

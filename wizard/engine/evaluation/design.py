@@ -16,7 +16,7 @@ from wizard.engine.bill.items import auxiliary_items, cluster_items
 from wizard.engine.bill.lines import build_bill, retained_server_lines
 from wizard.engine.bill.power import estimate_power
 from wizard.engine.bill.pricing import total_bill, total_licences
-from wizard.engine.bill.unbilled import array_support_share, assumed_switch_items
+from wizard.engine.bill.unbilled import assumed_support_share, assumed_switch_items
 from wizard.engine.bill_item import BillItem
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.anti_affinity import record_anti_affinity_nodes
@@ -133,7 +133,7 @@ def build_design(
         drive_groups=tuple(drive_groups(pool.first) for pool in cluster.pools),
         contention=contention,
         assumed_switches=build_bill(assumed_switch_items(cluster, context), context),
-        array_support_share=array_support_share(cluster, context),
+        array_support_share=assumed_support_share(cluster, context),
     )
 
 

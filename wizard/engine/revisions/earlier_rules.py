@@ -27,7 +27,6 @@ _WITHOUT_LATER_LIMITS = {
 _RULES_BEFORE_LOCATIONS = {
     "backup.rate_restore_hdd": "400 MB",
     "offsite.interval_minimum": MINUTES_PER_DAY,
-    "array.support_share": 0,
     **{
         f"standard.{name}.{standard}": value
         for name, value in _WITHOUT_LATER_LIMITS.items()

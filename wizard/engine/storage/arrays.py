@@ -51,10 +51,6 @@ class PopulatedArray:
         """Price with all drives [cents]."""
         return self.part.cents + sum(pool.cents + self.spares * pool.drive.cents for pool in self.pools)
 
-    def cents_with_support(self, context: Context) -> int:
-        """Return the price with the estimated support contract for the subscription term [cents]."""
-        return floor_exact(self.cents * (1 + context.rules("array.support_share") * context.answers.subscription_years))
-
 
 def sufficient_arrays(context: Context) -> tuple[PopulatedArray, ...]:
     """Return the new storage systems that meet the demand, cheapest first."""
