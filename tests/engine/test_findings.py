@@ -169,7 +169,7 @@ FINDING_PAIRS = [
         ADVICE,
         "2 hard disks in a node share one flash drive for DB/WAL: if it fails, all their OSDs are lost. The usable "
         "capacity allows for this.",
-        ("hci-ceph", {**with_groups({**ARCHIVE, "disk": "350 TiB"}), **with_node_count(3)}),
+        ("hci-ceph", {**with_groups({**ARCHIVE, "disk": "297 TiB"}), **with_node_count(3)}),
         ("hci-ceph", with_groups(ARCHIVE)),
     ),
     # The server with the most bays for hard disks has four for 2.5in: a mirror of three and one of two are too many

@@ -3,13 +3,42 @@
 import pytest
 
 from tests.engine.sites.helpers import size
+from tests.features import project_data
 from tests.sites import mirrored_san, servers, standby, three_rooms, two_rooms
+from wizard.model.project import Project
 
 ONE_ROOM = two_rooms(availability={"survive_site_loss": False})
 SNAPSHOTS, BACKUPS = standby(60, {"site_rpo_minutes": 30}), standby(60)
 WITH_OFFSITE = {"backup": {"daily_change_percent": 3, "offsite": "one-way"}}
 
+
+def deal(*features, **parts):
+    data = project_data(features)
+    return Project.model_validate({**data, **{name: data[name] | values for name, values in parts.items()}})
+
+
 SITE_FINDINGS = [
+    (
+        "VMs fail over automatically only between Works, Annex. Those of any other site are restored from backup.",
+        deal("rooms", "branch"),
+        deal("rooms"),
+    ),
+    (
+        "The targets for the loss of a site are met only for Works, Annex. For the other sites, they need a standby "
+        "site.",
+        deal("rooms", "branch", availability={"site_rpo_minutes": 5}),
+        deal("rooms", availability={"site_rpo_minutes": 5}),
+    ),
+    (
+        "The design does not have what is pinned: 100 Gbit/s for VMs. It has: 25 Gbit/s for VMs.",
+        deal("running", preferences={"vm_gbps": 100}),
+        deal("running"),
+    ),
+    (
+        "The design does not have what is pinned: PowerSwitch S5224F-ON class, 24x 25G and 4x 100G.",
+        deal("running", preferences={"switch": "sw-s5224f"}),
+        deal("running"),
+    ),
     (
         "Each of the 2 rooms needs its own switches and power, and two separate cable routes to the others. Lines and "
         "transceivers are not included; test a link failure before going live.",

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from wizard.flow.configurator.notices import main_findings
-from wizard.flow.configurator.pin_scope import with_pins
+from wizard.flow.configurator.pin_scope import PinScope, with_pins
 from wizard.flow.configurator.prices import further_prices, tab_price
 from wizard.flow.configurator.rows import HARDWARE_ROWS, design_values, editable_pins, shown_site
 from wizard.flow.configurator.steps import step_pin
@@ -49,7 +49,7 @@ def test_every_hardware_pin_is_in_exactly_one_row():
 def test_pinning_any_shown_value_keeps_the_price(name):
     project = example(name)
     values = design_values(size(project).chosen)
-    del values["vendor"]  # it would also apply to the backup server
+    values.pop("vendor", None)  # it would also apply to the backup server
     assert {"topology", "nodes_per_site", "cpu", "memory_per_node"} <= values.keys()
     assert {pin: total(with_pins(project, {pin: value})) for pin, value in values.items()} == dict.fromkeys(
         values, total(project)
@@ -129,14 +129,14 @@ def test_blockers_come_first_and_the_other_warnings_are_counted():
     assert len(findings.shown) + findings.more_warnings == len(design.blockers) + len(design.warnings)
 
 
-def test_only_the_backup_server_can_be_pinned_beside_retained_servers():
+def test_only_the_node_count_and_the_backup_server_can_be_pinned_beside_retained_servers():
     project = example("server-check")
-    assert editable_pins(project, size(project).chosen) == set(BACKUP_PINS)
+    assert editable_pins(project, size(project).chosen) == {*BACKUP_PINS, "nodes_per_site"}
 
 
-def test_a_fleet_shows_its_largest_site():
+def test_a_fleet_shows_its_main_site_first():
     design = size(example("fleet")).chosen
-    name, site = shown_site(design)
+    name, site = shown_site(design, PinScope.of(design))
     assert name == "Headquarters"
     assert site.storage.usable_bytes < design.storage.usable_bytes
 

@@ -250,7 +250,11 @@ def test_counted_positions_are_the_bought_parts_and_the_spares(name, stored):
             counted[position.part] += position.quantity
         assert +counted == bought_parts(offer.design.configuration)
         if name != "fleet":  # lines of sites that become equal are merged
-            sold = sum(other.quantity for other in offer.lines if other.key.removesuffix("#spares") == line.key)
+            same = [other for other in offer.lines if other.key.removesuffix("#spares") == line.key]
+            # A room that no longer equals the other gets a line with a key of its own.
+            place = line.group, line.part, line.location
+            same = same or [other for other in offer.lines if (other.group, other.part, other.location) == place]
+            sold = sum(other.quantity for other in same)
             assert sold == quantity + spares
 
 

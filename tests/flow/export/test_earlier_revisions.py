@@ -1,13 +1,15 @@
 """Revisions of 0.1.0 and 0.2.0 store no result. They keep the hardware and the figures that those releases gave."""
 
 import json
+import re
 import shutil
+from collections import Counter
 from datetime import date
 from pathlib import Path
 
 import pytest
 
-from tests.flow.export.test_sent_hardware import RELEASES, SIZER, handover_of, offer_of, sent_positions_of
+from tests.flow.export.test_sent_hardware import RELEASES, SIZER, handover_of, offer_of
 from tests.flow.export.test_sent_result import full_offer
 from tests.release_figures import figures_of, recorded_figures
 from wizard import cli
@@ -16,6 +18,7 @@ from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import OFFER_EDITIONS
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.model.assessment import ASSESSMENT_ADAPTER
+from wizard.model.shares import base_key
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project
 
@@ -46,6 +49,8 @@ def test_every_project_of_the_second_release_has_recorded_figures():
 def test_figures_are_those_that_the_release_gave(name, capsys):
     path = RELEASES / name
     expected, figures = recorded_figures(path.parent)[path.name], figures_of(size_as_json(path, capsys))
+    for recorded in (expected, figures):  # the QDevice of a fleet had no location
+        recorded["machines"] = [re.sub(r"^.*: (?=1 qdevice)", "", machine) for machine in recorded["machines"]]
     assert {key: figures[key] for key in expected} == expected
 
 
@@ -67,6 +72,13 @@ def test_fleet_of_the_first_release_is_handed_over(name):
     assert [site.name for site in project.sites if site.name not in files["runbook.md"].decode()] == []
 
 
+def sold_at_all_sites(project):
+    quantities = Counter()
+    for item in project.revisions[-1].positions:
+        quantities[base_key(item.key), item.unit_net] += item.quantity
+    return quantities
+
+
 @pytest.mark.parametrize("options", [["--reprice"], ["--on", "2027-01-15"]], ids=["repriced", "renewed"])
 @pytest.mark.parametrize(("name", "is_sufficient"), FLEETS.items())
 def test_fleet_of_the_first_release_keeps_its_items_or_is_refused(name, is_sufficient, options, tmp_path, capsys):
@@ -75,7 +87,7 @@ def test_fleet_of_the_first_release_keeps_its_items_or_is_refused(name, is_suffi
     status = run("quote", path, *send, *options)
     if is_sufficient:
         after = read_project(path)
-        assert (status, after.revisions[-1].label, sent_positions_of(after)) == (0, "B", sent_positions_of(before))
+        assert (status, after.revisions[-1].label, sold_at_all_sites(after)) == (0, "B", sold_at_all_sites(before))
     else:
         error = capsys.readouterr().err
         assert (status, read_project(path)) == (2, before)

@@ -104,12 +104,13 @@ def test_price_changes_alter_neither_a_sent_revision_nor_its_handover(name):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_hardware_of_an_older_revision_is_rebuilt_from_its_positions(name):
+    """Earlier releases had no items by location; ``tests/data/releases`` has their designs with several."""
     project = sent_project(name)
     (revision,) = project.revisions
     offer = offer_of(as_older_release(project), changed_prices(name))
     assert (offer.revision, offer.total_net) == ("A", revision.total_net)
     assert positions_of(offer) == positions_of(offer_of(project))
-    if revision.topology not in ("fleet", "extension"):
+    if revision.topology not in ("fleet", "extension") and not any(item.location for item in revision.positions):
         rebuilt = configuration_from_positions(revision, make_context(revision.asked))
         assert rebuilt.clusters[0].groups == revision.configuration.clusters[0].groups
         assert rebuilt.backup == revision.configuration.backup

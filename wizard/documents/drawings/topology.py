@@ -176,6 +176,7 @@ def _draw_sites(
     )
     top = y
     frames: dict[DiagramSite, Rect] = {}
+    is_short_of_space = any(machine.multiplicity > 1 for site in graph.sites for machine in site.machines)
     for row in (*_split_into_rows(data_sites, layers.width), *_split_into_rows(witness_sites, layers.width)):
         max_width = _WITNESS_WIDTH if row[0] in witness_sites else layers.width
         site_width = min((layers.width - _SITE_GAP * (len(row) - 1)) / len(row), max_width)
@@ -183,7 +184,8 @@ def _draw_sites(
         layouts = []
         bottom = y
         for site in row:
-            layout = SiteLayout(site, formatter, measure, line_styles, dense=dense)
+            parts = site in data_sites or not is_short_of_space
+            layout = SiteLayout(site, formatter, measure, line_styles, detailed=parts, dense=dense, lists_parts=parts)
             bottom = max(bottom, layout.lay_out(x + _INSET, y + _INSET, site_width - 2 * _INSET) + _INSET)
             layouts.append((layout, x))
             x += site_width + _SITE_GAP

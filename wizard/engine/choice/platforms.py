@@ -7,11 +7,12 @@ from bisect import bisect_left
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from fractions import Fraction
 from itertools import accumulate
 from typing import Any
 
 from wizard.engine.compute.chassis import BayKind, chassis_limits, find_bay_shortage
-from wizard.engine.compute.memory import MemorySet, exact_memory_set, platform_memory_sets
+from wizard.engine.compute.memory import MemorySet, exact_memory_set, is_supported_population, platform_memory_sets
 from wizard.engine.demand.limits import NO_LIMITS, Limits
 from wizard.engine.network.cabling import Cabling
 from wizard.model.catalogue import Catalogue, Cpu, Drive, Platform, Subscription
@@ -133,6 +134,8 @@ class PlatformVariant:
 def platform_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFilter) -> tuple[PlatformVariant, ...]:
     """Return the platform variants that match ``criteria``, cheapest first."""
     matching = list(_build_variants(catalogue, rules, criteria))
+    if criteria.memory is not None and criteria.must_fit:
+        matching = [variant for variant in matching if _has_supported_memory(variant, rules)] or matching
     if criteria.room:
         free_bays, price_factor = ceil_exact(rules("expansion.free_bays")), 1 + rules("expansion.room_share")
         matching = [
@@ -146,6 +149,11 @@ def platform_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformF
             for variant in matching
         ]
     return tuple(sorted(matching, key=lambda variant: (variant.min_cents, variant.platform.id)))
+
+
+def _has_supported_memory(variant: PlatformVariant, rules: Rulebook) -> bool:
+    per_socket = Fraction(variant.memories[0].count, variant.sockets)
+    return is_supported_population(per_socket, variant.platform.channels_per_socket, rules)
 
 
 def _has_more_room(other: PlatformVariant, variant: PlatformVariant, extra_bays: int) -> bool:

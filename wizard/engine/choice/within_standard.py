@@ -9,7 +9,6 @@ from functools import cache, reduce
 from itertools import accumulate
 
 from wizard.engine.choice.cheapest import SearchResult
-from wizard.engine.choice.pins import SHARED_STORAGE_TOPOLOGIES
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enforced_limits, standard_limits
@@ -68,17 +67,12 @@ def topology_limits(shapes: Sequence[Shape], cache: SearchCache) -> Limits:
 
 
 def _attainable_array_limits(limits: Limits, cache: SearchCache) -> Limits:
-    """Return the strictest limits that a storage system keeps.
-
-    Snapshots count for more than its class, unless the project asks for shared storage.
-    """
+    """Return the strictest limits that a storage system keeps; a slow one is not chosen for its snapshots."""
     context = cache.context
     has_midrange = any(array.grade == "data-centre" for array in context.catalogue.arrays)
     limits = replace(limits, entry_array=limits.entry_array or not has_midrange)
     any_class, with_preview = limits.with_rule("array", NO_LIMITS), limits.with_rule("snapshots", NO_LIMITS)
-    is_pinned = context.answers.pinned in SHARED_STORAGE_TOPOLOGIES
-    fallbacks = (with_preview, any_class) if is_pinned else (any_class, with_preview)
-    trials = (limits, *fallbacks, any_class.with_rule("snapshots", NO_LIMITS))
+    trials = (limits, with_preview, any_class, any_class.with_rule("snapshots", NO_LIMITS))
     return next((trial for trial in trials if cache.with_limits(trial).arrays), limits)
 
 

@@ -57,7 +57,7 @@ def search_new_cluster(
         return ClusterProposal(None, (slow_restart_reason(allowed, context),))
     witness = cheapest_tie_breaker(cache) if shapes[0].tie_breaker else None
     search = _ShapeSearch(shapes, cache, backup, witness.cents if witness else 0)
-    limits = search.with_attainable_switches(topology_limits(shapes, cache))
+    limits = topology_limits(shapes, cache)
     if limit is None:
         result, limits = search_closest_to_standard(search.run, limits, context)
     else:
@@ -97,19 +97,6 @@ class _ShapeSearch:
     def _planned(self, context: Context, shape: Shape) -> Shape | None:
         planned = with_planned_networks([shape], context, local_server_count(self.backup))
         return next(with_pinned_ports(planned, context), None)
-
-    def with_attainable_switches(self, limits: Limits) -> Limits:
-        """Drop the class of switches if none has the ports of an allowed storage system; this saves searches."""
-
-        def can_be_cabled(limits: Limits) -> bool:
-            cache, nodes = self.cache.with_limits(limits), self.shapes[0].nodes
-            smallest = _with_allowed_arrays([shape for shape in self.shapes if shape.nodes == nodes], cache)
-            return any(map(cache.best_case_cabling, filter(None, map(partial(self._planned, cache.context), smallest))))
-
-        if not (limits.data_centre_switches and self.shapes[0].array) or can_be_cabled(limits):
-            return limits
-        any_switch = replace(limits, data_centre_switches=False)
-        return any_switch if can_be_cabled(any_switch) else limits
 
     def without_warning(self, result: SearchResult, limits: Limits) -> SearchResult:
         """Return a result without the cheapest one's avoidable warning if it is a near tie, else the cheapest."""
