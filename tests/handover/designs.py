@@ -20,6 +20,8 @@ _VMS = {"name": f"={HOSTILE_NAME}", "count": 12, "vcpus": 2, "memory": "8 GiB", 
 _CONTAINER_PAIR = {**_VMS, "count": 2, "apart": HOSTILE_NAME, "kind": "container"}
 _FILE_SERVER = {**_VMS, "count": 1, "disk": "120 TiB", "storage": "disk", "ha": False}
 _NO_HA = {"ha": False}
+_NO_HEADROOM = {"waived": ["capacity", "bays"]}
+"""For designs that are tested with an extension, which some growth must make necessary."""
 _SITES = [{"name": HOSTILE_NAME}, {"name": "B"}]
 
 
@@ -44,6 +46,7 @@ PROJECT_DATA = {
         for name in ("branch-office", "branch-shop", "fleet", "san-reuse", "two-sites", "vmware-replacement")
     },
     "disk": _project_data("single-disk", availability={**_NO_HA, "disk_failures": 0}, backup={"wanted": False}),
+    "raid": _project_data("single-raid", availability=_NO_HA),
     "zfs": _project_data("single-zfs", _VMS, _FILE_SERVER, availability=_NO_HA, backup={"offsite": "hosted"}),
     "nfs": _project_data(
         "single-external",
@@ -64,6 +67,7 @@ PROJECT_DATA = {
         _VMS,
         _CONTAINER_PAIR,
         availability={"rpo_minutes": 10},
+        prefer=_NO_HEADROOM,
         backup={"offsite": "one-way", "sync": "push", "domains": 2, "encrypted": True},
     ),
     "mesh": _project_data("hci-ceph-mesh", prefer={"nodes_per_site": 4}),
@@ -72,7 +76,7 @@ PROJECT_DATA = {
         _VMS,
         _FILE_SERVER,
         availability={"survive_rack_loss": True},
-        prefer={"management_network": True, "nodes_per_site": 6},
+        prefer={"management_network": True, "nodes_per_site": 6, **_NO_HEADROOM},
         backup={"own_network": True},
         handover={"ceph.mtu": "9000"},
     ),

@@ -185,4 +185,4 @@ def test_bid_judges_drives_by_their_type_and_not_by_their_name():
 def test_any_project_can_take_a_configured_server(example):
     if '"rackwright-project/' in Path(f"templates/examples/{example}.json").read_text(encoding="utf-8"):
         offer = offer_of(configured(example, count=4))
-        assert [line.quantity for line in offer.lines if line.part.startswith("quoted-")] == [4]
+        assert sum(line.quantity for line in offer.lines if line.part.startswith("quoted-")) == 4

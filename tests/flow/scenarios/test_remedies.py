@@ -95,13 +95,13 @@ def test_both_media_are_priced_where_size_alone_decides(disk: str, assumed: str)
 def test_remedy_keeps_a_manually_chosen_topology() -> None:
     offsite = next(
         trial
-        for trial in find_remedies(example_with_answers(), Topology.SINGLE_ZFS, SIZER.size, DAY)
+        for trial in find_remedies(example_with_answers(), Topology.SINGLE_RAID, SIZER.size, DAY)
         if trial.remedy.key == "offsite"
     )
     assert (
         size_and_build_offer(example_with_answers()).topology
         is not size_and_build_offer(offsite.applied_project).topology
-        is Topology.SINGLE_ZFS
+        is Topology.SINGLE_RAID
     )
 
 
