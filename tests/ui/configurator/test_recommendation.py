@@ -89,6 +89,8 @@ def test_a_standard_is_applied_at_its_stated_price_and_undone(open_window: OpenW
 
 def test_a_budget_too_small_gets_the_smallest_relaxation(open_window: OpenWindow) -> None:
     person = open_recommendation(open_window)
+    person.session.apply_change(with_answer(person.session.project, "preferences.standard", "economy"), Text("Economy"))
+    person.wait()
     assert person.session.assessment is not None
     assert person.session.assessment.best is not None
     assert person.session.assessment.best.design is not None

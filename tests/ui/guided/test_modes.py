@@ -310,6 +310,8 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
         "existing.storage_fill_percent",
     )
     expected = {path for path in _leaf_field_paths(Project) if not path.startswith(imported)}
+    # A site's pins share the configurator's rows with the project's, and reduced rules the boxes of the waived ones.
+    expected = {path.replace("sites.preferences.", "preferences.") for path in expected} - {"preferences.reduced"}
     assert sorted(expected - {"format", "survey", "unknown", "existing.way"} - reachable) == []
 
 

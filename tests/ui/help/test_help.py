@@ -270,7 +270,7 @@ def test_panel_and_recommendation_have_glossary_buttons(open_window: OpenWindow)
         person.go(StepId.RECOMMENDATION)
         page = configurator(person)
         assert page.terms_button.isVisible()
-        assert {"ceph", "corosync"} <= {term.id for term in page.terms_button.terms}
+        assert {"ceph", "topology"} <= {term.id for term in page.terms_button.terms}
         for key in ("topologies", "findings"):
             buttons = [button for button in open_detail(person, key).findChildren(GlossaryButton) if button.isVisible()]
             assert buttons

@@ -62,12 +62,13 @@ def test_branches_set_ha_per_site_and_assign_vms(open_window):
     person = open_sites(open_window, sites.shops({}))
     view = person.table("sites").view
     view.setFocus()
-    view.setCurrentIndex(view.model().index(1, 2))
+    view.setCurrentIndex(view.model().index(1, 4))
     for key in ("F2", "Up", "Return"):
         person.press(key)
-    assert [group.ha for group in person.session.project.workload.groups] == [None, True, False]
+    project = person.session.project
+    assert (project.sites[1].ha, [group.ha for group in project.workload.groups]) == (True, [None, None, False])
     person.choose("workload.groups.2.site", "Shop 1")
-    assert view.model().index(1, 2).data() == "for some"
+    assert view.model().index(1, 4).data() == "for some"
 
 
 def test_plain_mode_asks_for_a_standby_site_and_states_both_losses(open_window):

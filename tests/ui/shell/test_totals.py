@@ -11,7 +11,9 @@ from tests.ui.at_offer import click_tab
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer import positions
+from wizard.model.answers import with_answer
 from wizard.model.assessment import Verdict
+from wizard.model.text import Text
 from wizard.ui.offer.remarks import RemarkList
 from wizard.ui.shell.rail import StepButton
 
@@ -30,6 +32,8 @@ def displayed_totals(person: Person) -> set[int]:
 
 def test_services_and_discounts_are_in_every_total(person: Person) -> None:
     session = person.session
+    session.apply_change(with_answer(session.project, "preferences.standard", "economy"), Text("Economy"))
+    person.wait()
     parts_total = session.assessment.best.design.price.total_net  # type: ignore[union-attr]
     assert displayed_totals(person) == {round(parts_total)}
     project = positions.add_position(session.project, "Work", quantity=D(10), unit_net=D("1000.00"))

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.evaluation.checks import sort_by_severity
@@ -24,6 +25,10 @@ from wizard.model.node_group import NodeGroup
 from wizard.model.pins import HARDWARE_PINS, NODE_PINS, SIZE_PINS
 from wizard.model.text import Text
 from wizard.model.topology import Topology
+
+_PORT_PINS = ("vm_gbps", "storage_gbps", "switch")
+_SIZE_PINS_BESIDES_PORTS = tuple(name for name in SIZE_PINS if name not in _PORT_PINS)
+"""Released first, since a port pin seldom is what makes a cluster too small."""
 
 
 def design_for_pins(judged: Sequence[JudgedTopology], search: ProjectSearch) -> Design | None:
@@ -81,19 +86,21 @@ def pinned_layouts(search: ProjectSearch) -> list[Layout]:
 def size_closest(layouts: Sequence[Layout], search: ProjectSearch) -> SizedLayout:
     """Return the design that keeps the pins and configured servers, with its blockers, or the reasons for none."""
     closest = replace(search, accepts_closest=True)
-    released = [(layout, layout.changed(_released)) for layout in layouts if search.context.answers.groups]
-    references = [(layout, size_layout(other, search)) for layout, other in released if other != layout]
-    for layout, reference in sorted(references, key=lambda pair: pair[1].rank):
-        if reference.fits and (sized := _size_like(reference, layout, closest)).design is not None:
-            return sized
+    has_port_pins = any(one.answers.pins.pinned(_PORT_PINS) for layout in layouts for one in layout.requests)
+    for pins in (_SIZE_PINS_BESIDES_PORTS, SIZE_PINS)[not has_port_pins :] if search.context.answers.groups else ():
+        released = [(layout, layout.changed(partial(_released, pins=pins))) for layout in layouts]
+        references = [(layout, size_layout(other, search)) for layout, other in released if other != layout]
+        for layout, reference in sorted(references, key=lambda pair: pair[1].rank):
+            if reference.fits and (sized := _size_like(reference, layout, closest)).design is not None:
+                return sized
     results = [size_layout(layout, closest) for layout in layouts]
     designs = [(shortfall_rank(one.design, search.context), one) for one in results if one.design is not None]
     return min(designs, key=lambda pair: pair[0])[1] if designs else next(iter(results), SizedLayout(None))
 
 
-def _released(request: ClusterRequest) -> ClusterRequest:
-    if request.answers.pins.pinned(SIZE_PINS):
-        request = replace(request, answers=request.answers.with_pins(**dict.fromkeys(SIZE_PINS)))
+def _released(request: ClusterRequest, pins: tuple[str, ...]) -> ClusterRequest:
+    if request.answers.pins.pinned(pins):
+        request = replace(request, answers=request.answers.with_pins(**dict.fromkeys(pins)))
     return replace(request, fixed_nodes=None) if request.fixed_nodes else request
 
 

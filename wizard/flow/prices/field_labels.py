@@ -34,6 +34,7 @@ FIELD_LABELS: Final[Mapping[str, Text]] = {
     "sata_ports": Text("Onboard SATA ports"),
     "supply_watts": Text("Power supplies in W"),
     "form": Text("Form factor"),
+    "edge": Text("Edge server"),
     "boot": Text("Boot drive slots"),
     "roles": Text("Used for"),
     "family": Text("Family"),

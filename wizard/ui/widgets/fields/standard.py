@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.project.answers import with_answer
 from wizard.flow.project.house_standard import (
     HOUSE_STANDARD_SETTING,
     HouseStandard,
@@ -15,6 +15,7 @@ from wizard.flow.project.house_standard import (
     read_house_standard,
     with_house_standard,
 )
+from wizard.model.answers import with_answers
 from wizard.model.standard import STANDARD_RULE_LABELS, STANDARD_RULES, StandardRule
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
@@ -40,7 +41,7 @@ class RuleWaivers(QWidget):
         grid.setColumnStretch(2, 1)
         for row, rule in enumerate(STANDARD_RULES):
             self.boxes[rule].setObjectName(f"keep-{rule}")
-            self.boxes[rule].toggled.connect(self._on_toggled)
+            self.boxes[rule].toggled.connect(partial(self._on_toggled, rule))
             grid.addWidget(self.boxes[rule], row, 0)
             grid.addWidget(self.costs[rule], row, 1, Qt.AlignmentFlag.AlignRight)
         self.body.addWidget(
@@ -50,7 +51,8 @@ class RuleWaivers(QWidget):
 
     def show_costs(self, costs: Mapping[StandardRule, str] | None) -> None:
         """Show the rules that have these formatted costs; None keeps the rows while the costs are calculated."""
-        waived = self._session.project.preferences.waived
+        preferences = self._session.project.preferences
+        waived = (*preferences.waived, *preferences.reduced)
         for rule, box in self.boxes.items():
             set_checked_silently(box, rule not in waived)
             self.costs[rule].setText("…" if costs is None else costs.get(rule, ""))
@@ -58,9 +60,12 @@ class RuleWaivers(QWidget):
             for widget in (box, self.costs[rule]) if costs is not None else ():
                 widget.setVisible(rule in (costs or ()) or rule in waived)
 
-    def _on_toggled(self) -> None:
-        waived = tuple(rule for rule, box in self.boxes.items() if not box.isChecked())
-        self._session.apply_change(with_answer(self._session.project, self.path, waived or None), Text("Rule changed"))
+    def _on_toggled(self, rule: StandardRule, is_kept: bool) -> None:
+        preferences = self._session.project.preferences
+        waived = (other for other in STANDARD_RULES if (not is_kept if other == rule else other in preferences.waived))
+        reduced = (other for other in preferences.reduced if other != rule)
+        changes = {self.path: tuple(waived) or None, "preferences.reduced": tuple(reduced) or None}
+        self._session.apply_change(with_answers(self._session.project, changes), Text("Rule changed"))
 
 
 class HouseStandardButtons(QWidget):
