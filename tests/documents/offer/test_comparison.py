@@ -32,10 +32,10 @@ def comparison_text(source: DocumentSource) -> str:
 def test_comparison_states_the_design_figures() -> None:
     source = example_source("two-sites")
     text, backup = comparison_text(source), source.offer.design.backup
-    assert "You are buying 192 cores" in text, "tie-breaker and backup servers run no VMs"
-    # Each of the four nodes reserves 6 of its 48 cores.
-    assert "that leaves 168 for the VMs, which need 75. With 2 servers down, 84 cores remain." in text
-    assert "89.3 % of the cores" in text
+    assert "You are buying 256 cores" in text, "tie-breaker and backup servers run no VMs"
+    # Each of the four nodes reserves 10 of its 64 cores.
+    assert "that leaves 216 for the VMs, which need 75. With 2 servers down, 108 cores remain." in text
+    assert "69.4 % of the cores" in text
     assert backup is not None
     assert f"{source.formatter.minutes(backup.restore_all_minutes)} for all VMs" in text
     assert "Each node has room for 2 more memory modules, up to 768 GiB." in text
@@ -99,9 +99,9 @@ def test_part_names_use_swiss_number_separators() -> None:
 
 def test_normal_load_is_the_limit_when_few_vms_have_ha() -> None:
     design = example_source("two-sites").offer.design
-    assert resource_loads(design)["cores"] == Load(75, 84, after_failure=True)
+    assert resource_loads(design)["cores"] == Load(75, 108, after_failure=True)
     few_ha_vms = replace(design, compute=replace(design.compute, cores_needed_after_failure=5))
-    assert resource_loads(few_ha_vms)["cores"] == Load(75, 168)
+    assert resource_loads(few_ha_vms)["cores"] == Load(75, 216)
 
 
 def test_branch_shop_requires_only_gigabit_ports() -> None:

@@ -55,7 +55,8 @@ def test_twelve_disk_raidz2_capacity_matches_openzfs():
 def test_a_cluster_keeps_its_hard_disks_apart_from_flash():
     # 12 disks of 20 TB are 80 TB with three copies; 90 % × 92 % × 3/4 of that, less 1 %, survives a disk failure
     sized = design_for(
-        "hci-ceph", {**NO_BACKUP, "workload": {"groups": [group(), group(**ARCHIVE, disk="40 TiB")], "years": 0}}
+        "hci-ceph",
+        {**NO_BACKUP, **NO_HEADROOM, "workload": {"groups": [group(), group(**ARCHIVE, disk="40 TiB")], "years": 0}},
     )
     flash, disk = sized.storage.pools
     assert (flash.layout, disk.layout) == ("3 × 4 OSD", "3 × 4 OSD")

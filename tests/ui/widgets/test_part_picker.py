@@ -30,7 +30,7 @@ def fake_offered_parts(project: Project, kind: str) -> tuple[Part, ...]:
     return tuple(bundled_catalogue().parts[id] for id in (SMALL, LARGE, OTHER)) if kind == "cpu" else ()
 
 
-def fake_unfit_reasons(project: Project, on: date, kind: str) -> Iterator[tuple[str, Text | None]]:
+def fake_unfit_reasons(project: Project, on: date, kind: str, path: str) -> Iterator[tuple[str, Text | None]]:
     yield from ((SMALL, Text(UNFIT_REASON)), (LARGE, None), (OTHER, None))
 
 
