@@ -205,13 +205,13 @@ def create_sites_table(session: Session) -> RowsTable:
         is_visible=_has_branches,
     )
     count = EditableColumn(
-        "count", Text("Identical sites"), NumberCodec(whole=True), 145, numeric=True, is_visible=_has_branches
+        "count", Text("Identical sites"), NumberCodec(whole=True), 110, numeric=True, is_visible=_has_branches
     )
     guests = EditableColumn(
         "guests",
         Text("VMs each"),
         NumberCodec(whole=True),
-        135,
+        90,
         numeric=True,
         getter=lambda site: site_guest_count(session.project, site.name),
         setter=lambda project, row, value: with_site_guest_count(project, row, value or 0, i18n.current_language()),
