@@ -279,7 +279,7 @@ def sent_positions_of(project):
 
 @pytest.mark.parametrize(
     ("key_prefix", "changes"),
-    [("nodes/ram", {"quantity": Decimal(99)}), ("backup/", {"kind": "optional"}), ("backup/", {"removed": True})],
+    [("nodes/ram", {"quantity": Decimal(19)}), ("backup/", {"kind": "optional"}), ("backup/", {"removed": True})],
 )
 def test_edited_revision_stays_as_sent_and_its_edit_can_be_reset(key_prefix, changes):
     project, line = sent_with_edit(key_prefix, **changes)
