@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import cache
 
 from wizard.engine.demand.limits import relaxable_rules
 from wizard.engine.explore.baseline import Baseline, summarise_design
+from wizard.model.design import Design
 from wizard.model.exploration import RuleCost, StandardOption
 from wizard.model.scenario import Scenario
-from wizard.model.standard import DESIGN_STANDARDS, NOTHING_LOWERED, STANDARD_LABELS, STANDARD_RULE_LABELS
+from wizard.model.standard import DESIGN_STANDARDS, NOTHING_LOWERED, STANDARD_LABELS, StandardRule
+from wizard.model.text import Text
 
 
 def standard_options(baseline: Baseline) -> Iterator[StandardOption]:
@@ -25,13 +28,15 @@ def standard_options(baseline: Baseline) -> Iterator[StandardOption]:
 def rule_costs(baseline: Baseline) -> Iterator[RuleCost]:
     """Yield what each rule that asks for more than economy adds to the price, with all other rules as they are."""
     runner, waived = replace(baseline.runner, baseline=None), baseline.answers.waived.to_economy
+
+    @cache
+    def design_without(rules: tuple[StandardRule, ...]) -> Design | None:
+        return runner.run(Scenario("waived", Text("waived rules"), {"preferences.waived": rules})).design
+
     for rule in relaxable_rules(
         replace(baseline.answers, waived=NOTHING_LOWERED, relaxed=NOTHING_LOWERED), baseline.rules
     ):
         others = tuple(other for other in waived if other != rule)
-        kept, dropped = (
-            runner.run(Scenario(rule, STANDARD_RULE_LABELS[rule], {"preferences.waived": rules})).design
-            for rules in (others, waived if rule in waived else (*others, rule))
-        )
+        kept, dropped = design_without(others), design_without(waived if rule in waived else (*others, rule))
         if kept is not None and dropped is not None:
             yield RuleCost(rule, rule in waived, runner.total(kept) - runner.total(dropped))
