@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
 
 from wizard.persistence.home import FOLDER_VARIABLE
+from wizard.process import infrequent_gc
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -32,6 +34,14 @@ def _own_settings(request: pytest.FixtureRequest, _shared_settings: None) -> Ite
     """Give each test an empty settings folder; it is created only when the test writes to it."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv(FOLDER_VARIABLE, str(Path(os.environ[FOLDER_VARIABLE], f"test-{id(request.node)}")))
+        yield
+
+
+@pytest.fixture(autouse=True)
+def _quick_collector(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Collect garbage as seldom as the commands do, which saves a sixth of the time. The window has its own setting."""
+    has_window = "qapp" in request.fixturenames or "ui" in request.path.relative_to(request.config.rootpath).parts
+    with nullcontext() if has_window or "benchmarks" in request.path.parts else infrequent_gc():
         yield
 
 

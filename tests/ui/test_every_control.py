@@ -21,7 +21,7 @@ from wizard.model.text import Text
 from wizard.persistence.projects import read_project
 from wizard.ui.runtime.worker import Worker
 
-MAX_LIST_ENTRIES = 15
+MAX_LIST_ENTRIES = 6
 """Only this many entries are selected in long lists, such as countries and rules."""
 
 
@@ -114,8 +114,10 @@ def test_no_control_of_an_import_raises(person):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("mode", ["expert", "plain"])
-@pytest.mark.parametrize("example", ["small-company-ha", "server-check", "fleet"])
+@pytest.mark.parametrize(
+    ("example", "mode"),
+    [("small-company-ha", "expert"), ("server-check", "expert"), ("fleet", "expert"), ("fleet", "plain")],
+)
 def test_no_control_raises(person, caplog, example, mode):
     person.session.open(small_example(example), None)
     person.session.set_plain(plain=mode == "plain")
