@@ -28,7 +28,7 @@ from wizard.model.topology import Topology
 
 _PORT_PINS = ("vm_gbps", "storage_gbps", "switch")
 _SIZE_PINS_BESIDES_PORTS = tuple(name for name in SIZE_PINS if name not in _PORT_PINS)
-"""Released first, since a port pin seldom is what makes a cluster too small."""
+"""Released first, since port pins seldom make a cluster too small."""
 
 
 def design_for_pins(judged: Sequence[JudgedTopology], search: ProjectSearch) -> Design | None:
@@ -87,7 +87,8 @@ def size_closest(layouts: Sequence[Layout], search: ProjectSearch) -> SizedLayou
     """Return the design that keeps the pins and configured servers, with its blockers, or the reasons for none."""
     closest = replace(search, accepts_closest=True)
     has_port_pins = any(one.answers.pins.pinned(_PORT_PINS) for layout in layouts for one in layout.requests)
-    for pins in (_SIZE_PINS_BESIDES_PORTS, SIZE_PINS)[not has_port_pins :] if search.context.answers.groups else ():
+    stages = (_SIZE_PINS_BESIDES_PORTS, SIZE_PINS) if has_port_pins else (SIZE_PINS,)
+    for pins in stages if search.context.answers.groups else ():
         released = [(layout, layout.changed(partial(_released, pins=pins))) for layout in layouts]
         references = [(layout, size_layout(other, search)) for layout, other in released if other != layout]
         for layout, reference in sorted(references, key=lambda pair: pair[1].rank):

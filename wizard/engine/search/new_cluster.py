@@ -92,9 +92,9 @@ class _ShapeSearch:
             if not (avoid_warnings and cannot_rebuild_a_node(shape))
             and not any(missed_node_limits(shape, limits, context))
         )
-        return find_cheapest_design(shapes, cache, self.fixed_cents, max_cents, partial(self._planned, context))
+        return find_cheapest_design(shapes, cache, self.fixed_cents, max_cents, partial(self._plan_networks, context))
 
-    def _planned(self, context: Context, shape: Shape) -> Shape | None:
+    def _plan_networks(self, context: Context, shape: Shape) -> Shape | None:
         planned = with_planned_networks([shape], context, local_server_count(self.backup))
         return next(with_pinned_ports(planned, context), None)
 
