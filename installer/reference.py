@@ -46,6 +46,7 @@ _SUBJECTS = {
     "Recovery and downtime": ("recovery", "downtime"),
     "Power": ("power",),
     "Part selection": ("choice", "expansion"),
+    "Estimates in a budgetary quote": ("estimate",),
     "Sent revisions": ("revision",),
     "Existing servers": ("existing", "meeting"),
     "Migration and acceptance": ("moving", "built"),
@@ -110,7 +111,7 @@ def _syntax(action: argparse.Action) -> str:
 
 def _argument_help(action: argparse.Action, parser: argparse.ArgumentParser) -> str:
     notes = [action.help or ""]
-    if isinstance(action, argparse._AppendAction):
+    if isinstance(action, argparse._AppendAction) and "repeatable" not in (action.help or ""):
         notes.append("repeatable")
     for group in parser._mutually_exclusive_groups:
         if action in group._group_actions:

@@ -9,16 +9,21 @@ import pytest
 from tests.engine.drill.test_promises import check_promises
 from tests.examples import example_count
 from tests.features import DAY, MAIN, SIZER, combinations_of, project_with, seeded_triples
+from wizard.documents.formatting import Formatter
 from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.offer.document import offer_document
+from wizard.documents.offer.picture import location_boxes
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import design_values
 from wizard.flow.guided.self_assessment import assess_choices
 from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.handover.schedule import estimate_schedule
 from wizard.flow.offers import make_offer
+from wizard.flow.project.answers import with_answer
 from wizard.flow.results.drill import build_drill, offer_with_drill_results
 from wizard.flow.results.outcome import estimate_price
+from wizard.model.bill_sections import bill_sections
 from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.model.text import ENGLISH
@@ -167,6 +172,22 @@ def test_offer_drill_and_handover_agree(names):
     assert handover_text_files(plan, ENGLISH)["runbook.md"]
 
 
+@each(PAIRS[::4] + TRIPLES)
+def test_the_first_pages_show_every_server_and_a_schedule(names):
+    project = with_answer(project_with(*names), "offer.positions", [{"id": "m", "text": "Migration", "unit_net": 900}])
+    offer = make_offer(project, assessment_of(*names), on=DAY)
+    boxes = location_boxes(offer.design, Formatter(ENGLISH, "EUR"))
+    branches = {cluster.site: cluster.count for cluster in offer.design.clusters}
+    nodes = [nodes for nodes in offer.design.nodes if nodes.role == "compute"]
+    shown = sum(group.count for box in boxes for group in box.groups if group.highlighted)
+    assert sum(one.count // branches.get(one.site, 1) for one in nodes) <= shown <= sum(one.count for one in nodes)
+    if (schedule := estimate_schedule(offer, project)) is None:
+        assert offer.design.blockers or offer.design.keeps_servers
+    else:
+        assert [step.day for step in schedule.milestones] == sorted({step.day for step in schedule.milestones})
+        assert str(schedule.milestones[-1].title) == "All migrated"
+
+
 @each(PAIRS + TRIPLES)
 def test_the_locations_account_for_everything(names):
     design = assessment_of(*names).chosen
@@ -197,3 +218,23 @@ def test_the_self_assessment_shows_the_chosen_design_among_feasible_choices(name
         assert (chosen.sites, chosen.existing.servers) == (project.sites, project.existing.servers)
         assert choice.machines
         assert choice.failures
+
+
+@each(PAIRS + TRIPLES)
+def test_the_blocks_of_the_bill_list_whole_servers(names):
+    offer = make_offer(project_with(*names), assessment_of(*names), on=DAY)
+    sections = bill_sections(offer)
+    assert [int(section.number) for section in sections] == list(range(1, len(sections) + 1))
+    assert tuple(line for section in sections for line in section.lines) == offer.lines
+    assert offer.total_net == offer.design.price.total_net
+    blocks = [block for section in sections for block in section.blocks if block.server]
+    for block in blocks:
+        assert block.net_per_server * block.server.count == sum(line.net for line in block.lines)
+        has_estimate = any(line.is_estimate for line in block.lines)
+        assert has_estimate == any(line.article.lacks and line.part in _platforms(offer) for line in block.lines)
+    new = [block.server for block in blocks if not block.server.is_existing and block.server.role != "storage"]
+    assert sum(server.count for server in new) == sum(nodes.count for nodes in offer.design.nodes if not nodes.owned)
+
+
+def _platforms(offer):
+    return {nodes.platform for nodes in offer.design.nodes if nodes.role != "qdevice"}

@@ -75,7 +75,7 @@ def test_impossible_layout_is_rejected_in_german(tmp_path: Path, capsys: pytest.
     path = tmp_path / "layout.json"
     layout = {"format": "rackwright-layout/1", "storage": "zfs", "layout": "raidz2", "disks": 1, "disk": "3.84 TB"}
     path.write_text(json.dumps(layout))
-    expected = f"{path}: disks: raidz2 hält 2-fache Parität und braucht mehr als 1 Laufwerk"
+    expected = f"{path}: disks: raidz2 hat 2-fache Parität und benötigt mehr als 1 Laufwerk"
     assert cli_error_lines(capsys, "capacity", path, "--language", "de") == [expected]
 
 

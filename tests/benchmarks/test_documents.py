@@ -16,7 +16,7 @@ from reportlab.platypus import SimpleDocTemplate
 from tests.documents.test_examples import DAY, EXAMPLES, assess_example
 from wizard.documents.blocks import Document
 from wizard.documents.offer.document import offer_document
-from wizard.documents.page_theme import BOTTOM_MARGIN, DEFAULT_THEME, MARGIN, TOP_MARGIN
+from wizard.documents.page_theme import BOTTOM_MARGIN, DEFAULT_THEME, TEXT_HEIGHT, TOP_MARGIN
 from wizard.documents.pdf.blocks import StoryBuilder
 from wizard.documents.pdf.document import render_pdf
 from wizard.documents.pdf.paragraphs import TaggedParagraph
@@ -50,7 +50,9 @@ def long_document(example: Path) -> Document:
 
 def prepare_baseline(document: Document) -> Callable[[], None]:
     """Return a function that draws the document's prebuilt flowables with plain reportlab."""
-    stories = [StoryBuilder(document.language, DEFAULT_THEME).build_story(document.blocks) for _ in range(_ROUNDS)]
+    stories = [
+        StoryBuilder(document.language, DEFAULT_THEME).build_story(document.blocks, TEXT_HEIGHT) for _ in range(_ROUNDS)
+    ]
     for flowable in gc.get_objects():
         if isinstance(flowable, TaggedParagraph):
             flowable._wrapped = None  # count line breaking as part of drawing, not construction
@@ -59,8 +61,8 @@ def prepare_baseline(document: Document) -> Callable[[], None]:
 
     def draw() -> None:
         margins = {
-            "leftMargin": MARGIN - 6,
-            "rightMargin": MARGIN - 6,
+            "leftMargin": DEFAULT_THEME.page.margin - 6,
+            "rightMargin": DEFAULT_THEME.page.margin - 6,
             "topMargin": TOP_MARGIN - 6,
             "bottomMargin": BOTTOM_MARGIN - 6,
         }

@@ -306,9 +306,9 @@ def test_explore_adds_variants_relaxations_and_sensitivities(tmp_path):
     assert set(exploration) >= {"variants", "relaxation", "relaxations", "sensitivities", "recommended"}
     assert all(variant["figures"]["total_net"].count(".") == 1 for variant in exploration["variants"])
     lines = run_command("size", project, "--explore", "--language", "de").stdout
-    assert "Eine Anforderung weniger:" in lines
-    assert "Was den Preis beeinflusst, wenn ein Wert um 10 % sinkt oder steigt:" in lines
-    assert "Eine Anforderung weniger:" not in run_command("size", project, "--language", "de").stdout
+    assert "Mit einer gelockerten Anforderung:" in lines
+    assert "Preissensitivität, wenn ein Wert um 10 % sinkt oder steigt:" in lines
+    assert "Mit einer gelockerten Anforderung:" not in run_command("size", project, "--language", "de").stdout
 
 
 @pytest.mark.slow

@@ -95,7 +95,8 @@ def test_a_missing_catalogue_is_reported(folder: Path, capsys: pytest.CaptureFix
     out, errors = capsys.readouterr()
     assert json.loads(out)["recommended"]
     assert (
-        errors == "/gone/own.json: dieser Katalog aus den Einstellungen fehlt; gerechnet wird mit dem mitgelieferten\n"
+        errors == "/gone/own.json: der Katalog aus den Einstellungen wurde nicht gefunden; "
+        "der mitgelieferte wird verwendet\n"
     )
 
 

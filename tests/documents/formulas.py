@@ -18,9 +18,12 @@ _TOKEN = re.compile(
       | (?P<cell>\$?[A-Z]{1,3}\$?\d+)
       | (?P<name>[A-Za-z_][A-Za-z_0-9]*)
       | (?P<number>\d+(?:\.\d+)?)
+      | (?P<comparison><>|(?<![<>])=)
       | (?P<other>.)""",
     re.VERBOSE,
 )
+_CHANGED_NUMBERS = re.compile(r"SUMPRODUCT\(ISNUMBER\((.+)\)\*\((.+)<>\1\)\)")
+_GUARDED_DIVISION = re.compile(r"IF\((\w+>0),(.+/.+),0\)")
 
 
 class FormulaEvaluator:
@@ -61,6 +64,11 @@ class FormulaEvaluator:
         return self._known[sheet, cell]
 
     def _compute(self, sheet: str, formula: str) -> Any:
+        if changes := _CHANGED_NUMBERS.fullmatch(formula):
+            offered, current = map(self._functions(sheet)["area"], changes.groups())
+            return Decimal(sum(old is not None and old != new for old, new in zip(offered, current, strict=True)))
+        if division := _GUARDED_DIVISION.fullmatch(formula):
+            formula = division[2] if self._compute(sheet, division[1]) else "0"
         code = "".join(self._translate(match) for match in _TOKEN.finditer(formula))
         return eval(code, {"__builtins__": {}}, self._functions(sheet))
 
@@ -77,6 +85,8 @@ class FormulaEvaluator:
             return f"{match['call']}("
         if kind == "cell":
             return f"here({match['cell']!r})"
+        if kind == "comparison":
+            return "==" if match[0] == "=" else "!="
         if kind == "name":
             return f"named({match['name']!r})"
         return f"D({match[0]!r})" if kind == "number" else match[0]
@@ -93,21 +103,24 @@ class FormulaEvaluator:
         def as_number(value: Any) -> Decimal:
             return value if isinstance(value, Decimal) else Decimal(0)
 
-        def cell_number(cell: str) -> Decimal:
-            return as_number(self.value(sheet, cell))
+        def cell_value(cell: str) -> Any:
+            return self.value(sheet, cell) or Decimal(0)
 
-        def sum_ifs(values: list[Any], keys: list[Any], criterion: Any) -> Decimal:
-            def matches(key: Any) -> bool:
-                if not isinstance(key, Decimal):
-                    return False
-                return key >= 0 if criterion == ">=0" else key == criterion
+        def as_text(value: Any) -> str:
+            return value if isinstance(value, str) else f"{value.normalize():f}"
 
-            return sum((as_number(value) for value, key in zip(values, keys, strict=True) if matches(key)), Decimal(0))
+        def matches(key: Any, criterion: Any) -> bool:
+            return isinstance(key, Decimal) and key >= 0 if criterion == ">=0" else bool(key == criterion)
+
+        def sum_ifs(values: list[Any], *conditions: Any) -> Decimal:
+            rows = zip(values, *conditions[::2], strict=True)
+            kept = (value for value, *keys in rows if all(map(matches, keys, conditions[1::2])))
+            return sum(map(as_number, kept), Decimal(0))
 
         return {
             "D": Decimal,
             "area": range_values,
-            "here": cell_number,
+            "here": cell_value,
             "named": self.named,
             "at": lambda sheet_name, cell: as_number(self.value(sheet_name, cell)),
             "SUMIFS": sum_ifs,
@@ -118,6 +131,6 @@ class FormulaEvaluator:
             "COUNTIF": lambda keys, criterion: Decimal(sum(key == criterion for key in keys)),
             "IF": lambda condition, yes, no: yes if condition else no,
             "CONCATENATE": lambda *parts: "".join(parts),
-            "SUBSTITUTE": lambda value, old, new: f"{value.normalize():f}".replace(old, new),
+            "SUBSTITUTE": lambda value, old, new: as_text(value).replace(old, as_text(new)),
             "ROUND": lambda value, places: value.quantize(Decimal(1).scaleb(-int(places)), ROUND_HALF_UP),
         }

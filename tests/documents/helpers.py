@@ -5,11 +5,13 @@ from __future__ import annotations
 import io
 import re
 import unicodedata
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 import openpyxl
 import pikepdf
 import pypdfium2
+
+from wizard.documents.blocks import Block, Heading, ItemList, SideBySide
 
 
 def pdf_pages(content: bytes) -> list[str]:
@@ -107,3 +109,14 @@ def _unicode_map(font: pikepdf.Object) -> dict[int, str]:
     entries = "".join(re.findall(r"beginbfchar(.*?)endbfchar", table, re.DOTALL))
     pairs = re.findall(r"<(\w+)> <(\w+)>", entries)
     return {int(code, 16): bytes.fromhex(letter).decode("utf-16-be") for code, letter in pairs}
+
+
+def flatten(blocks: Iterable[Block]) -> Iterator[Block | ItemList]:
+    """Yield blocks in reading order; a panel gives its title as a heading, and its own blocks."""
+    for block in blocks:
+        if not isinstance(block, SideBySide):
+            yield block
+            continue
+        for panel in block.panels:
+            yield from [Heading(2, panel.title, "", front_matter=True)] * bool(panel.title)
+            yield from panel.blocks

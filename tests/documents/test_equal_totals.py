@@ -68,8 +68,8 @@ def expected_summary_texts(offer: Offer) -> list[str]:
     vat = " ".join(money(line.vat) for line in offer.vat_lines)
     assert vat or not offer.vat_lines
     return [
-        f"One-off, net {money(offer.once_net)} Per year, net {money(offer.per_year_net)} "
-        f"Total over {offer.years} years, net {money(offer.total_net)}",
+        f"One-off, net {money(offer.once_net)}",
+        f"Per year, net {money(offer.per_year_net)} Total over {offer.years} years, net {money(offer.total_net)}",
         f"Total over {offer.years} years, gross {money(offer.vat.gross)}",
         *(money(line.vat) for line in offer.vat_lines),
     ]
@@ -122,7 +122,7 @@ def check_workbook(offer: Offer) -> None:
     evaluator = FormulaEvaluator(content)
     assert tuple(evaluator.named(name) for name in TOTAL_CELL_NAMES) == offer_totals(offer)
     book = CalamineWorkbook.from_filelike(io.BytesIO(content))
-    for sheet in ("Bill", "Options", "Summary"):
+    for sheet in {"Bill", "Options", "Order list", "Summary"} & set(book.sheet_names):
         stored = book.get_sheet_by_name(sheet).to_python(skip_empty_area=False)
         for address, formula in evaluator.held(sheet).items():
             if isinstance(formula, str) and formula.startswith("="):
@@ -244,6 +244,6 @@ def test_csv_text_is_escaped_against_formula_injection() -> None:
     project = positions.add_position(sample.project(), "=HYPERLINK(1)", note="@SUM(A1)", unit_net=Decimal(1))
     offer = make_offer(project, sample.assessment(sample.design()), on=sample.DAY)
     rows = list(csv.reader(io.StringIO(bill_csv(offer, language("de")).decode("utf-8-sig")), delimiter=";"))
-    custom_row = next(row for row in rows if row[1] == "06.0010")
+    custom_row = next(row for row in rows if row[1] == offer.lines[-1].position)
     assert custom_row[4:6] == ["'=HYPERLINK(1)", "'@SUM(A1)"]
     assert custom_row[11] == "1,00"

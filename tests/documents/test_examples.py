@@ -90,9 +90,9 @@ def test_backup_chapter_covers_copy_rule_offsite_link_and_tape(code: str) -> Non
     sheet = workbook_cells(workbook(offer, language(code)))[{"en": "Backup", "de": "Datensicherung"}[code]].values()
     labels = {"en": ("Copies an attacker cannot delete", "Tape sets", "Initial copy over the specified")}
     labels["de"] = (
-        "Kopien, die ein Angreifer nicht löschen kann",
+        "Für Angreifer nicht löschbare Kopien",
         "Bandsätze",
-        "Erstkopie über die angegebene Leitung",
+        "Erstkopie über die angegebene Anbindung",
     )
     assert [label for label in labels[code] if label not in text] == []
     assert [label for label in labels[code] if not any(str(cell).startswith(label) for cell in sheet)] == []

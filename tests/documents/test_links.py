@@ -49,6 +49,7 @@ EXEMPT_LABELS = {
     ("backup", "Namespaces, one per site"): "counts the sites",
     ("backup", "Tape device"): "names the part",
     ("bill", "Quantity"): "the column “because” says why",
+    ("bill", "Per server"): "the quantity divided by the servers of its block",
     ("bill", "Net"): "quantity times unit price, in the same row",
     ("bill", "Change in total"): "the difference of two sums of the bill",
     ("expansion", "Quantity"): "the difference of two bills",

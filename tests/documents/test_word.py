@@ -30,7 +30,7 @@ def test_no_word_figure_or_drawing_is_lost(name: str) -> None:
         for block in document.blocks
         if isinstance(block, Table)
         for row in block.rows
-        if row.role != "group"
+        if not row.is_heading
         for cell, column in zip(row.cells, block.columns, strict=True)
         if column.kind == "money"
     ]

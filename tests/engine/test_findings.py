@@ -279,15 +279,15 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "Windows Server Standard for the current VMs: * cores, licensed per host. The licence desk confirms the count; "
-        "client access licences (CALs) are extra.",
+        "Windows Server Standard for the current VMs: * cores, licensed per host. "
+        "The licence count is subject to confirmation; client access licences (CALs) are extra.",
         ("hci-ceph", ONE_WINDOWS_VM | {"licences": {"windows": "per-host"}}),
         ("hci-ceph", with_groups(group())),
     ),
     (
         ADVICE,
         "SQL Server Standard with Software Assurance for the current VMs: 40 cores, licensed per VM, "
-        "8 already owned. The licence desk confirms the count; client access licences (CALs) are extra.",
+        "8 already owned. The licence count is subject to confirmation; client access licences (CALs) are extra.",
         (
             "hci-ceph",
             with_groups(group(software=["sql-server-standard"])) | {"licences": {"owned": {"sql_standard": 8}}},
@@ -350,7 +350,7 @@ FINDING_PAIRS = [
     ),
     (
         WARNING,
-        "Bind each VM with a strict node affinity rule to the nodes that hold its replica.",
+        "Each VM must be restricted to the nodes that hold its replica.",
         ("cluster-replicated", REPLICATED),
         ("two-node-replicated", REPLICATED),
     ),
@@ -460,7 +460,7 @@ FINDING_PAIRS = [
     # --- votes
     (
         ADVICE,
-        "The second Corosync link runs over the bonded production network: set the LACP rate to fast on nodes and "
+        "The second Corosync link runs over the bonded VM network: set the LACP rate to fast on nodes and "
         "switches so that a failed port is detected within 3 s.",
         ("two-node-replicated", REPLICATED),
         ("single-zfs", NO_HA),

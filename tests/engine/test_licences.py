@@ -1,6 +1,7 @@
 """Windows Server and SQL Server licences, checked against resellers' worked examples."""
 
 import random
+from dataclasses import replace
 from decimal import Decimal
 
 import pytest
@@ -159,7 +160,9 @@ def test_licences_are_beside_the_bill_or_in_it_at_the_same_cost():
     billed = design_for("hci-ceph", windows_project(licences={"windows": "per-vm", "in_offer": True}))
     assert beside.licence_cost_net == billed.licence_cost_net == 40 * (Decimal("140.46") + 3 * Decimal("35.12"))
     assert beside.comparison_net == billed.comparison_net == billed.price.total_net
-    assert billed.bill == (*beside.bill, *beside.separate_licences)
+    assert [replace(line, position="") for line in billed.bill] == [
+        replace(line, position="") for line in (*beside.bill, *beside.separate_licences)
+    ]
     results = {calculation.key: calculation.result for calculation in beside.calculations}
     assert (results["licences.cores.windows_per_vm"], results["licences.packs.windows_standard"]) == (80, 40)
     assert results["licence_cost_net"] == beside.licence_cost_net
@@ -242,7 +245,7 @@ def test_a_fleet_deducts_owned_licences_once():
     owning = design_for("fleet", {**parts, "licences": licences})
     assert owning.licence_cost_net == design.licence_cost_net - 8 * Decimal("140.46")
     assert [line.part for line in owning.bill if line.group == "licences"] == ["windows-standard"]
-    assert sum("licence desk" in str(finding.text) for finding in owning.findings) == 1
+    assert sum("subject to confirmation" in str(finding.text) for finding in owning.findings) == 1
 
 
 @pytest.mark.slow

@@ -37,7 +37,10 @@ def test_every_total_uses_selling_prices(catalogue, rules):
         if before.design is None:
             continue
         lines = after.design.bill
-        assert [line.unit_net for line in lines] == [to_cents(line.unit_net * 100 / 80) for line in before.design.bill]
+        expected = [
+            one.unit_net if one.is_estimate else to_cents(one.unit_net * 100 / 80) for one in before.design.bill
+        ]
+        assert [line.unit_net for line in lines] == expected
         once = sum(line.quantity * line.unit_net for line in lines if line.per == "once")
         year = sum(line.quantity * line.unit_net for line in lines if line.per == "year")
         assert after.design.price.total_net == once + 3 * year
@@ -71,7 +74,7 @@ HEADINGS = ("nodes", "network", "quorum", "backup", "subscriptions")
 def test_a_part_under_two_headings_has_the_price_of_each(catalogue, rules):
     offer = {"markup_percent": "10", "groups": [{"group": "backup", "markup_percent": "50"}]}
     bill = assess(project_with_offer(**offer), with_purchase_prices(catalogue, 5), rules, DAY).best.design.bill
-    factors = {line.group: line.unit_net / line.purchase_net for line in bill}
+    factors = {line.group: line.unit_net / line.purchase_net for line in bill if not line.is_estimate}
     assert factors["backup"].quantize(D("0.01")) == D("1.50")
     assert factors["nodes"].quantize(D("0.01")) == D("1.10")
 

@@ -72,7 +72,7 @@ def _without_standard(id: str) -> str:
 
 def _is_referenced(id: str, code: str) -> bool:
     """Return whether the code names a rule, literally or with an interpolated last component."""
-    if f'"{id}"' in code:
+    if f'"{id}"' in code or f'"{id}/' in code:
         return True
     words = id.split(".")
     stem, last = ".".join(words[:-1]), words[-1]
@@ -116,7 +116,7 @@ def test_every_rule_that_the_engine_names_exists():
                 named = [keyword.value for keyword in node.keywords]
             for argument in named:
                 if isinstance(argument, ast.Constant) and isinstance(argument.value, str):
-                    assert argument.value in (by_standard if is_per_standard else rules), (
+                    assert argument.value.partition("/")[0] in (by_standard if is_per_standard else rules), (
                         f"{path}:{node.lineno} names {argument.value}"
                     )
 

@@ -257,11 +257,11 @@ def test_the_bill_names_the_only_site_and_the_replicas():
 
 
 def test_positions_begin_with_the_number_of_their_heading():
-    """Nodes are 01, backup 04, subscriptions 05; lines count in steps of ten."""
+    """Nodes are 01, network 02, backup 03, subscriptions 04; lines count in steps of ten."""
     positions = [line.position for line in worked_design("two nodes on existing storage").bill]
     assert positions == sorted(positions)
-    assert [position for position in positions if position.startswith("05")] == ["05.0010", "05.0020"]
-    assert {position[:2] for position in positions} == {"01", "02", "04", "05"}
+    assert [position for position in positions if position.startswith("04")] == ["04.0010", "04.0020"]
+    assert {position[:2] for position in positions} == {"01", "02", "03", "04"}
 
 
 MACHINES = {

@@ -51,10 +51,10 @@ def test_the_same_offer_gives_the_same_files(offer, tmp_path):
     assert [path.read_bytes() for path in first] == [path.read_bytes() for path in second]
 
 
-def test_validity_ends_with_the_earliest_unexpired_price(offer):
+def test_example_prices_do_not_shorten_the_validity(offer):
     expiry_dates = [line.price_valid_until for line in offer.design.bill if not line.price_stale]
-    assert offer.valid_until == min(expiry_dates)
-    assert offer.validity_limited_by is not None
+    assert offer.valid_until > min(expiry_dates)
+    assert offer.validity_limited_by is None
 
 
 def test_groups_add_up_to_the_total(offer):

@@ -6,8 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from installer.translate import collect_strings
-from wizard.flow.offer.accepted_warnings import accepted_warnings, original_wordings
+from wizard.flow.offer.accepted_warnings import accepted_warnings
 from wizard.flow.sizing import bundled_sizer
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.projects import plain_project, read_layout, read_project
@@ -77,7 +76,3 @@ def test_a_revision_sized_without_memory_overhead_keeps_its_figures():
     assert not {"host.memory", "choice.parts_checked"} & {
         finding.rule for finding in assessment.chosen.findings if finding.level != "advice"
     }
-
-
-def test_original_wordings_refer_to_current_messages():
-    assert not original_wordings().keys() - collect_strings().keys()

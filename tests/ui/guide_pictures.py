@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final, cast
 
+import pypdfium2
 from PIL import Image
 from PIL.PngImagePlugin import PngInfo
 from PySide6.QtCore import QPoint, QRect
@@ -24,12 +25,15 @@ from tests.ui.tool_scenes import wait_for_tool
 from wizard import app
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.drawings.scene import Label
+from wizard.documents.pdf.document import pdf
+from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.inventory.from_totals import WorkloadTotals, with_totals
 from wizard.flow.inventory.pasting import PastedTable
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.project.examples import PROJECT_TEMPLATES, project_from_template
+from wizard.flow.sizing import bundled_sizer
 from wizard.model.answers import with_answer
 from wizard.model.project import Project
 from wizard.persistence.languages import language
@@ -44,6 +48,7 @@ from wizard.ui.widgets.graphics.zoom import ZoomView
 
 GUIDE_PICTURES_FOLDER: Final = asset_folder(AssetKind.RESOURCES) / "guide" / "pictures"
 README_PICTURE: Final = asset_folder(AssetKind.RESOURCES) / "screenshots" / "recommendation.png"
+OFFER_PICTURE: Final = README_PICTURE.with_name("offer.png")
 _WIDTH: Final = 700
 """Maximum width that the guide displays without scaling."""
 _TOOL_WIDTH: Final = 1000
@@ -237,6 +242,19 @@ def render_pictures(qapp: QApplication, theme: Theme) -> None:
     window, page = open_readme_page(qapp, theme)
     _save_png(window.grab(), README_PICTURE, visible_text_of(page), _README_COLOURS)
     dispose_window(window)
+    _save_offer_page()
+
+
+def _save_offer_page() -> None:
+    """Write page 1 of the offer for the example estate."""
+    customer, vendor = _COMPANIES["en"]
+    project = with_answer(draft_project(example_estate()), "customer.name", customer)
+    project = with_answer(with_answer(project, "customer.country", "DE"), "offer.costs.renewal_net", 60_000)
+    project, size = change_terms(project, vendor=vendor), bundled_sizer().size
+    offer = build_full_offer(project, size(project, sample.DAY), size, on=sample.DAY)
+    document = pypdfium2.PdfDocument(pdf(offer, language("en"), None, "short"))
+    document[0].render(scale=1.4).to_pil().convert("RGB").quantize(_README_COLOURS).save(OFFER_PICTURE, optimize=True)
+    document.close()
 
 
 def _save_png(pixmap: QPixmap, path: Path, text: str, colours: int) -> None:

@@ -253,7 +253,7 @@ def _add_counting_arguments(parser: argparse.ArgumentParser) -> None:
         "(default: together, with a warning)",
     )
     parser.add_argument(
-        "--only", action="append", metavar="NAME", help="plan only this source site or cluster; can be repeated"
+        "--only", action="append", metavar="NAME", help="plan only this source site or cluster; repeatable"
     )
     for name, label in (("disk", "disk size"), ("memory", "memory")):
         parser.add_argument(
@@ -285,7 +285,7 @@ def _add_proposal_arguments(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument("--sql-owned", action="store_true", help="the customer owns these SQL Server licences")
     for name, effect in (("exclude", "leave out this VM"), ("keep", "size this VM in full, whatever is proposed")):
-        text = f"{effect}; * and ? are wildcards; can be repeated"
+        text = f"{effect}; * and ? are wildcards; repeatable"
         parser.add_argument(f"--{name}", action="append", default=[], metavar="NAME", help=text)
 
 

@@ -52,6 +52,7 @@ def build_protocol_document(protocol: AsBuiltReport, language: Language) -> Docu
         page_template=render(Text("Page {page} of {pages}", page="{page}", pages="{pages}")),
         date=protocol.date,
         language=language,
+        paper_size=protocol.paper_size,
         blocks=(
             Heading(1, render(_TITLE), "protocol", front_matter=True),
             FactList(

@@ -54,8 +54,14 @@ _COLUMN_TITLES: dict[str, Text] = {
     "ean": Text("EAN"),
     "included": Text("Comes with"),
     "location": Text("Location"),
+    "section": Text("Section"),
+    "server_type": Text("Server type"),
+    "server_role": Text("Server role"),
+    "server_count": Text("Number of servers"),
+    "per_server": Text("Quantity per server"),
 }
 """The CSV column headings."""
+_COLUMN_TYPES: dict[object, str] = {Decimal | None: "number", int | None: "integer"}
 
 
 def bill_csv(offer: Offer, language: Language) -> bytes:
@@ -79,7 +85,7 @@ def csv_schema(german: Language) -> dict[str, Any]:
     fields = [
         {
             "name": name,
-            "type": "number" if field.annotation == Decimal | None else "string",
+            "type": _COLUMN_TYPES.get(field.annotation, "string"),
             "title": {"en": str(_COLUMN_TITLES[name]), "de": _COLUMN_TITLES[name].render(german)},
             **{key: properties[name][key] for key in ("description",) if key in properties[name]},
             "constraints": {"required": field.is_required(), **_enum_constraint(properties[name])},
@@ -160,7 +166,7 @@ def _line_row(source: DocumentSource, line: OfferLine, title: str) -> BillRow:
         ean=line.article.ean,
         included=" · ".join(article_texts(source, line)),
         currency=source.offer.currency,
-        location=line.location,
+        **_placement_fields(source, line),
     )
     if not line.priced:
         return row.model_copy(update={"net": line.net if line.kind == "subtotal" and not line.dropped else None})
@@ -177,6 +183,22 @@ def _line_row(source: DocumentSource, line: OfferLine, title: str) -> BillRow:
             "counted": "1" if line.counted else "0",
         }
     )
+
+
+def server_type(source: DocumentSource, line: OfferLine) -> str:
+    """Return the model or name of the servers that a line belongs to; empty if there are none."""
+    return "" if line.server is None else source.format_sentence(line.server.name)
+
+
+def _placement_fields(source: DocumentSource, line: OfferLine) -> dict[str, Any]:
+    return {
+        "location": line.location,
+        "section": line.section,
+        "server_type": server_type(source, line) or None,
+        "server_role": line.server and line.server.role,
+        "server_count": line.server and line.server.count,
+        "per_server": line.per_server,
+    }
 
 
 def _discount_rows(discount: Discount, title: str, currency: str) -> Iterator[BillRow]:
@@ -295,7 +317,7 @@ def _build_position(source: DocumentSource, line: OfferLine) -> BillPosition:
         contents=line.article.contents,
         warranty=line.article.warranty or None,
         response=line.article.response or None,
-        location=line.location,
+        **_placement_fields(source, line),
     )
 
 

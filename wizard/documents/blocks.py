@@ -13,6 +13,7 @@ from typing import Literal
 
 from wizard.documents.drawings.scene import Scene
 from wizard.model.calculation import TracedNumber
+from wizard.model.country import PaperSize
 from wizard.model.text import Language
 
 ColumnKind = Literal["text", "number", "size", "money"]
@@ -41,7 +42,7 @@ class Paragraph:
     """A paragraph of body text."""
 
     text: str
-    style: Literal["body", "strong", "lead", "small", "eyebrow", "opening"] = "body"
+    style: Literal["body", "strong", "lead", "small", "eyebrow", "opening", "plain", "aside"] = "body"
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,17 +93,28 @@ class Column:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """A table row. A ``group`` row is a heading spanning all columns; a ``lead`` row has large figures."""
+    """A table row. A ``group`` or ``subgroup`` row spans all columns."""
 
     cells: tuple[Cell, ...]
-    role: Literal["body", "group", "subtotal", "total", "lead"] = "body"
+    role: Literal["body", "group", "subgroup", "subtotal", "total"] = "body"
     anchor: str | None = None
     links: tuple[str | None, ...] = ()
     """The link target of each cell, such as the calculation of a figure."""
     carry_amounts: tuple[Decimal, ...] = ()
     """The row's contribution to each total carried over to the next page."""
     note: str = ""
-    """A second line in one cell; in a plain table it takes the link of that cell."""
+    """A second line in one cell; in a plain table it takes the link of that cell. A heading has it on the right."""
+    keep_with_previous: bool = False
+    """Whether no page may begin with this row. That always holds for a sum, and after a heading."""
+
+    @property
+    def is_heading(self) -> bool:
+        """Whether the row spans all columns."""
+        return self.role in ("group", "subgroup")
+
+    def stays_with(self, previous: Row) -> bool:
+        """Return whether the row must be on the page of the row before it."""
+        return self.keep_with_previous or self.role in ("subtotal", "total") or previous.is_heading
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,6 +135,8 @@ class Table:
     caption: str = ""
     plain: bool = False
     """Use larger type and no fills, directly below a heading; the weights then apply to all columns."""
+    dense: bool = False
+    """Use less space between the rows, wrap the titles of narrow columns, and let the row header use empty cells."""
 
     @property
     def row_header_column(self) -> int:
@@ -205,10 +219,26 @@ class LetterOpening:
 
 
 @dataclass(frozen=True, slots=True)
-class SideBySideLists:
-    """Lists side by side, each with a title and items."""
+class ItemList:
+    """Short statements below each other."""
 
-    lists: tuple[tuple[str, tuple[str, ...]], ...]
+    items: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Panel:
+    """A column under its own title, if it has one. Its tables are plain, and its key figures are stacked."""
+
+    title: str
+    blocks: tuple[Paragraph | ItemList | KeyFigures | Table | Figure, ...]
+    weight: float = 1.0
+
+
+@dataclass(frozen=True, slots=True)
+class SideBySide:
+    """Panels that share the width of the page by weight. They are read one after the other."""
+
+    panels: tuple[Panel, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -249,7 +279,7 @@ Block = (
     | PageBreak
     | CoverBlock
     | LetterOpening
-    | SideBySideLists
+    | SideBySide
     | SignatureBlock
 )
 
@@ -270,6 +300,7 @@ class Document:
     blocks: tuple[Block, ...]
     stamp: str = ""
     """Text shown on every page next to the running title, such as a “not binding” notice."""
+    paper_size: PaperSize = "a4"
 
 
 def format_cell(cell: Cell, kind: ColumnKind, language: Language) -> str:

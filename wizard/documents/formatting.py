@@ -121,6 +121,10 @@ class Formatter:
             return self.with_currency(self.language.estimate(amount, signed=signed))
         return self.money(amount, signed=signed)
 
+    def rough(self, amount: Decimal) -> str:
+        """Format an amount that is only an estimate, never with cents."""
+        return self.money(amount) if self.approximate else self.with_currency(self.language.estimate(amount))
+
     def exact_money(self, amount: Decimal, currency: str = "") -> str:
         """Format an amount to the cent even in an approximate document, such as one that the user entered."""
         return self.with_currency(self.language.money(amount), currency)

@@ -15,7 +15,7 @@ from decimal import Decimal
 from pathlib import Path
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.documents.bill_files import bill_source, escape_formula
+from wizard.documents.bill_files import bill_source, escape_formula, server_type
 from wizard.documents.offer.bill import article_texts, discount_label, line_location, part_number_texts
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.commercial import KEPT_HEADING
@@ -42,6 +42,12 @@ class _ExportLine:
     unit: str = ""
     service: str = "1"
     location: str = ""
+    section: str = ""
+    server_type: str = ""
+    server_role: str = ""
+    server_count: str = ""
+    per_server: Decimal | str = ""
+    """The share of ``quantity`` in each server, so for the whole term."""
 
 
 LAYOUT_FIELDS = (
@@ -172,4 +178,9 @@ def _export_line(source: DocumentSource, line: OfferLine) -> _ExportLine:
         unit=source.formatter.label_for(SALES_UNIT_LABELS, unit),
         service="0" if line.goods else "1",
         location=location,
+        section=line.section,
+        server_type=server_type(source, line),
+        server_role="" if line.server is None else line.server.role,
+        server_count="" if line.server is None else str(line.server.count),
+        per_server="" if line.per_server is None else (line.per_server * years).normalize(),
     )

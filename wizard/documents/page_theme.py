@@ -3,24 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Literal
 
 from reportlab.lib.colors import Color, HexColor
 from reportlab.lib.enums import TA_LEFT, TA_RIGHT
-from reportlab.lib.pagesizes import A4
+from reportlab.lib.pagesizes import A4, LETTER
 from reportlab.lib.styles import ParagraphStyle
 
 from wizard.documents import fonts
 from wizard.documents.drawings.scene import PALETTE, ColourRole, TextMeasurer, Weight
+from wizard.model.country import PaperSize
 
-PAGE_WIDTH, PAGE_HEIGHT = A4
-MARGIN = 56.7
-"""Left and right margin, 20 mm."""
 TOP_MARGIN, BOTTOM_MARGIN = 68.0, 62.0
-TEXT_WIDTH = PAGE_WIDTH - 2 * MARGIN
-TEXT_HEIGHT = PAGE_HEIGHT - TOP_MARGIN - BOTTOM_MARGIN
+TEXT_WIDTH = A4[0] - 2 * 56.7
+"""The same on every paper: that of A4 with margins of 20 mm."""
 CELL_PADDING = 4.0
 """Space between the text of a cell and its edge."""
 
@@ -42,6 +40,30 @@ _INTER: Mapping[FontRole, str] = {
     "tabular": fonts.TABULAR,
     "tabular-semibold": fonts.TABULAR_SEMIBOLD,
 }
+
+
+@dataclass(frozen=True)
+class PageSize:
+    """A sheet of paper, in points."""
+
+    width: float
+    height: float
+
+    @property
+    def margin(self) -> float:
+        """The left and right margin."""
+        return (self.width - TEXT_WIDTH) / 2
+
+    @property
+    def text_height(self) -> float:
+        return self.height - TOP_MARGIN - BOTTOM_MARGIN
+
+
+PAGE_SIZES: Mapping[PaperSize, PageSize] = {"a4": PageSize(*A4), "letter": PageSize(*LETTER)}
+TEXT_HEIGHT = PAGE_SIZES["a4"].text_height
+"""The measure for what counts as a short or long block. Limits use the height of the theme's page."""
+MIN_TEXT_HEIGHT = min(page.text_height for page in PAGE_SIZES.values())
+"""What fits on every paper."""
 
 
 @dataclass(frozen=True)
@@ -91,7 +113,10 @@ _STYLES: Mapping[str, _TextStyle] = {
     "front-1": _TextStyle(CHAPTER_SIZE, 23, "semibold", space_after=6),
     "front-2": _TextStyle(LEAD_SIZE, 15, "semibold", space_before=17, space_after=4),
     "opening": _TextStyle(LEAD_SIZE, 16, space_after=10),
-    "price": _TextStyle(CHAPTER_SIZE, 24, "semibold", "accent", align_right=True),
+    "aside": _TextStyle(CELL_SIZE, 11, role="quiet", space_after=3, align_right=True),
+    "price": _TextStyle(FIGURE_SIZE, 18, "semibold", "accent", align_right=True),
+    "price-large": _TextStyle(CHAPTER_SIZE, 22, "semibold", "accent", align_right=True),
+    "plain-text": _TextStyle(BODY_SIZE, 12.5, space_after=5),
     "box": _TextStyle(LEAD_SIZE, 12.5, "tabular"),
     "plain": _TextStyle(BODY_SIZE, 12.5),
     "plain-strong": _TextStyle(BODY_SIZE, 12.5, "semibold"),
@@ -112,10 +137,22 @@ _STYLES: Mapping[str, _TextStyle] = {
 
 @dataclass(frozen=True)
 class PageTheme:
-    """Colours and fonts. ``faces`` holds font names registered with reportlab."""
+    """Colours, fonts and paper. ``faces`` holds font names registered with reportlab."""
 
     palette: Mapping[ColourRole, str] = field(default_factory=lambda: PALETTE)
     faces: Mapping[FontRole, str] = field(default_factory=lambda: _INTER)
+    page: PageSize = PAGE_SIZES["a4"]
+    is_compact: bool = False
+    """Whether the decision pages use the next smaller sizes of the type scale."""
+
+    @cached_property
+    def compact(self) -> PageTheme:
+        """This theme for a decision page that would otherwise overflow."""
+        return replace(self, is_compact=True)
+
+    def on_paper(self, size: PaperSize) -> PageTheme:
+        """Return this theme for a paper size."""
+        return self if self.page == PAGE_SIZES[size] else replace(self, page=PAGE_SIZES[size])
 
     def colour(self, role: ColourRole) -> Color:
         """Return the print colour of a role."""
@@ -144,6 +181,12 @@ class PageTheme:
         return {name: self._build_style(name, style) for name, style in _STYLES.items()}
 
     def _build_style(self, name: str, style: _TextStyle) -> ParagraphStyle:
+        if self.is_compact and name.startswith("plain"):
+            style = replace(style, size=CELL_SIZE, leading=10.5)
+        elif self.is_compact and name == "opening":
+            style = replace(style, size=BODY_SIZE, leading=13, space_after=7)
+        elif self.is_compact and name in ("eyebrow", "front-2"):
+            style = replace(style, space_before=15, space_after=2)
         return ParagraphStyle(
             name,
             fontName=self.faces[style.font],

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Literal
 
-from wizard.model.bought import PartSource
+from wizard.model.bought import PartSource, ServerType
 from wizard.model.catalogue import Part
 from wizard.model.text import Text
 
@@ -28,7 +28,7 @@ class BillItem:
     """The site or room; None for an item that stands nowhere."""
     location_count: int = 1
     """Number of identical branches over which ``quantity`` is divided."""
-    installed_in: tuple[Text, ...] = ()
-    """The customer's machines that the parts go into."""
-    is_upgrade: bool = False
-    """Whether ``purpose`` already names such machines."""
+    server: ServerType | None = None
+    """The machines that the item is or goes into."""
+    names_server: bool = False
+    """Whether ``purpose`` already names these machines."""

@@ -52,6 +52,7 @@ from wizard.flow.offer.survey_remarks import check_survey_answers
 from wizard.flow.offer.yearly_costs import calculate_yearly_costs
 from wizard.model.assessment import Assessment, Design
 from wizard.model.commercial import EMPTY_PARTICULARS, OfferTerms, Particulars
+from wizard.model.country import has_local_tax_rates
 from wizard.model.faults import InputFault
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import (
@@ -209,7 +210,9 @@ def _build_offer(
     offer = replace(offer, number=offer.number or automatic_offer_number(offer))
     terms = project.offer.model_copy(update=dict(offer.particulars))
     offer = replace(offer, costs=calculate_yearly_costs(offer, terms.costs, running_defaults()))
-    valid = offer_validity(terms, lines, _requested_valid_until(terms, on))
+    valid = offer_validity(
+        terms, lines, _requested_valid_until(terms, on), has_example_catalogue=assessment.catalogue_indicative
+    )
     valid_until = valid.until if sent is None else sent.valid_until
     costs = calculate_costing(lines, offer.total_net, offer.years, terms)
     internal_remarks = (
@@ -392,10 +395,10 @@ def _country_and_vat(project: Project, *, require_rate: bool = True) -> tuple[st
     assert isinstance(rates, dict)
     if country in rates:
         return country, Decimal(str(rates[country]))
-    if require_rate and terms.vat_percent is None and not terms.reverse_charge:
+    if require_rate and terms.vat_percent is None and not terms.reverse_charge and not has_local_tax_rates(country):
         raise InputFault(
             Text(
-                "customer.country: no VAT rate is known for {country}; enter it under “Other VAT rate”",
+                "customer.country: no tax rate is known for {country}; enter it under “Other tax rate”",
                 country=country,
             )
         )

@@ -1,1 +1,1 @@
-"""Data model: frozen records, units, money, texts and sources. No arithmetic beyond derived properties."""
+"""Frozen records, units, money and texts, and the logic that several layers share, such as prices and scenarios."""

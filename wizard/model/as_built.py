@@ -9,6 +9,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Final, Literal
 
+from wizard.model.country import PaperSize
 from wizard.model.text import Text
 
 ComparisonResult = Literal["differs", "unseen", "agrees"]
@@ -73,6 +74,7 @@ class AsBuiltReport:
     goods: tuple[DeliveredItem, ...]
     files: tuple[tuple[str, str], ...]
     """The name and SHA-256 digest of each input file."""
+    paper_size: PaperSize = "a4"
 
     @property
     def differences(self) -> tuple[ComparisonPoint, ...]:

@@ -13,6 +13,7 @@ from typing import Annotated, Literal
 from pydantic import BaseModel, ConfigDict, Field, PlainSerializer, WithJsonSchema
 
 from wizard.model.article import Accessory
+from wizard.model.bought import ServerRole
 from wizard.model.commercial import OfferMode, PositionKind, SalesUnit
 
 BILL_FORMAT: Literal["rackwright-bill/1"] = "rackwright-bill/1"
@@ -110,6 +111,15 @@ class BillPosition(_BillRecord):
     Null if the design has only one location, or the item stands nowhere. For identical branches, ``quantity`` is that
     of all of them.
     """
+    section: str | None = None
+    """Number of the section, which is a location if the design has several, and otherwise a heading."""
+    server_type: str | None = None
+    """The model or name of the servers that the item is or goes into; null if it belongs to none."""
+    server_role: ServerRole | None = None
+    server_count: int | None = None
+    """Number of these servers, at all identical branches together."""
+    per_server: DecimalString | None = None
+    """Quantity in each server; null for spares and if ``quantity`` does not divide among the servers."""
 
 
 class BillHeading(_BillRecord):
@@ -211,3 +221,12 @@ class BillRow(_BillRecord):
     """Description of the included accessories, warranty and response time."""
     location: str | None = None
     """The site or room, as in the JSON bill; empty if the design has only one, or the item stands nowhere."""
+    section: str | None = None
+    """Number of the section, which is a location if the design has several, and otherwise a heading."""
+    server_type: str | None = None
+    """The model or name of the servers that the item is or goes into."""
+    server_role: ServerRole | None = None
+    server_count: int | None = None
+    """Number of these servers, at all identical branches together."""
+    per_server: Decimal | None = None
+    """Quantity in each server; empty for spares and if ``quantity`` does not divide among the servers."""

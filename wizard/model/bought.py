@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from wizard.model.article import NO_ARTICLE, Article
+from wizard.model.article import NO_ARTICLE, Accessory, Article
 from wizard.model.catalogue import Confidence
 from wizard.model.failures import DriveGroups
 from wizard.model.money import Money
@@ -122,6 +122,60 @@ class PartSource:
         return self.path[0] == "clusters" and self.path[2] in ("switch_sets", "cables")
 
 
+ServerRole = Literal["compute", "tie-breaker", "backup", "qdevice", "storage"]
+UNNAMED_SERVER = Text("Server")
+_SERVER_ROLES: dict[ServerRole, Text] = {
+    "compute": Text("node"),
+    "tie-breaker": Text("tie-breaker"),
+    "backup": Text("backup server"),
+    "qdevice": Text("QDevice host"),
+    "storage": Text("storage system"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class ServerType:
+    """Identical machines at one location, which the bill lists as one block."""
+
+    role: ServerRole
+    count: int
+    """Number of machines, at all identical branches together."""
+    name: Text
+    """The model, or what the customer calls existing servers."""
+    is_existing: bool = False
+    """Whether the customer has the machines, so that the block lists only what is added to them."""
+    index: int = 0
+    """Tells apart the types at one location that are otherwise equal."""
+
+    @property
+    def label(self) -> Text:
+        """The number of machines and their name."""
+        if self.name == UNNAMED_SERVER:
+            return Text("{n:server|servers}", n=self.count)
+        return Text("{n} × {part}", n=self.count, part=self.name)
+
+    @property
+    def title(self) -> Text:
+        """The title of the machines' block in a bill."""
+        if self.is_existing:
+            several, one = Text("For the existing {servers}, each with …"), Text("For the existing {servers}")
+            return (several if self.count > 1 else one).filled(servers=self.label)
+        text = Text("{n} × {role}, each with …") if self.count > 1 else Text("{n} × {role}, with …")
+        return text.filled(n=self.count, role=_SERVER_ROLES[self.role])
+
+
+ESTIMATE_PREFIX = "estimate-for-"
+"""Precedes the part id of a server in that of the line with its estimates."""
+
+
+@dataclass(frozen=True, slots=True)
+class ServerEstimate:
+    """The estimated price of something that one server needs, but its article does not include."""
+
+    subject: Accessory | Literal["warranty"]
+    net: Money
+
+
 @dataclass(frozen=True, slots=True)
 class BillLine:
     """One bill position: part, quantity, purpose, price and the reliability of that price."""
@@ -170,6 +224,15 @@ class BillLine:
     """Number of identical branches over which ``quantity`` is divided."""
     is_upgrade: Annotated[bool, Field(exclude=True)] = False
     """Whether the parts go into machines that the customer has, which ``because`` names."""
+    server: Annotated[ServerType | None, Field(exclude=True)] = None
+    """The machines that the line is or goes into."""
+    estimates: Annotated[tuple[ServerEstimate, ...], Field(exclude=True)] = ()
+    """For a new server, what a budgetary quote adds to it."""
+
+    @property
+    def is_estimate(self) -> bool:
+        """Whether the line stands in for a server's accessories and warranty until a binding offer states them."""
+        return self.part.startswith(ESTIMATE_PREFIX)
 
     @property
     def usual_net(self) -> Money:

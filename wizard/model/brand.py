@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import Literal, get_args
 
 from wizard.model.commercial import EMPTY_PARTICULARS, Particulars, VendorContact
+from wizard.model.country import PaperSize
 
 BrandTextKind = Literal["letter", "introduction", "software", "terms", "closing"]
 BRAND_TEXT_KINDS: tuple[BrandTextKind, ...] = get_args(BrandTextKind)
@@ -48,6 +49,8 @@ class Brand:
     contact: VendorContact = field(default_factory=VendorContact)
     conditions: Mapping[tuple[str, CommercialTermKind], str] = field(default_factory=dict)
     """Delivery, payment and warranty terms by language and kind."""
+    tax_name: str = ""
+    paper_size: PaperSize | None = None
 
     def particulars(self, language: str) -> Particulars:
         """Return the default offer details for a language; a project may override them."""
@@ -56,6 +59,8 @@ class Brand:
             "contact": self.contact,
             "address": self.address,
             "tax_number": self.tax_number,
+            "tax_name": self.tax_name,
+            "paper_size": self.paper_size,
         }
         # Fall back on terms in other languages; those in the requested language are applied last and win.
         for code, name in sorted(self.conditions, key=lambda key: (key[0] == language, key)):
@@ -72,6 +77,8 @@ class Brand:
             contact=merged.contact,
             address=merged.address,
             tax_number=merged.tax_number,
+            tax_name=merged.tax_name,
+            paper_size=merged.paper_size,
             conditions={**self.conditions, **terms},
         )
 

@@ -9,6 +9,18 @@ from wizard.model.text import Text
 from wizard.model.units import Exact
 
 BMC_NETWORK = "bmc"
+RedundancyScheme = Literal[
+    "lacp",
+    "active-backup",
+    "lan-bond",
+    "vlan-bond",
+    "direct-multipath",
+    "switched-multipath",
+    "second-link",
+    "routed-mesh",
+    "manual",
+]
+"""How a network survives a lost cable or switch. Tender links store these values."""
 LinkFallback = Literal["bond", "multipath", "routed", "second-link", "by-hand"]
 """The fallback when a link fails.
 

@@ -14,6 +14,7 @@ from typing import Annotated, Literal
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from wizard.model.article import Accessory
+from wizard.model.country import PaperSize
 from wizard.model.money import Money, SalesQuantity, TwoPlaceDecimal
 
 FreeText = Annotated[str, Field(max_length=10_000)]
@@ -51,7 +52,7 @@ KEPT_HEADING = "kept"
 LICENCE_HEADING = "licences"
 """Heading for Windows Server and SQL Server. It is last because sent offers fix the numbers of the others."""
 OFFER_HEADINGS: tuple[str, ...] = (*OFFER_GROUPS, KEPT_HEADING, LICENCE_HEADING)
-"""Headings of an offer in order; a position number starts with the number of its heading."""
+"""Headings of an offer in order."""
 KEPT_EDITABLE_FIELDS = frozenset(("text", "note", "support", "support_years", "removed"))
 """The fields that can be edited on a position for retained equipment."""
 COUNTED_KINDS: tuple[PositionKind, ...] = ("normal", "lump-sum")
@@ -358,10 +359,14 @@ class Particulars(_FrozenModel):
     """Payment terms."""
     warranty: FreeText = ""
     """Warranty terms."""
+    tax_name: Annotated[str, Field(max_length=40)] = ""
+    """What the documents call the tax. Default: the usual name in ``customer.country``, such as VAT or sales tax."""
+    paper_size: PaperSize | None = None
+    """Paper size of the documents. Default: the usual one in ``customer.country``."""
 
     def over(self, usual: Particulars) -> Particulars:
         """Return these details with empty fields filled from ``usual``. The contact is taken as a whole."""
-        values = {name: getattr(self, name).strip() for name in Particulars.model_fields if name != "contact"}
+        values = {name: (getattr(self, name) or "").strip() for name in Particulars.model_fields if name != "contact"}
         specified = {name: value for name, value in values.items() if value}
         return usual.model_copy(update=specified | ({"contact": self.contact} if self.contact.said else {}))
 
@@ -383,6 +388,8 @@ class OfferTerms(Particulars, Pricing):
 
     number: FreeText | None = None
     """Offer number. Default: generated automatically."""
+    goal: Annotated[str, Field(max_length=700)] = ""
+    """The customer's goal in the partner's words. It opens the first page."""
     valid_days: Annotated[int, Field(ge=1, le=365)] | None = None
     """Days for which the offer is valid. Default: see ``templates/offer/terms.toml``."""
     mode: OfferMode = "indication"
@@ -468,7 +475,7 @@ class SentTerms(_FrozenModel):
 class SentPosition(_FrozenModel):
     """An item as it was sent. Its number stays permanently assigned to its key."""
 
-    number: Annotated[str, Field(pattern=r"^\d{2}\.\d{4,6}$")]
+    number: Annotated[str, Field(pattern=r"^\d{2,4}\.\d{4,6}$")]
     """Item number as printed."""
     key: PositionKey
     """Key of a sized item, or ID of a custom item."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -12,7 +13,7 @@ from pydantic import Field, SerializerFunctionWrapHandler, computed_field, field
 
 from wizard.model.backup import BackupDesign
 from wizard.model.bought import BillLine, DesignPrice, DriveSet, NodeSet, Power
-from wizard.model.cabling import CableRun, Contention, DiagramLink, LinkFallback
+from wizard.model.cabling import CableRun, Contention, DiagramLink, LinkFallback, RedundancyScheme
 from wizard.model.calculation import Calculation
 from wizard.model.configuration import NO_HARDWARE, Configuration
 from wizard.model.failures import Downtime, DriveGroups, Failure
@@ -80,6 +81,16 @@ class Quorum:
     """Number of Ceph monitors, each on a separate node; null if the cluster does not run Ceph."""
 
 
+_SCHEMES_BY_STORED_TEXT: Mapping[str, RedundancyScheme] = {
+    "LACP bond across both switches, which act as one partner (MLAG)": "lacp",
+    "active-backup bond across both switches: LACP across both would require MLAG": "active-backup",
+    "bond to the existing switches; active-backup unless they act as one LACP partner": "lan-bond",
+    "multipath over two paths, one direct cable to each controller": "direct-multipath",
+    "multipath over two paths through separate switches, not bonded": "switched-multipath",
+}
+"""Frozen: the wording in sent results that store no scheme, for the schemes that a bid or handover depends on."""
+
+
 @dataclass(frozen=True, slots=True)
 class Network:
     """One network, with ``links`` ports per node."""
@@ -93,6 +104,12 @@ class Network:
     because: Text
     fallback: LinkFallback | None = None
     """Machine-readable form of ``redundancy``."""
+    scheme: Annotated[RedundancyScheme | None, Field(exclude=True)] = None
+    """What ``redundancy`` says in words."""
+
+    def __post_init__(self) -> None:
+        if self.scheme is None:
+            object.__setattr__(self, "scheme", _SCHEMES_BY_STORED_TEXT.get(self.redundancy.template))
 
 
 @dataclass(frozen=True, slots=True)

@@ -114,19 +114,40 @@ def compare_with_today(project: Project, design: Design) -> tuple[ComparedFigure
     return tuple(_compared_figures(project, design)) if project.existing.servers and design.has_nodes else ()
 
 
-def _compared_figures(project: Project, design: Design) -> Iterator[ComparedFigure]:
-    today, nodes = project_estate(project), [one for one in design.nodes if one.role == "compute"]
-    cores, memory = sum(one.count * one.cores for one in nodes), sum(one.count * one.memory_bytes for one in nodes)
+def compare_with_workload(project: Project, design: Design) -> tuple[ComparedFigure, ...]:
+    """Return what the VMs have today beside the nodes of a design, for a project that describes no hosts."""
+    if not design.has_nodes:
+        return ()
     groups = with_site_settings_in_groups(project).workload.groups
-    vcpus = sum(group.count * group.vcpus for group in groups if not group.disks_only)
-    count = Text("{n:node|nodes} with Proxmox VE", n=sum(one.count for one in nodes))
-    yield ComparedFigure(Text("Servers"), today.models, count)
-    yield ComparedFigure(Text("Cores"), _describe_cores(today.cores, today.vcpus), _describe_cores(cores, vcpus))
-    yield ComparedFigure(Text("Memory"), Text("{size:size}", size=today.memory_bytes), Text("{size:size}", size=memory))
-    usable = (
-        describe_pools(stated_pools(design.storage), Text("{size:size} usable")) if design.storage.specified else None
+    vms, size = sum_estate((), (), groups), Text("{size:size}")
+    allocated = (
+        Text("{n:VM|VMs}", n=sum(group.count for group in groups)),
+        Text("{n:vCPU|vCPUs}", n=vms.vcpus),
+        size.filled(size=vms.vm_memory_bytes),
+        size.filled(size=vms.disk_bytes),
     )
-    yield ComparedFigure(Text("Storage"), _describe_storage(today), usable)
+    return tuple(_with_proposal(allocated if groups else (None,) * len(allocated), design, 0))
+
+
+def _with_proposal(today: Iterable[Text | None], design: Design, vcpus: int) -> Iterator[ComparedFigure]:
+    """Yield servers, cores, memory and storage. Standby servers add no capacity."""
+    nodes, standby = design.active_nodes, sum(one.count for one in design.standby_nodes)
+    count = Text("{n:node|nodes} with Proxmox VE", n=sum(one.count for one in nodes))
+    usable = describe_pools(stated_pools(design.storage), Text("{size:size} usable"))
+    proposed = (
+        (Text("Servers"), join_texts((count, Text("plus {n} on standby", n=standby))) if standby else count),
+        (Text("Cores"), _describe_cores(sum(one.count * one.cores for one in nodes), vcpus)),
+        (Text("Memory"), Text("{size:size}", size=sum(one.count * one.memory_bytes for one in nodes))),
+        (Text("Storage"), usable if design.storage.specified else None),
+    )
+    return (ComparedFigure(label, before, after) for before, (label, after) in zip(today, proposed, strict=True))
+
+
+def _compared_figures(project: Project, design: Design) -> Iterator[ComparedFigure]:
+    today, groups = project_estate(project), with_site_settings_in_groups(project).workload.groups
+    vcpus = sum(group.count * group.vcpus for group in groups if not group.disks_only)
+    cores, memory = _describe_cores(today.cores, today.vcpus), Text("{size:size}", size=today.memory_bytes)
+    yield from _with_proposal((today.models, cores, memory, _describe_storage(today)), design, vcpus)
     if measured := _describe_shares(today.cpu_share, today.memory_share):
         cpu, ram = (resource_loads(design)[resource] for resource in ("cores", "memory"))
         planned = _describe_shares(used_share(cpu.needed, cpu.there), used_share(ram.needed, ram.there))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final, NamedTuple
 
+from wizard.model.country import PAPER_SIZE_LABELS
 from wizard.model.names import OFFER_MODE_LABELS, OFFSITE_LABELS, ROLE_LABELS, STORAGE_LABELS, TOPOLOGY_LABELS
 from wizard.model.pin_table import DRIVE_KIND_LABELS
 from wizard.model.project import Topology
@@ -73,7 +74,7 @@ _CUSTOMER: Final = (
     FieldSpec("customer", Text("Customer")),
     FieldSpec("customer.name", Text("Customer")),
     FieldSpec("customer.contact", Text("Contact")),
-    FieldSpec("customer.country", Text("Country"), Text("Sets the VAT rate and the legal notes.")),
+    FieldSpec("customer.country", Text("Country"), Text("Sets the tax, the paper size and the legal notes.")),
     FieldSpec("customer.language", Text("Offer language"), Text("Independent of the interface language.")),
     FieldSpec("customer.address", Text("Postal address")),
     FieldSpec("customer.delivery_address", Text("Delivery address"), empty=Text("if different")),
@@ -122,7 +123,7 @@ _WORKLOAD: Final = (
     FieldSpec(
         "workload.reserve_percent",
         Text("Headroom on measured usage"),
-        Text("If empty, a CPU load that may miss the peaks gets more."),
+        Text("If empty, a CPU load that may miss the peaks gets extra headroom."),
         _PERCENT,
         has_default=True,
     ),
@@ -454,6 +455,11 @@ _OFFER: Final = (
         Text("The customer’s files then name the imported VMs, and the project inside the PDF has all their details."),
         short_label=Text("VM list attached"),
     ),
+    FieldSpec(
+        "offer.goal",
+        Text("Customer’s goal"),
+        Text("Opens the first page, for example: Leave VMware before the renewal."),
+    ),
     FieldSpec("offer.vendor", Text("Your company"), short_label=Text("Issuing company")),
     FieldSpec("offer.contact", Text("Your contact person"), short_label=Text("Contact")),
     FieldSpec("offer.address", Text("Your address"), short_label=Text("Address")),
@@ -490,11 +496,13 @@ _OFFER: Final = (
     FieldSpec("offer.margin_reason", Text("Reason for a low margin")),
     FieldSpec(
         "offer.vat_percent",
-        Text("Other VAT rate"),
+        Text("Other tax rate"),
         unit=_PERCENT,
         empty=Text("country’s rate"),
-        short_label=Text("VAT"),
+        short_label=Text("Tax rate"),
     ),
+    FieldSpec("offer.tax_name", Text("Name of the tax")),
+    FieldSpec("offer.paper_size", Text("Paper size"), choices=PAPER_SIZE_LABELS, empty=Text("automatic")),
     FieldSpec(
         "offer.reverse_charge",
         Text("The recipient is liable for VAT (reverse charge)"),

@@ -10,8 +10,7 @@ from pydantic import Field
 from wizard.model.judgement import Level
 from wizard.model.text import Text
 
-CONVERSION_WORK_MISSING = Text("The bill has the parts for the conversion, but not the work: add it as a service item.")
-"""A warning of a design that no longer applies to an offer with services."""
+CONVERSION_WORK_KEY = "existing.storage/conversion-work"
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +29,18 @@ class Finding:
     """What an offer lists as not included because of this finding."""
     omits_request: Annotated[bool, Field(exclude=True)] = False
     """Whether the hardware lacks something that the project asks for. In a proposal, that is a blocker."""
+    key: str = ""
+    """Identifies a warning whatever its wording, figures and sites: the rule, or ``rule/name`` if it has several.
+
+    A combined warning has the key of its first cause. Empty in the result of a revision that was sent without keys.
+    """
+
+    @property
+    def is_resolved_by_services(self) -> bool:
+        """Whether it warns of missing work, and so does not apply to an offer with services."""
+        if not self.key:  # this was then the rule's only warning for the seller
+            return self.seller_only and self.rule == CONVERSION_WORK_KEY.partition("/")[0]
+        return self.key == CONVERSION_WORK_KEY
 
     @property
     def causes(self) -> tuple[Finding, ...]:

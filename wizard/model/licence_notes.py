@@ -13,7 +13,7 @@ from wizard.model.text import Text
 MoneyFormatter = Callable[[Decimal], str]
 """Formats an amount with its currency."""
 
-LICENCE_CAVEAT = Text("The licence desk confirms the count; client access licences (CALs) are extra.")
+LICENCE_CAVEAT = Text("The licence count is subject to confirmation; client access licences (CALs) are extra.")
 
 
 def separate_licence_note(design: Design | None, format_money: MoneyFormatter) -> Text | None:

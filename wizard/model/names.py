@@ -28,6 +28,7 @@ TOPOLOGY_LABELS: Mapping[str, Text] = {
     Topology.STRETCH_CEPH: Text("Ceph stretched across two sites"),
     Topology.FLEET: Text("Fleet of independent sites"),
 }
+HYPERVISOR_NAMES: Mapping[str, str] = {"proxmox": "Proxmox VE", "vmware": "VMware", "hyper-v": "Hyper-V"}
 SOLUTION_LABELS: Mapping[str, Text] = {**TOPOLOGY_LABELS, "extension": Text("Extension of the existing servers")}
 VERDICT_LABELS: Mapping[str, Text] = {
     Verdict.FITS: Text("suitable"),

@@ -15,6 +15,7 @@ from pydantic import Field
 
 from wizard.model.article import NO_ARTICLE, Article
 from wizard.model.assessment import Assessment, Design
+from wizard.model.bought import ESTIMATE_PREFIX, ServerType
 from wizard.model.catalogue import Confidence
 from wizard.model.commercial import (
     COUNTED_KINDS,
@@ -27,16 +28,19 @@ from wizard.model.commercial import (
     SalesUnit,
     VendorContact,
 )
+from wizard.model.country import PaperSize, has_local_tax_rates, usual_paper_size, usual_tax_name
 from wizard.model.existing import Extension
-from wizard.model.findings import CONVERSION_WORK_MISSING, Finding
+from wizard.model.findings import Finding
 from wizard.model.money import ZERO, to_cents
 from wizard.model.names import TOPOLOGY_LABELS, design_label, join_texts
 from wizard.model.option_comparison import OptionComparison
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import AcceptedWarning, Remedy
 from wizard.model.running import Expansion, YearlyCosts
+from wizard.model.schedule import Schedule
 from wizard.model.self_assessment import SelfAssessment
 from wizard.model.selling import InheritedAmounts, missing_subscriptions
+from wizard.model.shares import SPARES_SUFFIX
 from wizard.model.survey_answers import cores_to_license
 from wizard.model.text import Text
 
@@ -147,6 +151,34 @@ class OfferLine:
     inherited: Annotated[InheritedAmounts | None, Field(exclude=True)] = None
     further_bases: Annotated[tuple[str, ...], Field(exclude=True)] = ()
     """Numbers of the positions that this alternative also replaces: the same line at other locations."""
+    server: Annotated[ServerType | None, Field(exclude=True)] = None
+    """The machines that the position is or goes into."""
+    in_location_section: Annotated[bool, Field(exclude=True)] = False
+    """Whether the first part of ``position`` stands for a location, not for a heading."""
+    merged_sections: Annotated[tuple[str, ...], Field(exclude=True)] = ()
+    """The numbers of the further sections that a printed position sums up, because their locations are identical."""
+
+    @property
+    def section(self) -> str:
+        """The number of the position's section."""
+        return self.position.partition(".")[0]
+
+    @property
+    def is_spare(self) -> bool:
+        """Whether the position sells spare parts."""
+        return self.key.endswith(SPARES_SUFFIX)
+
+    @property
+    def is_estimate(self) -> bool:
+        """Whether the position stands in for a server's accessories and warranty, and cannot be ordered."""
+        return self.part.startswith(ESTIMATE_PREFIX)
+
+    @property
+    def per_server(self) -> Decimal | None:
+        """The quantity in each machine; None if the position belongs to none, or does not divide among them."""
+        if self.server is None or not self.priced or self.unit != "piece" or self.is_spare:
+            return None
+        return None if self.quantity % self.server.count else self.quantity / self.server.count
 
     @property
     def bases(self) -> tuple[str, ...]:
@@ -156,7 +188,7 @@ class OfferLine:
     @property
     def goods(self) -> bool:
         """Whether the position is hardware that is ordered by the piece."""
-        hardware = self.group in ("nodes", "network", "quorum", "backup")
+        hardware = self.group in ("nodes", "network", "quorum", "backup") and not self.is_estimate
         return hardware and self.priced and self.per == "once" and (not self.own or self.unit == "piece")
 
     @property
@@ -202,6 +234,7 @@ class BillGroup:
     """The lines under one heading, with the totals of the counted lines less the heading's discount."""
 
     number: str
+    """The number of its section; a serial number if the sections are locations."""
     key: str
     lines: tuple[OfferLine, ...]
     once_net: Decimal
@@ -342,6 +375,8 @@ class Offer:
     """Whether the offer has not been sent, so that its revision letter may still stand for other content."""
     assessed_choices: SelfAssessment | None = None
     """The verdict on the budget and the customer's choices, if calculated for a self-assessment."""
+    schedule: Schedule | None = None
+    """The estimated dates, if calculated for an offer that includes the migration."""
 
     @property
     def revision_label(self) -> Text:
@@ -350,6 +385,23 @@ class Offer:
             return Text("Rev. {revision}, draft", revision=self.revision)
         text = Text("Rev. {revision}, copy") if self.sized.is_rebuilt else Text("Rev. {revision}")
         return text.filled(revision=self.revision)
+
+    @property
+    def tax_name(self) -> Text | None:
+        """What the documents call the tax, if not VAT: the partner's word, else the one of the customer's country."""
+        own = self.particulars.tax_name
+        return Text("{name}", name=own) if own else usual_tax_name(self.project.customer.country)
+
+    @property
+    def states_tax(self) -> bool:
+        """Whether the tax is calculated. If not, the totals are net and the invoice adds what applies."""
+        is_entered = self.project.offer.vat_percent is not None or self.reverse_charge or bool(self.vat.vat)
+        return is_entered or not has_local_tax_rates(self.project.customer.country)
+
+    @property
+    def paper_size(self) -> PaperSize:
+        """The partner's paper size, else that of the customer's country."""
+        return self.particulars.paper_size or usual_paper_size(self.project.customer.country)
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -365,8 +417,7 @@ class Offer:
     @property
     def _unresolved_findings(self) -> tuple[Finding, ...]:
         has_services = any(line.counted and line.group == "services" for line in self.lines)
-        resolved = CONVERSION_WORK_MISSING if has_services else None
-        return tuple(finding for finding in self.sized.findings if finding.text != resolved)
+        return tuple(one for one in self.sized.findings if not (has_services and one.is_resolved_by_services))
 
     def shows(self, finding: Finding) -> bool:
         """Return whether the files of this view may show a finding."""
@@ -432,8 +483,9 @@ class Offer:
 
     @property
     def lines(self) -> tuple[OfferLine, ...]:
-        """All positions in order."""
-        return tuple(line for group in self.groups for line in group.lines)
+        """All positions in the order of their numbers."""
+        lines = (line for group in self.groups for line in group.lines)
+        return tuple(sorted(lines, key=lambda line: int(line.section)))
 
     def shared(self, per: Literal["once", "year"]) -> dict[str, Decimal]:
         """Return the heading totals less their share of the offer discount, summing exactly to the offer total."""
@@ -451,6 +503,10 @@ class Offer:
     def indicative(self) -> bool:
         """Whether any price is only indicative."""
         return self.assessment.catalogue_indicative or any(line.price_indicative for line in self.lines if line.priced)
+
+    def has_example_price(self, line: OfferLine) -> bool:
+        """Return whether a position's price date is that of an example catalogue, and so promises nothing."""
+        return line.price_indicative or (self.assessment.catalogue_indicative and not line.own)
 
     @property
     def with_options_net(self) -> Decimal:

@@ -48,13 +48,18 @@ class NodePorts:
 def node_ports(design: Design) -> tuple[NodePorts, ...]:
     """Return the ports of each kind of node in one cluster; for a fleet, pass the design of a site."""
     kinds: Counter[tuple[bool, tuple[NetworkPorts, ...]]] = Counter()
+    for group, networks in ports_by_group(design):
+        kinds[group.owned, networks] += group.count
+    return tuple(NodePorts(nodes, owned, networks) for (owned, networks), nodes in kinds.items())
+
+
+def ports_by_group(design: Design) -> Iterator[tuple[NodeGroup, tuple[NetworkPorts, ...]]]:
+    """Yield each group of nodes in one cluster with the ports of one of them."""
     first_node = 1
     for group in (group for cluster in design.configuration.clusters for group in cluster.groups):
         device = f"node-{first_node}"
-        networks = (*_connected_ports(design, group, device), _bmc_port(design, group, device))
-        kinds[group.owned, networks] += group.count
+        yield group, (*_connected_ports(design, group, device), _bmc_port(design, group, device))
         first_node += group.count
-    return tuple(NodePorts(nodes, owned, networks) for (owned, networks), nodes in kinds.items())
 
 
 def _connected_ports(design: Design, group: NodeGroup, device: str) -> Iterator[NetworkPorts]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from itertools import starmap
@@ -14,11 +14,14 @@ from wizard.model.money import to_cents
 from wizard.model.shares import (
     SPARES_SUFFIX,
     base_key,
+    can_be_share,
     distribute_total,
+    is_server_share,
     line_keys,
     merge_shares,
     share_key,
     shares_by_base,
+    without_server_number,
 )
 from wizard.model.text import Text
 
@@ -54,6 +57,9 @@ class InheritedAmounts(NamedTuple):
     spares: Decimal | None = None
 
 
+_NO_AMOUNTS = InheritedAmounts()
+
+
 def overlay_edit(edit: SizedEdit, own: SizedEdit | None, **changes: object) -> SizedEdit:
     """Return an edit with the fields that a more specific one sets, and then with ``changes``."""
     fields = {name: value for name, value in own or NO_EDIT if value != getattr(NO_EDIT, name)}
@@ -64,48 +70,58 @@ def overlay_edit(edit: SizedEdit, own: SizedEdit | None, **changes: object) -> S
 
 
 def inherited_amounts(bill: Sequence[BillLine], terms: OfferTerms) -> dict[str, InheritedAmounts]:
-    """Divide each quantity that is stored under a base key among the shares without a quantity of their own.
+    """Divide each quantity that is stored for several shares among those without a quantity of their own.
 
-    Spares, like any surplus, go to the first location.
+    Spares, like any surplus, go to the first share.
     """
     stored, amounts = {edit.key: edit for edit in terms.edits}, dict[str, InheritedAmounts]()
     totals = {key: edit for key, edit in stored.items() if edit.quantity is not None or edit.spares}
-    for base, shares in shares_by_base(bill).items() if totals else ():
-        if (total := totals.get(base)) is None or base in shares:
+    for common_key, shares in _shares_by_common_key(bill) if totals else ():
+        if (total := totals.get(common_key)) is None or common_key in shares:
             continue
         needs = {
             key: line.quantity if total.is_counted else line.sized_quantity or line.quantity
             for key, line in shares.items()
-            if stored.get(key, NO_EDIT).quantity is None
+            if stored.get(key, NO_EDIT).quantity is None and amounts.get(key, _NO_AMOUNTS).quantity is None
         }
         if needs and total.quantity is not None:
-            quantities = distribute_total(total.quantity, list(needs.values()))
-            amounts |= zip(needs, map(InheritedAmounts, quantities), strict=True)
-        if total.spares:
-            first = next(iter(shares))
-            amounts[first] = amounts.get(first, InheritedAmounts())._replace(spares=total.spares)
+            for key, quantity in zip(needs, distribute_total(total.quantity, list(needs.values())), strict=True):
+                amounts[key] = amounts.get(key, _NO_AMOUNTS)._replace(quantity=quantity)
+        first = next(iter(shares))
+        if total.spares and not amounts.get(first, _NO_AMOUNTS).spares:
+            amounts[first] = amounts.get(first, _NO_AMOUNTS)._replace(spares=total.spares)
     return amounts
+
+
+def _shares_by_common_key(bill: Sequence[BillLine]) -> Iterator[tuple[str, dict[str, BillLine]]]:
+    """Yield the shares that one edit can cover: those of a location's server types, then all of a line."""
+    for base, shares in shares_by_base(bill).items():
+        for common_key in dict.fromkeys(without_server_number(key) for key in shares if is_server_share(key)):
+            if common_key != base:
+                yield common_key, {key: one for key, one in shares.items() if without_server_number(key) == common_key}
+        yield base, shares
 
 
 def line_edits(bill: Sequence[BillLine], terms: OfferTerms) -> dict[str, SizedEdit]:
     """Return the edits by the keys of a bill's lines and their spares.
 
-    An edit of a base key applies at every location, except for what the edit of one location sets.
+    An edit of a base key applies to every share, except for what the edit of a location or of a server type sets.
     """
     stored = {edit.key: edit for edit in terms.edits}
-    if not stored or all(line.location is None for line in bill):
+    if not stored or not any(can_be_share(line.key, line.location) for line in bill):
         return stored
     edits, amounts = dict(stored), inherited_amounts(bill, terms)
     for base, shares in shares_by_base(bill).items():
         for key, line in shares.items():
-            common = stored.get(base)
+            common, divided = stored.get(base), {"sized_quantity": None, **amounts.get(key, _NO_AMOUNTS)._asdict()}
             if common is not None and key != base:
-                changes = {"sized_quantity": None, **amounts.get(key, InheritedAmounts())._asdict()}
-                if base in shares:  # the edit was made for that line, so only its terms are shared
-                    changes = {name: getattr(NO_EDIT, name) for name in SHARE_FIELDS}
+                # If the edit was made for a line with the base key, only its terms are shared.
+                changes = {name: getattr(NO_EDIT, name) for name in SHARE_FIELDS} if base in shares else divided
                 common = common.model_copy(update=changes)
             for own_key, inherited in ((key, common), (key + SPARES_SUFFIX, stored.get(base + SPARES_SUFFIX))):
                 local = None if line.location is None else stored.get(share_key(own_key, line.location))
+                if is_server_share(key) and (local is not None or own_key in stored):
+                    local = overlay_edit((local or NO_EDIT).model_copy(update=divided), stored.get(own_key))
                 if inherited is not None or local is not None:
                     edits[own_key] = overlay_edit(inherited or NO_EDIT, local, key=own_key)
     return edits
@@ -122,8 +138,10 @@ def sold_quantities(bill: Sequence[BillLine], terms: OfferTerms) -> list[tuple[s
     own = {edit.key for edit in terms.edits if edit.changes_quantity or edit.kind}
     by_key: dict[str, list[tuple[BillLine, SizedEdit]]] = {}
     for line, edit in edited_lines(bill, terms):
-        is_whole = line.location is not None and edit.changes_quantity and edit.key not in own
-        by_key.setdefault(base_key(edit.key) if is_whole else edit.key, []).append((line, edit))
+        key = edit.key
+        if can_be_share(key, line.location) and edit.changes_quantity and key not in own:
+            key = without_server_number(key) if without_server_number(key) in own else base_key(key)
+        by_key.setdefault(key, []).append((line, edit))
     return [
         (key, merge_shares([line for line, _ in shares]), sum(starmap(sold_quantity, shares), Decimal(0)))
         for key, shares in by_key.items()
@@ -217,11 +235,13 @@ def markup_ratio(pricing: Pricing) -> tuple[Decimal, Decimal] | None:
 def with_renamed_location(terms: OfferTerms, old: str, new: str) -> OfferTerms:
     """Return the terms with every key of one location under its new name."""
 
+    def renamed_key(key: str) -> str:
+        before, after = (share_key(key, name).removesuffix(SPARES_SUFFIX) for name in (old, new))
+        return after + key.removeprefix(before) if without_server_number(key) == share_key(key, old) else key
+
     def renamed(position: _Terms, *fields: str) -> _Terms:
         keys = {name: getattr(position, name) for name in fields}
-        return position.model_copy(
-            update={name: share_key(key, new) for name, key in keys.items() if key and key == share_key(key, old)}
-        )
+        return position.model_copy(update={name: renamed_key(key) for name, key in keys.items() if key})
 
     edits = {edit.key: edit for edit in (renamed(edit, "key", "base") for edit in terms.edits)}
     lists = {

@@ -1,7 +1,8 @@
-"""The keys of bill lines. A line that occurs at several locations has one share, with its own key, at each."""
+"""The keys of bill lines. A line has one share, with its own key, for each location and server type that it serves."""
 
 from __future__ import annotations
 
+import re
 import zlib
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -9,13 +10,14 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Final, TypeVar
 
-from wizard.model.bought import BillLine, ConfigurationPath, PartSource
+from wizard.model.bought import BillLine, ConfigurationPath, PartSource, ServerType
 from wizard.model.money import to_cents
 
 SPARES_SUFFIX: Final = "#spares"
 """Follows the key of a line in the key of its spares."""
 _MAX_LOCATION_LENGTH: Final = 100
 _ESCAPES: Final = str.maketrans({"%": "%25", "@": "%40", "#": "%23"})
+_SERVER_NUMBER: Final = re.compile(r"(?:@#\d+|(@[^@#]+)#\d+)((?:#spares)?)$")
 _Amount = TypeVar("_Amount", int, Decimal)
 
 
@@ -53,6 +55,38 @@ def share_key(key: str, location: str | None) -> str:
     return f"{line}@{name}{base[len(line) :]}"
 
 
+def server_share_key(key: str, location: str | None, number: int) -> str:
+    """Return the key of a line in one of several server types at a location, counted from 1.
+
+    Examples
+    --------
+    >>> server_share_key("nodes/dimm-64", "Cork", 2), server_share_key("nodes/dimm-64", None, 1)
+    ('nodes/dimm-64@Cork#2', 'nodes/dimm-64@#1')
+    """
+    return f"{share_key(key, location or '')}#{number}"
+
+
+def without_server_number(key: str) -> str:
+    """Return the key that the shares of all server types at one location have in common.
+
+    Examples
+    --------
+    >>> [without_server_number(key) for key in ("nodes/ssd@Cork#2#spares", "nodes/ssd#2@#1", "nodes/ssd#2")]
+    ['nodes/ssd@Cork#spares', 'nodes/ssd#2', 'nodes/ssd#2']
+    """
+    return _SERVER_NUMBER.sub(r"\1\2", key) if "@" in key else key
+
+
+def is_server_share(key: str) -> bool:
+    """Return whether a key is that of a line in one of several server types."""
+    return "@" in key and _SERVER_NUMBER.search(key) is not None
+
+
+def can_be_share(key: str, location: str | None) -> bool:
+    """Return whether edits with a more general key than a line's own can apply to it."""
+    return location is not None or is_server_share(key)
+
+
 def base_key(key: str) -> str:
     """Return the key that all shares of a line have in common.
 
@@ -69,7 +103,7 @@ def shares_by_base(bill: Sequence[BillLine]) -> dict[str, dict[str, BillLine]]:
     """Return the lines of a bill by their base key and their own."""
     shares: dict[str, dict[str, BillLine]] = {}
     for key, line in zip(line_keys(bill), bill, strict=True):
-        shares.setdefault(key if line.location is None else base_key(key), {})[key] = line
+        shares.setdefault(base_key(key) if can_be_share(key, line.location) else key, {})[key] = line
     return shares
 
 
@@ -90,11 +124,20 @@ def merge_shares(shares: Sequence[BillLine]) -> BillLine:
         key=base_key(shares[0].key),
         location=None,
         location_count=1,
+        server=merge_servers([share.server for share in shares]),
         quantity=quantity,
         net=to_cents(quantity * shares[0].unit_net),
         sources=tuple(sources.values()),
         sized_quantity=sum(share.sized_quantity or share.quantity for share in shares) if is_reduced else None,
     )
+
+
+def merge_servers(servers: Sequence[ServerType | None]) -> ServerType | None:
+    """Return the machines of several locations as one type; None unless they differ only in their number."""
+    known = [server for server in servers if server is not None]
+    if len(known) < len(servers) or len({replace(server, count=0) for server in known}) != 1:
+        return None
+    return replace(known[0], count=sum(server.count for server in known))
 
 
 def _add_sources(first: PartSource, second: PartSource) -> PartSource:

@@ -27,7 +27,8 @@ VmObstacle = (
 """An obstacle to migrating a VM. The offer names those of ``ObstacleKind``; the hand-over's VM list names all."""
 
 POWER_LABELS: Final = {"on": Text("running"), "off": Text("powered off"), "suspended": Text("suspended")}
-PLANNED_TOGETHER: Final = Text("the VMs of {places} are planned together in one cluster")
+_STORED_SITE_QUESTION: Final = " are planned together in one cluster"
+"""Frozen: the end of the note about sites in projects whose notes have no key."""
 NAMES_PLACEHOLDER: Final = "[…]"
 _PLACEHOLDER: Final = re.compile(r"\[(?:…|\d+)\]")
 
@@ -163,11 +164,13 @@ class ImportNote(InputModel):
     """The file and sheet that the note is about."""
     is_doubt: bool = False
     """Whether the figures may be wrong until someone has checked this."""
+    key: Literal["sites"] | None = None
+    """Set by the program for a note that it must recognise: ``sites`` says that several sites are planned together."""
 
     @property
     def is_site_question(self) -> bool:
         """Whether the note says that several sites are planned together because the user has not chosen."""
-        return self.is_doubt and self.text.get("en", "").endswith(PLANNED_TOGETHER.template.rpartition("}")[2])
+        return self.is_doubt and (self.key == "sites" or self.text.get("en", "").endswith(_STORED_SITE_QUESTION))
 
     def message(self, *, with_names: bool = False) -> Text:
         """Return the statement with its quotes."""

@@ -91,13 +91,18 @@ class FigureLink(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     figure: Annotated[str, Field(min_length=1, max_length=500)]
-    """English name of the figure in the bid's technical specifications. If the design lacks it, the link is not met."""
+    """English name of the figure in the bid's technical specifications when the link was made."""
     kinds: Annotated[tuple[Annotated[str, Field(max_length=100)], ...], Field(max_length=50)] = ()
     """Attributes that the figure must keep, such as ``nvme`` or ``ecc``."""
     comparison: ComparisonOperator = "at least"
     """How the figure must compare with ``value``."""
     value: Annotated[Decimal, Field(ge=0, le=10**18, decimal_places=6)] | None = None
     """The required amount: sizes in bytes, times in seconds, terms in months. Unset for a figure without an amount."""
+    key: Annotated[str, Field(min_length=1, max_length=500)] | None = None
+    """Set by the program: identifies the figure. If the design lacks it, the link is not met.
+
+    Default: the figure that had the name ``figure`` in version 0.2.0.
+    """
 
 
 class TenderAnswer(BaseModel):
@@ -177,6 +182,14 @@ class Proof:
     """Whether the amount is that of the smallest server or of one pool, so that it proves no exact figure."""
     size: int | None = None
     """Bytes of each drive."""
+    key: str = ""
+    """Identifies the figure in any design, whatever its wording. Links store it, so it never changes.
+
+    It is a name, followed by ``/`` and each value that tells such figures apart. Default: the subject.
+    """
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "key", self.key or self.subject)
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,8 @@ translation key (``resources/locale``), so a message is readable where it is cre
 its value: ``{needed:size}``, ``{price:money}``, ``{share:percent}``, ``{ratio:number}``. A count lists its singular and
 plural forms: ``{n:node|nodes}``, ``{n:guest is|guests are}``. ``{name:part}`` is the name of a catalogue part, which
 may have its own translation; ``{room:sold}`` is a size in the decimal units printed on drives, for non-technical
-readers; ``{asked:minutes}`` is a duration, such as 45 min or 24 h; ``{saving:estimate}`` is money without cents.
+readers; ``{asked:minutes}`` is a duration, such as 45 min or 24 h; ``{saving:estimate}`` is money without cents;
+``{tax:title}`` starts with a capital letter.
 """
 
 from __future__ import annotations
@@ -50,6 +51,8 @@ class Language:
     usage: LocaleFormats = field(default_factory=LocaleFormats)
     vm_aliases: Mapping[str, str] = field(default_factory=dict)
     """What to show instead of some :class:`VmNames`; set for a customer's documents."""
+    tax_name: Text | None = None
+    """What :data:`TAX` stands for, if it is not VAT; set for an offer's documents."""
 
     @property
     def tag(self) -> str:
@@ -162,9 +165,17 @@ def _format_value(value: Any, spec: str, language: Language) -> str:
             return language.duration(Fraction(value) * SECONDS_PER_MINUTE)
         case "part":
             return language.translate(value)
+        case "title":
+            words = _format_plain_value(value, "", language)
+            return words[:1].upper() + words[1:]
+    return _format_plain_value(value, spec, language)
+
+
+def _format_plain_value(value: Any, spec: str, language: Language) -> str:
+    """Format a count with its noun, or a value by its type."""
     if "|" in spec:
-        return language.counted(value, spec.removeprefix("+"), signed=signed)
-    if isinstance(value, Text | Translations | VmNames):
+        return language.counted(value, spec.removeprefix("+"), signed=spec.startswith("+"))
+    if isinstance(value, Text | Translations | VmNames | TaxName):
         return value.render(language)
     if isinstance(value, date):
         return language.usage.day("{name} {year}", value) if spec == "month" else language.day(value)
@@ -204,6 +215,24 @@ def _with_alias(name: str, aliases: Mapping[str, str]) -> str:
     if name not in aliases and group in aliases and number.isdecimal():
         return f"{aliases[group]} {number}"
     return aliases.get(name, name)
+
+
+@dataclass(frozen=True, slots=True)
+class TaxName:
+    """The tax on a sale as a value of a text, so that it has the name of the offer's country.
+
+    Examples
+    --------
+    >>> Text("{tax:title} is extra.", tax=TAX).render(Language(tax_name=Text("sales tax")))
+    'Sales tax is extra.'
+    """
+
+    def render(self, language: Language) -> str:
+        """Return the name as it stands inside a sentence."""
+        return (language.tax_name or Text("VAT")).render(language)
+
+
+TAX = TaxName()
 
 
 @dataclass(frozen=True, init=False)

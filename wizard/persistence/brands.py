@@ -19,6 +19,7 @@ from wizard.model.brand import (
     CommercialTermKind,
 )
 from wizard.model.commercial import EMPTY_PARTICULARS, Particulars, VendorContact
+from wizard.model.country import PaperSize
 from wizard.model.faults import FileFault, sanitise_line
 from wizard.model.text import Text
 from wizard.persistence.faults import check_lax_values, describe_validation_errors
@@ -58,6 +59,8 @@ class _BrandConfig(_FrozenModel):
     texts: dict[str, dict[BrandTextKind, _Name]] = Field(default_factory=dict)
     address: _LongText = ""
     tax_number: _LongText = ""
+    tax_name: Annotated[str, Field(max_length=40)] = ""
+    paper_size: PaperSize | None = None
     contact: VendorContact = VendorContact()
     conditions: dict[str, dict[CommercialTermKind, _LongText]] = Field(default_factory=dict)
 
@@ -108,6 +111,8 @@ def _company_details(config: _BrandConfig) -> Brand:
         name=config.name,
         address=config.address,
         tax_number=config.tax_number,
+        tax_name=config.tax_name,
+        paper_size=config.paper_size,
         contact=config.contact,
         conditions={
             (code, name): text for code, conditions in config.conditions.items() for name, text in conditions.items()
@@ -249,6 +254,7 @@ def _plan_files(brand: Brand, folder: Path) -> tuple[dict[str, str], dict[Path, 
 def _render_toml(brand: Brand, names: dict[str, str]) -> str:
     lines = [f"name = {_toml_string(brand.name)}"]
     lines += _toml_entries({"address": brand.address, "tax_number": brand.tax_number})
+    lines += _toml_entries({"tax_name": brand.tax_name, "paper_size": brand.paper_size or ""})
     colours = {key: getattr(brand, key) for key in ("accent", "ink", "quiet")}
     lines += [f"{key} = {_toml_string(colour)}" for key, colour in colours.items() if colour is not None]
     lines.append(f"letterhead = [{', '.join(map(_toml_string, brand.letterhead))}]")

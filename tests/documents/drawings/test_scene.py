@@ -268,7 +268,7 @@ def test_each_pool_has_a_bar_of_its_own() -> None:
     pools = (replace(storage, medium="flash"), replace(storage, medium="disk", needed_bytes=storage.usable_bytes // 2))
     scene = capacity_scene(replace(storage, pools=pools), FORMATTER, fonts.measure_label)
     assert_valid_layout(scene)
-    marks = [shape.points[0][0] for shape in scene.shapes if isinstance(shape, Line)]
+    marks = list(dict.fromkeys(shape.points[0][0] for shape in scene.shapes if isinstance(shape, Line)))
     assert marks == [pytest.approx(480 * pool.needed_bytes / storage.raw_bytes) for pool in pools]
     assert scene.height > 2 * capacity_scene(storage, FORMATTER, fonts.measure_label).height
 

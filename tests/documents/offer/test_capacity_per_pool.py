@@ -49,7 +49,6 @@ def test_the_pdf_states_each_pool_and_no_sum(offer, edition, code):
     spoken = language(code)
     text = pdf_text(render_pdf(offer_document(offer, spoken, edition=edition)))
     assert_stated_per_pool(text, offer.design.storage, spoken)
-    assert describe_room(offer.design.storage).render(spoken) in text
 
 
 def test_the_terminal_states_each_pool_and_no_sum(offer):

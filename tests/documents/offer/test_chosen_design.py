@@ -47,6 +47,10 @@ def first_page(case):
     return text_of(case, "short").partition("PageBreak")[0]
 
 
+def second_page(case):
+    return text_of(case, "short").split("PageBreak")[1]
+
+
 def sheets_of(case):
     return workbook_cells(file_content(offer_of(case), "xlsx", ENGLISH))
 
@@ -81,9 +85,9 @@ def test_drawing_marks_existing_nodes_and_shows_the_storage_system():
     assert "array" in [device.kind for device in site.devices]
 
 
-def test_first_page_of_an_extension_states_its_risks():
-    assert "The storage fails completely" in first_page("array")
-    assert re.search(r"Up to about \d+ minutes of work is lost", first_page("replication"))
+def test_second_page_of_an_extension_states_its_risks():
+    assert "The storage fails completely" in second_page("array")
+    assert re.search(r"Up to about \d+ minutes of work is lost", second_page("replication"))
 
 
 @pytest.mark.parametrize("case", ["server-check", "fixed-extension"])
@@ -145,7 +149,7 @@ def test_hardware_with_blockers_promises_nothing(case):
 
 
 def test_hardware_without_guests_states_its_failover_but_no_demand():
-    assert "Another server takes over" in first_page("no-guests")
+    assert "Another server takes over" in second_page("no-guests")
     assert not re.search(r"\b0 (VMs|B|are)\b|which need 0", text_of("no-guests", "short"))
 
 

@@ -16,11 +16,11 @@ from tests.documents.test_examples import DAY, example_offer
 from wizard.documents.blocks import FactList, Table
 from wizard.documents.files import offer_file_name
 from wizard.documents.offer.choices import list_choices
-from wizard.documents.offer.decision_pages import can_omit_cents
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.editions import Edition
 from wizard.documents.offer.machines import machine_blocks
 from wizard.documents.offer.prerequisites import prerequisite_blocks
+from wizard.documents.offer.tax import can_omit_cents
 from wizard.flow.offer.accepted_warnings import accept_warning
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import project_attachment
@@ -65,7 +65,8 @@ def test_workbook_bill_states_a_single_vat_rate_once() -> None:
 def test_workbook_prints_at_seven_points_or_more(name: str) -> None:
     sheet = openpyxl.load_workbook(io.BytesIO(workbook(example_offer("small-company-ha"), ENGLISH)))[name]
     last = openpyxl.utils.column_index_from_string(re.findall(r"\$([A-Z]+)\$", sheet.print_area)[-1])
-    widths = {n: span.width for span in sheet.column_dimensions.values() for n in range(span.min, span.max + 1)}
+    spans = sheet.column_dimensions.values()
+    widths = {n: span.width * (not span.hidden) for span in spans for n in range(span.min, span.max + 1)}
     printed_inches = sum(widths[n] for n in range(1, last + 1)) * 7 / 96
     assert 9 * (11.69 - sheet.page_margins.left - sheet.page_margins.right) / printed_inches >= 7
 
@@ -90,16 +91,16 @@ def test_stretch_cluster_states_each_site_and_the_figures_of_its_links() -> None
 def test_rack_failure_needs_several_racks() -> None:
     offer = offer_for(workload=WORKLOAD, availability={"survive_rack_loss": True})
     assert offer.design.racks > 1
-    assert prerequisites(offer)["Space in the rack"][0].startswith(f"{offer.design.racks} racks with up to")
+    assert str(next(iter(prerequisites(offer)))).startswith(f"{offer.design.racks} racks with up to")
 
 
 def test_vat_of_an_unstated_country_is_called_an_assumption() -> None:
     text = pdf_text(pdf(offer_for(workload=WORKLOAD), ENGLISH, edition="short"))
     assert "(DE)" not in text
-    assert "the VAT rate of DE is assumed" in text
+    assert "the tax rate of DE is assumed" in text
     text = pdf_text(pdf(offer_for(workload=WORKLOAD, customer={"country": "AT"}), ENGLISH, edition="short"))
     assert "VAT 20 % (AT)" in text
-    assert "VAT rate of" not in text
+    assert "tax rate of" not in text
 
 
 def test_sellers_warning_is_an_exclusion_for_the_customer() -> None:

@@ -20,11 +20,13 @@ from tests.documents.offer.signed import (
     example_offer,
 )
 from tests.documents.test_examples import EXAMPLES
+from tests.features import HOST
 from wizard.documents.blocks import CHECKBOX, NoteBlock, SignatureBlock
+from wizard.documents.formatting import Formatter
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.failure_table import NOT_COVERED, WORK_CONTINUES, WORK_STOPS, failure_scenarios
+from wizard.documents.offer.picture import location_boxes
 from wizard.documents.pdf.document import pdf
-from wizard.flow.offer.accepted_warnings import warning_key
 from wizard.model.brand import Brand, BrandFile
 from wizard.model.offer import Offer
 from wizard.model.text import ENGLISH, Text
@@ -45,8 +47,9 @@ def test_the_price_is_on_page_one_and_the_signature_on_page_two(path: Path) -> N
     first, second, *rest = page_texts(offer, "de", LETTERHEAD)
     assert language("de").money(offer.once_net * Decimal("1.2")) in first
     assert "Unterschrift des Auftraggebers" in second
-    assert "Erpressung" in first
-    assert not re.search("Ceph|ZFS|Quorum|QDevice|[GT]iB|Knoten", first + second)
+    assert "Proxmox" in first
+    assert re.search("Erpressung|Ransomware", second)
+    assert not re.search("Corosync|OSD|LACP|MLAG|BMC", first + second)
     if path.stem in ("branch-shop", "small-company-ha", "server-check"):
         assert len(rest) <= 4
 
@@ -79,7 +82,49 @@ def test_options_have_a_checkbox_and_the_discounted_price() -> None:
 @pytest.mark.parametrize("package", [False, True])
 def test_vat_total_combines_two_rates(package: bool) -> None:
     offer = binding_offer(positions=[TERMS["positions"][0] | {"vat_percent": 10}], package_price=package)
-    assert f"VAT {ENGLISH.money((offer.once_net - 4320) / 5 + 432)} EUR" in page_texts(offer)[0]
+    gross = offer.once_net + (offer.once_net - 4320) / 5 + 432
+    assert f"{ENGLISH.money(gross)} EUR with VAT" in page_texts(offer)[0]
+
+
+@pytest.mark.slow
+def test_page_one_starts_from_the_customers_situation() -> None:
+    goal = "You want to leave VMware before the renewal."
+    existing = {"hypervisor": "vmware", "servers": [{**HOST, "count": 4}]}
+    terms = {"goal": goal, "costs": {"renewal_net": 60_000, "contract_until": "2027-06-30"}}
+    offer = example_offer("vmware-replacement", title="", existing=existing, offer=terms)
+    first, nodes = page_texts(offer)[0], offer.design.nodes[0].count
+    assert f"From VMware to Proxmox VE {goal} Today you run VMware on 4 servers." in first
+    assert f"Your {offer.assessment.demand.guests} virtual machines (VMs) will run on a Proxmox VE cluster" in first
+    assert f"Proxmox VE cluster of {nodes} servers Ceph keeps 3 copies of the data" in first
+    assert re.search(r"Today Proposed .*Cores 192\b.* Memory 2 TiB", first)
+    assert "30 June 2027" in first
+    assert "What the design achieves" not in first
+
+
+def test_without_todays_servers_the_vms_stand_beside_the_proposal() -> None:
+    first = page_texts(example_offer("small-company-ha"))[0]
+    assert "Your VMs today Proposed Servers 14 VMs 2 nodes with Proxmox VE Cores 56 vCPUs" in first
+    assert "What the design achieves" in first
+
+
+def test_german_labels_of_the_comparison_are_not_broken() -> None:
+    assert "Arbeitsspeicher 144 GiB" in page_texts(example_offer("small-company-ha"), "de")[0]
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("branch-shop", [["1 Proxmox VE server", "Backup"]]),
+        ("small-company-ha", [["Proxmox VE cluster of 2 servers", "Witness", "Backup"]]),
+    ],
+)
+def test_the_picture_names_each_role(name: str, expected: list[list[str]]) -> None:
+    boxes = location_boxes(example_offer(name).design, Formatter(ENGLISH, "EUR"))
+    assert [[group.name for group in box.groups] for box in boxes] == expected
+
+
+def test_the_order_names_the_term_of_the_yearly_price() -> None:
+    assert "per year for a term of 3 years" in page_texts(binding_offer())[1]
 
 
 def test_only_a_binding_customer_offer_has_a_signature_block() -> None:
@@ -111,12 +156,12 @@ def test_failure_scenario_outcomes(name: str, event: str, outcome: Text | None) 
 def test_gap_shows_its_remedy_until_the_warning_is_dismissed() -> None:
     offer = binding_offer()
     remedy = next(remedy for remedy in offer.remedies if remedy.key == "offsite")
-    first, second, *_ = page_texts(offer)
-    assert "backups are lost. Fix A: about" in first
+    second = page_texts(offer)[1]
+    assert "backups are lost. See option A." in second
     assert f"A {remedy.title.render(ENGLISH)}" in second
-    dismissed = [{"warning": warning_key(cause), "reason": "Copied by hand"} for cause in remedy.mends[0].causes]
-    first, *rest = page_texts(binding_offer(set_aside=dismissed))
-    assert "backups are lost. Ransomware" in first
+    dismissed = [{"warning": cause.key, "reason": "Copied by hand"} for cause in remedy.mends[0].causes]
+    _, second, *rest = page_texts(binding_offer(set_aside=dismissed))
+    assert "backups are lost. Ransomware" in second
     assert "Reason: Copied by hand" in " ".join(rest)
 
 
@@ -132,5 +177,5 @@ def test_warnings_are_not_boxed_and_their_sources_are_in_the_annex() -> None:
 
 def test_branding_overrides_the_free_software_paragraph() -> None:
     offer, brand = example_offer("branch-shop"), Brand(texts={("en", "software"): BrandFile("own", b"No strings.")})
-    assert "Benefits of free software Proxmox is free" in " ".join(page_texts(offer))
-    assert "Benefits of free software No strings." in " ".join(page_texts(offer, brand=brand))
+    assert "Why Proxmox Proxmox is free" in " ".join(page_texts(offer))
+    assert "Why Proxmox No strings." in " ".join(page_texts(offer, brand=brand))

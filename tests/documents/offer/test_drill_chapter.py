@@ -55,7 +55,7 @@ def test_failure_matrix_fits_on_one_page(name: str, standard: str) -> None:
     """Economy gives the headquarters three nodes; a fourth needs a QDevice, whose rows continue on a second page."""
     content = pdf(drilled_offer(name, standard), language("de"), None, "short", LETTERHEAD, None, frozenset(["drill"]))
     pages = [page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(content)]
-    assert ["wenn etwas ausfällt?" in page for page in pages if "Was zu tun ist" in page] == [True]
+    assert ["bei einem Ausfall?" in page for page in pages if "Nötige Maßnahme" in page] == [True]
 
 
 @pytest.mark.slow

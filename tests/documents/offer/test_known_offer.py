@@ -51,12 +51,6 @@ BACKUP = BackupDesign(
 )
 
 FACTS = {
-    "scope": """
-        Space in the rack: 14 rack units
-        Power: up to 3,400 W
-        Cooling: 3,400 W (7,170 BTU/h)
-        QDevice: a machine outside the cluster for the third vote
-        Link Vienna – Graz: Planned with: 25 Gbit/s, round trip up to 1.2 ms""",
     "availability": """
         High availability: yes
         Node failures tolerated: 1
@@ -255,14 +249,23 @@ def test_each_table_has_its_rows(anchor: str) -> None:
     ]
 
 
+def test_prerequisites_have_their_values() -> None:
+    tables = [block for block in known_sections()["provided"] if isinstance(block, Table)]
+    assert [tuple(map(with_plain_spaces, row.cells)) for table in tables for row in table.rows] == [
+        ("14 rack units", "3,400 W (7,170 BTU/h)"),
+        ("Link Vienna – Graz", "Planned with: 25 Gbit/s, round trip up to 1.2 ms"),
+        ("QDevice", "a machine outside the cluster for the third vote"),
+    ]
+
+
 def test_overview_shows_the_key_figures() -> None:
     figures = [
         figure for block in known_sections()["glance"] if isinstance(block, KeyFigures) for figure in block.figures
     ]
     assert [with_plain_spaces(f"{figure.label}: {figure.value} ({figure.note})") for figure in figures] == [
         "Nodes: 4 (at one site)",
-        "Cores after a failure: 96 (84 are then required)",
-        "Memory after a failure: 1.45 TiB (1.07 TiB then required)",
+        "Cores after a failure: 96 (84 required)",
+        "Memory after a failure: 1.45 TiB (1.07 TiB required)",
         "Usable storage: 32.7 TiB (25.4 TiB required at the end of the planning period)",
         "Data loss on node failure: 0 min ()",
         "Back in service after: 3 min ()",

@@ -7,8 +7,8 @@ import pytest
 from tests.documents.offer.test_consistent_files import prerequisites
 from tests.documents.test_examples import example_offer
 from tests.flow.configurator.test_configurator import example, size
-from wizard.documents.offer.deliverables import deliverables_blocks
 from wizard.documents.offer.document import offer_source
+from wizard.documents.offer.first_page import _notes
 from wizard.documents.offer.glance import _key_figures
 from wizard.documents.offer.plain_language import describe_consequences
 from wizard.documents.offer.site_figures import describe_site_capacity, sites_by_capacity
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.slow
 def test_a_fleet_states_its_smallest_and_largest_site_instead_of_the_sum():
     offer = example_offer("fleet")
     smallest, *_, largest = sites_by_capacity(offer.design)
-    opening = next(deliverables_blocks(offer_source(offer, ENGLISH))).text
+    opening = next(_notes(offer_source(offer, ENGLISH)))
     for text in (opening, " ".join(map(str, describe_consequences(offer.design)))):
         assert f"{describe_room(smallest.design.storage)} ({smallest.site})" in text
         assert f"{describe_room(largest.design.storage)} (Headquarters)" in text

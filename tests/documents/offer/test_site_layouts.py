@@ -16,10 +16,10 @@ from wizard.documents.drawings.topology import topology_scene
 from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.formatting import Formatter
 from wizard.documents.input_labels import input_label
-from wizard.documents.offer.deliverables import deliverables_blocks
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.failure_table import WORK_CONTINUES, WORK_STOPS, failure_scenarios
 from wizard.documents.offer.glance import missed_requirement_notes
+from wizard.documents.offer.opening import opening_blocks
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.services import estimate_service_days
 from wizard.flow.offers import make_offer
@@ -82,8 +82,8 @@ def test_first_page_states_the_loss_of_a_site(name, outcome, phrases):
 def test_standby_servers_are_named_and_not_counted():
     offer = offer_of("rbd")
     main, standby = (site.design for site in offer.design.per_site)
-    opening = next(deliverables_blocks(offer_source(offer, ENGLISH))).text
-    assert f"failover cluster of {main.nodes[0].count} servers. {standby.nodes[0].count} standby servers" in opening
+    opening = next(opening_blocks(offer_source(offer, ENGLISH))).text
+    assert f"Proxmox VE cluster of {main.nodes[0].count} servers. {standby.nodes[0].count} standby servers" in opening
     assert "Each site" not in opening
     assert scenario("rbd", "A server fails")[0] == WORK_CONTINUES
     assert "fleet" not in str(offer.title).lower()

@@ -9,7 +9,7 @@ from fractions import Fraction
 import pytest
 
 from tests.documents import sample
-from tests.documents.helpers import workbook_cells
+from tests.documents.helpers import flatten, workbook_cells
 from tests.documents.test_examples import DAY, EXAMPLES, assess_example
 from wizard.documents import fonts
 from wizard.documents.blocks import (
@@ -18,11 +18,11 @@ from wizard.documents.blocks import (
     FactList,
     Figure,
     Heading,
+    ItemList,
     KeyFigures,
     NoteBlock,
     Paragraph,
     Row,
-    SideBySideLists,
     Table,
 )
 from wizard.documents.drawings.scene import Label
@@ -54,12 +54,12 @@ def example_document(name: str, code: str = "en") -> Document:
 def document_texts(document: Document) -> list[str]:
     """Return every sentence, label and cell of a document."""
     texts: list[str] = []
-    for block in document.blocks:
+    for block in flatten(document.blocks):
         match block:
             case Paragraph(text) | NoteBlock(_, _, text):
                 texts.append(text)
-            case SideBySideLists(lists):
-                texts += [point for _, points in lists for point in points]
+            case ItemList(items):
+                texts += items
             case FactList(facts):
                 texts += [part for fact in facts for part in (fact.label, fact.value)]
             case KeyFigures(figures):

@@ -77,7 +77,7 @@ def test_pdf_has_title_language_and_outline() -> None:
         with file.open_outline() as outline:
             assert [item.title.split(maxsplit=1)[1] for item in outline.root][1:3] == [
                 "Auf einen Blick",
-                "Was Sie bereitstellen",
+                "Stückliste",
             ]
 
 
@@ -120,8 +120,7 @@ def test_the_customer_sees_nothing_internal() -> None:
     assert "SecretDistributor" not in repr(offer_document(sample.offer(), ENGLISH))
 
 
-def test_price_footnote_marks_are_explained() -> None:
+def test_example_prices_are_dated_once_and_not_marked() -> None:
     text = pdf_text(pdf(sample.offer(), ENGLISH))
-    assert "64 GB DDR5-6400 RDIMM ‡" in text
-    assert "† estimated" in text
-    assert "‡ expired" in text
+    assert "Example prices as of 13 November 2026" in text
+    assert not {"†", "‡"} & set(text)

@@ -10,7 +10,7 @@ import pikepdf
 import pytest
 
 from tests.documents import sample
-from tests.documents.helpers import screen_reader_lines
+from tests.documents.helpers import flatten, screen_reader_lines
 from tests.documents.test_examples import DAY, EXAMPLES, assess_example
 from wizard.documents.blocks import (
     Block,
@@ -21,12 +21,12 @@ from wizard.documents.blocks import (
     FactList,
     Figure,
     Heading,
+    ItemList,
     KeyFigure,
     KeyFigures,
     LetterOpening,
     NoteBlock,
     Paragraph,
-    SideBySideLists,
     SignatureBlock,
     Table,
     format_cell,
@@ -55,7 +55,7 @@ def collapse_whitespace(text: str) -> str:
 
 def expected_texts(document: Document) -> list[str]:
     """Return a document's paragraphs in reading order."""
-    texts = (text for block in document.blocks for text in _block_texts(block, document))
+    texts = (text for block in flatten(document.blocks) for text in _block_texts(block, document))
     return [text for text in map(collapse_whitespace, texts) if text]
 
 
@@ -77,6 +77,8 @@ def _block_texts(block: Block, document: Document) -> Iterator[str]:
             yield from (label, text, truncate_line(source, 300))
         case Derivation():
             yield from _derivation_texts(block)
+        case ItemList(items):
+            yield from items
         case ContentsBlock(title):
             yield from (title, *(f"{text} # page" for text in _heading_titles(document)))
         case _:
@@ -89,8 +91,6 @@ def _front_matter_texts(block: Block, locale: Language) -> Iterator[str]:
             yield from _cover_texts(block, locale)
         case LetterOpening(sender, contact, recipient, facts):
             yield from (*sender, *contact, *recipient, *(text for fact in facts for text in (fact.label, fact.value)))
-        case SideBySideLists(lists):
-            yield from (text for title, points in lists for text in (title, *points))
         case SignatureBlock(statement, labels, small_print):
             yield from (statement, *labels, small_print)
 
@@ -211,6 +211,6 @@ def test_row_headers_are_unique(name: str) -> None:
 def test_link_descriptions_name_their_target() -> None:
     with pikepdf.open(io.BytesIO(render_pdf(cached_document("vmware-replacement", "de")))) as file:
         names = {collapse_whitespace(str(link.Contents)) for page in file.pages for link in page.obj.get("/Annots", [])}
-    assert any(re.match(r"\d\d,\d+ TiB: Nutzbare Kapazität: So viele Daten passen", name) for name in names)
+    assert any(re.match(r"\d\d,\d+ TiB: Nutzbare Kapazität nach dem eingeplanten", name) for name in names)
     assert any(re.fullmatch(r"\d{3}\.\d{3},00: 01 Knoten", name) for name in names)
     assert not any(re.fullmatch(r"[\d.,]+", name) for name in names)

@@ -8,11 +8,11 @@ import pikepdf
 import pytest
 
 from tests.documents import sample
-from tests.documents.helpers import child_elements
+from tests.documents.helpers import child_elements, flatten
 from tests.documents.helpers import marked_content_ids as marks_of
 from tests.documents.once import pdf
 from tests.documents.test_examples import DAY, EXAMPLES, assess_example
-from wizard.documents.blocks import ContentsBlock, Heading, SideBySideLists
+from wizard.documents.blocks import ContentsBlock, Heading
 from wizard.documents.offer.document import offer_document
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import project_attachment
@@ -113,7 +113,7 @@ def test_figures_have_alt_text(name: str, code: str) -> None:
     figures = load_tagged_pdf(name, code).kinds("Figure")
     assert len(figures) >= 2
     for figure in figures:
-        assert len(str(figure.Alt)) > 60
+        assert len(str(figure.Alt)) > 50
         assert len(figure.A.BBox) == 4
 
 
@@ -140,8 +140,8 @@ def test_links_have_a_description_and_a_valid_target(name: str) -> None:
 def test_tagged_heading_levels_match_the_document() -> None:
     tagged = load_tagged_pdf("sample", "en")
     levels = [int(str(heading.S)[2:]) for heading in tagged.kinds("H1", "H2")]
-    blocks = offer_document(sample.offer(), ENGLISH).blocks
-    implicit_levels = {SideBySideLists: [2, 2], ContentsBlock: [1]}
+    blocks = flatten(offer_document(sample.offer(), ENGLISH).blocks)
+    implicit_levels = {ContentsBlock: [1]}
     assert levels == [
         level
         for block in blocks

@@ -135,7 +135,7 @@ def test_bill_columns_match_their_headers() -> None:
         [
             "02.0010",
             None,
-            "25 Gbit/s switch, 48 + 8 ports\u00a0†",
+            "25 Gbit/s switch, 48 + 8 ports",
             "sw-25g-48",
             2,
             "each",
@@ -146,10 +146,10 @@ def test_bill_columns_match_their_headers() -> None:
             None,
             20,
             "two switches, so that one may fail",
-            "†",
+            None,
         ],
-        ["06.0010", "Option", "Work", None, 2, "day", 900, None, 900, None, None, None, None, None],
-        ["08.0010", None, "Care", None, 1, "each/year", 50, None, 50, None, 50, 7, None, None],
+        ["03.0010", "Option", "Work", None, 2, "day", 900, None, 900, None, None, None, None, None],
+        ["04.0010", None, "Care", None, 1, "each/year", 50, None, 50, None, 50, 7, None, None],
     ]
 
 

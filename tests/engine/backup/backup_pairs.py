@@ -418,7 +418,7 @@ BACKUP_PAIRS = [
     ),
     (
         WARNING,
-        "For encrypted backups the server checks only the CRC-32, not the SHA-256: test restores.",
+        "The backup server cannot fully verify encrypted backups, so test restores regularly.",
         ("hci-ceph", backup_project(encrypted=True)),
         BASELINE,
     ),

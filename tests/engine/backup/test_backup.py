@@ -377,7 +377,7 @@ def test_separate_keys_lose_deduplication_savings(catalogue, rules):
 def test_encryption_produces_key_findings(catalogue, rules):
     design = design_with_backup(catalogue, rules, encrypted=True, domains=2)
     assert "paper" in findings_for_rule(design, "backup.key_copies")[0][1]
-    assert "SHA-256" in findings_for_rule(design, "backup.key_checks")[0][1]
+    assert "cannot fully verify" in findings_for_rule(design, "backup.key_checks")[0][1]
     assert findings_for_rule(design, "backup.dedup_border")
 
 

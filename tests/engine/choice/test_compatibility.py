@@ -74,7 +74,7 @@ def test_cards_fit_into_slots_and_lanes(found, catalogue):
         platform = catalogue.parts[nodes.platform]
         cards, lanes = Counter(), 0
         for line in (line for line in design.bill if line.location in (None, nodes.site)):
-            part = catalogue.parts[line.part]
+            part = None if line.is_estimate else catalogue.parts[line.part]
             if line.group == "nodes" and isinstance(part, Adapter | Controller):
                 assert line.quantity % count == 0
                 cards[part.slots] += line.quantity // count
@@ -97,7 +97,7 @@ def test_every_port_is_on_a_card(found, catalogue):
         count = sum(entry.count for entry in design.nodes if entry.role == "compute")
         offered = Counter()
         for line in design.bill:
-            part = catalogue.parts[line.part]
+            part = None if line.is_estimate else catalogue.parts[line.part]
             if line.group == "nodes" and isinstance(part, Adapter):
                 offered[part.ports.gbps, part.ports.connector] += part.ports.count * line.quantity // count
         required = Counter()
@@ -110,7 +110,7 @@ def test_switch_ports_and_cable_connectors_match_the_links(found, catalogue):
     for design in site_designs(found):
         cables, ports = Counter(), Counter()
         for line in design.bill:
-            part = catalogue.parts[line.part]
+            part = None if line.is_estimate else catalogue.parts[line.part]
             if isinstance(part, Cable):
                 cables[part.connector] += line.quantity
             if isinstance(part, Switch):

@@ -54,7 +54,7 @@ def test_every_cable_of_the_bill_has_one_row(designs, catalogue):
     for design in designs:
         bought = Counter()
         for line in design.bill:
-            if isinstance(catalogue.parts[line.part], Cable):
+            if isinstance(catalogue.parts.get(line.part), Cable):
                 bought[line.part] += line.quantity
         rows = Counter(run.part for table in cabling_tables(design) for run in table)
         assert rows == bought
@@ -91,7 +91,7 @@ def test_a_cable_fits_both_of_its_ports(designs, catalogue):
 def test_ports_of_a_node_are_on_its_cards(designs, catalogue):
     for design in (sized for sized in designs if not sized.per_site):
         cards = Counter()
-        for line in design.bill:
+        for line in (line for line in design.bill if not line.is_estimate):
             if isinstance(catalogue.parts[line.part], Adapter) and line.group == "nodes":
                 cards[line.part] += line.quantity
         nodes = sum(entry.count for entry in design.nodes if entry.role == "compute")

@@ -144,7 +144,7 @@ def test_remainder_is_a_choice_between_installing_and_spares():
 )
 def test_topology_and_network_follow_the_number_of_servers(topology, nodes, result, has_qdevice):
     offer = offer_of(typed(pinned(topology, platform="sr665-v3"), Platform, nodes).project)
-    parts = [SIZER.catalogue.parts[line.part] for line in offer.lines]
+    parts = [SIZER.catalogue.parts[line.part] for line in offer.lines if not line.is_estimate]
     assert (offer.topology, line_of(offer, Cpu).quantity, line_of(offer, Subscription).quantity) == (
         result,
         nodes,

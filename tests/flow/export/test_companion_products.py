@@ -132,7 +132,7 @@ def manager_table(offer, edition):
     return blocks[start + 1]
 
 
-@pytest.mark.parametrize("edition", ["short", "complete", "annex"])
+@pytest.mark.parametrize("edition", ["complete", "annex"])
 def test_fleet_offer_states_the_managers_network_requirements_once(edition):
     rows = manager_table(cached_plan("sites").offer, edition).rows
     assert all(port in row.cells[1] for port, row in zip(("8007", "8006", "8443", "4789"), rows, strict=True))
@@ -141,7 +141,7 @@ def test_fleet_offer_states_the_managers_network_requirements_once(edition):
 
 
 def test_air_gap_limits_the_manager():
-    assert "cannot activate keys" in manager_table(offer_of(project_of("sites")), "short").rows[0].cells[1]
+    assert "cannot activate keys" in manager_table(offer_of(project_of("sites")), "annex").rows[0].cells[1]
 
 
 def test_single_cluster_has_no_manager_section():

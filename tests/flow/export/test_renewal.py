@@ -23,7 +23,7 @@ def offer_on(project, on, **options):
 
 
 def all_prices_expired(offer):
-    return all(line.price_stale for line in offer.lines if line.priced)
+    return all(line.price_stale for line in offer.lines if line.priced and not line.is_estimate)
 
 
 @pytest.fixture(scope="module")

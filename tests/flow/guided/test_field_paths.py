@@ -15,13 +15,13 @@ from wizard.persistence.languages import language
         (
             "workload.groups.0.memory: is missing",
             "Workload, VMs, row 1, Memory / VM: is missing",
-            "Arbeitslast, VMs, Zeile 1, RAM / VM: is missing",
+            "Workload, VMs, Zeile 1, RAM / VM: is missing",
         ),
         ("sites.11.name: a: b", "Sites, row 12, Name: a: b", "Standorte, Zeile 12, Name: a: b"),
         (
             "workload.groups.0.vcpu: unknown",
             "Workload, VMs, row 1, “vcpu”: unknown",
-            "Arbeitslast, VMs, Zeile 1, „vcpu“: unknown",
+            "Workload, VMs, Zeile 1, „vcpu“: unknown",
         ),
         # For other file types, only the row numbers are converted to count from one.
         ("cpus.0.cores: 0", "“cpus”, row 1, “cores”: 0", "„cpus“, Zeile 1, „cores“: 0"),

@@ -268,7 +268,7 @@ def test_applications_become_workload_rows() -> None:
     files = next(application for application in load_questionnaire().applications if application.id == "files")
     project = with_application(sample.project(), files, "medium", language("de"))
     assert len(project.workload.groups) == len(sample.project().workload.groups) + 1
-    assert project.workload.groups[-1].name == "Gemeinsame Dateien"
+    assert project.workload.groups[-1].name == "Dateiablage"
     assert project.workload.groups[-1].disk == 2048 * GIB
     # The UI language may have changed in the meantime.
     project = with_application(project, files, "large", ENGLISH)

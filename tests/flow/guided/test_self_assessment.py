@@ -114,7 +114,7 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     assert [str(problem.text) for problem in PLAIN_STEPS[1].problems(project, assessment)] == ["Budget: not enough"]
     offer, german = replace(make_offer(project, assessment, on=DAY), assessed_choices=result), language("de")
     blocks = offer_document(offer, german, edition="self-assessment").blocks
-    assert any(isinstance(block, Figure) and "Grundschutz" in block.alternative for block in blocks)
+    assert any(isinstance(block, Figure) and "Basisschutz" in block.alternative for block in blocks)
     text = " ".join(pdf_text(pdf(offer, german, edition="self-assessment")).split())
     prices = [entry.estimate.price for entry in (*result.choices, *result.concessions)]
     assert all(shown.render(german) in text for shown in (result.selected.estimate.verdict, *prices))

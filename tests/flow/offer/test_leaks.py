@@ -38,6 +38,7 @@ from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.quoting import order_contents, write_files
 from wizard.flow.sizing import Sizer
 from wizard.flow.tender.bundle import build_bid_bundle
+from wizard.model.bill_sections import bill_sections
 from wizard.model.faults import InputFault
 from wizard.model.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue
@@ -165,6 +166,19 @@ def test_customer_files_contain_no_vendor_secrets(tmp_path, code):
     for path in write_files(offer, tmp_path, language(code), FILE_KINDS):
         leaked = find_secrets(extract_all_texts(path.name, path.read_bytes()))
         assert leaked == set(), path.name
+
+
+def test_server_blocks_and_order_list_show_selling_prices_only(tmp_path):
+    """A price per server or a sum over a part would hide a purchase price from the search for it."""
+    sizer, project = sizer_with_secrets(), project_with_secrets()
+    offer = make_offer(project, sizer.size(project, DAY), on=DAY)
+    (path,) = write_files(offer, tmp_path, ENGLISH, ("xlsx",))
+    book = openpyxl.load_workbook(path, data_only=True)
+    prices = [block.net_per_server for section in bill_sections(offer) for block in section.blocks if block.server]
+    assert [row[8] for row in book["Bill"].values if row[9] == "per server"] == list(map(float, prices)) != []
+    assert list(book["Order list"].values)[-1][7:9] == (float(offer.once_net), float(offer.per_year_net))
+    costs = {float(cost * count) for cost in (PURCHASE, CATALOGUE_COST) for count in range(1, 200)}
+    assert not costs & {value for name in ("Bill", "Order list") for row in book[name].values for value in row}
 
 
 def send(project, sizer, folder, kinds=FILE_KINDS, code="en"):

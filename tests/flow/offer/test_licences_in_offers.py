@@ -41,10 +41,10 @@ def test_licences_add_to_the_total_only_as_items():
     beside, billed = offer_of(windows_project()), offer_of(windows_project(in_offer=True))
     assert billed.total_net == beside.total_net + COST
     assert [(line.position, line.quantity, line.per) for line in billed.lines if line.group == "licences"] == [
-        ("11.0010", 40, "once"),
-        ("11.0020", 40, "year"),
+        ("04.0010", 40, "once"),
+        ("04.0020", 40, "year"),
     ]
-    caveat = " The licence desk confirms the count; client access licences (CALs) are extra."
+    caveat = " The licence count is subject to confirmation; client access licences (CALs) are extra."
     caveat += " Licensing per VM needs Software Assurance, also for the CALs."
     per_host = beside.sized.windows_licensing.per_host_net
     assert str(licence_note(beside.sized, str)) == (
@@ -85,7 +85,9 @@ def test_pdf_and_workbook_state_the_cost_beside_the_offer(tmp_path):
     cells = openpyxl.load_workbook(next(tmp_path.glob("*.xlsx"))).worksheets[0].iter_rows(values_only=True)
     assert any(note in " ".join(str(value).split()) for row in cells for value in row)
     with closing(pypdfium2.PdfDocument(next(tmp_path.glob("*.pdf")))) as pdf:
-        assert note.replace("9,832.80", "9,833") in " ".join(pdf[0].get_textpage().get_text_range().split())
+        first, *others = (" ".join(page.get_textpage().get_text_range().split()) for page in pdf)
+    assert "Plus an estimated 9,833 EUR for Microsoft licences." in first
+    assert note.replace("9,832.80", "9,833") in " ".join(others)
 
 
 def licence_items(offer):

@@ -138,14 +138,14 @@ def test_position_kind_determines_whether_it_counts_towards_the_total():
     assert offer.optional_once_net == D("1200.00")
     assert offer.with_options_net == offer.total_net + D("1200.00")
     assert [line.position for line in offer.lines if line.group == "services"] == [
-        "06.0010",
-        "06.0020",
-        "06.0030",
-        "06.0040",
-        "06.0050",
-        "06.0060",
+        "05.0010",
+        "05.0020",
+        "05.0030",
+        "05.0040",
+        "05.0050",
+        "05.0060",
     ]
-    assert line_by_key(offer, "own-4").base == "06.0010"
+    assert line_by_key(offer, "own-4").base == "05.0010"
     assert line_by_key(offer, "own-4").difference_net == D("-490.00")
     assert (line_by_key(offer, "own-6").quantity, line_by_key(offer, "own-6").unit) == (D(1), "lump")
     assert line_by_key(offer, "own-7").net == D("2750.00")
@@ -191,7 +191,7 @@ def test_cost_plus_pricing_and_minimum_margin():
     project = positions.change_terms(project, mode="binding", margin_floor_percent=D(30))
     offer = build_offer_for(project)
     assert offer.costing.margin_percent == D("20.00")
-    assert offer.costing.unknown == len(PLAIN_OFFER.lines) - 1
+    assert offer.costing.unknown == sum(not line.is_estimate for line in PLAIN_OFFER.lines) - 1
     assert any(remark.level == "blocker" and "below the minimum" in str(remark.text) for remark in offer.remarks)
     justified = positions.change_terms(project, margin_reason="Zielkunde, genehmigt von der Geschäftsführung")
     assert all(
@@ -285,8 +285,8 @@ def test_a_binding_offer_with_stale_or_indicative_prices_is_not_sendable():
     assert build_offer_for(project).sendable
     late = make_offer(project, SIZER.size(project, date(2030, 1, 1)), on=date(2030, 1, 1))
     assert late.stale
-    assert late.sendable, "an indication may be sent, and marks them"
-    assert any("prices have expired" in str(remark.text) for remark in late.remarks)
+    assert late.sendable, "an indication may be sent"
+    assert not any("prices have expired" in str(remark.text) for remark in late.remarks), "they are examples"
 
 
 def test_validity_ends_with_the_earliest_price_unless_a_reason_is_given():
@@ -306,7 +306,7 @@ def test_a_thousand_custom_positions_are_summed_and_numbered():
     ]
     offer = build_offer_for(positions.replace_offer_lists(PROJECT, positions=tuple(custom)))
     assert offer.once_net == PLAIN_OFFER.once_net + D("3330.00")
-    assert offer.lines[-1].position == "06.10000"
+    assert offer.lines[-1].position == "05.10000"
 
 
 def test_inserted_position_inherits_group_and_billing_period():

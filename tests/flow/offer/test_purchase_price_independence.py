@@ -19,6 +19,7 @@ import pytest
 from tests.engine.conftest import group, make_project
 from tests.flow.offer.test_leaks import send
 from tests.purchases import with_purchase_prices
+from wizard.documents.line_layouts import LAYOUT_FIELDS, lines_csv
 from wizard.documents.offer.document import offer_document
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.offer import positions
@@ -163,6 +164,9 @@ def test_every_file_is_identical_for_both_price_lists(code):
     for edition in ("complete", "offer", "annex", "self-assessment"):
         assert offer_document(high_cost, locale, edition=edition) == offer_document(low_cost, locale, edition=edition)
     assert project_text(high_cost.project) == project_text(low_cost.project)
+    assert any(line.per_server for line in high_cost.lines)
+    layout = ("all\n" + " ".join(f"{{{name}}}" for name in LAYOUT_FIELDS)).encode()
+    assert lines_csv(high_cost, locale, layout) == lines_csv(low_cost, locale, layout)
     for kind in ("csv", "json"):
         assert file_content(high_cost, kind, locale) == file_content(low_cost, kind, locale)
     assert zip_members(file_content(high_cost, "xlsx", locale)) == zip_members(file_content(low_cost, "xlsx", locale))

@@ -127,13 +127,13 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     ),
     (
         "blocker",
-        "06.0010: the price is missing.",
+        "02.0010: the price is missing.",
         case_with_terms(positions=(custom_position(unit_net="0.00"),)),
         case_with_terms(positions=(custom_position(unit_net="0.01"),)),
     ),
     (
         "note",
-        "06.0010: the price is missing.",
+        "02.0010: the price is missing.",
         case_with_terms(positions=(custom_position(unit_net="0.00"),), mode="indication"),
         case_with_terms(positions=(custom_position(kind="text", unit_net="0.00"),)),
     ),
@@ -168,7 +168,7 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     ("note", f"{KEY}: removed manually.", case_with_edit(removed=True), case_with_edit(removed=False)),
     (
         "note",
-        "06.0010: its base item no longer exists.",
+        "02.0010: its base item no longer exists.",
         case_with_terms(positions=(custom_position(kind="alternative", base="nodes/gone"),)),
         case_with_terms(positions=(custom_position(kind="alternative", base=KEY),)),
     ),

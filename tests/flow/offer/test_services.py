@@ -10,7 +10,7 @@ from wizard.flow.offer.positions import add_service, change_position, change_ter
 from wizard.flow.offer.services import default_day_rate, estimate_service_days, propose_services, with_day_rate
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
-from wizard.model.findings import CONVERSION_WORK_MISSING
+from wizard.model.findings import CONVERSION_WORK_KEY
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.text import ENGLISH
@@ -71,8 +71,7 @@ def test_conversion_includes_its_work() -> None:
     assert (days["installation"], days["migration"], "training" in days) == (D("3.5"), 4, False)
     with_work = propose_services(project, days, RATE, ENGLISH).project
     warned = [
-        CONVERSION_WORK_MISSING in [f.text for f in offer_for(each, "internal").findings]
-        for each in (project, with_work)
+        CONVERSION_WORK_KEY in [f.key for f in offer_for(each, "internal").findings] for each in (project, with_work)
     ]
     assert warned == [True, False]
 

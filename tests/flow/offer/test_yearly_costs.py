@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.engine.conftest import make_context
+from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.runway import runway_end_date
 from wizard.flow.export.preparing import build_full_offer
@@ -150,6 +151,7 @@ def test_expansion_price_is_that_of_the_parts_added_to_the_delivered_hardware(pe
     after = assessments[-1].existing.extension.design
     for per in ("once", "year"):
         whole = evaluate(unowned(after.configuration), make_context(project))
+        whole = OfferPrices(project.offer, offer.currency).reprice_design(whole)
         bills = [sum(line.net for line in bill if line.per == per) for bill in (offer.design.bill, whole.bill)]
         assert expansion.sum(per) == bills[1] - bills[0]
     for part in expansion.parts:

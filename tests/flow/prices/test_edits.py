@@ -45,7 +45,7 @@ def test_entered_price_is_marked_manual_and_the_rest_stay_indicative():
     assert catalogue.label == "Custom prices as of 22 November 2026"
     others = [part for part in catalogue.parts.values() if part.id != PART]
     assert all(part.price.indicative for part in others)
-    assert edit_part(BUNDLED, PART, "net", D(1), DAY, language("de")).parts[PART].price.source == "von Hand eingetragen"
+    assert edit_part(BUNDLED, PART, "net", D(1), DAY, language("de")).parts[PART].price.source == "manuell eingetragen"
 
 
 def test_list_price_discount_and_purchase_price_stay_consistent():

@@ -199,7 +199,7 @@ def test_a_copy_for_another_customer_has_neutral_option_names():
 
 def test_the_table_fits_one_page_and_only_offers_with_options_have_it():
     (page,) = [page for page in pdf_pages(full_offer(with_three_options()), "de") if "Lösungen im Vergleich" in page]
-    assert "Preisunterschied" in page
+    assert "Preisdifferenz" in page
     assert full_offer(example()).comparison is None
     bid = full_offer(positions.change_terms(with_three_options(), mode="tender"))
     assert "Designs compared" not in openpyxl.load_workbook(io.BytesIO(file_content(bid, "xlsx", ENGLISH))).sheetnames

@@ -336,7 +336,7 @@ def test_a_click_during_a_language_switch_is_handled(open_window: OpenWindow) ->
     person.rest()
     assert person.window.content is not old_content
     assert person.window.view.step is StepId.BUDGET
-    assert "Was darf es kosten?" in person.words()
+    assert "Wie hoch ist das Budget?" in person.words()
     assert person.focus() is person.line("budget.net")
 
 
@@ -376,4 +376,4 @@ def test_text_typed_during_a_language_switch_is_kept(open_window: OpenWindow) ->
     QTest.keyClicks(person.focus(), "4200")
     person.rest()
     assert person.session.project.budget.net == 4200
-    assert "Was darf es kosten?" in person.words()
+    assert "Wie hoch ist das Budget?" in person.words()

@@ -15,14 +15,19 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QProgressBar, QPushButton, QWidget
 
 from tests.documents import sample
+from tests.features import DAY, SIZER, project_with
 from tests.ui import fakes
 from tests.ui.at_offer import click_tab, current_offer_page
 from tests.ui.person import Person
 from wizard.checkpoint import checkpoint
+from wizard.documents.formatting import Formatter
+from wizard.documents.offer.bill import bill_table
+from wizard.documents.offer.document import offer_source
 from wizard.flow.guided.steps import StepId
+from wizard.flow.offers import make_offer
 from wizard.flow.ordering import Order
 from wizard.model.offer import Offer
-from wizard.model.text import Language, Text
+from wizard.model.text import ENGLISH, Language, Text
 from wizard.ui.offer.bill import BillTab
 from wizard.ui.offer.items import OfferItemsEditor
 from wizard.ui.offer.items_model import offer_item_columns
@@ -286,3 +291,20 @@ def test_a_long_amount_widens_its_column(person: Person) -> None:
         if column.key in ("unit_net", "net"):
             needed = view.fontMetrics().horizontalAdvance(cell_text(person, 0, column.key)) + 16
             assert column.width < needed <= view.columnWidth(number)
+
+
+@pytest.mark.slow
+def test_the_bill_has_the_sections_and_blocks_of_the_documents(person: Person) -> None:
+    project = project_with("branch")
+    offer, editor = make_offer(project, SIZER.size(project, DAY), on=DAY), bill_editor(person)
+    editor.show_offer(offer, Formatter(ENGLISH, "EUR"))
+    table = bill_table(offer_source(offer, ENGLISH))
+    printed = [(row.cells[0], row.note) if row.is_heading else row.cells[0] for row in table.rows if row.cells[0]]
+    shown: list[object] = []
+    for row in range(editor.model.rowCount()):
+        shown += (
+            *((one.title, one.detail) for one in editor.view.row_headings.get(row, ())),
+            cell_text(person, row, "position"),
+        )
+    assert shown == printed
+    assert shown[0] == ("01  Works", "")

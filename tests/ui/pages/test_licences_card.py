@@ -46,7 +46,7 @@ def test_the_card_appears_with_licensed_software_and_the_cost_beside_the_price(o
     assert "2,458\xa0EUR" in person.words(person.window.view.panel)
     choose_software("Windows Server", "–")
     assert not card.isVisible()
-    assert "licence desk" not in person.words(person.window)
+    assert "subject to confirmation" not in person.words(person.window)
 
 
 def test_the_guided_result_states_the_licence_cost_beside_the_price(open_window):

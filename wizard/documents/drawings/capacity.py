@@ -66,8 +66,9 @@ def _draw_demand_mark(
     label = elide_text(label, width, _FONT_SIZE, "semibold", measure)
     half = measure(label, _FONT_SIZE, "semibold") / 2
     return [
-        Line(((x, top - 4), (x, top + _BAR_HEIGHT + 4)), "red", 1.4),
-        Label(min(max(x, half), width - half), top - 8, label, _FONT_SIZE, "red", "semibold", "middle"),
+        Line(((x, top), (x, top + _BAR_HEIGHT)), "paper", 3.6),  # sets the mark off from any brand colour
+        Line(((x, top - 4), (x, top + _BAR_HEIGHT + 4)), "ink", 1.4),
+        Label(min(max(x, half), width - half), top - 8, label, _FONT_SIZE, "ink", "semibold", "middle"),
     ]
 
 

@@ -1,17 +1,15 @@
-"""An overview drawing for non-technical readers: groups of machines and their purpose."""
+"""Groups of machines and their purpose, drawn for non-technical readers."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer, elide_text
+from wizard.documents.drawings.scene import ColourRole, Label, Rect, Scene, Shape, TextMeasurer, elide_text
 from wizard.documents.formatting import Formatter
 from wizard.model.self_assessment import Machines
 
-_WIDTH, _HEIGHT, _MAX_GROUP_WIDTH = 482.0, 88.0, 170.0
-_BUS_Y, _FLOOR_Y = 11.0, 53.0
-_MACHINE_WIDTH, _MACHINE_HEIGHT, _GAP = 64.0, 9.5, 1.5
+_WIDTH, MACHINE_HEIGHT, _GAP = 482.0, 9.5, 1.5
 _STACK_SIZE, _MAX_MACHINES = 3, 6
 _LIST_MACHINE_WIDTH, _LIST_LABEL_HEIGHT, _LIST_GAP, _PADDING = 42.0, 19.0, 3.0, 6.0
 _PANEL_TITLE_HEIGHT = 16.0
@@ -25,6 +23,8 @@ class MachineGroup:
     name: str
     purpose: str
     highlighted: bool = False
+    owned: int = 0
+    """How many of them the customer has."""
 
 
 def machine_groups(machines: Sequence[Machines], formatter: Formatter) -> list[MachineGroup]:
@@ -37,23 +37,6 @@ def machine_groups(machines: Sequence[Machines], formatter: Formatter) -> list[M
 def describe_groups(groups: Sequence[MachineGroup]) -> str:
     """Return the alternative text of a drawing."""
     return "; ".join(f"{group.name}: {group.purpose}" for group in groups)
-
-
-def overview_scene(groups: Sequence[MachineGroup], measure: TextMeasurer) -> Scene:
-    """Draw the groups side by side on one network."""
-    group_width = min(_WIDTH / len(groups), _MAX_GROUP_WIDTH)
-    centres = [_WIDTH / 2 + (number - (len(groups) - 1) / 2) * group_width for number in range(len(groups))]
-    shapes: list[Shape] = [Rect(0, 0, _WIDTH, _HEIGHT, "surface", radius=4)]
-    if len(groups) > 1:
-        shapes.append(Line(((centres[0], _BUS_Y), (centres[-1], _BUS_Y)), "slate", 0.7))
-        shapes += (Line(((x, _BUS_Y), (x, _FLOOR_Y - _MACHINE_HEIGHT / 2)), "slate", 0.7) for x in centres)
-    for group, x in zip(groups, centres, strict=True):
-        shapes += _draw_machines(group, x, _FLOOR_Y, _MACHINE_WIDTH)
-        name = elide_text(group.name, group_width - 6, 9, "semibold", measure)
-        purpose = elide_text(group.purpose, group_width - 6, 8, "regular", measure)
-        shapes.append(Label(x, _FLOOR_Y + 15, name, 9, "ink", "semibold", "middle"))
-        shapes.append(Label(x, _FLOOR_Y + 26, purpose, 8, "quiet", anchor="middle"))
-    return Scene(_WIDTH, _HEIGHT, tuple(shapes))
 
 
 def machine_list_height(groups: Sequence[MachineGroup]) -> float:
@@ -83,7 +66,7 @@ def choices_scene(panels: Sequence[tuple[str, Sequence[MachineGroup]]], selected
 
 def _stack_height(group: MachineGroup) -> float:
     levels = group.count if group.count <= _STACK_SIZE else -(-min(group.count, _MAX_MACHINES) // 2)
-    return levels * (_MACHINE_HEIGHT + _GAP) - _GAP
+    return levels * (MACHINE_HEIGHT + _GAP) - _GAP
 
 
 def _row_height(group: MachineGroup) -> float:
@@ -111,12 +94,17 @@ def _draw_machines(group: MachineGroup, centre: float, floor: float, full_width:
     stacks = 1 if group.count <= _STACK_SIZE else 2
     width = full_width if stacks == 1 else full_width * 2 / 3
     fill: ColourRole = "accent-soft" if group.highlighted else "paper"
-    edge: ColourRole = "accent" if group.highlighted else "slate"
     for number in range(min(group.count, _MAX_MACHINES)):
         level, stack = divmod(number, stacks)
         x = centre - width / 2 + (stack - (stacks - 1) / 2) * (width + 2 * _GAP)
-        y = floor - _MACHINE_HEIGHT - level * (_MACHINE_HEIGHT + _GAP)
-        yield Rect(x, y, width, _MACHINE_HEIGHT, fill, edge, 1.5)
-        for bay in range(int(width - 14) // 9):
-            yield Rect(x + 4 + 9 * bay, y + 3.2, 7, 3.1, "accent-mid" if group.highlighted else "line")
-        yield Rect(x + width - 7, y + 3.3, 2.9, 2.9, edge, radius=1.45)
+        y = floor - MACHINE_HEIGHT - level * (MACHINE_HEIGHT + _GAP)
+        yield from draw_machine(x, y, width, fill, group.highlighted)
+
+
+def draw_machine(x: float, y: float, width: float, fill: ColourRole, highlighted: bool) -> Iterator[Shape]:
+    """Draw the front panel of a server."""
+    edge: ColourRole = "accent" if highlighted else "slate"
+    yield Rect(x, y, width, MACHINE_HEIGHT, fill, edge, 1.5)
+    for bay in range(int(width - 11) // 9):
+        yield Rect(x + 4 + 9 * bay, y + 3.2, 7, 3.1, "accent-mid" if highlighted else "line")
+    yield Rect(x + width - 7, y + 3.3, 2.9, 2.9, edge, radius=1.45)

@@ -32,7 +32,7 @@ from wizard.model.assessment import Design
 from wizard.model.text import Text
 
 SCENE_WIDTH = 480.0
-"""Width of a scene: the text width of an A4 page."""
+"""Width of a scene: the text width of a page."""
 MAX_SCENE_HEIGHT = 600.0
 """Maximum height at which a scene fits on a page unscaled."""
 _INSET, _LANE_SPACING, _SITE_GAP = 8.0, 4.6, 16.0
@@ -75,13 +75,11 @@ def topology_scene(
     measure: TextMeasurer,
     width: float = SCENE_WIDTH,
     max_height: float = MAX_SCENE_HEIGHT,
-    *,
-    notes: bool = True,
 ) -> Scene:
     """Draw every switch, node and cable of a design, with machines at their rack height.
 
-    If the drawing would exceed ``max_height``, identical nodes and identical fleet sites are drawn once. With
-    ``notes``, the drawing states this and explains its scale.
+    If the drawing would exceed ``max_height``, identical nodes and identical fleet sites are drawn once. A note
+    states this and explains the scale.
     """
     graph = build_topology_graph(design, formatter)
     collapsed = TopologyGraph(
@@ -90,9 +88,8 @@ def topology_scene(
     attempts = ((graph, False, False), (graph, True, False), (collapsed, False, True))
     for candidate, dense, grouped in attempts:
         layers, bottom, sites_merged = _draw_topology(candidate, formatter, measure, width, max_height, dense=dense)
-        if notes:
-            y = bottom + RACK_UNIT_HEIGHT
-            bottom = _draw_scale_note(layers, y, formatter, measure, grouped=grouped or sites_merged)
+        y = bottom + RACK_UNIT_HEIGHT
+        bottom = _draw_scale_note(layers, y, formatter, measure, grouped=grouped or sites_merged)
         scene = layers.to_scene(bottom)
         if scene.height <= max_height:
             break

@@ -132,7 +132,7 @@ def qdevice_step(cluster: Installation, qdevice: Machine) -> RunbookStep:
         )
     allow_login, forbid_login = [], []
     if qdevice.role == "qdevice":  # Proxmox's own systems allow it anyway
-        actions.append(Text("The setup needs root login over SSH with a password, which is allowed only meanwhile."))
+        actions.append(Text("The setup needs root login over SSH with a password, which is enabled only temporarily."))
         settings = "PermitRootLogin yes\\nPasswordAuthentication yes\\n"
         allow_login = [f"printf '{settings}' > {_SSH_SETUP_FILE}", "systemctl reload ssh"]
         forbid_login = [f"rm {_SSH_SETUP_FILE} && systemctl reload ssh"]

@@ -234,6 +234,7 @@ def build_runbook(plan: HandoverPlan, formatter: Formatter) -> Document:
         offer.date,
         formatter.language,
         tuple(blocks),
+        paper_size=offer.paper_size,
     )
 
 

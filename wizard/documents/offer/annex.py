@@ -23,7 +23,7 @@ from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.input_labels import CONVERSION_FACTORS
 from wizard.documents.offer.choices import assign_letters, list_choices, remedy_label
 from wizard.documents.offer.failure_table import failure_scenarios
-from wizard.documents.offer.price import price_mark_legend
+from wizard.documents.offer.price import price_reliability_notes
 from wizard.documents.offer.same_sites import split_site_key
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.source_urls import source_url
@@ -31,7 +31,7 @@ from wizard.model.assessment import Finding, JudgedTopology, Level, Reason
 from wizard.model.calculation import Calculation
 from wizard.model.licence_notes import separate_licence_note
 from wizard.model.names import VERDICT_LABELS, abbreviate_names, cluster_label
-from wizard.model.offer import solution_title
+from wizard.model.offer import OfferLine, solution_title
 from wizard.model.text import Text
 
 MAX_FINDINGS = 80
@@ -67,7 +67,7 @@ def _finding_rows(source: DocumentSource) -> Iterator[Row]:
         if source.has_decision_pages and not source.has_chapter("advice")
         else set()
     )
-    # Editions without the technical advice already report these findings on the first page, in plain language.
+    # Editions without the technical advice already report these findings on the second page, in plain language.
     already_reported = [finding for remedy in offer.remedies if remedy.key in covered_keys for finding in remedy.mends]
 
     def findings_at(level: Level) -> Iterator[tuple[Finding, str]]:
@@ -317,13 +317,23 @@ def rules_chapter(source: DocumentSource) -> Iterable[Block]:
     yield Table((Column(render(Text("Rule")), weight=1.4), Column(render(Text("Source")), weight=2)), rows)
 
 
+def _describe_price_validity(source: DocumentSource, line: OfferLine) -> str:
+    """Return the last day of a price, and whether it is an estimate or has expired."""
+    render = source.formatter.render
+    if source.offer.has_example_price(line) and not line.is_estimate:
+        return render(Text("example price"))
+    day = source.format_date(line.price_valid_until or source.offer.valid_until)
+    remarks = [render(Text("estimated"))] * line.price_estimated + [render(Text("expired"))] * line.price_stale
+    return ", ".join((day, *remarks))
+
+
 def price_validity_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the chapter on each price's date and validity. Price sources appear only in the internal view."""
     render = source.formatter.render
     yield Heading(1, render(Text("Price dates and validity")), "prices")
     label = source.offer.assessment.catalogue_label
     intro = [source.formatter.language.translate(label)] if source.is_internal else []
-    intro += price_mark_legend(source)
+    intro += price_reliability_notes(source)
     if intro:
         yield Paragraph(truncate_line(" ".join(intro), 700), "small")
     rows = []
@@ -332,9 +342,7 @@ def price_validity_chapter(source: DocumentSource) -> Iterable[Block]:
             line.position,
             truncate_line(source.format_sentence(line.text), 160),
             source.format_date(line.price_date or source.offer.date),
-            (
-                f"{source.format_date(line.price_valid_until or source.offer.valid_until)} {source.price_marks(line)}"
-            ).rstrip(),
+            _describe_price_validity(source, line),
         )
         cells = (*cells, truncate_line(line.price_source, 200), line.price_confidence) if source.is_internal else cells
         rows.append(Row(cells, anchor=price_anchor(line.position)))

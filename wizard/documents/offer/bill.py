@@ -1,41 +1,54 @@
-"""The printed bill of materials: lines by group, and a separate table of lines excluded from the totals.
+"""The printed bill of materials: lines by section and server type, and a table of those outside the totals.
 
 To add a column, add an entry to ``_BILL_COLUMNS`` and a cell with the same key where the rows are built.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
-from itertools import groupby
+from itertools import compress
+from typing import NamedTuple
 
 from wizard.documents.blocks import Block, Cell, Column, Heading, Paragraph, Row, Table, group_anchor, price_anchor
-from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, truncate_line
-from wizard.documents.locations import location_name
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.package_price import PACKAGE_TITLE
+from wizard.documents.offer.tax import tax_rate_label
 from wizard.model.article import ACCESSORIES
+from wizard.model.bill_sections import (
+    BillBlock,
+    BillSection,
+    bill_sections,
+    own_headings,
+    section_net,
+    spanning_headings,
+)
 from wizard.model.commercial import KEPT_HEADING
 from wizard.model.money import ZERO
 from wizard.model.names import POSITION_KIND_LABELS, SALES_UNIT_LABELS, SHORT_POSITION_KIND_LABELS, abbreviate_names
 from wizard.model.offer import PACKAGE_HEADING, BillGroup, Discount, OfferLine
-from wizard.model.text import Text
+from wizard.model.text import TAX, Text
 
+MAX_CHOICES = 8
+"""Number of extras that an offer lists to tick; enough for all remedies."""
 _MAX_NOTE_LENGTH = 600
 _Columns = dict[str, tuple[Text, Column]]
 _BILL_COLUMNS: _Columns = {
     "position": (Text("Item"), Column("")),
     "description": (Text("Description"), Column("", weight=3)),
+    "per_server": (Text("Per server"), Column("", "number")),
     "quantity": (Text("Quantity"), Column("", "number")),
     "unit": (Text("Unit"), Column("")),
     "each": (Text("Unit price"), Column("", "money")),
     "net": (Text("Net"), Column("", "money")),
 }
-_PACKAGE_COLUMNS: _Columns = {
-    name: (title, column) for name, (title, column) in _BILL_COLUMNS.items() if column.kind != "money"
+_OPTION_COLUMNS: _Columns = {
+    **{name: column for name, column in _BILL_COLUMNS.items() if name != "per_server"},
+    "changes": (Text("Change in total"), Column("", "money")),
 }
-_OPTION_COLUMNS: _Columns = {**_BILL_COLUMNS, "changes": (Text("Change in total"), Column("", "money"))}
+_LINES_WITH_TOTALS = 2
+"""Number of last lines that are on the page of the totals."""
 
 
 def _translate_columns(columns: _Columns, source: DocumentSource) -> tuple[Column, ...]:
@@ -51,62 +64,84 @@ def _arrange_links(columns: _Columns, **links: str) -> tuple[str | None, ...]:
     return tuple(links.get(name) for name in columns)
 
 
-def bill_table(source: DocumentSource) -> Table:
-    """Return the table of all bill lines by group, with each group's discounts and subtotals."""
-    render = source.formatter.render
-    rows: list[Row] = []
-    for group in (group for group in source.offer.groups if group.key != PACKAGE_HEADING):
-        for number, (location, lines) in enumerate(_lines_by_location(source, group)):
-            title = _join_with_dots((group_title(source, group), location, source.shared_support.get(group.key, "")))
-            anchor = None if number else group_anchor(group.key)
-            rows += (
-                Row(_arrange_cells(_BILL_COLUMNS, {"position": title}), "group", anchor),
-                *_line_rows(source, lines),
+def bill_table(source: DocumentSource, totals: Sequence[Row] = ()) -> Table:
+    """Return the table of all bill lines by section; ``totals``, each a label and an amount, close it."""
+    offer, render = source.offer, source.formatter.render
+    sections = [section for section in bill_sections(offer) if section.heading != PACKAGE_HEADING]
+    anchors = {group.lines[0].position: group_anchor(group.key) for group in offer.groups}
+    rows = [row for section in sections for row in _section_rows(source, section, anchors)]
+    rows += _amount_rows(spanning_discounts(source))
+    if totals:
+        last = [number for number, row in enumerate(rows) if row.role == "body" and row.cells[0]][-_LINES_WITH_TOTALS:]
+        rows.append(Row(_arrange_cells(_BILL_COLUMNS, {"position": render(Text("Totals"))}), "group"))
+        rows += (
+            replace(
+                row,
+                cells=_arrange_cells(_BILL_COLUMNS, {"description": row.cells[0], "net": row.cells[1]}),
+                links=(),
             )
-        rows += discount_rows(source, group.discounts)
-        subtotals = (
-            (group.once_net, Text("Subtotal {number}, one-off", number=group.number)),
-            (group.per_year_net, Text("Subtotal {number}, per year", number=group.number)),
+            for row in totals
         )
-        rows += [
-            Row(_arrange_cells(_BILL_COLUMNS, {"description": render(text), "net": amount}), "subtotal")
-            for amount, text in subtotals
-            if amount
-        ]
-    if source.offer.packaged:
-        unpriced_rows = (
-            replace(row, cells=row.cells[: len(_PACKAGE_COLUMNS)], links=(), carry_amounts=()) for row in rows
-        )
-        return Table(_translate_columns(_PACKAGE_COLUMNS, source), tuple(unpriced_rows))
+        start = min(last, default=0) + 1
+        rows[start:] = (replace(row, keep_with_previous=True) for row in rows[start:])
+    hidden = set() if any(line.per_server is not None for line in offer.lines) else {"per_server"}
+    hidden |= ({"each"} if totals else {"each", "net"}) if offer.packaged else set()
+    columns = {name: column for name, column in _BILL_COLUMNS.items() if name not in hidden}
+    table = Table(_translate_columns(columns, source), tuple(_in_columns(row, columns) for row in rows), dense=True)
+    if offer.packaged:
+        return table
     carry_labels = render(Text("Carried forward, one-off")), render(Text("Carried forward, per year"))
-    return Table(
-        _translate_columns(_BILL_COLUMNS, source),
-        tuple(rows),
-        carry_labels=carry_labels,
-        carry_column=list(_BILL_COLUMNS).index("net"),
+    return replace(table, carry_labels=carry_labels, carry_column=list(columns).index("net"))
+
+
+def _in_columns(row: Row, columns: _Columns) -> Row:
+    """Return a row without the cells of the bill's columns that are not shown."""
+    shown = [name in columns for name in _BILL_COLUMNS]
+    return (
+        row
+        if all(shown)
+        else replace(row, cells=tuple(compress(row.cells, shown)), links=tuple(compress(row.links, shown)))
     )
 
 
-def _lines_by_location(source: DocumentSource, group: BillGroup) -> Iterator[tuple[str, Iterable[OfferLine]]]:
-    """Yield each run of a group's lines at one location with its title, which is empty if the group has no location."""
-    is_located = any(line.location is not None for line in group.lines)
-    everywhere = source.formatter.render(Text("For all sites")) if is_located else ""
-    return groupby(group.lines, lambda line: line_location(source, line) or everywhere)
+def _section_rows(source: DocumentSource, section: BillSection, anchors: Mapping[str, str]) -> Iterator[Row]:
+    """Yield a section's title, blocks, discounts and subtotals; ``anchors`` are link targets by position."""
+    offer, render = source.offer, source.formatter.render
+    title = _join_with_dots((section_title(source, section), source.shared_support.get(section.heading or "", "")))
+    yield Row(_arrange_cells(_BILL_COLUMNS, {"position": title}), "group", section_anchor(section))
+    for block in section.blocks:
+        if not section.names(block):
+            support = source.shared_support.get(block.heading, "") if section.heading is None else ""
+            cells = _arrange_cells(_BILL_COLUMNS, {"position": _join_with_dots((block_title(source, block), support))})
+            yield Row(cells, "subgroup", note=source.bill_titles.price_per_server(block))
+        for row in _line_rows(source, block.lines):
+            anchor = anchors.get(str(row.cells[0]))
+            yield row if anchor is None else replace(row, anchor=anchor)
+    yield from _amount_rows(
+        amount for group in own_headings(section, offer) for amount in discount_amounts(source, group.discounts)
+    )
+    for per, text in (("once", Text("Subtotal {number}, one-off")), ("year", Text("Subtotal {number}, per year"))):
+        if amount := section_net(section, offer, per):
+            label = render(text.filled(number=section.label))
+            yield Row(_arrange_cells(_BILL_COLUMNS, {"description": label, "net": amount}), "subtotal")
+
+
+def section_anchor(section: BillSection) -> str:
+    """Return the anchor at the title of a section."""
+    return group_anchor(section.number)
 
 
 def line_location(source: DocumentSource, line: OfferLine) -> str:
     """Return the location of a line, with the number of identical branches; empty if it has none."""
-    if line.location is not None and line.location not in source.location_names:  # merged branches, or a former site
-        return truncate_line(line.location, 2 * MAX_NAME_LENGTH)
-    return location_name(line.location, source.formatter, line.location_count)
+    return source.bill_titles.location(line)
 
 
 def grouped_branches_notice(source: DocumentSource) -> Iterator[str]:
     """Yield a notice if identical branches are listed together."""
     repeated = [line for line in source.offer.lines if line.location_count > 1]
     if repeated:
-        yield source.formatter.render(Text("Quantities for identical sites are those of all of them together."))
-    if any(line.location not in source.location_names for line in repeated):
+        yield source.formatter.render(Text("Quantities for identical sites are combined totals."))
+    if any(line.merged_sections for line in repeated):
         yield source.formatter.render(Text("Their item numbers are the first site’s; the workbook lists every site."))
 
 
@@ -123,13 +158,9 @@ def _line_rows(source: DocumentSource, lines: Iterable[OfferLine]) -> Iterator[R
     previous_reason = ""
     for line in lines:
         if line.priced and not line.counted:
-            kind = source.formatter.render(
-                Text("{kind}: not included in the total, see below", kind=line_kind_label(source, line))
-            )
-            yield replace(_line_row(source, line), note=kind)
+            yield replace(_line_row(source, line), note=_excluded_line_note(source, line))
             continue
-        # The reason identifies a machine, or the one that a part goes into, so even the short edition shows it.
-        show_reason = line.priced and (source.edition != "short" or line.article.machine or line.is_upgrade)
+        show_reason = line.priced and (source.edition != "short" or _needs_reason(line))
         reason = source.format_sentence(line.because) if show_reason else ""
         details = _line_details(source, replace(line, article=replace(line.article, contents=())))
         notes = (
@@ -140,6 +171,26 @@ def _line_rows(source: DocumentSource, lines: Iterable[OfferLine]) -> Iterator[R
         yield replace(_line_row(source, line), note=_join_with_dots(notes))
         yield from _content_rows(source, line)
         previous_reason = reason or previous_reason
+
+
+def _needs_reason(line: OfferLine) -> bool:
+    """Return whether a line is unclear without its purpose: a device that no block explains, or an upgrade."""
+    is_explained = line.server is not None and line.server.role != "tie-breaker"
+    return line.is_upgrade or (line.article.machine and not is_explained)
+
+
+def _excluded_line_note(source: DocumentSource, line: OfferLine) -> str:
+    kind = line_kind_label(source, line)
+    if has_options_table(source):
+        return source.formatter.render(Text("{kind}: not included in the total, see below", kind=kind))
+    return _join_with_dots((kind if line.base else "", *_line_details(source, line)))
+
+
+def has_options_table(source: DocumentSource) -> bool:
+    """Return whether the lines outside the total have a table. The short offer lists them as its extras instead."""
+    excluded = sum(line.priced and not line.counted for line in source.offer.lines)
+    is_short = source.edition == "short" and source.has_decision_pages
+    return excluded > 0 and not (is_short and excluded + len(source.offer.remedies) <= MAX_CHOICES)
 
 
 def _content_rows(source: DocumentSource, line: OfferLine) -> Iterator[Row]:
@@ -156,6 +207,7 @@ def _line_row(source: DocumentSource, line: OfferLine) -> Row:
     if not line.priced:
         return Row(_arrange_cells(_BILL_COLUMNS, cells))
     cells |= {
+        "per_server": "" if line.per_server is None else line.per_server,
         "quantity": line.quantity,
         "unit": unit_label(source, line),
         "each": line.unit_net,
@@ -185,16 +237,34 @@ def _carry_amounts(amount: Decimal, per: str) -> tuple[Decimal, Decimal]:
     return (amount, ZERO) if per == "once" else (ZERO, amount)
 
 
-def discount_rows(source: DocumentSource, discounts: Iterable[Discount]) -> Iterator[Row]:
-    """Yield rows for discounts on a sum, separately for one-off and yearly amounts."""
+class DiscountAmount(NamedTuple):
+    """A discount on a sum as it is printed; the amount is negative."""
+
+    label: str
+    net: Decimal
+    per: str
+
+
+def discount_amounts(source: DocumentSource, discounts: Iterable[Discount]) -> Iterator[DiscountAmount]:
+    """Yield discounts on a sum, separately for one-off and yearly amounts."""
     for discount in discounts:
         for amount, per in ((discount.once_net, "once"), (discount.per_year_net, "year")):
             if amount:
-                label = discount_label(source, discount, per)
-                yield Row(
-                    _arrange_cells(_BILL_COLUMNS, {"description": label, "net": -amount}),
-                    carry_amounts=_carry_amounts(-amount, per),
-                )
+                yield DiscountAmount(discount_label(source, discount, per), -amount, per)
+
+
+def spanning_discounts(source: DocumentSource) -> Iterator[DiscountAmount]:
+    """Yield the discounts of the headings that have no section of their own, each with the heading's title."""
+    has_discounts = any(group.discounts for group in source.offer.groups)
+    for group in spanning_headings(bill_sections(source.offer), source.offer) if has_discounts else ():
+        for amount in discount_amounts(source, group.discounts):
+            yield amount._replace(label=_join_with_dots((source.bill_titles.heading(group.key), amount.label)))
+
+
+def _amount_rows(amounts: Iterable[DiscountAmount]) -> Iterator[Row]:
+    for label, net, per in amounts:
+        cells = _arrange_cells(_BILL_COLUMNS, {"description": label, "net": net})
+        yield Row(cells, carry_amounts=_carry_amounts(net, per), keep_with_previous=True)
 
 
 def discount_label(source: DocumentSource, discount: Discount, per: str) -> str:
@@ -207,14 +277,14 @@ def discount_label(source: DocumentSource, discount: Discount, per: str) -> str:
         text = Text("Discount of {percent:number} %, per year", percent=discount.percent)
     if not source.has_mixed_vat_rates:
         return render(text)
-    return render(Text("{text} (VAT {vat:number} %)", text=text, vat=discount.vat_percent))
+    return render(Text("{text} ({tax} {vat:number} %)", text=text, tax=TAX, vat=discount.vat_percent))
 
 
 def options_section(source: DocumentSource) -> Iterable[Block]:
     """Yield the lines excluded from the totals, each with its effect on the total."""
     render = source.formatter.render
     excluded = [line for line in source.offer.lines if line.priced and not line.counted]
-    if not excluded:
+    if not has_options_table(source):
         return
     yield Heading(2, render(Text("Optional items and alternatives")), "options")
     rows = tuple(
@@ -245,7 +315,7 @@ def options_section(source: DocumentSource) -> Iterable[Block]:
 
 
 def describe_line(source: DocumentSource, line: OfferLine, *, columns: bool = False) -> str:
-    """Describe a bill line: its text with price marks, note, discount and support.
+    """Describe a bill line: its text, note, discount and support.
 
     With ``columns``, part numbers, discount and VAT are omitted because they have their own columns.
     """
@@ -258,7 +328,7 @@ def _join_with_dots(parts: Iterable[str]) -> str:
 
 
 def _line_title(source: DocumentSource, line: OfferLine) -> str:
-    name = f"{truncate_line(source.format_sentence(line.text), 160)}{NBSP}{source.price_marks(line)}".rstrip(NBSP)
+    name = truncate_line(source.format_sentence(line.text), 160)
     return _join_with_dots((name, source.formatter.render(Text("(no longer offered)")) if line.dropped else ""))
 
 
@@ -270,7 +340,7 @@ def _line_details(source: DocumentSource, line: OfferLine, *, columns: bool = Fa
         text = Text("List price {price:money}, discount {percent:number} %")
         yield render(text.filled(price=line.list_net, percent=line.discount_percent))
     if line.priced and line.vat_percent != source.default_vat_rate and not (columns and line.counted):
-        yield render(Text("VAT {percent:number} %", percent=line.vat_percent))
+        yield render(tax_rate_label(line.vat_percent))
     yield from article_texts(source, line)
     if not source.shared_support.get(line.group):
         yield from source.support_terms(line)
@@ -278,16 +348,18 @@ def _line_details(source: DocumentSource, line: OfferLine, *, columns: bool = Fa
 
 
 def open_items_notice(source: DocumentSource) -> Iterator[str]:
-    """Yield a notice if a budget indication leaves accessories or warranty unspecified."""
-    machines = (line for line in source.offer.lines if line.counted and line.article.machine)
-    unspecified = any(line.article.lacks or not (line.article.warranty or line.support) for line in machines)
-    if unspecified and source.offer.mode == "indication":
-        yield source.formatter.render(
-            Text(
-                "Unless listed in an item, power supplies, cords, rails, heat sinks, management licences and warranty "
-                "will be specified in the binding offer and may cost extra."
-            )
-        )
+    """Yield what a budgetary quote leaves to the binding offer: estimated for its servers, or not priced at all."""
+    offer, render = source.offer, source.formatter.render
+    if offer.mode != "indication":
+        return
+    machines = [line for line in offer.lines if line.counted and line.article.machine]
+    estimated = {(line.location, line.group, line.server) for line in offer.lines if line.counted and line.is_estimate}
+    if estimated:
+        yield render(Text("The binding offer replaces the estimates for the servers’ accessories and warranty."))
+    others = [line for line in machines if (line.location, line.group, line.server) not in estimated]
+    if any(line.article.lacks for line in others):
+        text = Text("Accessories that no item names, such as power cords and rails, may cost extra.")
+        yield render(Text("Accessories of the other devices may cost extra.") if estimated else text)
 
 
 def part_number_texts(source: DocumentSource, line: OfferLine) -> Iterator[str]:
@@ -331,11 +403,22 @@ def line_kind_label(source: DocumentSource, line: OfferLine) -> str:
     return kind
 
 
+def section_title(source: DocumentSource, section: BillSection) -> str:
+    """Return a section's number and its location or heading."""
+    return source.bill_titles.section(section)
+
+
+def block_title(source: DocumentSource, block: BillBlock) -> str:
+    """Return the machines of a block, or else its heading."""
+    return source.bill_titles.block(block)
+
+
 def group_title(source: DocumentSource, group: BillGroup) -> str:
-    """Return a bill group's number and title."""
-    return f"{group.number}  {truncate_line(group.title, MAX_NAME_LENGTH) or default_group_title(source, group)}"
+    """Return a bill group's title, with its number if it is a section."""
+    title = source.bill_titles.heading(group.key)
+    return title if any(line.in_location_section for line in source.offer.lines) else f"{group.number}  {title}"
 
 
 def default_group_title(source: DocumentSource, group: BillGroup) -> str:
     """Return the title of a bill group that has no custom title."""
-    return source.formatter.render(PACKAGE_TITLE) if group.key == PACKAGE_HEADING else source.group_title(group.key)
+    return source.bill_titles.default_heading(group.key)

@@ -5,12 +5,24 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from decimal import Decimal
 
-from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, Row, Table
+from wizard.documents.blocks import (
+    Block,
+    Column,
+    Figure,
+    Heading,
+    KeyFigure,
+    KeyFigures,
+    Panel,
+    Paragraph,
+    Row,
+    SideBySide,
+    Table,
+)
 from wizard.documents.drawings.payback import MOVING, STAYING, payback_scene, payback_title
 from wizard.documents.formatting import NBSP, Formatter, truncate_line
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.money import ZERO, round_to_whole
-from wizard.model.names import join_texts
+from wizard.model.names import HYPERVISOR_NAMES, join_texts
 from wizard.model.running import BusinessCase, CostBasis, CostRow, YearlyCosts
 from wizard.model.text import Text
 from wizard.model.units import MONTHS_PER_YEAR
@@ -18,6 +30,7 @@ from wizard.model.units import MONTHS_PER_YEAR
 CASE_TITLE = Text("Business case")
 CASE_LEGEND = Text("≈ marks rounded estimates; other amounts are quoted. Totals exclude what is missing.")
 _THOUSAND, _NOTHING = 1000, "–"
+_CHART_SIZE, _SUMMARY_CHART_SIZE = (480.0, 122.0), (306.0, 104.0)
 
 
 def _to_thousands(amount: Decimal) -> int:
@@ -84,7 +97,10 @@ def case_table(
     rows.append(Row((render(Text("Total")), total(costs.today), total(costs.rows)), "total"))
     title = Column(render(Text("Cost, net ({currency})", currency=formatter.currency)), weight=2)
     return Table(
-        (title, Column(render(STAYING), "money"), Column(render(MOVING), "money")), tuple(rows), keep_together=True
+        (title, Column(render(STAYING), "money"), Column(render(MOVING), "money")),
+        tuple(rows),
+        keep_together=True,
+        dense=True,
     )
 
 
@@ -97,22 +113,50 @@ def case_notes(costs: YearlyCosts, formatter: Formatter) -> str:
     return " ".join(map(formatter.render, notes))
 
 
-def case_headline_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the headline and its conditions, if the offer has a business case."""
-    if (costs := source.offer.costs) is not None and costs.case is not None:
-        yield Paragraph(case_headline(costs.case, source.formatter), "strong")
-        if conditions := case_conditions(costs, source.formatter):
-            yield Paragraph(conditions, "small")
-
-
-def business_case_chapter(source: DocumentSource) -> Iterator[Block]:
-    """Yield the headline, the chart, the table and the assumptions."""
+def case_summary_blocks(source: DocumentSource) -> Iterator[Block]:
+    """Yield the result beside the chart for the first page, if the offer has a business case."""
     costs, formatter = source.offer.costs, source.formatter
     if costs is None or costs.case is None:
         return
-    headline = case_headline(costs.case, formatter)
-    yield Heading(1, formatter.render(CASE_TITLE), "case", kept_blocks=4)
-    yield Paragraph(f"{headline} {case_conditions(costs, formatter)}".strip())
-    yield Figure(payback_scene(costs.case, formatter, source.measure), "", f"{payback_title(formatter)}. {headline}")
+    platform = HYPERVISOR_NAMES.get(source.offer.project.existing.hypervisor or "")
+    title = Text("Compared with staying on {platform}", platform=platform)
+    if platform is None or source.offer.project.existing.runs_proxmox:
+        title = CASE_TITLE
+    result = _case_figures(costs.case, formatter) or Paragraph(case_headline(costs.case, formatter), "plain")
+    chart = _case_chart(source, costs.case, _SUMMARY_CHART_SIZE)
+    yield Heading(2, formatter.render(title), "case-summary", front_matter=True)
+    yield SideBySide((Panel("", (result,)), Panel("", (chart,), weight=2)))
+    reference = formatter.render(Text("The chapter “{title}” lists every amount.", title=CASE_TITLE))
+    yield Paragraph(f"{case_conditions(costs, formatter)} {reference}".strip(), "small")
+
+
+def _case_figures(case: BusinessCase, formatter: Formatter) -> KeyFigures | None:
+    """Return the saving and the payback, if moving pays."""
+    saving, render = _to_thousands(case.saving), formatter.render
+    if saving <= 0:
+        return None
+    label = Text("Estimated saving over {years:year|years}", years=len(case.moving) // MONTHS_PER_YEAR)
+    payback = Text("from the start") if case.payback_month == 1 else Text("in month {n}", n=case.payback_month)
+    amount = formatter.with_currency(formatter.number(saving))
+    return KeyFigures(
+        (KeyFigure(render(label), amount, link="case"), KeyFigure(render(Text("Pays back")), render(payback)))
+    )
+
+
+def _case_chart(source: DocumentSource, case: BusinessCase, size: tuple[float, float]) -> Figure:
+    formatter = source.formatter
+    alternative = f"{payback_title(formatter)}. {case_headline(case, formatter)}"
+    return Figure(payback_scene(case, formatter, source.measure, *size), "", alternative)
+
+
+def business_case_chapter(source: DocumentSource) -> Iterator[Block]:
+    """Yield the headline, the table and the assumptions, and the chart unless the first page has it."""
+    costs, formatter = source.offer.costs, source.formatter
+    if costs is None or costs.case is None:
+        return
+    chart = () if source.has_decision_pages else (_case_chart(source, costs.case, _CHART_SIZE),)
+    yield Heading(1, formatter.render(CASE_TITLE), "case", kept_blocks=3 + len(chart))
+    yield Paragraph(f"{case_headline(costs.case, formatter)} {case_conditions(costs, formatter)}".strip())
+    yield from chart
     yield case_table(costs, formatter, source.link_to)
     yield Paragraph(case_notes(costs, formatter), "small")

@@ -9,16 +9,14 @@ from string import ascii_uppercase
 
 from wizard.documents.blocks import CHECKBOX, UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table
 from wizard.documents.formatting import MAX_NAME_LENGTH, round_to_two_digits, truncate_line
-from wizard.documents.offer.bill import line_location
+from wizard.documents.offer.bill import MAX_CHOICES, line_location
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import OfferLine
 from wizard.model.remedy import Remedy
-from wizard.model.text import Text
+from wizard.model.text import TAX, Text
 
 CHOICES_ANCHOR = "choices"
-_MAX_CHOICES = 8
-"""Number of choices that fit on the page; enough for all remedies."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +45,7 @@ def list_choices(source: DocumentSource) -> list[OfferChoice]:
 
 def assign_letters(choices: Sequence[OfferChoice]) -> Iterator[tuple[str, OfferChoice]]:
     """Pair the choices shown on the second page with their letters."""
-    return zip(ascii_uppercase[:_MAX_CHOICES], choices, strict=False)
+    return zip(ascii_uppercase[:MAX_CHOICES], choices, strict=False)
 
 
 def _remedy_choice(source: DocumentSource, remedy: Remedy) -> OfferChoice:
@@ -95,23 +93,25 @@ def remedy_label(source: DocumentSource, letter: str, choice: OfferChoice) -> st
     render = source.formatter.render
     yearly = choice.per_year and render(Text("{amount} a year", amount=choice.per_year))
     price = " + ".join(filter(None, (choice.once, yearly))) or source.formatter.estimate(ZERO)
-    return render(Text("Fix {letter}: {price}", letter=letter, price=price))
+    return render(Text("Option {letter}: {price}", letter=letter, price=price))
 
 
-def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Iterator[Block]:
+def choice_blocks(
+    source: DocumentSource, choices: Sequence[OfferChoice], *, is_chapter: bool = False
+) -> Iterator[Block]:
     """Yield the table of choices with tick boxes."""
     if not choices:
         return
     render = source.formatter.render
-    yield Heading(2, render(Text("Optional extras")), CHOICES_ANCHOR, front_matter=True)
-    orderable = any(choice.orderable for choice in choices[:_MAX_CHOICES]) and not source.is_self_assessment
+    yield Heading(1 if is_chapter else 2, render(Text("Optional extras")), CHOICES_ANCHOR, front_matter=not is_chapter)
+    orderable = any(choice.orderable for choice in choices[:MAX_CHOICES]) and not source.is_self_assessment
     first_column = 0 if orderable else 1
     columns = (
-        Column("", weight=20),
-        Column("", weight=18, muted=True),
-        Column("", weight=272, strong=True),
-        Column(render(Text("one-off")), "money", 94),
-        Column(render(Text("per year")), "money", 86),
+        Column("", weight=18),
+        Column("", weight=16, muted=True),
+        Column("", weight=284, strong=True),
+        Column(render(Text("one-off")), "money", 88),
+        Column(render(Text("per year")), "money", 84),
     )
     rows = tuple(
         Row(
@@ -133,13 +133,13 @@ def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Ite
 
 
 def _small_print(choices: Sequence[OfferChoice]) -> Iterator[Text]:
-    yield Text("Prices exclude VAT, include all discounts and are each calculated separately.")
+    yield Text("Prices exclude {tax}, include all discounts and are each calculated separately.", tax=TAX)
     if not all(choice.orderable for choice in choices):
         if any(choice.orderable for choice in choices):
             yield Text("Items without a tick box can be added to the offer on request.")
         else:
             yield Text("We can add these to the offer on request.")
-    if len(choices) > _MAX_CHOICES:
+    if len(choices) > MAX_CHOICES:
         yield Text(
-            "The bill of materials has {n:more optional item|more optional items}.", n=len(choices) - _MAX_CHOICES
+            "The bill of materials has {n:more optional item|more optional items}.", n=len(choices) - MAX_CHOICES
         )

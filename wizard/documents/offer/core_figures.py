@@ -1,4 +1,4 @@
-"""The page with a design's core figures: topology diagram, raw and usable capacity, and ports per node."""
+"""The page with a design's core figures: nodes and networks, raw and usable capacity, and ports per node."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, Row, Table
 from wizard.documents.drawings.capacity import capacity_alt_text, capacity_scene
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
-from wizard.documents.offer.design import MAX_DIAGRAM_HEIGHT, topology_blocks
 from wizard.documents.offer.network import MAX_SITE_TYPES
+from wizard.documents.offer.node_types import node_type_figures
 from wizard.documents.offer.site_figures import short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.design import Design
@@ -17,19 +17,14 @@ from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, Storage, describe_cap
 from wizard.model.ports import NetworkPorts, NodePorts, node_ports
 from wizard.model.text import Text
 
-_CLUSTER_DIAGRAM_HEIGHT = 310.0
-"""The height above which identical nodes are drawn once, to leave room for capacity and ports."""
-
 
 def core_figure_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the diagram, then capacity and ports; a fleet has these for each type of site."""
-    design, render = source.offer.design, source.formatter.render
-    if design.nodes:
-        height = MAX_DIAGRAM_HEIGHT if design.per_site else _CLUSTER_DIAGRAM_HEIGHT
-        yield from topology_blocks(source, height, captioned=False)
-    if not design.has_nodes:
+    """Yield the nodes with their networks, then capacity and ports; a fleet has these for each type of site."""
+    render = source.formatter.render
+    if not source.offer.design.has_nodes:
         return
     clusters = _cluster_types(source)
+    yield from node_type_figures(source, clusters)
     yield Heading(2, render(Text("Raw and usable capacity")), "capacity")
     for sites, cluster in clusters[:MAX_SITE_TYPES]:
         yield from _capacity_blocks(source, sites, cluster.storage)

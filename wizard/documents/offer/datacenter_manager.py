@@ -8,6 +8,7 @@ from typing import NamedTuple
 from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.source_urls import source_url
+from wizard.model.names import join_texts
 from wizard.model.text import Text
 
 
@@ -69,14 +70,18 @@ _NOTE = Text(
 def datacenter_manager_section(source: DocumentSource) -> Iterator[Block]:
     """Yield the functions and their network requirements, for a design with several clusters.
 
-    In the short offer, a standby cluster does not count.
+    The short offer names only the functions, and does not count a standby cluster.
     """
     design = source.offer.design
     if not (design.is_fleet or (source.edition != "short" and len(design.clusters) > 1)):
         return
     render = source.formatter.render
     functions = (_OFFLINE_UPDATES if source.offer.project.air_gapped else _UPDATES, *_OTHER_FUNCTIONS)
-    yield Heading(2, render(Text("Proxmox Datacenter Manager")), "datacenter-manager", kept_blocks=2)
+    yield Heading(2, render(Text("Proxmox Datacenter Manager")), "datacenter-manager", kept_blocks=1)
+    if source.edition == "short":
+        text = Text("It manages all sites: {functions}. The technical annex lists what the network must allow.")
+        yield Paragraph(render(text.filled(functions=join_texts((one.benefit for one in functions), "; "))))
+        return
     yield Table(
         (Column(render(Text("What it provides"))), Column(render(Text("What the network must allow")), weight=2.8)),
         tuple(

@@ -1,36 +1,19 @@
-"""Summarises the offered system in plain language and one drawing."""
+"""The machines of an offer by purpose, for comparing designs in a self-assessment."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
 
-from wizard.documents.blocks import Block, Figure, Paragraph
-from wizard.documents.drawings.overview import describe_groups, machine_groups, overview_scene
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
-from wizard.documents.offer.existing_servers import describe_addition, describe_existing_verdict, describe_service_life
-from wizard.documents.offer.site_figures import describe_site_capacity, short_site_name
-from wizard.documents.offer.source import DocumentSource
-from wizard.model.loads import growth_parameters
+from wizard.documents.offer.site_figures import short_site_name
 from wizard.model.location import location_label
-from wizard.model.names import abbreviate_names, join_with_and
+from wizard.model.names import abbreviate_names
 from wizard.model.offer import Offer
-from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, describe_room
 from wizard.model.self_assessment import Machines
 from wizard.model.text import Text
 
 _GroupEntry = tuple[int, Text, Text]
-
-
-def deliverables_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield a short summary and a drawing of the machines it mentions."""
-    offer, render = source.offer, source.formatter.render
-    verdict = describe_existing_verdict(source, brief=True) if offer.design.keeps_servers else ()
-    sentences = (*verdict, *map(render, (*describe_addition(source), *_describe_design(source))))
-    if sentences:
-        yield Paragraph(" ".join(sentences), "opening")
-    if groups := machine_groups(list_machines(offer), source.formatter):
-        yield Figure(overview_scene(groups, source.measure), "", describe_groups(groups))
 
 
 def list_machines(offer: Offer) -> tuple[Machines, ...]:
@@ -52,88 +35,6 @@ def _count_nodes_by_site(offer: Offer) -> Counter[str]:
     """Count the new compute nodes at each active site."""
     bought = (nodes for nodes in offer.design.active_nodes if not nodes.owned)
     return Counter(nodes.site or "" for nodes in bought for _ in range(nodes.count))
-
-
-def _describe_design(source: DocumentSource) -> Iterator[Text]:
-    offer, design = source.offer, source.offer.design
-    if offer.is_specified:
-        yield Text("This offer is for the specified configuration.")
-    if design.blockers:
-        return
-    if design.has_nodes:
-        yield from _describe_nodes(offer)
-    if design.backup is not None and design.backup.interval_minutes is not None:
-        yield Text("Your data is backed up every {interval:minutes}.", interval=design.backup.interval_minutes)
-    elif design.backup is not None:
-        yield Text("Your data is backed up every day.")
-    if design.has_nodes:
-        yield from _describe_capacity(offer)
-    if design.retained_nodes:
-        yield from describe_service_life(source)
-
-
-def _describe_nodes(offer: Offer) -> Iterator[Text]:
-    design = offer.design
-    count = sum(nodes.count for nodes in design.active_nodes)
-    if design.is_fleet and design.failover_rooms:
-        yield Text(
-            "Your applications run on {n:server|servers} at {sites:site|sites}, all managed centrally. {rooms} form "
-            "one failover cluster; every other site operates independently.",
-            n=count,
-            sites=design.active_site_count,
-            rooms=join_with_and([Text("{name}", name=short_site_name(room)) for room in design.failover_rooms]),
-        )
-    elif design.is_fleet:
-        yield Text(
-            "Your applications run on {n:server|servers} at {sites:site|sites}. Each site operates independently, and "
-            "all are managed centrally.",
-            n=count,
-            sites=design.active_site_count,
-        )
-    elif design.failover_rooms:
-        text = Text("Your applications run on a failover cluster of {n:server|servers} across {sites:site|sites}.")
-        yield text.filled(n=count, sites=design.active_site_count)
-    elif design.recovery.manual_restart:
-        text = Text("Your applications run on {n:server|servers}; if one fails, they are started manually on another.")
-        yield text.filled(n=count)
-    elif design.compute.plans_failure:
-        yield Text("Your applications run on a failover cluster of {n:server|servers}.", n=count)
-    elif count == 1:
-        yield Text("Your applications run on one server.")
-    else:
-        yield Text("Your applications run on {n:server|servers}.", n=count)
-    if standby := sum(nodes.count for nodes in design.standby_nodes):
-        yield Text("{n:standby server|standby servers} at another site can take over.", n=standby)
-
-
-def _describe_capacity(offer: Offer) -> Iterator[Text]:
-    (rate, years), storage = growth_parameters(offer.assessment), offer.design.storage
-    if offer.design.retained_nodes and offer.lasts_until is not None:
-        years = 0  # The next sentence states the date.
-    grows = bool(rate and years)
-    if not storage.specified:
-        yield UNSPECIFIED_STORAGE_NOTICE
-    elif by_site := describe_site_capacity(offer.design):
-        yield by_site
-        if grows:
-            yield Text("This is enough for {n:year|years} at {rate:percent} annual growth.", n=years, rate=rate)
-    elif len(storage.pools) > 1:
-        template = (
-            Text("There is room for about {room}: enough for {n:year|years} at {rate:percent} annual growth.")
-            if grows
-            else Text("There is room for about {room}.")
-        )
-        yield template.filled(room=describe_room(storage), n=years, rate=rate)
-    else:
-        template = (
-            Text(
-                "There is room for about {size:sold} of data: enough for {n:year|years} at {rate:percent} "
-                "annual growth."
-            )
-            if grows
-            else Text("There is room for about {size:sold} of data.")
-        )
-        yield template.filled(size=storage.usable_bytes, n=years, rate=rate)
 
 
 def _kept_server_groups(offer: Offer) -> Iterator[_GroupEntry]:

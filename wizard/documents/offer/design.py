@@ -66,7 +66,7 @@ def design_chapters(source: DocumentSource) -> Iterable[Block]:
 def _overview_chapter(source: DocumentSource) -> Iterable[Block]:
     design, render = source.offer.design, source.formatter.render
     yield Heading(1, render(Text("The design")), "design")
-    yield from topology_blocks(source)
+    yield from _topology_blocks(source)
     yield Heading(2, render(Text("Machines")), "machines")
     yield from machine_blocks(source)
     if design.per_site:
@@ -76,15 +76,13 @@ def _overview_chapter(source: DocumentSource) -> Iterable[Block]:
         yield from datacenter_manager_section(source)
 
 
-def topology_blocks(
-    source: DocumentSource, max_height: float = MAX_DIAGRAM_HEIGHT, *, captioned: bool = True
-) -> Iterable[Block]:
+def _topology_blocks(source: DocumentSource) -> Iterable[Block]:
     """Yield the topology diagram, with a note if it shows assumed cables."""
     design, formatter, render = source.offer.design, source.formatter, source.formatter.render
     name = source.topology_title() if design.topology is None else design_label(design)
     yield Figure(
-        topology_scene(design, formatter, source.measure, max_height=max_height, notes=captioned),
-        render(Text("{topology}: machines and connections", topology=name)) if captioned else "",
+        topology_scene(design, formatter, source.measure, max_height=MAX_DIAGRAM_HEIGHT),
+        render(Text("{topology}: machines and connections", topology=name)),
         topology_alt_text(build_topology_graph(design, formatter), formatter),
     )
     if design.has_assumed_cabling:

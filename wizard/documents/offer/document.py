@@ -30,22 +30,28 @@ from wizard.documents.offer.comparison import comparison_chapter
 from wizard.documents.offer.cost import cost_chapter
 from wizard.documents.offer.costing import costing_chapters
 from wizard.documents.offer.cover import build_cover
-from wizard.documents.offer.decision_pages import SELF_ASSESSMENT_NOTICE, can_omit_cents, decision_pages
 from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.drill import drill_chapter
-from wizard.documents.offer.editions import OFFER_EDITIONS, Edition
+from wizard.documents.offer.editions import DEFAULT_CHAPTERS, OFFER_EDITIONS, Edition
 from wizard.documents.offer.existing_servers import existing_servers_chapter, extension_options_chapter
 from wizard.documents.offer.exploration import exploration_chapter
+from wizard.documents.offer.failure_table import failure_table_blocks
+from wizard.documents.offer.first_page import first_page_blocks
 from wizard.documents.offer.glance import glance_chapter
 from wizard.documents.offer.growth import growth_chapter
 from wizard.documents.offer.option_comparison import option_comparison_chapter
+from wizard.documents.offer.order import SELF_ASSESSMENT_NOTICE
 from wizard.documents.offer.parties import build_opening
+from wizard.documents.offer.picture import location_boxes
 from wizard.documents.offer.price import changes_chapter, price_chapters
 from wizard.documents.offer.request import requirements_chapter
 from wizard.documents.offer.running_costs import running_cost_chapters
 from wizard.documents.offer.same_sites import with_equal_sites_merged
 from wizard.documents.offer.scope import scope_chapter
+from wizard.documents.offer.second_page import continued_chapters, second_page_blocks
+from wizard.documents.offer.self_assessment import design_choice_blocks
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.tax import can_omit_cents
 from wizard.documents.offer.technical_data import technical_data_chapter
 from wizard.documents.offer.titles import default_title, format_document_name, page_stamp
 from wizard.documents.package_price import apply_package_price
@@ -54,6 +60,8 @@ from wizard.model.offer import Offer
 from wizard.model.text import Language, Text
 
 _ChapterBuilder = Callable[[DocumentSource], Iterable[Block]]
+_SHORT_BILL_LINES = 25
+"""The most lines of a bill that fits on one page with its totals."""
 
 
 def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple[_ChapterBuilder, object], ...]:
@@ -64,16 +72,22 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
     is_sized_by_use = offer.assessment.demand.reserve_percent is not None
     return (
         (glance_chapter, has("glance") or (offer.check_only and not is_annex)),
-        (scope_chapter, is_sale),
+        (scope_chapter, is_sale and not source.has_decision_pages),
         (price_chapters, is_sale),
+        (continued_chapters, is_sale and source.has_decision_pages),
         (option_comparison_chapter, is_offer),
         (cost_chapter, is_offer and has("running")),
         (changes_chapter, is_offer),
         (business_case_chapter, is_offer),
         (running_cost_chapters, is_offer and has("running")),
         (costing_chapters, is_sale),
-        (comparison_chapter, source.has_decision_pages and has("comparing")),
-        (partial(_free_software_chapter, brand), source.has_decision_pages and has("software")),
+        (comparison_chapter, source.has_decision_pages and has("comparing") and not _is_short_offer_full(source)),
+        (
+            partial(_free_software_chapter, brand),
+            _has_software_text(source)
+            and not _is_software_text_first(brand, source)
+            and not (_is_short_offer_full(source) and not render_brand_text(brand, "software", source)),
+        ),
         # Sizing by measured use and changed rules are always disclosed.
         (requirements_chapter, has("request") or (is_sized_by_use and (source.is_bid or not has("glance")))),
         (existing_servers_chapter, not is_report and (has("design") or has("glance") or offer.check_only)),
@@ -97,11 +111,19 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
     )
 
 
+def _is_short_offer_full(source: DocumentSource) -> bool:
+    """Return whether a long bill and the business case leave no room in six pages for a chapter that nobody chose."""
+    if source.edition != "short" or source.chapters not in (None, DEFAULT_CHAPTERS["short"]):
+        return False
+    costs = source.offer.costs
+    return costs is not None and costs.case is not None and len(source.offer.lines) > _SHORT_BILL_LINES
+
+
 def _document_blocks(source: DocumentSource, brand: Brand | None, title: str) -> Iterable[Block]:
     yield build_opening(source) if source.has_decision_pages else build_cover(source, title)
     yield from _cover_letter(brand, source)
     if source.has_decision_pages:
-        yield from decision_pages(source, title, has_terms=bool(render_brand_text(brand, "terms", source)))
+        yield from _decision_pages(source, brand, title)
     if source.has_chapter("contents"):
         yield ContentsBlock(source.formatter.render(Text("Contents")))
     yield from _self_assessment_notice(source)
@@ -112,6 +134,19 @@ def _document_blocks(source: DocumentSource, brand: Brand | None, title: str) ->
     yield from _terms_chapter(brand, source)
 
 
+def _decision_pages(source: DocumentSource, brand: Brand | None, title: str) -> Iterable[Block]:
+    yield from first_page_blocks(source, title)
+    if _is_software_text_first(brand, source):
+        yield from _free_software_chapter(brand, source)
+    if source.is_self_assessment:  # Its second page compares designs.
+        yield from (*failure_table_blocks(source), PageBreak(soft=True), *design_choice_blocks(source))
+    else:
+        yield from (PageBreak(soft=True), *failure_table_blocks(source))
+    yield from second_page_blocks(source, has_terms=bool(render_brand_text(brand, "terms", source)))
+    if source.offer.assessed_choices is None:  # With choices, the text is longer than a page and flows on.
+        yield PageBreak(soft=not source.has_chapter("contents"))
+
+
 def offer_document(
     offer: Offer,
     language: Language,
@@ -119,9 +154,10 @@ def offer_document(
     edition: Edition = "complete",
     brand: Brand | None = None,
     chapters: frozenset[str] | None = None,
+    spare_lines: int = 0,
 ) -> Document:
     """Return an offer document in ``language`` with the branding's texts; ``measure`` fits the drawings."""
-    source = offer_source(offer, language, measure, edition)
+    source = replace(offer_source(offer, language, measure, edition), spare_lines=spare_lines)
     formatter = replace(source.formatter, whole_estimates=can_omit_cents(source.offer))
     printed = with_equal_sites_merged(source.offer, formatter, is_short=edition == "short")
     source = replace(source, offer=printed, formatter=formatter, merge_identical_sites=True, chapters=chapters)
@@ -141,6 +177,7 @@ def offer_document(
         language=language,
         blocks=tuple(_number_figures(_number_headings(blocks), source)),
         stamp=page_stamp(source),
+        paper_size=offer.paper_size,
     )
 
 
@@ -167,10 +204,24 @@ def _cover_letter(brand: Brand | None, source: DocumentSource) -> Iterable[Block
         yield PageBreak()
 
 
+def _has_software_text(source: DocumentSource) -> bool:
+    return source.has_decision_pages and source.has_chapter("software")
+
+
+def _is_software_text_first(brand: Brand | None, source: DocumentSource) -> bool:
+    """Return whether the first page has room for the standard text, because the deal is simple."""
+    offer, design = source.offer, source.offer.design
+    has_case = offer.costs is not None and offer.costs.case is not None
+    has_notes = design.blockers or design.missed_requirements or (design.keeps_servers and offer.project.offer.goal)
+    is_full = has_case or has_notes or source.is_self_assessment or len(location_boxes(design, source.formatter)) > 3
+    has_room = not is_full and source.spare_lines >= 0
+    return _has_software_text(source) and has_room and not render_brand_text(brand, "software", source)
+
+
 def _free_software_chapter(brand: Brand | None, source: DocumentSource) -> Iterable[Block]:
-    """Yield the chapter on free software, using the partner's text if there is one."""
-    render = source.formatter.render
-    yield Heading(1, render(Text("Benefits of free software")), "software")
+    """Yield the text on free software, the partner's if there is one."""
+    render, is_first = source.formatter.render, _is_software_text_first(brand, source)
+    yield Heading(2 if is_first else 1, render(Text("Why Proxmox")), "software", front_matter=is_first)
     yield from text_blocks(render_brand_text(brand, "software", source) or render(FREE_SOFTWARE), "software")
 
 

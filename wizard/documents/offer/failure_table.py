@@ -8,7 +8,7 @@ from math import ceil
 
 from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table
 from wizard.documents.formatting import truncate_line
-from wizard.documents.offer.choices import CHOICES_ANCHOR, OfferChoice, assign_letters, remedy_label
+from wizard.documents.offer.choices import assign_letters, list_choices
 from wizard.documents.offer.plain_language import approximate_duration
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import Design
@@ -37,35 +37,31 @@ class FailureScenario:
     remedy: RemedyKey | None = None
 
 
-def failure_table_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Iterator[Block]:
+def failure_table_blocks(source: DocumentSource) -> Iterator[Block]:
     """Yield the table of failure scenarios, least severe first."""
     render, scenarios = source.formatter.render, list(failure_scenarios(source.offer))
-    remedies = {
-        choice.remedy.key: remedy_label(source, letter, choice)
-        for letter, choice in assign_letters(choices)
+    remedies: dict[RemedyKey | None, Text] = {
+        choice.remedy.key: Text("See option {letter}.", letter=letter)
+        for letter, choice in assign_letters(list_choices(source))
         if choice.remedy
     }
     lines = [
         (
             "" if number else render(outcome),
             render(scenario.event),
-            " ".join(map(render, scenario.consequences)),
-            remedies.get(scenario.remedy, "") if scenario.remedy else "",
+            " ".join(map(render, (*scenario.consequences, *filter(None, [remedies.get(scenario.remedy)])))),
         )
         for outcome in (WORK_CONTINUES, WORK_STOPS, NOT_COVERED)
         for number, scenario in enumerate(candidate for candidate in scenarios if candidate.outcome == outcome)
     ]
-    columns = (Column("", weight=92, strong=True), Column("", weight=128), Column("", weight=270))
+    columns = (Column("", weight=80, strong=True), Column("", weight=118), Column("", weight=296))
     if source.offer.design.has_items_only:
         return
-    yield Heading(2, render(Text("Failure scenarios")), "mishaps", front_matter=True)
+    yield Heading(2, render(Text("If something fails")), "mishaps", front_matter=True)
     if source.has_blockers:
         yield Paragraph(render(NO_PROMISE_NOTICE))
         return
-    rows = tuple(
-        Row(line[:-1], note=line[-1], links=(None, None, CHOICES_ANCHOR if line[-1] else None)) for line in lines
-    )
-    yield Table(columns, rows, heading_column=1, plain=True)
+    yield Table(columns, tuple(map(Row, lines)), heading_column=1, plain=True)
 
 
 def failure_scenarios(offer: Offer) -> Iterator[FailureScenario]:

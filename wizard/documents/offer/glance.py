@@ -244,13 +244,13 @@ def _compute_figures(source: DocumentSource) -> Iterable[KeyFigure]:
     yield KeyFigure(
         render(Text("Cores after a failure")),
         formatter.number(compute.cores_after_failure),
-        render(Text("{n:is|are} then required", n=compute.cores_needed_after_failure)),
+        render(Text("{n:number} required", n=compute.cores_needed_after_failure)),
         source.link_to(compute.cores_after_failure),
     )
     yield KeyFigure(
         render(Text("Memory after a failure")),
         formatter.size(compute.memory_after_failure_bytes),
-        render(Text("{n:size} then required", n=compute.memory_needed_after_failure_bytes)),
+        render(Text("{n:size} required", n=compute.memory_needed_after_failure_bytes)),
         source.link_to(compute.memory_after_failure_bytes),
     )
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from wizard.documents.blocks import (
     UNKNOWN_MARK,
@@ -20,15 +21,13 @@ from wizard.documents.locations import (
     LOCATION_TITLE,
     POWER_TITLE,
     SPACE_TITLE,
-    LocationNeeds,
     describe_link,
+    describe_needs,
     describe_ports,
-    describe_space,
     group_equal_needs,
     location_name,
     location_title,
 )
-from wizard.documents.offer.choices import list_choices
 from wizard.documents.offer.machines import MAX_DESIGN_ROWS
 from wizard.documents.offer.request import describe_existing_storage
 from wizard.documents.offer.source import DocumentSource
@@ -38,44 +37,49 @@ from wizard.model.names import abbreviate_names, customer_backup_label, join_tex
 from wizard.model.survey_answers import has_core_licences, lacks_linux_skills
 from wizard.model.text import Text
 
-PREREQUISITES_TITLE = Text("Customer prerequisites")
+PREREQUISITES_TITLE = Text("What you provide")
 _UNNAMED_LOCATION_NEEDS = {
     OFF_SITE: Text("a room in another building for the off-site backup; please tell us its address"),
     THIRD_SITE: Text("a room apart from the others for the witness; please tell us its address"),
 }
-_COLUMN_WEIGHTS = (1.2, 0.8, 1.3, 2.0)
+_COLUMN_WEIGHTS = (1.15, 0.98, 1.42, 2.55)
 _MAX_STORAGE_ROWS = 6
-_MAX_CHOICES_ON_SECOND_PAGE = 4
 
 
-def has_prerequisites_on_second_page(source: DocumentSource) -> bool:
-    """Return whether the second page has room for the prerequisites, because it has no order form and few extras."""
-    design = source.offer.design
-    has_more_prerequisites = design.is_fleet or design.backup_product or source.offer.project.air_gapped
-    is_long = has_more_prerequisites or len(list_choices(source)) > _MAX_CHOICES_ON_SECOND_PAGE
-    has_order_form = source.offer.mode != "indication" and not source.is_self_assessment
-    return not has_order_form and not is_long and not source.has_chapter("contents")
+class Prerequisites(NamedTuple):
+    """A row for each location with its name, space, power and ports, and what is needed beyond that."""
+
+    locations: Sequence[Row]
+    facts: Sequence[Fact]
+
+
+def list_prerequisites(source: DocumentSource) -> Prerequisites:
+    """Return what the customer's rooms, links and equipment must provide."""
+    return Prerequisites(
+        _location_rows(source), [*_room_facts(source), *_link_facts(source), *_equipment_facts(source)]
+    )
 
 
 def prerequisite_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the prerequisites, without a heading."""
+    """Yield all prerequisites, without a heading."""
+    yield from prerequisite_tables(source, list_prerequisites(source))
+    yield from general_prerequisites(source)
+
+
+def general_prerequisites(source: DocumentSource) -> Iterator[Block]:
+    """Yield the prerequisites that belong to no location."""
     offer, render = source.offer, source.formatter.render
-    if offer.design.has_several_locations and (groups := list(group_equal_needs(offer.design, source.formatter))):
-        yield _locations_table(source, groups[:MAX_DESIGN_ROWS])
-        if (omitted := len(groups) - MAX_DESIGN_ROWS) > 0:
-            yield Paragraph(render(Text("and {n:more row|more rows}", n=omitted)), "small")
-    yield FactList((*_room_facts(source), *_equipment_facts(source), *_link_facts(source)))
     if not (offer.design.nodes or offer.design.keeps_servers):
         yield Paragraph(render(Text("Space, power and ports are unknown, as the items do not determine the hardware.")))
     for finding in offer.design.findings:
         if finding.rule == "mirror.storage":
             yield Paragraph(source.format_sentence(finding.text))
-    yield from _backup_prerequisites(source)
     if has_core_licences(offer.project) and offer.licensable_cores:
         cores = Text("Per-core licences must cover {n:core|cores} in the nodes.", n=offer.licensable_cores)
         yield Paragraph(render(cores))
     if lacks_linux_skills(offer.project) and not any(line.counted and line.group == "training" for line in offer.lines):
         yield Paragraph(render(Text("The staff who run the servers need Linux skills or training.")))
+    yield from _backup_prerequisites(source)
 
 
 def _backup_prerequisites(source: DocumentSource) -> Iterator[Block]:
@@ -87,38 +91,50 @@ def _backup_prerequisites(source: DocumentSource) -> Iterator[Block]:
                 yield Paragraph(source.format_sentence(finding.text))
 
 
-def _locations_table(source: DocumentSource, groups: Sequence[tuple[str, LocationNeeds]]) -> Table:
-    titles, rows = (
-        (LOCATION_TITLE, SPACE_TITLE, POWER_TITLE, LAN_PORTS_TITLE),
-        [(name, *needs) for name, needs in groups],
-    )
-    shown = [number for number in range(len(titles)) if any(row[number] for row in rows)]
-    return Table(
-        tuple(Column(source.formatter.render(titles[number]), weight=_COLUMN_WEIGHTS[number]) for number in shown),
-        tuple(Row(tuple(row[number] or UNKNOWN_MARK for number in shown)) for row in rows),
-    )
+def _location_rows(source: DocumentSource) -> list[Row]:
+    """Return the name, space, power and ports of each location; an only one has no name."""
+    design, power = source.offer.design, source.offer.design.power
+    if design.has_several_locations:
+        return [Row((name, *needs)) for name, needs in group_equal_needs(design, source.formatter)]
+    needs = describe_needs(next(iter(design.locations), Location(None, "main", 1, power)), source.formatter)
+    links = (None, source.link_to(power.rack_units), source.link_to(power.maximum_watts), "cabling")
+    return [Row(("", *needs), links=links)] if any(needs) else []
+
+
+def prerequisite_tables(
+    source: DocumentSource, prerequisites: Prerequisites, *, plain: bool = False
+) -> Iterator[Block]:
+    """Yield the locations without empty columns, and the other prerequisites."""
+    render, (rows, facts) = source.formatter.render, prerequisites
+    titles = (LOCATION_TITLE, SPACE_TITLE, POWER_TITLE, LAN_PORTS_TITLE)
+    shown = [number for number in range(len(titles)) if any(row.cells[number] for row in rows)]
+    if rows:
+        columns = (Column(render(titles[number]), weight=_COLUMN_WEIGHTS[number]) for number in shown)
+        body = (
+            Row(
+                tuple(row.cells[n] or UNKNOWN_MARK for n in shown),
+                links=tuple(row.links[n] for n in shown if row.links),
+            )
+            for row in rows[:MAX_DESIGN_ROWS]
+        )
+        yield Table(tuple(columns), tuple(body), heading_column=0, plain=plain)
+    if (omitted := len(rows) - MAX_DESIGN_ROWS) > 0:
+        yield Paragraph(render(Text("and {n:more row|more rows}", n=omitted)), "small")
+    if facts and plain:
+        widths = (Column("", weight=sum(_COLUMN_WEIGHTS[:2])), Column("", weight=sum(_COLUMN_WEIGHTS[2:])))
+        yield Table(widths, tuple(Row((fact.label, fact.value)) for fact in facts), heading_column=0, plain=True)
+    elif facts:
+        yield FactList(tuple(facts))
 
 
 def _room_facts(source: DocumentSource) -> Iterator[Fact]:
-    """Yield space, power, cooling and ports, unless the table of locations has them."""
-    design, power, formatter = source.offer.design, source.offer.sized.power, source.formatter
-    render, only = formatter.render, next(iter(design.locations), Location(None, "main", 1, power))
+    """Yield the condition of retained servers, and the rooms that the project does not name."""
+    design, formatter = source.offer.design, source.formatter
     if design.keeps_servers:
         condition = Text("in working order and as described; their space, power and cooling are not included here")
-        yield Fact(render(Text("Servers retained")), render(condition))
-    if design.has_several_locations:
-        for name in (location.name for location in design.locations if location.name in _UNNAMED_LOCATION_NEEDS):
-            yield Fact(location_name(name, formatter), render(_UNNAMED_LOCATION_NEEDS[name or ""]))
-        return
-    if space := describe_space(only, formatter):
-        yield Fact(render(SPACE_TITLE), space, source.link_to(power.rack_units))
-    if power.maximum_watts:
-        draw = render(Text("up to {n:number} W", n=power.maximum_watts))
-        yield Fact(render(Text("Power")), draw, source.link_to(power.maximum_watts))
-        cooling = formatter.heat(power.maximum_watts, power.heat_btu_per_hour)
-        yield Fact(render(Text("Cooling")), cooling, source.link_to(power.heat_btu_per_hour))
-    if only.switch_ports:
-        yield Fact(render(LAN_PORTS_TITLE), describe_ports(only.switch_ports, formatter), "cabling")
+        yield Fact(formatter.render(Text("Servers retained")), formatter.render(condition))
+    for name in (location.name for location in design.locations if location.name in _UNNAMED_LOCATION_NEEDS):
+        yield Fact(location_name(name, formatter), formatter.render(_UNNAMED_LOCATION_NEEDS[name or ""]))
 
 
 def _equipment_facts(source: DocumentSource) -> Iterator[Fact]:

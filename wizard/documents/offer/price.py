@@ -1,29 +1,36 @@
-"""Price chapters: totals, VAT, validity, price marks and changes since the previous revision."""
+"""Price chapters: totals, VAT, validity, the reliability of prices and changes since the previous revision."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
-from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table, group_anchor
+from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table
 from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.bill import (
     bill_table,
-    discount_label,
-    group_title,
+    discount_amounts,
     grouped_branches_notice,
+    has_options_table,
     open_items_notice,
     options_section,
+    section_anchor,
+    section_title,
+    spanning_discounts,
 )
-from wizard.documents.offer.source import ESTIMATED_MARK, STALE_MARK, DocumentSource
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.tax import net_prices_note, tax_notes, vat_rows
+from wizard.model.bill_sections import bill_sections, section_net
 from wizard.model.licence_notes import licence_note
-from wizard.model.offer import Offer
-from wizard.model.text import Text
+from wizard.model.offer import PACKAGE_HEADING, OfferLine
+from wizard.model.text import TAX, Text
 
 SUMS_ANCHOR = "sums"
 """Anchor of the price summary."""
 _MAX_LABEL_LENGTH = 400
+_MAX_NAMED_ITEMS = 6
+"""The most items that the note on prices names."""
 
 
 def price_chapters(source: DocumentSource) -> Iterable[Block]:
@@ -31,24 +38,26 @@ def price_chapters(source: DocumentSource) -> Iterable[Block]:
     render = source.formatter.render
     yield Heading(1, render(Text("Bill of materials")), "bill")
     notes = (
-        render(Text("All prices in {currency}, net of VAT.", currency=source.offer.currency)),
+        render(net_prices_note(source.offer)),
         *totals_scope_notes(source),
         *grouped_branches_notice(source),
-        *price_mark_legend(source),
+        *price_reliability_notes(source),
         *open_items_notice(source),
     )
     yield Paragraph(" ".join(notes), "small")
-    yield bill_table(source)
-    totals = totals_table(source, short=False)
     if source.edition == "short":  # The totals close the bill; the first page already has a section on the price.
-        yield replace(totals, rows=(replace(totals.rows[0], anchor=SUMS_ANCHOR), *totals.rows[1:]))
+        first, *others = _total_rows(source)
+        yield bill_table(source, (replace(first, anchor=SUMS_ANCHOR), *others))
         yield from options_section(source)
     else:
-        yield from options_section(source)
-        yield from (Heading(1, render(Text("Price summary")), SUMS_ANCHOR), totals)
-    yield from map(Paragraph, licence_notes(source))
+        yield from (bill_table(source), *options_section(source))
+        yield Heading(1, render(Text("Price summary")), SUMS_ANCHOR)
+        yield totals_table(source, short=False)
     notes = (*validity_notes(source), *indicative_price_notes(source), *tax_notes(source))
-    yield Paragraph(" ".join(notes), "small")
+    if source.edition == "short":
+        yield Paragraph(" ".join((*licence_notes(source), *notes)), "small")
+    else:
+        yield from (*map(Paragraph, licence_notes(source)), Paragraph(" ".join(notes), "small"))
 
 
 def licence_notes(source: DocumentSource) -> Iterator[str]:
@@ -66,54 +75,64 @@ def totals_scope_notes(source: DocumentSource, *, columns: bool = False) -> Iter
     if source.offer.packaged:
         yield source.formatter.render(Text("The items are sold together at a package price."))
     if any(line.priced and not line.counted for line in source.offer.lines):
-        yield source.formatter.render(
-            Text(
-                "Totals include standard items and lump sums. Options, alternatives and on-demand items are excluded; "
-                "they are listed separately with their prices."
-            )
-        )
+        yield source.formatter.render(Text("The totals exclude options, alternatives and on-demand items."))
     default_rate = source.default_vat_rate
     if source.has_mixed_vat_rates and default_rate is not None and not columns:
         yield source.formatter.render(
-            Text("Unless an item states otherwise, VAT is {percent:number} %.", percent=default_rate)
+            Text("Unless an item states otherwise, {tax} is {percent:number} %.", tax=TAX, percent=default_rate)
         )
 
 
 def totals_table(source: DocumentSource, *, short: bool) -> Table:
     """Return the one-off, yearly, term, VAT and gross totals; ``short`` omits details for the cover."""
-    offer, render = source.offer, source.formatter.render
-    rows = [] if short or offer.packaged else list(_group_total_rows(source))
-    rows += [
-        Row((render(Text("One-off, net")), offer.once_net), "body" if short else "subtotal"),
-        Row((render(Text("Per year, net")), offer.per_year_net), "body" if short else "subtotal"),
-        Row((render(Text("Total over {years:year|years}, net", years=offer.years)), offer.total_net), "total"),
-        *(Row((label, amount)) for label, amount in vat_rows(source)),
-        Row((render(Text("Total over {years:year|years}, gross", years=offer.years)), offer.vat.gross), "total"),
-    ]
+    render = source.formatter.render
     if short:
-        rows = [replace(row, links=(None, SUMS_ANCHOR)) for row in rows]
-    if not short and (offer.optional_once_net or offer.optional_per_year_net):
-        rows += [Row((label, amount)) for label, amount in option_total_rows(source)]
+        rows = [replace(row, links=(None, SUMS_ANCHOR)) for row in _main_total_rows(source)]
+    else:
+        rows = [*_section_total_rows(source), *_total_rows(source)]
     columns = (
         Column(render(Text("Total")), weight=3),
-        Column(render(Text("Amount ({currency})", currency=offer.currency)), "money"),
+        Column(render(Text("Amount ({currency})", currency=source.offer.currency)), "money"),
     )
     return Table(columns, tuple(rows), keep_together=True)
 
 
-def _group_total_rows(source: DocumentSource) -> Iterator[Row]:
-    render = source.formatter.render
-    # The short edition shows group subtotals just above; repeat them only to explain a discount.
-    for group in source.offer.groups if source.edition != "short" or source.offer.discounts else ():
-        title, links = group_title(source, group), (None, group_anchor(group.key))
-        if group.once_net:
-            yield Row((render(Text("{group}, one-off", group=title)), group.once_net), links=links)
-        if group.per_year_net:
-            yield Row((render(Text("{group}, per year", group=title)), group.per_year_net), links=links)
-    for discount in source.offer.discounts:
-        for amount, per in ((discount.once_net, "once"), (discount.per_year_net, "year")):
-            if amount:
-                yield Row((discount_label(source, discount, per), -amount))
+def _main_total_rows(source: DocumentSource) -> Iterator[Row]:
+    offer, render = source.offer, source.formatter.render
+    yield Row((render(Text("One-off, net")), offer.once_net))
+    yield Row((render(Text("Per year, net")), offer.per_year_net))
+    yield Row((render(Text("Total over {years:year|years}, net", years=offer.years)), offer.total_net), "total")
+    if offer.states_tax:
+        yield from map(Row, vat_rows(source))
+        yield Row((render(Text("Total over {years:year|years}, gross", years=offer.years)), offer.vat.gross), "total")
+
+
+def _total_rows(source: DocumentSource) -> Iterator[Row]:
+    """Yield the totals, each after the discount on the whole offer that leads to it, and the total with options."""
+    offer, render = source.offer, source.formatter.render
+    once, yearly, *term_totals = _main_total_rows(source)
+    for per, row, net, label in (
+        ("once", once, offer.once_net, Text("Sum before discount, one-off")),
+        ("year", yearly, offer.per_year_net, Text("Sum before discount, per year")),
+    ):
+        if discounts := [amount for amount in discount_amounts(source, offer.discounts) if amount.per == per]:
+            yield Row((render(label), net - sum(amount.net for amount in discounts)))
+            yield from (Row((amount.label, amount.net)) for amount in discounts)
+        yield replace(row, role="subtotal")
+    yield from term_totals
+    if offer.optional_once_net or offer.optional_per_year_net:
+        options = list(option_total_rows(source))
+        yield from map(Row, options if has_options_table(source) else options[-1:])
+
+
+def _section_total_rows(source: DocumentSource) -> Iterator[Row]:
+    offer, render = source.offer, source.formatter.render
+    for section in () if offer.packaged else bill_sections(offer):
+        title, links = section_title(source, section), (None, section_anchor(section))
+        for per, text in (("once", Text("{group}, one-off")), ("year", Text("{group}, per year"))):
+            if amount := section_net(section, offer, per):
+                yield Row((render(text.filled(group=title)), amount), links=links)
+    yield from (Row((amount.label, amount.net)) for amount in spanning_discounts(source))
 
 
 def option_total_rows(source: DocumentSource) -> Iterator[tuple[str, Decimal]]:
@@ -127,37 +146,6 @@ def option_total_rows(source: DocumentSource) -> Iterator[tuple[str, Decimal]]:
         render(Text("Total over {years:year|years} with all optional items, net", years=offer.years)),
         offer.with_options_net,
     )
-
-
-def vat_rows(source: DocumentSource) -> Iterator[tuple[str, Decimal]]:
-    """Yield the label and VAT amount for each rate."""
-    offer, render = source.offer, source.formatter.render
-    for vat in offer.vat_lines:
-        label = Text("VAT {percent} %", percent=vat.percent)
-        if len(offer.vat_lines) > 1:
-            label = Text("VAT {percent} % on {net:money}", percent=vat.percent, net=vat.net)
-        yield render(with_vat_country(label, offer)), vat.vat
-
-
-def with_vat_country(label: Text, offer: Offer) -> Text:
-    """Add the customer's country to a VAT label, if the project states it."""
-    country = offer.project.customer.country
-    return Text("{label} ({country})", label=label, country=country) if country else label
-
-
-def tax_notes(source: DocumentSource) -> Iterable[str]:
-    """Yield notes on reverse charge, an assumed VAT rate and the exchange rate used."""
-    offer, render = source.offer, source.formatter.render
-    if offer.reverse_charge:
-        yield render(Text("The recipient of the supply is liable for VAT (reverse charge)."))
-    elif offer.project.customer.country is None and offer.project.offer.vat_percent is None:
-        text = Text("Your country is not stated; the VAT rate of {country} is assumed.", country=offer.vat.country)
-        yield render(text)
-    if offer.exchange is not None:
-        rate = source.formatter.language.number(offer.exchange.rate, 8)
-        day = source.format_date(offer.exchange.date)
-        text = Text("Prices were converted at {rate} {currency} on {day}.", rate=rate, currency=offer.currency, day=day)
-        yield render(text)
 
 
 def changes_chapter(source: DocumentSource) -> Iterable[Block]:
@@ -211,9 +199,6 @@ def validity_notes(source: DocumentSource) -> Iterable[str]:
         line = next((line for line in offer.lines if limit in (line.part, line.key)), None)
         name = truncate_line(limit if line is None else source.format_sentence(line.text), 120)
         if offer.stale:
-            yield render(
-                Text("Prices that have already expired are marked {mark} in the bill of materials.", mark=STALE_MARK)
-            )
             yield render(Text("The next price to expire is for: {part}.", part=name))
         else:
             yield render(Text("On that date, the price expires for: {part}.", part=name))
@@ -242,10 +227,31 @@ def indicative_price_notes(source: DocumentSource) -> Iterable[str]:
     )
 
 
-def price_mark_legend(source: DocumentSource) -> Iterable[str]:
-    """Yield the legend for the price marks used in the bill."""
+def price_reliability_notes(source: DocumentSource) -> Iterator[str]:
+    """Yield which prices are examples, estimated or expired. Items are named only if they are the exception."""
     offer, render = source.offer, source.formatter.render
-    if offer.estimated:
-        yield render(Text("{mark} estimated: no supplier has confirmed this price yet.", mark=ESTIMATED_MARK))
-    if offer.stale:
-        yield render(Text("{mark} expired: this price was no longer valid on the offer date.", mark=STALE_MARK))
+    lines = [line for line in offer.lines if line.quoted and not line.is_estimate and line.group != PACKAGE_HEADING]
+    examples = [line for line in lines if offer.has_example_price(line) and line.price_date]
+    others = [line for line in lines if not offer.has_example_price(line)]
+    if examples:
+        day = source.format_date(max(line.price_date for line in examples if line.price_date))
+        yield render(Text("Example prices as of {day}; no supplier has confirmed them.", day=day))
+    if estimated := [line for line in others if line.price_estimated]:
+        yield render(
+            Text("Estimated, and not yet confirmed by a supplier: {prices}.", prices=_name_prices(estimated, lines))
+        )
+    if expired := [line for line in others if line.price_stale]:
+        yield render(Text("No longer valid on the offer date: {prices}.", prices=_name_prices(expired, lines)))
+
+
+def _name_prices(marked: Sequence[OfferLine], lines: Sequence[OfferLine]) -> Text:
+    """Return which of all prices are meant, by the items on the side that is the exception."""
+    numbers = dict.fromkeys(line.position for line in marked)
+    rest = [line.position for line in lines if line.position not in numbers]
+    if not rest:
+        return Text("all prices")
+    if min(len(numbers), len(rest)) > _MAX_NAMED_ITEMS:
+        return Text("{n} of {total:price|prices}", n=len(numbers), total=len(lines))
+    if len(numbers) <= len(rest):
+        return Text("the prices under {items}", items=", ".join(numbers))
+    return Text("all prices except those under {items}", items=", ".join(rest))

@@ -13,7 +13,7 @@ from wizard.model.cabling import CableRun
 from wizard.model.calculation import Calculation
 from wizard.model.names import abbreviate_names
 from wizard.model.offer import LineCost, Offer, OfferLine
-from wizard.model.shares import base_key
+from wizard.model.shares import base_key, merge_servers
 from wizard.model.text import Text
 
 MIN_BRANCHES_TO_MERGE = 3
@@ -52,19 +52,16 @@ def with_equal_sites_merged(offer: Offer, formatter: Formatter, *, is_short: boo
     """Return the offer with the items of many identical branches as those of the first, with their total quantity.
 
     The ``location`` of such items is a text that names the branches. The short offer does the same for other locations
-    with identical items under one heading, and lists each subscription once.
+    with identical items.
     """
     roles = {location.name: location.role for location in offer.design.locations}
     located = [line for line in offer.lines if line.location is not None and line.location in roles]
     if not located or any(line.kind == "subtotal" for line in offer.lines):
         return offer
-    keys = [line for line in located if is_short and line.group == "subscriptions"]
-    located = [line for line in located if not (is_short and line.group == "subscriptions")]
     groups = _equal_sites([line for line in located if roles[line.location] == "branch"], offer, MIN_BRANCHES_TO_MERGE)
-    for heading in offer.groups if is_short else ():
-        others = [line for line in located if line.group == heading.key and roles[line.location] != "branch"]
-        groups += _equal_sites(others, offer, _MIN_ROOMS_TO_MERGE)
-    rows: list[tuple[Sequence[OfferLine], str | None, int]] = [(lines, None, 1) for lines in _equal_items(keys, offer)]
+    if is_short:
+        groups += _equal_sites([one for one in located if roles[one.location] != "branch"], offer, _MIN_ROOMS_TO_MERGE)
+    rows: list[tuple[Sequence[OfferLine], str, int]] = []
     for branches in groups:
         sites = sum(lines[0].location_count for lines in branches.values())
         names = abbreviate_names([location_name(name, formatter) for name in branches])
@@ -73,14 +70,18 @@ def with_equal_sites_merged(offer: Offer, formatter: Formatter, *, is_short: boo
     return _with_rows_merged(offer, rows) if rows else offer
 
 
-def _with_rows_merged(offer: Offer, rows: Sequence[tuple[Sequence[OfferLine], str | None, int]]) -> Offer:
+def _with_rows_merged(offer: Offer, rows: Sequence[tuple[Sequence[OfferLine], str, int]]) -> Offer:
     """Replace each set of lines by their sum, with a location and the number of sites that it stands for."""
     merged: dict[str, OfferLine] = {}
     costs = {cost.position: cost for cost in (offer.costing.lines if offer.costing else ())}
     omitted: set[str] = set()
     for (first, *others), title, sites in rows:
         merged[first.position] = replace(
-            _summed(first, others, "quantity", "net"), location=title, location_count=sites
+            _summed(first, others, "quantity", "net"),
+            location=title,
+            location_count=sites,
+            merged_sections=tuple(line.section for line in others),
+            server=merge_servers([line.server for line in (first, *others)]),
         )
         omitted.update(line.position for line in others)
         if first.position in costs:
@@ -106,14 +107,6 @@ def _equal_sites(candidates: Sequence[OfferLine], offer: Offer, least: int) -> l
         items = tuple((identity[line.position], line.quantity, line.location_count) for line in own)
         groups.setdefault(items, {})[name] = own
     return [branches for branches in groups.values() if len(branches) >= least]
-
-
-def _equal_items(candidates: Sequence[OfferLine], offer: Offer) -> Iterable[list[OfferLine]]:
-    """Return the sets of lines that sell the same item on the same terms."""
-    identity, items = _item_identities(candidates, offer), dict[object, list[OfferLine]]()
-    for line in candidates:
-        items.setdefault(identity[line.position], []).append(line)
-    return items.values()
 
 
 def _item_identities(lines: Iterable[OfferLine], offer: Offer) -> dict[str, object]:

@@ -4,14 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from wizard.documents.blocks import Block, Heading, SideBySideLists
+from wizard.documents.blocks import Block, Heading, ItemList, Panel, SideBySide
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.datacenter_manager import datacenter_manager_section
-from wizard.documents.offer.prerequisites import (
-    PREREQUISITES_TITLE,
-    has_prerequisites_on_second_page,
-    prerequisite_blocks,
-)
+from wizard.documents.offer.prerequisites import PREREQUISITES_TITLE, prerequisite_blocks
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING
 from wizard.model.names import customer_backup_label
@@ -20,32 +16,27 @@ from wizard.model.revisions import existing_as_sized
 from wizard.model.text import Text
 
 _SERVICE_GROUPS = ("services", "training", "support", "other")
-_MAX_BULLETS = 4
+_MAX_SERVICES = 6
 
 
 def scope_chapter(source: DocumentSource) -> Iterable[Block]:
-    """Yield the scope lists and the customer's prerequisites, unless the second page shows them."""
+    """Yield the scope and the customer's prerequisites, for a document without the decision pages."""
     render = source.formatter.render
-    if not source.has_decision_pages:
-        yield Heading(1, render(Text("Scope of supply and customer prerequisites")), "scope")
-        yield scope_lists(source)
-        yield Heading(2, render(PREREQUISITES_TITLE), "provided")
-    elif has_prerequisites_on_second_page(source):
-        return
-    else:
-        yield Heading(1, render(PREREQUISITES_TITLE), "scope")
+    yield Heading(1, render(Text("Scope of supply and customer prerequisites")), "scope")
+    yield scope_lists(source)
+    yield Heading(2, render(PREREQUISITES_TITLE), "provided")
     yield from prerequisite_blocks(source)
     yield from datacenter_manager_section(source)
 
 
-def scope_lists(source: DocumentSource) -> SideBySideLists:
+def scope_lists(source: DocumentSource) -> SideBySide:
     """Return the side-by-side lists of included and excluded items."""
     render = source.formatter.render
     lists = (
         (render(Text("Included in the price")), tuple(_included_items(source))),
         (render(Text("Not included")), tuple(map(render, _excluded_items(source)))),
     )
-    return SideBySideLists(tuple((title, items) for title, items in lists if items))
+    return SideBySide(tuple(Panel(title, (ItemList(items),)) for title, items in lists if items))
 
 
 def _included_items(source: DocumentSource) -> Iterator[str]:
@@ -57,11 +48,10 @@ def _included_items(source: DocumentSource) -> Iterator[str]:
         if line.counted and not line.on_request and line.group not in (KEPT_HEADING, PACKAGE_HEADING)
     ]
     if any(line.per == "once" and line.group not in _SERVICE_GROUPS for line in counted):
-        listed = Text("The machines and parts in the bill of materials")
-        yield render(Text("The new machines and parts") if source.is_self_assessment else listed)
+        yield render(_describe_hardware(source))
     yield from _shared_service_level(source, [line for line in counted if line.article.machine])
     if subscriptions := [line for line in counted if line.group == "subscriptions"]:
-        yield render(Text("Per year: tested updates from Proxmox"))
+        yield render(Text("Proxmox subscriptions with tested updates"))
         if not _has_forum_support_only(source):
             yield from _shared_service_level(source, subscriptions)
     if any(line.group == LICENCE_HEADING for line in counted):
@@ -72,10 +62,29 @@ def _included_items(source: DocumentSource) -> Iterator[str]:
         for line in counted
         if line.group in _SERVICE_GROUPS
     ]
-    items += (f"{source.group_title(key)} · {support}" for key, support in source.shared_support.items() if support)
-    yield from items[:_MAX_BULLETS]
-    if len(items) > _MAX_BULLETS:
-        yield render(Text("and {n:more|more}", n=len(items) - _MAX_BULLETS))
+    more = [render(Text("and {n:more|more}", n=len(items) - _MAX_SERVICES))] * (len(items) > _MAX_SERVICES)
+    if items:
+        yield " · ".join((*items[:_MAX_SERVICES], *more))
+    yield from (f"{source.group_title(key)} · {support}" for key, support in source.shared_support.items() if support)
+
+
+def _describe_hardware(source: DocumentSource) -> Text:
+    """Return the number of new servers and switches; after manual changes, the bill is the only reference."""
+    design, lines = source.offer.design, source.offer.lines
+    servers = sum(nodes.count for nodes in design.nodes if not nodes.owned)
+    switches = sum(
+        place.count * one.count for place in design.locations for one in place.devices if one.kind == "switch"
+    )
+    is_as_designed = all(line.counted and not line.on_request for line in lines if line.goods and not line.own)
+    if not (servers and is_as_designed and design.locations):
+        listed = Text("The machines and parts in the bill of materials")
+        return Text("The new machines and parts") if source.is_self_assessment else listed
+    text = Text("{n:new server|new servers} and the other listed parts", n=servers)
+    if switches:
+        text = Text("{n:new server|new servers}, {switches:switch|switches} and the other listed parts")
+    return (
+        Text("The new machines and parts") if source.is_self_assessment else text.filled(n=servers, switches=switches)
+    )
 
 
 def _has_forum_support_only(source: DocumentSource) -> bool:
@@ -110,6 +119,9 @@ def _excluded_items(source: DocumentSource) -> Iterator[Text]:
     lines = [line for line in source.offer.lines if line.priced]
     if any(line.counted and line.group == LICENCE_HEADING for line in lines):
         yield Text("Other licences, including CALs")
+    elif source.offer.design.separate_licences and not source.is_bid:
+        amount = source.formatter.rough(source.offer.design.licence_cost_net)
+        yield Text("Software licences (Microsoft: about {amount})", amount=amount)
     else:
         yield Text("Licences for operating systems and applications")
     has_links = any(location.links for location in source.offer.design.locations)

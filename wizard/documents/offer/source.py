@@ -12,6 +12,7 @@ from functools import cached_property
 from wizard.documents.blocks import UNKNOWN_MARK, Fact, calculation_anchor
 from wizard.documents.drawings.scene import TextMeasurer
 from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter, truncate_line
+from wizard.documents.offer.bill_titles import BillTitles
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS, OFFER_EDITIONS, Edition
 from wizard.documents.offer.same_sites import find_representative_sites, split_site_key
 from wizard.model.assessment import JudgedTopology, SiteDesign
@@ -19,13 +20,10 @@ from wizard.model.calculation import Calculation, TracedNumber, calculation_of, 
 from wizard.model.existing import ExistingAssessment, Extension
 from wizard.model.failures import Downtime, Failure
 from wizard.model.faults import InputFault
-from wizard.model.location import UNNAMED_LOCATIONS
 from wizard.model.names import BILL_GROUP_LABELS, cluster_label
 from wizard.model.offer import Offer, OfferLine, solution_title
 from wizard.model.standby import standby_site_label
 from wizard.model.text import Text
-
-ESTIMATED_MARK, STALE_MARK = "†", "‡"
 
 
 @dataclass(frozen=True)
@@ -42,6 +40,8 @@ class DocumentSource:
     """Number of the fleet site being described; figures link to that site's calculations."""
     chapters: frozenset[str] | None = None
     """The selected chapters, or ``None`` for the edition's defaults."""
+    spare_lines: int = 0
+    """Room on the decision pages beyond the usual. What they have no room for follows the bill."""
 
     def __post_init__(self) -> None:
         # Every file with prices is written from a Source, so these guards cover them all.
@@ -51,10 +51,11 @@ class DocumentSource:
                 "margin in the offer or for the price list"
             )
             raise InputFault(Text("offer: {reason}", reason=reason))
+        language = replace(self.formatter.language, tax_name=self.offer.tax_name)
         aliases = self.offer.assessment.vm_aliases
         if aliases and self.offer.view == "customer" and not self.offer.project.offer.attach_vm_list:
-            language = replace(self.formatter.language, vm_aliases=aliases)
-            object.__setattr__(self, "formatter", replace(self.formatter, language=language))
+            language = replace(language, vm_aliases=aliases)
+        object.__setattr__(self, "formatter", replace(self.formatter, language=language))
 
     def has_chapter(self, chapter: str) -> bool:
         """Return whether a chapter is selected."""
@@ -201,11 +202,6 @@ class DocumentSource:
             else {n: n for n in range(1, len(design.per_site) + 1)}
         )
 
-    @cached_property
-    def location_names(self) -> frozenset[str | None]:
-        """The names of the design's locations, and the fixed ones that a removed item may still have."""
-        return frozenset((*(location.name for location in self.offer.design.locations), *UNNAMED_LOCATIONS))
-
     def for_site(self, number: int) -> DocumentSource:
         """Return a copy restricted to one site of a fleet."""
         design = self.offer.design.per_site[number - 1].design
@@ -258,13 +254,14 @@ class DocumentSource:
         """Return the title of the offered topology or extension."""
         return self.format_sentence(self.offer.title)
 
+    @property
+    def bill_titles(self) -> BillTitles:
+        """The titles of the bill's sections and blocks."""
+        return BillTitles(self.offer, self.formatter)
+
     def group_title(self, key: str) -> str:
         """Return the default title of a bill group."""
         return self.formatter.label_for(BILL_GROUP_LABELS, key)
-
-    def price_marks(self, line: OfferLine) -> str:
-        """Return the marks for an estimated or expired price."""
-        return (ESTIMATED_MARK if line.price_estimated else "") + (STALE_MARK if line.price_stale else "")
 
     @cached_property
     def default_vat_rate(self) -> Decimal | None:

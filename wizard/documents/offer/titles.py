@@ -5,7 +5,7 @@ from __future__ import annotations
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.editions import EDITIONS
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.names import OFFER_MODE_LABELS, SOLUTION_LABELS
+from wizard.model.names import HYPERVISOR_NAMES, OFFER_MODE_LABELS, SOLUTION_LABELS
 from wizard.model.offer import EXTENSION_SOLUTION
 from wizard.model.text import Text
 
@@ -42,11 +42,17 @@ def format_document_name(source: DocumentSource) -> str:
 
 def default_title(source: DocumentSource) -> Text:
     """Return the title for a project that has none."""
-    if source.offer.design.keeps_servers:
-        return Text("Your existing servers") if source.offer.check_only else SOLUTION_LABELS[EXTENSION_SOLUTION]
+    offer, existing = source.offer, source.offer.project.existing
+    platform = None if existing.runs_proxmox else HYPERVISOR_NAMES.get(existing.hypervisor or "")
+    if offer.check_only:
+        return Text("Your existing servers")
+    if platform and offer.design.has_nodes and source.edition != "self-assessment":
+        return Text("From {platform} to Proxmox VE", platform=platform)
+    if offer.design.keeps_servers:
+        return SOLUTION_LABELS[EXTENSION_SOLUTION]
     if source.edition == "self-assessment":
         return Text("Initial estimate of your server requirements")
-    return Text("Infrastructure offer")
+    return Text("Your Proxmox VE infrastructure")
 
 
 def eyebrow_text(source: DocumentSource) -> str:

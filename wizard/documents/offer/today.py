@@ -12,9 +12,10 @@ from wizard.model.text import Text
 
 
 def today_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the comparison, and the sizing basis and import choices unless other chapters state them."""
+    """Yield the comparison, the sizing basis and the import choices, unless other pages state them."""
     offer, render = source.offer, source.formatter.render
-    figures = () if offer.check_only else compare_with_today(offer.project, offer.design)
+    is_on_first_page = source.has_decision_pages and not source.is_self_assessment
+    figures = () if offer.check_only or is_on_first_page else compare_with_today(offer.project, offer.design)
     if figures:
         yield Heading(2, render(Text("Today and proposed")), "today")
         columns = (Column(""), Column(render(Text("Today")), weight=3), Column(render(Text("Proposed")), weight=4))

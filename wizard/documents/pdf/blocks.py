@@ -5,7 +5,7 @@ A heading is never left alone at the bottom of a page.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from reportlab.platypus import CondPageBreak, Flowable, Spacer
 from reportlab.platypus import PageBreak as NewPage
@@ -20,23 +20,26 @@ from wizard.documents.blocks import (
     FactList,
     Figure,
     Heading,
+    ItemList,
     KeyFigures,
     LetterOpening,
     NoteBlock,
     PageBreak,
+    Panel,
     Paragraph,
-    SideBySideLists,
+    SideBySide,
     SignatureBlock,
     Table,
     rule_anchor,
 )
 from wizard.documents.drawings.scene import ColourRole
 from wizard.documents.formatting import truncate_line
-from wizard.documents.page_theme import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import CELL_PADDING, MIN_TEXT_HEIGHT, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.pdf.columns import ColumnsFlowable, FlowableColumn
 from wizard.documents.pdf.contents import ContentsLine, tighten_to_fit
 from wizard.documents.pdf.facts import build_facts_table
-from wizard.documents.pdf.fitting import fit_front_pages
-from wizard.documents.pdf.front import FrontPageLayout
+from wizard.documents.pdf.fitting import fit_page, is_front_page, without_charts
+from wizard.documents.pdf.front import GUTTER, FrontPageLayout
 from wizard.documents.pdf.keep_together import (
     closing_section,
     heading_level,
@@ -101,28 +104,60 @@ class StoryBuilder:
         self._links = LinkResolver()
         self.contents_lines: list[ContentsLine] = []
         """The table of contents' lines, whose page numbers are known only after layout."""
+        self.overfull_pages = 0
+        """Number of decision pages whose content runs over."""
 
-    def build_story(self, blocks: Sequence[Block], first_page_height: float = TEXT_HEIGHT) -> list[Flowable]:
+    def build_story(self, blocks: Sequence[Block], first_page_height: float) -> list[Flowable]:
         """Return the flowables for the blocks, given the height available on the first page."""
         headings = [block for block in blocks if isinstance(block, Heading) and not block.front_matter]
-        self._links = LinkResolver(blocks)
+        self._links, page_height = LinkResolver(blocks), self.look.page.text_height
         self.progress.begin_stage(_COMPOSING_SHARE, sum(_progress_steps(block) for block in blocks))
+        flowables: list[list[Flowable]] = []
+        fitted: set[int] = set()
+        for run in _split_after_breaks(blocks):
+            if isinstance(run[-1], PageBreak) and is_front_page(run):
+                height = page_height if flowables else first_page_height
+                page, fits = self._build_front_page(run[:-1], height)
+                self.overfull_pages += not fits
+                fitted.update(range(len(flowables), len(flowables) + len(page)) if fits else ())
+                flowables += (*page, self._build_flowables(run[-1], ()))
+                self.progress.advance(sum(map(_progress_steps, run)))
+            else:
+                flowables += self._build_run(run, headings, self.progress)
+        story: list[Flowable] = []
+        if not (closing := closing_section(blocks, flowables)):
+            keep_last_rows_together(flowables)
+        for index, block in enumerate(blocks):
+            if heading_level(block) is not None and index not in fitted:
+                height = closing.get(index) or required_height(blocks[index:], flowables[index:])
+                story.append(CondPageBreak(min(height, page_height - 1)))
+            story += flowables[index]
+        return story
+
+    def _build_run(
+        self, blocks: Sequence[Block], headings: Sequence[Heading], progress: StagedProgress | None = None
+    ) -> list[list[Flowable]]:
         flowables: list[list[Flowable]] = []
         for index, block in enumerate(blocks):
             flowables.append(self._build_flowables(block, headings))
             if is_closing_note(blocks, flowables, index):
                 flowables[-2][0].append_closing_note(flowables[-1].pop())  # type: ignore[attr-defined]
-            self.progress.advance(_progress_steps(block))
-        for figure in fit_front_pages(blocks, flowables, first_page_height):
-            self.root.remove(figure.element)
-        story: list[Flowable] = []
-        if not (closing := closing_section(blocks, flowables)):
-            keep_last_rows_together(flowables)
-        for index, block in enumerate(blocks):
-            if heading_level(block) is not None:
-                story.append(CondPageBreak(closing.get(index) or required_height(blocks[index:], flowables[index:])))
-            story += flowables[index]
-        return story
+            if progress is not None:
+                progress.advance(_progress_steps(block))
+        return flowables
+
+    def _build_front_page(self, blocks: Sequence[Block], height: float) -> tuple[list[list[Flowable]], bool]:
+        """Build a decision page, if necessary in smaller type and then without charts, and return whether it fits."""
+        look, chapter, section = self.look, self._chapter, self._section
+        sizes = [(element, len(element.children)) for element in (self.root, chapter, section)]
+        for theme, content in ((look, blocks), (look.compact, blocks), (look.compact, without_charts(blocks))):
+            for element, size in sizes:
+                del element.children[size:]
+            self.look, self._chapter, self._section = theme, chapter, section
+            if fits := fit_page(content, flowables := self._build_run(content, ()), height):
+                break
+        self.look = look
+        return flowables, fits
 
     def _paragraph(
         self, content: str, style: str, width: float, element: StructElement, role: ColourRole | None = None
@@ -135,9 +170,9 @@ class StoryBuilder:
         match block:
             case Heading():
                 return [self._build_heading(block)]
-            case Paragraph(content, style):
-                return [self._paragraph(truncate_line(content, _MAX_TEXT_LENGTH), style, TEXT_WIDTH, parent.add("P"))]
-            case LetterOpening() | SideBySideLists() | SignatureBlock() | Table() | CodeBlock():
+            case Paragraph():
+                return [self._build_paragraph(block, TEXT_WIDTH)]
+            case LetterOpening() | SideBySide() | SignatureBlock() | Table() | CodeBlock():
                 return self._build_row_block(block)
             case Figure():
                 return [self._build_figure(block)]
@@ -157,20 +192,51 @@ class StoryBuilder:
                 return self._build_cover(block)
 
     def _build_row_block(
-        self, block: LetterOpening | SideBySideLists | SignatureBlock | Table | CodeBlock
+        self, block: LetterOpening | SideBySide | SignatureBlock | Table | CodeBlock
     ) -> list[Flowable]:
         front = FrontPageLayout(self.look, self.language, self._links, self._section)
         match block:
             case LetterOpening():
                 return [front.build_opening(block)]
-            case SideBySideLists():
-                return [front.build_lists(block)]
+            case SideBySide():
+                return [self._build_panels(block)]
             case SignatureBlock():
                 return [front.build_signature(block)]
             case Table():
                 return [front.build_table(block)] if block.plain else self._build_table(block)
             case CodeBlock():
                 return [self._build_code(block)]
+
+    def _build_paragraph(self, block: Paragraph, width: float) -> Flowable:
+        style = "plain-text" if block.style == "plain" else block.style
+        return self._paragraph(truncate_line(block.text, _MAX_TEXT_LENGTH), style, width, self._section.add("P"))
+
+    def _build_panels(self, block: SideBySide) -> Flowable:
+        unit = (TEXT_WIDTH - GUTTER * (len(block.panels) - 1)) / sum(panel.weight for panel in block.panels)
+        columns, x = [], 0.0
+        for panel in block.panels:
+            columns.append(FlowableColumn(x, panel.weight * unit, list(self._build_panel(panel, panel.weight * unit))))
+            x += panel.weight * unit + GUTTER
+        is_titled = any(panel.title for panel in block.panels)
+        return ColumnsFlowable(columns, self.look.style("front-2").spaceBefore * is_titled, 4)
+
+    def _build_panel(self, panel: Panel, width: float) -> Iterator[Flowable]:
+        if panel.title:
+            self._section = self._chapter.add("Sect")
+            yield self._paragraph(panel.title, "front-2", width, self._section.add("H2"))
+        front = FrontPageLayout(self.look, self.language, self._links, self._section, width)
+        for block in panel.blocks:
+            match block:
+                case Paragraph():
+                    yield self._build_paragraph(block, width)
+                case ItemList():
+                    yield front.build_list(block)
+                case KeyFigures():
+                    yield front.build_figures(block)
+                case Table():
+                    yield front.build_table(block)
+                case Figure():
+                    yield self._build_figure(block)
 
     def _build_code(self, block: CodeBlock) -> Flowable:
         """Build a command block, kept on one page with its host label if it fits."""
@@ -193,7 +259,7 @@ class StoryBuilder:
                 )
             )
         return RowsFlowable(
-            rows, TEXT_WIDTH, keep_together=True, page_height=TEXT_HEIGHT, space_before=0, space_after=5
+            rows, TEXT_WIDTH, keep_together=True, page_height=MIN_TEXT_HEIGHT, space_before=0, space_after=5
         )
 
     def _build_heading(self, block: Heading) -> Flowable:
@@ -314,7 +380,7 @@ class StoryBuilder:
             ),
         ]
         return RowsFlowable(
-            rows, TEXT_WIDTH, keep_together=True, page_height=TEXT_HEIGHT, space_before=0, space_after=3
+            rows, TEXT_WIDTH, keep_together=True, page_height=MIN_TEXT_HEIGHT, space_before=0, space_after=3
         )
 
     def _build_contents(self, block: ContentsBlock, headings: Sequence[Heading]) -> list[Flowable]:
@@ -323,7 +389,8 @@ class StoryBuilder:
         contents = section.add("TOC")
         self.contents_lines = [ContentsLine(heading, self.look, contents.add("TOCI")) for heading in headings]
         tighten_to_fit(
-            self.contents_lines, TEXT_HEIGHT - title.wrap(TEXT_WIDTH, TEXT_HEIGHT)[1] - title.getSpaceAfter() - 1
+            self.contents_lines,
+            self.look.page.text_height - title.wrap(TEXT_WIDTH, TEXT_HEIGHT)[1] - title.getSpaceAfter() - 1,
         )
         return [title, *self.contents_lines]
 
@@ -345,6 +412,14 @@ class StoryBuilder:
         flowables += [Spacer(1, 12), *self._build_table(cover.sums), Spacer(1, 4)]
         flowables += [self._paragraph(line, "small", TEXT_WIDTH, parent.add("P")) for line in cover.small_print]
         return [*flowables, NewPage()]
+
+
+def _split_after_breaks(blocks: Sequence[Block]) -> Iterator[Sequence[Block]]:
+    start = 0
+    for end, block in enumerate(blocks, start=1):
+        if isinstance(block, PageBreak) or end == len(blocks):
+            yield blocks[start:end]
+            start = end
 
 
 def _progress_steps(block: Block) -> int:

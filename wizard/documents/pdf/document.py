@@ -1,4 +1,4 @@
-"""Writes an offer as an archivable, accessible A4 PDF with outline, contents, links and embedded fonts.
+"""Writes an offer as an archivable, accessible PDF with outline, contents, links and embedded fonts.
 
 Every file conforms to PDF/UA-1 and PDF/A-3a, or PDF/A-2a without an attachment. Output is reproducible: it uses the
 offer's date and no clock or random numbers. Pages are drawn in one pass; the page count and the page numbers in the
@@ -8,7 +8,8 @@ contents are filled into reserved slots at the end.
 from __future__ import annotations
 
 import io
-from typing import Any
+from dataclasses import replace
+from typing import Any, NamedTuple
 
 from reportlab import rl_config
 from reportlab.platypus import BaseDocTemplate, Flowable, Frame, PageTemplate
@@ -20,15 +21,7 @@ from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.branding import BrandStyle, load_brand_style
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition
-from wizard.documents.page_theme import (
-    BOTTOM_MARGIN,
-    MARGIN,
-    PAGE_HEIGHT,
-    PAGE_WIDTH,
-    SMALL_SIZE,
-    TEXT_HEIGHT,
-    TEXT_WIDTH,
-)
+from wizard.documents.page_theme import BOTTOM_MARGIN, SMALL_SIZE, TEXT_WIDTH, PageSize
 from wizard.documents.pdf.archive import convert_to_pdfa
 from wizard.documents.pdf.attachment import Attachment
 from wizard.documents.pdf.blocks import HeadingFlowable, StoryBuilder
@@ -40,6 +33,8 @@ from wizard.model.offer import Offer
 from wizard.model.text import Language
 
 _DEFAULT_STYLE = BrandStyle()
+_SPARE_LINES = (6, -1, -30)
+"""How full the decision pages are filled, in the order in which it is tried."""
 _DRAWING_SHARE = 0.65
 """Share of the total time spent on drawing the pages."""
 _NO_LOGO_EXTRA_HEIGHT = 18
@@ -68,8 +63,15 @@ def pdf(
         If the branding cannot be used.
     """
     brand_style = load_brand_style(brand)
-    document = offer_document(offer, language, brand_style.look.measure, edition, brand, chapters)
-    return render_pdf(document, attachment, brand_style, tell)
+    drafts: list[_Draft] = []
+    for spare_lines in _SPARE_LINES:
+        document = offer_document(offer, language, brand_style.look.measure, edition, brand, chapters, spare_lines)
+        drafts.append(_compose(document, brand_style, None if drafts else tell))
+        if not drafts[-1].builder.overfull_pages:
+            break
+    best = min(drafts, key=lambda draft: draft.builder.overfull_pages)
+    best.builder.progress = drafts[0].builder.progress
+    return _draw(best, attachment)
 
 
 def render_pdf(
@@ -79,29 +81,45 @@ def render_pdf(
     on_progress: ProgressCallback | None = None,
 ) -> bytes:
     """Render a document as a PDF file."""
-    progress = StagedProgress(on_progress)
+    return _draw(_compose(document, brand_style, on_progress), attachment)
+
+
+class _Draft(NamedTuple):
+    """A document that is laid out but not yet drawn."""
+
+    document: Document
+    brand_style: BrandStyle
+    builder: StoryBuilder
+    story: list[Flowable]
+
+
+def _compose(document: Document, brand_style: BrandStyle, on_progress: ProgressCallback | None) -> _Draft:
     fonts.register_fonts()
     rl_config.invariant = 1
     rl_config.useA85 = 0  # ASCII85 streams are larger, slower and unnecessary.
-    builder = StoryBuilder(document.language, brand_style.look, progress)
+    brand_style = replace(brand_style, look=brand_style.look.on_paper(document.paper_size))
+    builder = StoryBuilder(document.language, brand_style.look, StagedProgress(on_progress))
     story = builder.build_story(document.blocks, _first_page_text_area(brand_style)[1])
-    target = io.BytesIO()
-    progress.begin_stage(_DRAWING_SHARE, len(story))
-    template = _DocTemplate(target, document, brand_style, builder, story)
-    template.build(story, canvasmaker=TaggedCanvas)
-    return convert_to_pdfa(target.getvalue(), document, builder.root, attachment, progress)
+    return _Draft(document, brand_style, builder, story)
+
+
+def _draw(draft: _Draft, attachment: Attachment | None) -> bytes:
+    target, progress = io.BytesIO(), draft.builder.progress
+    progress.begin_stage(_DRAWING_SHARE, len(draft.story))
+    _DocTemplate(target, *draft).build(draft.story, canvasmaker=TaggedCanvas)
+    return convert_to_pdfa(target.getvalue(), draft.document, draft.builder.root, attachment, progress)
 
 
 def _first_page_text_area(brand_style: BrandStyle) -> tuple[float, float]:
     """Return the bottom edge and height of the text area between logo and letterhead."""
     letterhead_height = max(_LETTERHEAD_LINE_HEIGHT * len(brand_style.letterhead) - 6, 0)
-    return BOTTOM_MARGIN + letterhead_height, TEXT_HEIGHT - letterhead_height + (
+    return BOTTOM_MARGIN + letterhead_height, brand_style.look.page.text_height - letterhead_height + (
         _NO_LOGO_EXTRA_HEIGHT if brand_style.logo is None else 0
     )
 
 
-def _text_frame(bottom: float, height: float) -> Frame:
-    return Frame(MARGIN, bottom, TEXT_WIDTH, height, 0, 0, 0, 0)
+def _text_frame(page: PageSize, bottom: float, height: float) -> Frame:
+    return Frame(page.margin, bottom, TEXT_WIDTH, height, 0, 0, 0, 0)
 
 
 class _DocTemplate(BaseDocTemplate):
@@ -115,9 +133,10 @@ class _DocTemplate(BaseDocTemplate):
         builder: StoryBuilder,
         story: list[Flowable],
     ) -> None:
+        self.paper = paper = brand_style.look.page
         super().__init__(
             target,
-            pagesize=(PAGE_WIDTH, PAGE_HEIGHT),
+            pagesize=(paper.width, paper.height),
             lang=document.language.tag,
             invariant=1,
             initialFontName=fonts.REGULAR,
@@ -132,11 +151,13 @@ class _DocTemplate(BaseDocTemplate):
             [
                 PageTemplate(
                     "first",
-                    [_text_frame(*_first_page_text_area(brand_style))],
+                    [_text_frame(paper, *_first_page_text_area(brand_style))],
                     onPage=self._decorate_page,
                     autoNextPageTemplate="page",
                 ),
-                PageTemplate("page", [_text_frame(BOTTOM_MARGIN, TEXT_HEIGHT)], onPage=self._decorate_page),
+                PageTemplate(
+                    "page", [_text_frame(paper, BOTTOM_MARGIN, paper.text_height)], onPage=self._decorate_page
+                ),
             ]
         )
 
@@ -165,7 +186,7 @@ class _DocTemplate(BaseDocTemplate):
         for number, slot in enumerate(self.page_number_slots, start=1):
             label = self.document.page_template.format(page=number, pages=pages)
             with canvas.fill_slot(slot):
-                self._draw_footer_text(canvas, label, PAGE_WIDTH - MARGIN, "end")
+                self._draw_footer_text(canvas, label, self.paper.margin + TEXT_WIDTH, "end")
         canvas.save()
 
     def _decorate_page(self, canvas: Any, template: Any) -> None:
@@ -178,32 +199,34 @@ class _DocTemplate(BaseDocTemplate):
         with canvas.artifact("footer"):
             canvas.setStrokeColor(self.look.colour("line"))
             canvas.setLineWidth(0.5)
-            canvas.line(MARGIN, BOTTOM_MARGIN - 20, PAGE_WIDTH - MARGIN, BOTTOM_MARGIN - 20)
+            canvas.line(self.paper.margin, BOTTOM_MARGIN - 20, self.paper.margin + TEXT_WIDTH, BOTTOM_MARGIN - 20)
             footer = elide_text(self.document.footer, TEXT_WIDTH - 90, SMALL_SIZE, "regular", self.look.measure)
-            self._draw_footer_text(canvas, footer, MARGIN, "start")
+            self._draw_footer_text(canvas, footer, self.paper.margin, "start")
             self.page_number_slots.append(canvas.reserve_slot())
         canvas.restoreState()
 
     def _draw_header(self, canvas: TaggedCanvas) -> None:
         if canvas.page_index == 0:
             canvas.setFillColor(self.look.colour("accent"))
-            canvas.rect(0, PAGE_HEIGHT - 10, PAGE_WIDTH, 10, stroke=0, fill=1)
+            canvas.rect(0, self.paper.height - 10, self.paper.width, 10, stroke=0, fill=1)
             leading_texts = (
                 block.eyebrow if isinstance(block, CoverBlock) else getattr(block, "text", "")
                 for block in self.document.blocks[:2]
             )
             if self.document.stamp not in leading_texts:
-                self._draw_stamp(canvas, PAGE_HEIGHT - 42)
+                self._draw_stamp(canvas, self.paper.height - 42)
             return
         canvas.setStrokeColor(self.look.colour("line"))
         canvas.setLineWidth(0.5)
-        header_y = PAGE_HEIGHT - 42
+        header_y = self.paper.height - 42
         stamp_width = self._draw_stamp(canvas, header_y)
         title = elide_text(
             self.document.running_title, TEXT_WIDTH - stamp_width, SMALL_SIZE, "regular", self.look.measure
         )
-        draw_text(canvas, title, MARGIN, header_y, self.look.faces["regular"], SMALL_SIZE, self.look, "quiet")
-        canvas.line(MARGIN, header_y - 7, PAGE_WIDTH - MARGIN, header_y - 7)
+        draw_text(
+            canvas, title, self.paper.margin, header_y, self.look.faces["regular"], SMALL_SIZE, self.look, "quiet"
+        )
+        canvas.line(self.paper.margin, header_y - 7, self.paper.margin + TEXT_WIDTH, header_y - 7)
 
     def _draw_letterhead(self, canvas: TaggedCanvas) -> None:
         """Draw the partner's logo at the top of the first page and the letterhead lines above the footer."""
@@ -212,20 +235,22 @@ class _DocTemplate(BaseDocTemplate):
             factor = min(_MAX_LOGO_SIZE[0] / width, _MAX_LOGO_SIZE[1] / height)
             size = width * factor, height * factor
             with canvas.artifact("header"):  # The partner's name is on the page as text and is read out there.
-                canvas.drawImage(self.brand_style.logo, MARGIN, PAGE_HEIGHT - 26 - size[1], *size)
+                canvas.drawImage(self.brand_style.logo, self.paper.margin, self.paper.height - 26 - size[1], *size)
         y = BOTTOM_MARGIN - 10 + _LETTERHEAD_LINE_HEIGHT * len(self.brand_style.letterhead)
         for line in self.brand_style.letterhead:
             y -= _LETTERHEAD_LINE_HEIGHT
             text = elide_text(line, TEXT_WIDTH, SMALL_SIZE, "regular", self.look.measure)
             with canvas.marked_content(self.builder.letterhead.add("P")):
-                draw_text(canvas, text, MARGIN, y, self.look.faces["regular"], SMALL_SIZE, self.look, "quiet")
+                draw_text(
+                    canvas, text, self.paper.margin, y, self.look.faces["regular"], SMALL_SIZE, self.look, "quiet"
+                )
 
     def _draw_stamp(self, canvas: TaggedCanvas, y: float) -> float:
         """Draw the status stamp at the right of the header and return the width it occupies."""
         if not self.document.stamp:
             return 0.0
         stamp = elide_text(self.document.stamp, TEXT_WIDTH / 2, SMALL_SIZE, "semibold", self.look.measure)
-        right, face = PAGE_WIDTH - MARGIN, self.look.faces["semibold"]
+        right, face = self.paper.margin + TEXT_WIDTH, self.look.faces["semibold"]
         draw_text(canvas, stamp, right, y, face, SMALL_SIZE, self.look, "amber", "end")
         return self.look.measure(stamp, SMALL_SIZE, "semibold") + 12
 

@@ -9,7 +9,7 @@ from itertools import groupby
 from wizard.documents import fonts
 from wizard.documents.blocks import Fact, FactList
 from wizard.documents.formatting import truncate_line
-from wizard.documents.page_theme import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import CELL_PADDING, MIN_TEXT_HEIGHT, TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.paragraphs import build_paragraph
 from wizard.documents.pdf.rows import LayoutCell, LayoutRow, RowsFlowable, RuleLine
 from wizard.documents.pdf.tables import LinkResolver
@@ -100,5 +100,5 @@ class _FactsLayout:
 
 def _rows_flowable(rows: Sequence[LayoutRow]) -> RowsFlowable:
     return RowsFlowable(
-        rows, TEXT_WIDTH, space_after=8, keep_together=len(rows) <= _MAX_UNSPLIT_ROWS, page_height=TEXT_HEIGHT
+        rows, TEXT_WIDTH, space_after=8, keep_together=len(rows) <= _MAX_UNSPLIT_ROWS, page_height=MIN_TEXT_HEIGHT
     )

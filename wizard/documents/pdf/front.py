@@ -1,36 +1,39 @@
-"""Layout of the blocks on an offer's first two pages: letter head, plain tables, lists and signature lines."""
+"""Layout of the blocks on an offer's first two pages: letter head, plain tables, panels and signature lines."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import accumulate, zip_longest
 
 from wizard.documents import fonts
 from wizard.documents.blocks import (
     CHECKBOX,
     Column,
+    ItemList,
+    KeyFigure,
+    KeyFigures,
     LetterOpening,
     Row,
-    SideBySideLists,
     SignatureBlock,
     Table,
     format_cell,
 )
 from wizard.documents.formatting import truncate_line
-from wizard.documents.page_theme import TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import MIN_TEXT_HEIGHT, TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.paragraphs import build_paragraph
 from wizard.documents.pdf.rows import LayoutCell, LayoutRow, RowsFlowable, RuleLine
 from wizard.documents.pdf.tables import MAX_CELL_LENGTH, LinkResolver
 from wizard.documents.pdf.tags import StructElement
 from wizard.model.text import Language
 
-_GAP, _GUTTER, _ITEM_GAP = 8.0, 22.0, 4.0
-_HALF_WIDTH = (TEXT_WIDTH - _GUTTER) / 2
+_GAP, GUTTER = 8.0, 22.0
+_HALF_WIDTH = (TEXT_WIDTH - GUTTER) / 2
 _LABEL_WIDTH, _VALUE_WIDTH, _CONTACT_WIDTH = 80.0, 140.0, 170.0
-_SIGNATURE_HEIGHT = 36.0
+_SIGNATURE_HEIGHT = 30.0
 """Space for handwriting above a signature line."""
-_HEADER_ROW_OFFSET = -15.0
+_HEADER_ROW_OFFSET, _TITLE_ROOM = -15.0, 85.0
+"""How far column titles move up beside a heading, and the width that they must leave it."""
 
 
 @dataclass(frozen=True)
@@ -41,6 +44,7 @@ class FrontPageLayout:
     language: Language
     links: LinkResolver
     parent: StructElement
+    width: float = TEXT_WIDTH
 
     def _text_cell(self, x: float, width: float, parent: StructElement, *lines: tuple[str, str]) -> LayoutCell:
         paragraphs = [
@@ -68,7 +72,7 @@ class FrontPageLayout:
             right = self._text_cell(TEXT_WIDTH - _CONTACT_WIDTH, _CONTACT_WIDTH, self.parent, *contact)
             rows.append(LayoutRow((left, right), 0, 7, rules=(self._rule("below"),), align_bottom=True))
         lines = ((line, "body" if number else "strong") for number, line in enumerate(block.recipient))
-        cells = [self._text_cell(0, _HALF_WIDTH + _GUTTER, self.parent, *lines), *self._fact_cells(block)]
+        cells = [self._text_cell(0, _HALF_WIDTH + GUTTER, self.parent, *lines), *self._fact_cells(block)]
         return RowsFlowable([*rows, LayoutRow(cells, 12 if rows else 0, 0)], TEXT_WIDTH, space_before=0, space_after=12)
 
     def _fact_cells(self, block: LetterOpening) -> Iterator[LayoutCell]:
@@ -84,24 +88,47 @@ class FrontPageLayout:
             offset = max(cell.height() for cell in pair) + 1
             yield from pair
 
-    def build_lists(self, block: SideBySideLists) -> RowsFlowable:
-        """Lay out lists side by side; each is read out separately."""
-        width = (TEXT_WIDTH + _GUTTER) / len(block.lists) - _GUTTER
-        cells, rules = [], []
-        for number, (title, entries) in enumerate(block.lists):
-            x = number * (width + _GUTTER)
-            cells.append(
-                LayoutCell(
-                    x, width, (build_paragraph(title, self.look.style("h2"), width, element=self.parent.add("H2")),)
-                )
-            )
-            items = self.parent.add("L")
-            for entry in entries:
-                offset = cells[-1].height() + _ITEM_GAP
-                rules.append(replace(self._rule("within", x, width), y_offset=offset))
-                cell = self._text_cell(x, width, items.add("LI").add("LBody"), (entry, "plain"))
-                cells.append(replace(cell, y_offset=offset + _ITEM_GAP))
-        return RowsFlowable([LayoutRow(cells, rules=rules)], TEXT_WIDTH, space_before=12, space_after=4)
+    def build_list(self, block: ItemList) -> RowsFlowable:
+        """Lay out a list with a rule above each item."""
+        items = self.parent.add("L")
+        cells = (self._text_cell(0, self.width, items.add("LI").add("LBody"), (item, "plain")) for item in block.items)
+        rows = [LayoutRow((cell,), 3, 3.4, rules=(self._rule("above"),)) for cell in cells]
+        return RowsFlowable(rows, self.width, space_before=0, space_after=4)
+
+    def build_figures(self, block: KeyFigures) -> RowsFlowable:
+        """Stack key figures: each label beside its value, or above it if one of them would not fit."""
+        items, style = self.parent.add("L"), self.look.style
+
+        def text_width(text: str, name: str) -> float:
+            return fonts.text_width(text, style(name).fontName, style(name).fontSize)
+
+        label_width = max(text_width(figure.label, "plain") for figure in block.figures) + _GAP
+        fitting = (
+            name
+            for name in ("price-large", "price")
+            if all(label_width + text_width(figure.value, name) < self.width for figure in block.figures)
+        )
+        size = next(fitting, "")
+        rows = [self._figure_row(figure, items.add("LI"), label_width * bool(size), size) for figure in block.figures]
+        return RowsFlowable(rows, self.width, space_before=0, space_after=4)
+
+    def _figure_row(self, figure: KeyFigure, item: StructElement, indent: float, size: str) -> LayoutRow:
+        style, width = self.look.style, self.width - indent
+        label = build_paragraph(
+            figure.label, style("plain" if indent else "key-label"), indent or width, element=item.add("Lbl")
+        )
+        body, link = item.add("LBody"), self.links.resolve(figure.link)
+        value_style, note_style = map(style, (size, "quiet-right") if indent else ("key-value", "key-note"))
+        value = build_paragraph(figure.value, value_style, width, element=body.add("P"), link=link)
+        notes = [build_paragraph(figure.note, note_style, self.width, element=body.add("P"))] if figure.note else []
+        cells = [LayoutCell(0, width, (label, value, *notes))]
+        if indent:
+            cells = [
+                LayoutCell(0, indent, (label,), y_offset=value_style.fontSize - style("plain").fontSize),
+                LayoutCell(indent, width, (value,)),
+                LayoutCell(0, self.width, notes, y_offset=value_style.leading),
+            ]
+        return LayoutRow(cells, 3, 3.4, rules=(self._rule("above"),))
 
     def build_signature(self, block: SignatureBlock) -> RowsFlowable:
         """Lay out the declaration and its signature lines, kept on one page."""
@@ -119,34 +146,34 @@ class FrontPageLayout:
             LayoutRow(labels, 3, 7, background, lines),
             LayoutRow((self._text_cell(0, TEXT_WIDTH, self.parent, (block.small_print, "cell-quiet")),), 6, 0),
         )
-        return RowsFlowable(rows, TEXT_WIDTH, space_after=0, keep_together=True, page_height=TEXT_HEIGHT)
+        return RowsFlowable(rows, TEXT_WIDTH, space_after=0, keep_together=True, page_height=MIN_TEXT_HEIGHT)
 
     def build_table(self, block: Table) -> RowsFlowable:
-        """Lay out a plain table, with its column titles level with the preceding heading."""
+        """Lay out a plain table. Column titles are level with the preceding heading if that leaves them room."""
         element, header_rows = self.parent.add("Table"), []
         if any(column.title for column in block.columns):
             header, cells = element.add("THead").add("TR"), []
-            for column, (x, width) in zip(block.columns, _column_spans(block), strict=True):
+            for column, (x, width) in zip(block.columns, _column_spans(block, self.width), strict=True):
                 cell_element = header.add("TH", scope="Column") if column.title else header.add("TD")
-                title = build_paragraph(
-                    column.title, self.look.style("quiet-right"), width, element=cell_element, repeated=True
-                )
+                style = self.look.style("cell-quiet" if column.kind == "text" else "quiet-right")
+                title = build_paragraph(column.title, style, width, element=cell_element, repeated=True)
                 cells.append(LayoutCell(x, width, (title,)))
-            header_rows.append(LayoutRow(cells, _HEADER_ROW_OFFSET, 4))
+            is_level = next(cell.x for cell, one in zip(cells, block.columns, strict=True) if one.title) >= _TITLE_ROOM
+            header_rows.append(LayoutRow(cells, _HEADER_ROW_OFFSET if is_level else 0, 3, align_bottom=True))
         body = element.add("TBody")
         rows = [self._build_row(block, row, body.add("TR")) for row in block.rows]
         return RowsFlowable(
-            rows, TEXT_WIDTH, header_rows=header_rows, space_before=0, space_after=4, page_height=TEXT_HEIGHT
+            rows, self.width, header_rows=header_rows, space_before=0, space_after=4, page_height=MIN_TEXT_HEIGHT
         )
 
     def _build_row(self, block: Table, row: Row, element: StructElement) -> LayoutRow:
         cells = []
-        for number, (x, width) in enumerate(_column_spans(block)):
+        for number, (x, width) in enumerate(_column_spans(block, self.width)):
             cell_element = element.add("TH", scope="Row") if number == block.row_header_column else element.add("TD")
             text = truncate_line(
                 format_cell(row.cells[number], block.columns[number].kind, self.language), MAX_CELL_LENGTH
             )
-            style = self.look.style(self._plain_cell_style(block.columns[number], row, text, width))
+            style = self.look.style(_plain_cell_style(block.columns[number], row, text))
             link = self.links.resolve(row.links[number]) if text and number < len(row.links) else None
             if number == block.note_column and row.note:
                 note_style = self.look.style("cell-quiet" if link is None else "cell-group")
@@ -165,25 +192,19 @@ class FrontPageLayout:
         # If the first column labels groups of rows, the rule crosses it only between groups.
         grouped = block.columns[0].strong and not row.cells[0] and row.role == "body"
         line = self._rule("above", cells[1].x if grouped else 0.0)
-        return LayoutRow(
-            cells, 3, 3.4, rules=(line,), align_bottom=row.role == "lead", keep_with_previous=row.role == "total"
-        )
-
-    def _plain_cell_style(self, column: Column, row: Row, text: str, width: float) -> str:
-        if text == CHECKBOX:
-            return "box"
-        if column.kind == "text":
-            return (
-                "plain-strong" if row.role == "total" or column.strong else "plain-quiet" if column.muted else "plain"
-            )
-        large = self.look.style("price")
-        if row.role == "lead" and fonts.text_width(text, large.fontName, large.fontSize) <= width:
-            return "price"
-        return "plain-figure" if row.role == "body" else "plain-figure-strong"
+        return LayoutRow(cells, 3, 3.4, rules=(line,), keep_with_previous=row.role == "total")
 
 
-def _column_spans(block: Table) -> list[tuple[float, float]]:
+def _plain_cell_style(column: Column, row: Row, text: str) -> str:
+    if text == CHECKBOX:
+        return "box"
+    if column.kind == "text":
+        return "plain-strong" if row.role == "total" or column.strong else "plain-quiet" if column.muted else "plain"
+    return "plain-figure" if row.role == "body" else "plain-figure-strong"
+
+
+def _column_spans(block: Table, total_width: float) -> list[tuple[float, float]]:
     """Return each column's x and width from the weights alone, so that stacked tables share one grid."""
-    unit = (TEXT_WIDTH + _GAP) / sum(column.weight for column in block.columns)
+    unit = (total_width + _GAP) / sum(column.weight for column in block.columns)
     widths = [column.weight * unit for column in block.columns]
     return [(x, width - _GAP) for x, width in zip(accumulate(widths, initial=0.0), widths, strict=False)]

@@ -19,7 +19,7 @@ from wizard.documents.blocks import (
     Paragraph,
     Table,
 )
-from wizard.documents.page_theme import PAGE_HEIGHT, TEXT_HEIGHT, TEXT_WIDTH
+from wizard.documents.page_theme import TEXT_HEIGHT, TEXT_WIDTH
 from wizard.documents.pdf.rows import RowsFlowable
 
 _SHORT_SECTION_HEIGHT = TEXT_HEIGHT * 0.28
@@ -48,7 +48,7 @@ def required_height(blocks: Sequence[Block], block_flowables: Sequence[Sequence[
     """Return the height that the heading ``blocks[0]`` needs: all of a short section, the start of a long one."""
     if isinstance(blocks[0], Heading) and blocks[0].kept_blocks:
         kept = [flowable for flowables in block_flowables[: blocks[0].kept_blocks + 1] for flowable in flowables]
-        return min(_occupied_height(kept), TEXT_HEIGHT - 1)
+        return _occupied_height(kept)
     total = start_height = figure_and_table = 0.0
     has_content, kinds = False, set()
     for index, (block, flowables) in enumerate(zip(blocks, block_flowables, strict=True)):
@@ -141,7 +141,7 @@ def _first_block_height(block: Block, flowables: Sequence[Any], height: float) -
 
 def _total_height(flowables: Sequence[Any]) -> float:
     return sum(
-        float(flowable.wrap(TEXT_WIDTH, PAGE_HEIGHT)[1]) + float(flowable.getSpaceAfter()) for flowable in flowables
+        float(flowable.wrap(TEXT_WIDTH, TEXT_HEIGHT)[1]) + float(flowable.getSpaceAfter()) for flowable in flowables
     )
 
 

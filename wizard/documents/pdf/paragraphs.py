@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from itertools import accumulate
 from typing import Any, NamedTuple
 
@@ -12,10 +13,13 @@ from reportlab.platypus import Flowable, Paragraph
 from reportlab.platypus.paraparser import ParaFrag
 
 from wizard.documents import fonts
+from wizard.documents.formatting import NBSP
 from wizard.documents.pdf.tags import StructElement, TaggedCanvas, tag_content
 
 _LINK_PADDING = 2.0
 """Vertical padding of a link's clickable area."""
+_UNIT_SPACE = re.compile(r"(?<=\d) (?=%|[GT]i?B\b|[GM]bit/s)")
+"""No line breaks between a number and its unit."""
 
 
 class LinkTarget(NamedTuple):
@@ -149,7 +153,9 @@ def build_paragraph(
     """Return a tagged paragraph of ``content`` for a line width of ``width``."""
     frags = [
         _build_fragment(text, font, style, colour, broken=broken)
-        for text, font, broken in fonts.iter_text_runs(content, style.fontName, style.fontSize, width)
+        for text, font, broken in fonts.iter_text_runs(
+            _UNIT_SPACE.sub(NBSP, content), style.fontName, style.fontSize, width
+        )
     ]
     paragraph = TaggedParagraph(
         "", style, frags=frags or [_build_fragment("", style.fontName, style, colour, broken=False)]

@@ -12,7 +12,8 @@ from wizard.documents.page_theme import PageTheme
 from wizard.documents.pdf.paragraphs import TaggedParagraph
 from wizard.documents.pdf.tags import StructElement, tag_content
 
-_MAX_HEIGHT = 620.0
+_CAPTION_ROOM = 92.0
+"""Height that the largest figure leaves on its page for a heading and a caption."""
 _MAX_SCALE = 1.2
 
 
@@ -29,7 +30,8 @@ class SceneFigure(Flowable):
 
     def wrap(self, width: float, height: float) -> tuple[float, float]:
         """Scale to the frame's width without exceeding the height of a page."""
-        self.scale = min(width / self.scene.width, _MAX_HEIGHT / self.scene.height, _MAX_SCALE)
+        max_height = self.look.page.text_height - _CAPTION_ROOM
+        self.scale = min(width / self.scene.width, max_height / self.scene.height, _MAX_SCALE)
         if self.caption is not None:
             space = self.caption.getSpaceBefore() + self.caption.getSpaceAfter()
             self.caption_height = self.caption.wrap(width, height)[1] + space

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
+from itertools import takewhile
 
 from reportlab.lib.colors import Color
 
 from wizard.documents import fonts
 from wizard.documents.blocks import Block, Column, Derivation, Heading, Row, Table, format_cell
 from wizard.documents.formatting import truncate_line
-from wizard.documents.page_theme import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import CELL_PADDING, MIN_TEXT_HEIGHT, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.paragraphs import LinkTarget, build_paragraph
 from wizard.documents.pdf.rows import CarryRowBuilder, LayoutCell, LayoutRow, RowsFlowable, RuleLine
 from wizard.documents.pdf.tags import StructElement
@@ -23,6 +24,8 @@ _SHORT_CELL_LENGTH = 160
 """The limit for a row that would otherwise not fit on a page."""
 _MAX_UNSPLIT_HEIGHT = TEXT_HEIGHT * 0.22
 """Tables up to this height are not split, to avoid fragments of a few rows."""
+_DENSE_SAVING = 1.9
+"""Padding that a dense table saves above and below each row."""
 _MIN_COLUMN_WIDTH = 34.0
 _MAX_UNBROKEN_WORD_WIDTH = 210.0
 """Wide enough for any rule key."""
@@ -56,7 +59,7 @@ def _link_targets(blocks: Iterable[Block]) -> Iterator[tuple[str, str]]:
 def _row_title(row: Row) -> str:
     """Return a row's leading cells, such as item number and part, as its title."""
     return truncate_line(
-        " ".join(cell for cell in row.cells[: 1 if row.role == "group" else 2] if isinstance(cell, str)), 120
+        " ".join(cell for cell in row.cells[: 1 if row.is_heading else 2] if isinstance(cell, str)), 120
     )
 
 
@@ -82,16 +85,16 @@ class _TableLayout:
             [self._header_row(element.add("THead").add("TR"))] if any(c.title for c in self.block.columns) else []
         )
         body = element.add("TBody")
-        max_row_height = TEXT_HEIGHT - sum(header.height for header in header_rows) - 40
+        max_row_height = self.look.page.text_height - sum(header.height for header in header_rows) - 40
         rows: list[LayoutRow] = []
         for row in self.block.rows:
             layout_row = self._body_row(row, body, MAX_CELL_LENGTH)
             if layout_row.height > max_row_height:
                 body.children.pop()
                 layout_row = self._body_row(row, body, _SHORT_CELL_LENGTH)
-            layout_row.keep_with_previous = self._keeps_with_previous(
-                row, self.block.rows[len(rows) - 1] if rows else None
-            )
+            if self.block.dense:
+                layout_row.add_padding(-_DENSE_SAVING / 2 if row.is_heading else -_DENSE_SAVING)
+            layout_row.keep_with_previous = bool(rows) and row.stays_with(self.block.rows[len(rows) - 1])
             rows.append(layout_row)
         is_short = sum(row.height for row in (*header_rows, *rows)) <= _MAX_UNSPLIT_HEIGHT
         return RowsFlowable(
@@ -100,12 +103,8 @@ class _TableLayout:
             header_rows=header_rows,
             carry=self._carry_row_builder() if self.block.carry_labels else None,
             keep_together=self.block.keep_together or is_short,
-            page_height=TEXT_HEIGHT,
+            page_height=MIN_TEXT_HEIGHT,
         )
-
-    @staticmethod
-    def _keeps_with_previous(row: Row, previous: Row | None) -> bool:
-        return row.role in ("subtotal", "total") or (previous is not None and previous.role == "group")
 
     def _header_row(self, element: StructElement) -> LayoutRow:
         cells = []
@@ -122,7 +121,7 @@ class _TableLayout:
 
     def _body_row(self, row: Row, body: StructElement, max_length: int) -> LayoutRow:
         element = body.add("TR")
-        if row.role == "group":
+        if row.is_heading:
             return self._group_row(row, element)
         cells = []
         for number, (column, x, width) in enumerate(self._column_spans()):
@@ -131,23 +130,24 @@ class _TableLayout:
             link = self.links.resolve(row.links[number]) if number < len(row.links) else None
             style = self.look.style(self._cell_style(row, column, linked=link is not None))
             anchor = row.anchor if number == 0 else None
-            has_note = row.note and number == self.block.row_header_column
-            paragraphs = [
-                build_paragraph(
-                    content, style, width, element=cell_element.add("P") if has_note else cell_element, link=link
-                )
-            ]
+            is_header = number == self.block.row_header_column
+            has_note, is_wide = row.note and is_header, self.block.dense and is_header
+            width += self._free_width(row, number) if is_wide else 0
+            text_element = cell_element.add("P") if has_note else cell_element
+            cells.append(
+                LayoutCell(x, width, [build_paragraph(content, style, width, element=text_element, link=link)], anchor)
+            )
             if has_note:
-                paragraphs.append(
-                    build_paragraph(
-                        truncate_line(row.note, max_length),
-                        self.look.style("key-note"),
-                        width,
-                        element=cell_element.add("P"),
-                    )
-                )
-            cells.append(LayoutCell(x, width, paragraphs, anchor))
+                width = sum(self.widths) - x - CELL_PADDING if is_wide else width
+                text, style = truncate_line(row.note, max_length), self.look.style("key-note")
+                note = build_paragraph(text, style, width, element=cell_element.add("P"))
+                cells.append(LayoutCell(x, width, [note], y_offset=cells[-1].height()))
         return LayoutRow(cells, rules=self._row_rules(row), fill=self._row_fill(row), carry_amounts=row.carry_amounts)
+
+    def _free_width(self, row: Row, number: int) -> float:
+        """Return the width of the empty cells that follow a cell."""
+        following = zip(row.cells[number + 1 :], self.widths[number + 1 :], strict=True)
+        return sum(width for _, width in takewhile(lambda pair: pair[0] == "", following))
 
     def _add_cell_element(self, row: StructElement, number: int) -> StructElement:
         """Add a cell's structure element: a row header for the naming column, otherwise a data cell."""
@@ -156,15 +156,20 @@ class _TableLayout:
     def _group_row(self, row: Row, element: StructElement) -> LayoutRow:
         width = sum(self.widths) - 2 * CELL_PADDING
         cell_element = element.add("TH", scope="Column", columns=len(self.widths))
-        text = format_cell(row.cells[0], "text", self.language)
-        cell = LayoutCell(
-            CELL_PADDING,
-            width,
-            (build_paragraph(text, self.look.style("cell-group"), width, element=cell_element),),
-            row.anchor,
+        text, look = format_cell(row.cells[0], "text", self.language), self.look
+        style, note_style = (
+            look.style("cell-group" if row.role == "group" else "cell-strong"),
+            look.style("figure-strong"),
         )
-        line = RuleLine("below", self.look.colour("line"), 0.35)
-        return LayoutRow((cell,), fill=self.look.colour("accent-soft"), rules=(line,))
+        note_width = fonts.text_width(row.note, note_style.fontName, note_style.fontSize) + 1 if row.note else 0
+        title_width = width - note_width - 2 * CELL_PADDING * bool(row.note)
+        title = build_paragraph(text, style, title_width, element=cell_element.add("P") if row.note else cell_element)
+        cells = [LayoutCell(CELL_PADDING, title_width, (title,), row.anchor)]
+        if row.note:
+            note = build_paragraph(row.note, note_style, note_width, element=cell_element.add("P"))
+            cells.append(LayoutCell(CELL_PADDING + width - note_width, note_width, (note,)))
+        line = RuleLine("below", look.colour("line"), 0.35)
+        return LayoutRow(cells, fill=look.colour("accent-soft" if row.role == "group" else "surface"), rules=(line,))
 
     def _cell_style(self, row: Row, column: Column, *, linked: bool) -> str:
         strong = row.role != "body"
@@ -248,7 +253,7 @@ def _longest_word_width(block: Table, index: int, language: Language, look: Page
     """Return the width of a column's longest word, up to the limit for an unbroken word."""
     style, font = look.style("cell"), look.faces["regular"]
     texts = {
-        truncate_line(format_cell(row.cells[index], "text", language), 200) for row in block.rows if row.role != "group"
+        truncate_line(format_cell(row.cells[index], "text", language), 200) for row in block.rows if not row.is_heading
     }
     lengths = (fonts.text_width(word, font, style.fontSize) for text in texts for word in text.split())
     return min(max(lengths, default=0.0) + 2 * CELL_PADDING + 1, _MAX_UNBROKEN_WORD_WIDTH)
@@ -261,15 +266,14 @@ def _natural_width(block: Table, index: int, column: Column, language: Language,
         (fonts.text_width(word, header_style.fontName, header_style.fontSize) for word in column.title.split()),
         default=0.0,
     )
-    widest = max(
-        widest,
-        min(fonts.text_width(column.title, header_style.fontName, header_style.fontSize), _MAX_UNWRAPPED_HEADER_WIDTH),
-    )
+    if not block.dense:
+        title_width = fonts.text_width(column.title, header_style.fontName, header_style.fontSize)
+        widest = max(widest, min(title_width, _MAX_UNWRAPPED_HEADER_WIDTH))
     font = look.faces["semibold" if column.kind == "text" else "tabular-semibold"]
     texts = {
         truncate_line(format_cell(row.cells[index], column.kind, language), 200)
         for row in block.rows
-        if row.role != "group"
+        if not row.is_heading
     }
     if block.carry_labels and index == block.carry_column:
         texts |= {language.money(amount) for amount in _max_carry_amounts(block)}

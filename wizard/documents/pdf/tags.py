@@ -62,10 +62,6 @@ class StructElement:
         self.children.append(child)
         return child
 
-    def remove(self, element: StructElement) -> None:
-        """Remove a descendant at any depth."""
-        next(parent for parent in self.walk() if element in parent.children).children.remove(element)
-
     def count_elements(self) -> int:
         """Return the number of elements in this subtree, including this one."""
         return sum(1 for _ in self.walk())

@@ -116,12 +116,14 @@ def _site_proofs(design: Design, *, all_protected: bool) -> Iterator[Proof]:
     failover = next((one for one in site_failovers(design) if one.is_automatic == is_automatic), None)
     if failover is None or failover.rpo_minutes is None or not (is_automatic or has_full_standby):
         return
-    label = Text("VM recovery time after the loss of a site, with manual failover")
+    key, label = "site restart/manual", Text("VM recovery time after the loss of a site, with manual failover")
     if is_automatic:
         yield Proof("site", "failure", Text("Tolerates the loss of a site"), Text("yes"))
-        label = Text("Time until VMs restart automatically after the loss of a site")
+        key, label = "site restart/automatic", Text("Time until VMs restart automatically after the loss of a site")
     kinds = frozenset(["automatic"] * is_automatic)
-    yield Proof("site restart", "failure", label, *duration_value(failover.rto_minutes), "at most", kinds=kinds)
+    yield Proof(
+        "site restart", "failure", label, *duration_value(failover.rto_minutes), "at most", kinds=kinds, key=key
+    )
     label = Text("Maximum data loss if a site is lost")
     yield Proof("site loss", "failure", label, *duration_value(failover.rpo_minutes), "at most")
 
@@ -138,7 +140,9 @@ def _restart_proofs(design: Design, *, all_protected: bool) -> Iterator[Proof]:
             yield duration_proof("restart", "failure", Text("VM recovery time after a server failure"), minutes)
         elif minutes is not None and design.compute.plans_failure and all_protected:
             label = Text("Time until VMs restart automatically on other servers after a failure")
-            yield duration_proof("restart", "failure", label, minutes, kinds=frozenset(("automatic",)))
+            yield duration_proof(
+                "restart", "failure", label, minutes, kinds=frozenset(("automatic",)), key="restart/automatic"
+            )
     elif minutes is not None:
         yield duration_proof("restart", "failure", Text("VM recovery time after a server failure"), minutes)
 
@@ -149,10 +153,10 @@ def _backup_proofs(offer: Offer) -> Iterator[Proof]:
         return
     keep = _retention(offer)
     kinds = frozenset(kind for kind, applies in (("daily", keep.daily), ("encrypted", backup.encrypted)) if applies)
-    frequency = Text("daily") if keep.daily else Text("yes")
-    yield Proof("backup", "backup", Text("Backup of all VMs"), frequency, scopes=CLUSTER_SCOPES, kinds=kinds)
+    key, frequency = ("backup/daily", Text("daily")) if keep.daily else ("backup", Text("yes"))
+    yield Proof("backup", "backup", Text("Backup of all VMs"), frequency, scopes=CLUSTER_SCOPES, kinds=kinds, key=key)
     if backup.encrypted:
-        yield Proof("backup", "backup", Text("Backups are encrypted"), Text("yes"), kinds=kinds)
+        yield Proof("backup", "backup", Text("Backups are encrypted"), Text("yes"), kinds=kinds, key="backup/encrypted")
     yield count_proof("backup servers", "backup", Text("Backup servers"), backup.servers)
     yield size_proof("backup space", "backup", Text("Usable backup capacity"), backup.usable_bytes)
     yield from _retention_proofs(keep, backup)
@@ -189,6 +193,7 @@ def _retention_proofs(keep: Keep, backup: BackupDesign) -> Iterator[Proof]:
             number_text(keep.daily),
             Amount("seconds", keep.daily * SECONDS_PER_DAY),
             kinds=frozenset(("daily",)),
+            key="kept/daily",
         )
     if keep.monthly:
         yield Proof(
@@ -198,6 +203,7 @@ def _retention_proofs(keep: Keep, backup: BackupDesign) -> Iterator[Proof]:
             number_text(keep.monthly),
             Amount("months", keep.monthly),
             kinds=frozenset(("monthly",)),
+            key="kept/monthly",
         )
     if backup.oldest_days:
         yield Proof(
@@ -236,17 +242,17 @@ def _operating_proofs(offer: Offer) -> Iterator[Proof]:
     watts, heat = Text("{n:number} W", n=power.maximum_watts), power.heat_btu_per_hour
     peak, typical = Amount("watts", power.maximum_watts), Amount("watts", power.typical_watts)
 
-    def upper_bound(label: Text, value: Text, amount: Amount, *kinds: str, subject: str = "power") -> Proof:
-        return Proof(subject, "running", label, value, amount, "at most", kinds=frozenset(kinds))
+    def upper_bound(key: str, label: Text, value: Text, amount: Amount, *kinds: str) -> Proof:
+        return Proof(key.partition("/")[0], "running", label, value, amount, "at most", kinds=frozenset(kinds), key=key)
 
     typical_text = Text("{n:number} W", n=power.typical_watts)
-    yield upper_bound(Text("Total power draw, maximum"), watts, peak, "peak")
-    yield upper_bound(Text("Total power draw, typical"), typical_text, typical, "typical")
+    yield upper_bound("power/peak", Text("Total power draw, maximum"), watts, peak, "peak")
+    yield upper_bound("power/typical", Text("Total power draw, typical"), typical_text, typical, "typical")
     btu = Text("{n:number} BTU/h", n=heat)
-    yield upper_bound(Text("Maximum heat output"), btu, Amount("btu", heat), subject="heat")
-    yield upper_bound(Text("Same heat output in watts"), watts, peak, subject="heat")
+    yield upper_bound("heat/btu", Text("Maximum heat output"), btu, Amount("btu", heat))
+    yield upper_bound("heat/watts", Text("Heat output in watts"), watts, peak)
     units = Text("{n} U", n=power.rack_units)
-    yield upper_bound(Text("Rack space"), units, Amount("units", power.rack_units), subject="height")
+    yield upper_bound("height", Text("Rack space"), units, Amount("units", power.rack_units))
     has_subscriptions = any(
         line.group == "subscriptions" and line.quantity and not line.on_request for line in offer.sized.bill
     )
@@ -267,8 +273,8 @@ def _subscription_proofs(offer: Offer) -> Iterator[Proof]:
     levels = SUBSCRIPTION_LEVELS[: min(ranks, default=-1) + 1]
     yield replace(_years_proof("subscription", label, offer.years), kinds=frozenset(levels))
     if levels:
-        name = Text("{name}", name=levels[-1].capitalize())
-        yield Proof("subscription", "running", Text("Subscription level"), name, kinds=frozenset(levels))
+        key, name = f"subscription/{levels[-1]}", Text("{name}", name=levels[-1].capitalize())
+        yield Proof("subscription", "running", Text("Subscription level"), name, kinds=frozenset(levels), key=key)
 
 
 def _years_proof(subject: str, label: Text, years: int) -> Proof:

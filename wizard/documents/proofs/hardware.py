@@ -56,9 +56,11 @@ def server_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
     if retained := sum(node_set.count for node_set in design.active_nodes if node_set.owned):
         # A buyer who asks for a number of servers may mean that they are to be delivered.
         label = Text("Servers for VMs, including {n:existing server|existing servers}", n=retained)
-        yield Proof("servers", "compute", label, number_text(count))
+        yield Proof("servers", "compute", label, number_text(count), key=f"servers/{count}/existing/{retained}")
         if count > retained:
-            yield count_proof("servers", "compute", Text("New servers for VMs"), count - retained, partial=True)
+            yield count_proof(
+                "servers", "compute", Text("New servers for VMs"), count - retained, partial=True, key="servers/new"
+            )
     else:
         kinds = frozenset(["identical"] * (len({_hardware_key(node_set) for node_set in nodes}) == 1))
         yield count_proof("servers", "compute", Text("Servers for VMs"), count, "at least", kinds=kinds)
@@ -67,7 +69,8 @@ def server_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
     guests = offer.assessment.demand.guests
     yield count_proof("guests", "compute", Text("Current VMs covered by the sizing"), guests)
     total = sum(node_set.count for node_set in design.nodes)
-    yield count_proof("servers", "compute", Text("All servers, including backup and quorum servers"), total, "at most")
+    label = Text("All servers, including backup and quorum servers")
+    yield count_proof("servers", "compute", label, total, "at most", key="servers/all")
 
 
 def _hardware_key(nodes: NodeSet) -> tuple[object, ...]:
@@ -79,9 +82,9 @@ def core_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
     stated = offer.project.existing.servers if inventory_servers(design) else ()
     yield per_server_proof("cores", "compute", Text("Physical cores per server"), [node.cores for node in nodes])
     total = sum(node_set.count * node_set.cores for node_set in design.active_nodes)
-    yield count_proof("cores", "compute", Text("Total physical cores"), total)
+    yield count_proof("cores", "compute", Text("Total physical cores"), total, key="cores/total")
     label = Text("Cores for VMs, excluding host overhead")
-    yield count_proof("cores", "compute", label, design.compute.cores_available, scopes=("guests",))
+    yield count_proof("cores", "compute", label, design.compute.cores_available, scopes=("guests",), key="cores/guests")
     if groups and all(server.threads for server in (*stated, *inventory_servers(design))):
         yield per_server_proof("threads", "compute", Text("Threads per server"), [group.threads for group in groups])
         total = sum(
@@ -90,7 +93,7 @@ def core_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
             for group in hardware.groups
             if not design.is_standby_site(cluster.site)
         )
-        yield count_proof("threads", "compute", Text("Total threads"), total)
+        yield count_proof("threads", "compute", Text("Total threads"), total, key="threads/total")
     if all(server.sockets for server in stated) and all(node_set.sockets for node_set in nodes):
         per_socket = [node_set.cores // node_set.sockets for node_set in nodes]
         yield per_server_proof("processor cores", "compute", Text("Physical cores per processor"), per_socket)
@@ -119,11 +122,14 @@ def memory_proofs(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
         (Text("Memory for VMs, excluding host overhead"), compute.memory_available_bytes, "guests"),
     )
     for label, size, scope in sizes:
+        key = "memory/each/ecc" if scope == "each" and "ecc" in features else f"memory/{scope}"
         partial = scope == "each" and len({node_set.memory_bytes for node_set in nodes}) > 1
-        yield size_proof("memory", "compute", label, size, scopes=(scope,), kinds=features, partial=partial)
+        yield size_proof("memory", "compute", label, size, scopes=(scope,), kinds=features, partial=partial, key=key)
     if features:
         names = " ".join(name for name in _MEMORY_FEATURES if name.casefold() in features)
-        yield Proof("memory type", "compute", Text("Memory type"), Text("{name}", name=names))
+        yield Proof(
+            "memory type", "compute", Text("Memory type"), Text("{name}", name=names), key=f"memory type/{names}"
+        )
     if failures := tolerated_failures(design):
         cores, memory = (
             (Text("Cores for VMs after a server failure"), Text("Memory for VMs after a server failure"))
@@ -133,9 +139,10 @@ def memory_proofs(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
                 Text("Memory for VMs after the failure of {n:server|servers}", n=failures),
             )
         )
-        yield count_proof("cores", "compute", cores, compute.cores_after_failure, scopes=("failed",))
-        size = compute.memory_after_failure_bytes
-        yield size_proof("memory", "compute", memory, size, scopes=("failed",), kinds=features)
+        key = f"cores/failed/{failures}"
+        yield count_proof("cores", "compute", cores, compute.cores_after_failure, scopes=("failed",), key=key)
+        key, size = f"memory/failed/{failures}", compute.memory_after_failure_bytes
+        yield size_proof("memory", "compute", memory, size, scopes=("failed",), kinds=features, key=key)
 
 
 def tolerated_failures(design: Design) -> int:
@@ -163,10 +170,12 @@ def storage_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
         sizes = {pool.medium: pool.raw_bytes for pool in pools if pool.medium != "existing"}
         yield from _pool_proofs("raw", Text("Raw storage: all VM drives"), sizes, kinds, flash_kinds, ("total",))
     if medium is not None:
-        yield Proof("drives", "storage", Text("Drive type for VMs"), medium, kinds=kinds)
+        key = "drive type/nvme" if "nvme" in kinds else "drive type/ssd"
+        yield Proof("drives", "storage", Text("Drive type for VMs"), medium, kinds=kinds, key=key)
     if storage.existing and not design.per_site:
         name = STORAGE_LABELS.get(storage.layout, Text("{name}", name=storage.layout))
-        yield Proof("reuse", "storage", Text("Existing storage retained"), name, kinds=frozenset((storage.layout,)))
+        label, key = Text("Existing storage retained"), f"reuse/{storage.layout}"
+        yield Proof("reuse", "storage", label, name, kinds=frozenset((storage.layout,)), key=key)
     knows_paths = not any(run.network == "storage" for run in design.assumed_cabling)
     if storage.kind == "external" and not design.per_site and knows_paths:
         yield from (
@@ -190,6 +199,7 @@ def _pool_proofs(
             value=with_pool_name(medium, proof.value),
             kinds=flash_kinds if medium == "flash" else kinds,
             partial=bool(medium),
+            key=f"{subject}/{medium}" if medium else subject,
         )
 
 
@@ -217,8 +227,7 @@ def _guest_drive_types(design: Design, nodes: list[NodeSet]) -> list[str]:
 
 
 def _storage_paths_proof(network: Network, layout: str) -> Proof:
-    """Return the proof of the storage paths; the redundancy text determines whether they are separate."""
-    separate = "separate switches" in network.redundancy.template
+    separate = network.scheme == "switched-multipath"
     value = Text("{n} ({how})", n=network.links, how=network.redundancy)
     return Proof(
         "paths",
@@ -228,6 +237,7 @@ def _storage_paths_proof(network: Network, layout: str) -> Proof:
         Amount("count", network.links),
         scopes=("each", "total"),
         kinds=frozenset((layout, "separate") if separate else (layout,)),
+        key=f"paths/{network.scheme}",
     )
 
 
@@ -273,8 +283,11 @@ def network_proofs(nodes: list[NodeSet]) -> Iterator[Proof]:
                 speed=port.gbps,
                 partial=bool(others),
                 kinds=frozenset(("fc" if fibre else "ethernet", port.connector.casefold())),
+                key=f"ports/{port.gbps}/{port.connector}",
             )
     ethernet = [sum(port.count for port in node_set.ports if port.connector != "FC") for node_set in nodes]
     if min(ethernet):
         label = Text("Ethernet ports in use per server, all speeds")
-        yield per_server_proof("ports", "network", label, ethernet, kinds=frozenset(("ethernet",)))
+        yield per_server_proof(
+            "ports", "network", label, ethernet, kinds=frozenset(("ethernet",)), key="ports/ethernet"
+        )

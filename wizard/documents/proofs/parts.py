@@ -42,10 +42,11 @@ def compute_part_proofs(groups: Sequence[NodeGroup]) -> Iterator[Proof]:
     if not groups:
         return
     cpus = [group.cpus.part for group in groups if group.cpus]
-    names = join_texts(Text("{name}", name=name) for name in dict.fromkeys(cpu.full_name for cpu in cpus))
+    models = dict.fromkeys(cpu.full_name for cpu in cpus)
+    key, names = f"processor model/{', '.join(models)}", join_texts(Text("{name}", name=name) for name in models)
     kinds = _common(map(cpu_kinds, cpus))
     label = Text("Processor model (x86-64)") if "x86" in kinds else Text("Processor model")
-    yield Proof("processors", "compute", label, names, scopes=("each", "total"), kinds=kinds)
+    yield Proof("processors", "compute", label, names, scopes=("each", "total"), kinds=kinds, key=key)
     clock = min(cpu.base_ghz for cpu in cpus)
     value, amount = Text("{n:number} MHz", n=round(clock * 1000)), Amount("gigahertz", clock)
     yield Proof(
@@ -70,7 +71,7 @@ def _form_proofs(groups: Sequence[NodeGroup]) -> Iterator[Proof]:
     forms, heights = {platform.form for platform in platforms}, {platform.rack_units for platform in platforms}
     proof = Proof("form", "compute", Text("Form factor of the servers for VMs"), Text("Tower"), scopes=("each",))
     if forms == {"tower"}:
-        yield replace(proof, kinds=frozenset(forms))
+        yield replace(proof, kinds=frozenset(forms), key="form/tower")
     elif forms == {"rack"} and min(heights):
         yield replace(
             proof,
@@ -78,6 +79,7 @@ def _form_proofs(groups: Sequence[NodeGroup]) -> Iterator[Proof]:
             amount=Amount("units", max(heights)),
             bound="exactly" if len(heights) == 1 else "at most",
             kinds=frozenset(forms),
+            key="form/rack",
         )
 
 
@@ -86,17 +88,21 @@ def drive_part_proofs(groups: Sequence[NodeGroup]) -> Iterator[Proof]:
     if groups and all(len(group.pools) == 1 for group in groups):
         drives = [drives.part for group in groups for drives in group.pools[0].drives]
         counts, kinds = [group.pools[0].drive_count for group in groups], _common(map(drive_kinds, drives))
-        label = Text("Data drives per server")
+        key, label = "drives", Text("Data drives per server")
         if "protected" in kinds:
-            label = Text("Data drives per server, with power-loss protection")
-        yield _drive_set_proof("drives", label, counts, [drive.bytes for drive in drives], kinds)
+            key, label = "drives/protected", Text("Data drives per server, with power-loss protection")
+        yield replace(_drive_set_proof("drives", label, counts, [drive.bytes for drive in drives], kinds), key=key)
     boots = [group.boot for group in groups if group.boot]
     if boots and len(boots) == len(groups):
         counts = [boot.count * (2 if boot.part.mirrored else 1) for boot in boots]
-        label, kinds = Text("Boot drives per server"), _common(_boot_kinds(boot.part.name) for boot in boots)
+        key, label, kinds = (
+            "boot",
+            Text("Boot drives per server"),
+            _common(_boot_kinds(boot.part.name) for boot in boots),
+        )
         if min(counts) > 1:
-            label, kinds = Text("Mirrored boot drives per server"), kinds | {"mirrored"}
-        yield _drive_set_proof("boot", label, counts, [boot.part.bytes for boot in boots], kinds)
+            key, label, kinds = "boot/mirrored", Text("Mirrored boot drives per server"), kinds | {"mirrored"}
+        yield replace(_drive_set_proof("boot", label, counts, [boot.part.bytes for boot in boots], kinds), key=key)
 
 
 def _boot_kinds(name: str) -> frozenset[str]:
@@ -127,8 +133,9 @@ def installed_port_proofs(groups: Sequence[NodeGroup], in_use: Sequence[Proof]) 
         used = (proof.amount.number for proof in in_use if proof.amount and (proof.speed, proof.kinds) == (gbps, kinds))
         if min(counts) > max(used, default=0):
             value = Text("{n} × {gbps} Gbit/s {connector}", n=min(counts), gbps=gbps, connector=connector)
-            yield replace(per_server_proof("ports", "network", label, counts, kinds=kinds, speed=gbps), value=value)
+            proof = per_server_proof("ports", "network", label, counts, kinds=kinds, speed=gbps)
+            yield replace(proof, value=value, key=f"installed ports/{gbps}/{connector}")
     totals = [counter.total() for counter in installed]
     if totals and min(totals) > max((proof.amount.number for proof in in_use if proof.amount), default=0):
         label = Text("Ethernet ports per server, all speeds, including unused ones")
-        yield per_server_proof("ports", "network", label, totals, kinds=frozenset(("ethernet",)))
+        yield per_server_proof("ports", "network", label, totals, kinds=frozenset(("ethernet",)), key="installed ports")

@@ -19,7 +19,7 @@ _FEATURES = (
     (("vlans",), Text("VLANs (IEEE 802.1Q)"), Text("yes")),
     (("io limits",), Text("I/O limits for each virtual disk"), Text("yes")),
 )
-"""The subjects that each line of the bid proves."""
+"""The subjects that each line of the bid proves. The first one is its key."""
 _STORAGE_TYPES = {
     "ceph-replicated": (Text("Ceph, distributed over the servers"), frozenset(("ceph", "distributed"))),
     "zfs": (Text("ZFS"), frozenset(("zfs",))),
@@ -29,7 +29,7 @@ _STORAGE_TYPES = {
 def software_proofs() -> Iterator[Proof]:
     """Yield the features that need no particular hardware or subscription."""
     for subjects, label, value in _FEATURES:
-        yield from (Proof(subject, "software", label, value, scopes=_SCOPES) for subject in subjects)
+        yield from (Proof(subject, "software", label, value, scopes=_SCOPES, key=subjects[0]) for subject in subjects)
 
 
 def storage_feature_proofs(design: Design) -> Iterator[Proof]:
@@ -39,9 +39,17 @@ def storage_feature_proofs(design: Design) -> Iterator[Proof]:
     if len(kinds) != 1 or (kind := kinds.pop()) not in _STORAGE_TYPES or any(one.existing for one in storages):
         return
     name, attributes = _STORAGE_TYPES[kind]
-    yield Proof("storage type", "storage", Text("Storage for VMs"), name, scopes=_SCOPES, kinds=attributes)
+    yield Proof(
+        "storage type",
+        "storage",
+        Text("Storage for VMs"),
+        name,
+        scopes=_SCOPES,
+        kinds=attributes,
+        key=f"storage type/{kind}",
+    )
     if "ceph" in attributes and len(copies := {storage.copies for storage in storages}) == 1:
         yield count_proof("replicas", "storage", Text("Replicas of the VM data"), copies.pop(), scopes=_SCOPES)
     label, live = Text("Thin provisioning, snapshots and clones of running VMs"), frozenset(("live",))
     for subject in ("thin provisioning", "snapshots", "clones"):
-        yield Proof(subject, "storage", label, Text("yes"), scopes=_SCOPES, kinds=live)
+        yield Proof(subject, "storage", label, Text("yes"), scopes=_SCOPES, kinds=live, key="thin provisioning")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 from typing import Any, assert_never
@@ -19,23 +19,28 @@ from wizard.documents.blocks import (
     FactList,
     Figure,
     Heading,
+    ItemList,
+    KeyFigure,
     KeyFigures,
     LetterOpening,
     NoteBlock,
     PageBreak,
+    Panel,
     Paragraph,
-    SideBySideLists,
+    SideBySide,
     SignatureBlock,
     Table,
 )
 from wizard.documents.drawings.scene import ColourRole
 from wizard.documents.drawings.topology import MAX_SCENE_HEIGHT
-from wizard.documents.page_theme import TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import CELL_PADDING, TEXT_WIDTH, PageTheme
 from wizard.documents.word.pictures import add_picture, rasterise_scene
 from wizard.documents.word.styles import BORDERLESS_TABLE, add_styled_text, xml_element
 from wizard.documents.word.tables import CellParagraphs, add_empty_table, add_row, add_table_block
 
 _PARAGRAPH_STYLES = {
+    "plain": "Cell",
+    "aside": "Cell Quiet",
     "strong": "Lead In",
     "lead": "Subtitle",
     "opening": "Subtitle",
@@ -74,9 +79,7 @@ class WordBlockWriter:
             case Figure():
                 self._add_figure(block)
             case KeyFigures(figures):
-                self._add_side_by_side(
-                    *([(f.label, "Cell Quiet"), (f.value, "Key Figure"), (f.note, "Cell Quiet")] for f in figures)
-                )
+                self._add_side_by_side(*map(_key_figure_cell, figures))
             case FactList():
                 self._add_facts(block)
             case NoteBlock(tone, label, text, source):
@@ -94,10 +97,8 @@ class WordBlockWriter:
                 self._add_cover(block)
             case LetterOpening():
                 self._add_opening(block)
-            case SideBySideLists(lists):
-                self._add_side_by_side(
-                    *([(title, "Section"), *((item, "List Bullet") for item in items)] for title, items in lists)
-                )
+            case SideBySide(panels):
+                self._add_panels(panels)
             case SignatureBlock():
                 self._add_signature(block)
             case _:
@@ -117,6 +118,40 @@ class WordBlockWriter:
     def _add_side_by_side(self, *cells: CellParagraphs, fill: str = "") -> None:
         if any(cells):
             add_row(self._add_borderless_table(*[1] * len(cells)), *cells, fill=fill)
+
+    def _add_panels(self, panels: Sequence[Panel]) -> None:
+        weights = [panel.weight for panel in panels]
+        row = add_row(self._add_borderless_table(*weights), *([(panel.title, "Section")] for panel in panels))
+        for panel, cell in zip(panels, row.cells, strict=True):
+            width = TEXT_WIDTH * panel.weight / sum(weights) - 3 * CELL_PADDING
+            for block in panel.blocks:
+                self._add_to_cell(block, cell, width)
+            if not panel.title:
+                cell._tc.remove(cell.paragraphs[0]._p)
+
+    def _add_to_cell(self, block: Paragraph | ItemList | KeyFigures | Table | Figure, cell: Any, width: float) -> None:
+        lines: CellParagraphs = ()
+        match block:
+            case Paragraph(text, style):
+                lines = [(text, _PARAGRAPH_STYLES.get(style, "Body Text"))]
+            case ItemList(items):
+                lines = [(item, "List Bullet") for item in items]
+            case KeyFigures(figures):
+                lines = [line for figure in figures for line in _key_figure_cell(figure) if line[0]]
+            case Table():
+                self._add_nested_table(block, cell, width)
+            case Figure(scene, _, alternative):
+                add_picture(cell.add_paragraph(), rasterise_scene(scene, self.look), (width, scene.height), alternative)
+        for text, name in lines:
+            add_styled_text(cell.add_paragraph(), text, name)
+
+    def _add_nested_table(self, block: Table, cell: Any, width: float) -> None:
+        """Write a table like any other, then move it into a cell and scale it to that width."""
+        add_table_block(self.file, block, self.document.language, self.look.palette["surface"])
+        table = self.file.tables[-1]
+        for part in (*table.columns, *(one for row in table.rows for one in row.cells)):
+            part.width = round(part.width * width / TEXT_WIDTH)
+        cell._tc.extend((table._tbl, table._tbl.getnext()))
 
     def _add_heading(self, block: Heading) -> None:
         if block.front_matter:
@@ -182,6 +217,10 @@ class WordBlockWriter:
         )
         add_row(table, *([(label, "Cell Quiet")] for label in block.labels))
         self._add_paragraph(block.small_print, "Small Print")
+
+
+def _key_figure_cell(figure: KeyFigure) -> CellParagraphs:
+    return [(figure.label, "Cell Quiet"), (figure.value, "Key Figure"), (figure.note, "Cell Quiet")]
 
 
 def _address_cell(lines: tuple[str, ...]) -> CellParagraphs:

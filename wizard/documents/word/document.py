@@ -1,4 +1,4 @@
-"""Writes a document as an A4 Word file with header and footer. Output is reproducible byte for byte."""
+"""Writes a document as a Word file with header and footer. Output is reproducible byte for byte."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from PIL import Image
 from wizard.documents.blocks import Document
 from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.branding import BrandStyle
-from wizard.documents.page_theme import BOTTOM_MARGIN, MARGIN, PAGE_HEIGHT, PAGE_WIDTH, TEXT_WIDTH, TOP_MARGIN
+from wizard.documents.page_theme import BOTTOM_MARGIN, PAGE_SIZES, TEXT_WIDTH, TOP_MARGIN
 from wizard.documents.word.blocks import WordBlockWriter
 from wizard.documents.word.pictures import add_picture
 from wizard.documents.word.styles import add_styled_text, define_styles, sanitise_xml_text, xml_element
@@ -45,9 +45,9 @@ def render_docx(document: Document, brand_style: BrandStyle = _DEFAULT_STYLE) ->
 
 
 def _set_up_pages(file: Any, document: Document, brand_style: BrandStyle) -> None:
-    (section,) = file.sections
-    section.page_width, section.page_height = Pt(PAGE_WIDTH), Pt(PAGE_HEIGHT)
-    section.left_margin = section.right_margin = Pt(MARGIN)
+    (section,), page = file.sections, PAGE_SIZES[document.paper_size]
+    section.page_width, section.page_height = Pt(page.width), Pt(page.height)
+    section.left_margin = section.right_margin = Pt(page.margin)
     section.top_margin, section.bottom_margin = Pt(TOP_MARGIN), Pt(BOTTOM_MARGIN)
     section.different_first_page_header_footer = True
     for name in ("Header", "Footer"):

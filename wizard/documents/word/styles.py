@@ -30,7 +30,7 @@ _PDF_STYLE_NAMES: Mapping[str, str] = {
     "Eyebrow": "eyebrow",
     "Lead In": "strong",
     "Small Print": "small",
-    "List Bullet": "body",
+    "List Bullet": "cell",
     "Cell": "cell",
     "Cell Quiet": "cell-quiet",
     "Cell Strong": "cell-strong",

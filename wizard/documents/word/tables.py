@@ -49,7 +49,7 @@ def add_row(table: Any, *cells: CellParagraphs, fill: str = "", keep_with_next: 
 
 
 def add_table_block(file: Any, block: Table, language: Language, fill: str) -> None:
-    """Add a table block; ``fill`` is the background colour of the header and total rows."""
+    """Add a table block; ``fill`` is the background colour of the header, group and total rows."""
     if not block.rows:
         return
     texts = [_row_texts(block, row, language) for row in block.rows]
@@ -59,23 +59,24 @@ def add_table_block(file: Any, block: Table, language: Language, fill: str) -> N
             [(column.title, "Cell Head" if column.kind == "text" else "Amount Head")] for column in block.columns
         )
         add_row(table, *headers, fill=fill, keep_with_next=True)._tr.trPr.append(xml_element("tblHeader"))
-    for row, row_texts in zip(block.rows, texts, strict=True):
+    for row, following, row_texts in zip(block.rows, (*block.rows[1:], None), texts, strict=True):
         cells = [[(text, _cell_style(column, row))] for text, column in zip(row_texts, block.columns, strict=False)]
         if row.note:
-            cells[block.note_column].append((row.note, "Cell Quiet"))
+            cells[0 if row.is_heading else block.note_column].append((row.note, "Cell Quiet"))
         add_row(
             table,
             *cells,
-            fill=fill if row.role == "total" else "",
-            keep_with_next=block.keep_together and row is not block.rows[-1],
+            fill=fill if row.role in ("group", "total") else "",
+            keep_with_next=following is not None and (block.keep_together or following.stays_with(row)),
         )
     if block.caption:
         add_styled_text(file.add_paragraph(), block.caption, "Caption")
 
 
 def _row_texts(block: Table, row: Row, language: Language) -> list[str]:
-    cells = row.cells[:1] if row.role == "group" else row.cells
-    return [format_cell(cell, column.kind, language) for cell, column in zip(cells, block.columns, strict=False)]
+    if row.is_heading:
+        return [format_cell(row.cells[0], "text", language)]
+    return [format_cell(cell, column.kind, language) for cell, column in zip(row.cells, block.columns, strict=False)]
 
 
 def _cell_style(column: Column, row: Row) -> str:

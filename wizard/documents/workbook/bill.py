@@ -13,9 +13,27 @@ from functools import partial
 from typing import NamedTuple
 
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.offer.bill import describe_line, group_title, line_kind_label, line_location, unit_label
-from wizard.documents.offer.price import price_mark_legend, tax_notes, totals_scope_notes, with_vat_country
-from wizard.documents.workbook.bill_columns import BillColumn
+from wizard.documents.offer.bill import (
+    describe_line,
+    group_title,
+    line_kind_label,
+    line_location,
+    open_items_notice,
+    section_title,
+    unit_label,
+)
+from wizard.documents.offer.price import price_reliability_notes, totals_scope_notes
+from wizard.documents.offer.tax import net_prices_note, tax_notes, tax_rate_label, with_vat_country
+from wizard.documents.workbook.bill_columns import BILL_HEADER_ROW, BillColumn
+from wizard.documents.workbook.server_blocks import (
+    BLOCK_STYLE,
+    has_editable_count,
+    watch_server_quantities,
+    write_block_title,
+    write_changed_servers_warning,
+    write_price_per_server,
+    write_server_share,
+)
 from wizard.documents.workbook.writer import (
     INPUT_STYLE,
     NUMBER_FORMAT,
@@ -25,25 +43,50 @@ from wizard.documents.workbook.writer import (
     Worksheet,
     cell_ref,
 )
+from wizard.model.bill_sections import (
+    BillBlock,
+    BillSection,
+    bill_sections,
+    own_headings,
+    section_net,
+    spanning_headings,
+)
 from wizard.model.money import ZERO
 from wizard.model.offer import PACKAGE_HEADING, BillGroup, Discount, Offer, OfferLine
-from wizard.model.text import Text
+from wizard.model.order_list import order_items
+from wizard.model.text import TAX, Text
 
-BILL_HEADER_ROW = 2
+_TAX_TITLE = Text("{tax:title}", tax=TAX)
 PROTECTION_OPTIONS = {"format_columns": True, "format_rows": True, "sort": True, "autofilter": True}
 """Actions allowed on a protected sheet. Protection only prevents accidental overwriting of formulas."""
+
+
+class SummedRows(NamedTuple):
+    """The lines and discounts in a span of rows; with ``heading``, only those of that heading."""
+
+    first_row: int
+    last_row: int
+    heading: str = ""
+
+    def sum_formula(self, column: BillColumn, rate: str = '">=0"', sheet: str = "") -> str:
+        """Return a formula that sums a column, at one VAT rate or at all. Subtotals have no rate and are left out."""
+        prefix = f"{sheet}!" if sheet else ""
+        amounts, rates, headings = (
+            prefix + one.cells(self.first_row, self.last_row) for one in (column, BillColumn.VAT, BillColumn.HEADING)
+        )
+        heading_filter = f',{headings},"{self.heading}"' if self.heading else ""
+        return f"SUMIFS({amounts},{rates},{rate}{heading_filter})"
 
 
 class DiscountRange(NamedTuple):
     """The rows that a discount applies to, and the formula for its percentage."""
 
-    first_row: int
-    last_row: int
+    rows: SummedRows
     percent: str | None
 
 
 class GroupSubtotals(NamedTuple):
-    """A group with the cells of its one-off and yearly subtotals."""
+    """A group with the formulas of its one-off and yearly totals."""
 
     group: BillGroup
     once: str
@@ -75,16 +118,16 @@ class BillReferences:
         row = self.line_rows.get(position)
         return None if row is None else self.absolute_ref(row, column)
 
-    def sum_at_rate(self, group: str, column: int, rate: str) -> str:
+    def sum_at_rate(self, group: str, column: BillColumn, rate: str) -> str:
         """Return a formula that sums a column at one VAT rate, for one group or for all."""
         if group not in self.discount_ranges:
             return "0"
-        first, last, _ = self.discount_ranges[group]
-        amounts, rates = (
-            f"{self.absolute_ref(first, index)}:{cell_ref(last, index, True, True)}"
-            for index in (column, BillColumn.VAT)
-        )
-        return f"SUMIFS({amounts},{rates},{rate})"
+        return self.discount_ranges[group].rows.sum_formula(column, rate, self.sheet)
+
+    def column_ref(self, column: BillColumn) -> str:
+        """Return a sheet-qualified reference to a column's cells above the totals."""
+        rows = self.discount_ranges[""].rows
+        return f"{self.sheet}!{column.cells(rows.first_row, rows.last_row)}"
 
     def absolute_ref(self, row: int, column: int) -> str:
         """Return a sheet-qualified absolute reference to a cell of the bill."""
@@ -100,25 +143,24 @@ def vat_rate_name(number: int) -> str:
 class _RowTracker:
     """Row numbers collected while the bill is written."""
 
-    next_row: int
-    subtotal_rows: list[tuple[BillGroup, int]]
-    """Each group with the row of its subtotal."""
-    first_row: int
-    """The first row of the bill's body, for sums over whole columns."""
     rate_names: dict[Decimal, str]
     """The defined name of each VAT rate's cell."""
+    order_items: Mapping[str, int]
+    """The number on the order list, by position number."""
+    first_row: int = BILL_HEADER_ROW + 1
+    """The first row of the bill's body, for sums over whole columns."""
+    next_row: int = BILL_HEADER_ROW + 1
     line_rows: dict[str, int] = field(default_factory=dict)
     """The row of each bill line, by position number."""
+    server_rows: list[int] = field(default_factory=list)
+    """The rows in which the number of servers is an input."""
     discount_ranges: dict[str, DiscountRange] = field(default_factory=dict)
 
 
 def write_bill_sheet(sheet: Worksheet, book: WorkbookWriter) -> BillReferences:
     """Write the bill and return references to its cells."""
-    source = book.source
-    notes = (
-        book.render(Text("All prices in {currency}, net of VAT.", currency=source.offer.currency)),
-        *totals_scope_notes(source, columns=True),
-    )
+    source, offer = book.source, book.source.offer
+    notes = (book.render(net_prices_note(offer)), *totals_scope_notes(source, columns=True))
     book.write_text(sheet, 1, 0, " ".join(notes), book.cell_format())
     book.write_header_row(
         sheet,
@@ -128,57 +170,119 @@ def write_bill_sheet(sheet: Worksheet, book: WorkbookWriter) -> BillReferences:
     )
     rates = {
         vat.percent: vat_rate_name(number)
-        for number, vat in enumerate(source.offer.vat_lines, start=1)
+        for number, vat in enumerate(offer.vat_lines, start=1)
         if vat.percent is not None
     }
-    rows = _RowTracker(BILL_HEADER_ROW + 1, [], BILL_HEADER_ROW + 1, rates)
-    for group in source.offer.groups:
-        _write_group(sheet, book, group, rows)
+    items = {line.position: item.number for item in order_items(offer) for line in item.lines}
+    rows = _RowTracker(rates, items)
+    sections = bill_sections(offer)
+    for section in sections:
+        _write_section(sheet, book, section, rows)
+    for group in spanning_headings(sections, offer):
+        if group.discounts:
+            title = Text("Discount on “{heading}”", heading=group_title(source, group))
+            _write_band(sheet, book, book.render(title), rows)
+        _write_group_discounts(sheet, book, group, rows)
+    watch_server_quantities(sheet, book, rows.server_rows, rows.next_row - 1)
+    write_changed_servers_warning(sheet, book, 0, BillColumn.DESCRIPTION)
     bill_refs = _write_totals(sheet, book, rows)
     last = _write_footnotes(sheet, book, rows.next_row + 1)
-    has_locations = any(line.location for line in source.offer.lines)
-    sheet.print_area(0, 0, last, BillColumn.LOCATION if has_locations else BillColumn.VAT)
+    _hide_columns(sheet, book)
+    has_servers = any(line.server for line in offer.lines)
+    sheet.print_area(0, 0, last, BillColumn.PER_SERVER if has_servers else BillColumn.VAT)
     sheet.protect("", PROTECTION_OPTIONS)
     return bill_refs
 
 
-def _write_group(sheet: Worksheet, book: WorkbookWriter, group: BillGroup, rows: _RowTracker) -> None:
-    """Write a group's title, lines, discounts and subtotal."""
+def _hide_columns(sheet: Worksheet, book: WorkbookWriter) -> None:
+    """Hide the columns that are empty, repeat the section's title, or only serve formulas."""
+    lines = book.source.offer.lines
+    is_shown = {
+        BillColumn.MARK: False,
+        BillColumn.PART_NUMBER: any(line.article.number for line in lines),
+        BillColumn.EAN: any(line.article.ean for line in lines),
+        BillColumn.LOCATION: False,
+        BillColumn.PER_SERVER: any(line.server for line in lines),
+        **{column: False for column in BillColumn if column > BillColumn.PER_SERVER},
+    }
+    for column in (column for column, shown in is_shown.items() if not shown):
+        sheet.set_column(column, column, column.width, book.wrapped_format, {"hidden": True})
+
+
+def _write_section(sheet: Worksheet, book: WorkbookWriter, section: BillSection, rows: _RowTracker) -> None:
+    """Write a section's title, blocks and subtotal, and the discounts of a heading that is all in it."""
+    offer = book.source.offer
+    _write_band(sheet, book, section_title(book.source, section), rows)
+    first = rows.next_row
+    for block in section.blocks:
+        repeats_section = block is section.blocks[0] and section.heading and not (block.server or block.location)
+        _write_block(sheet, book, block, rows, titled=not repeats_section)
+    _write_subtotal_lines(sheet, book, section, rows)
+    for group in own_headings(section, offer):
+        _write_group_discounts(sheet, book, group, rows)
+    if offer.packaged and section.heading != PACKAGE_HEADING:
+        return
+    row, strong = rows.next_row, {"bold": True, "top": 1}
+    _fill_row(sheet, row, book.cell_format(**strong))
+    label = book.render(Text("Subtotal {number}", number=section.number))
+    book.write_text(sheet, row, BillColumn.DESCRIPTION, label, book.cell_format(**strong, indent=1, align="left"))
+    for column, per in ((BillColumn.ONCE, "once"), (BillColumn.YEAR, "year")):
+        formula = f"={SummedRows(first, row - 1).sum_formula(column)}"
+        book.write_formula(sheet, row, column, formula, section_net(section, offer, per), **strong)
+    rows.next_row += 1
+
+
+def _write_band(sheet: Worksheet, book: WorkbookWriter, title: str, rows: _RowTracker) -> None:
     band = book.cell_format(
         bold=True, font_color=PALETTE["accent"], bg_color=PALETTE["accent-soft"], indent=1, align="left"
     )
     _fill_row(sheet, rows.next_row, band)
-    book.write_text(sheet, rows.next_row, BillColumn.POSITION, group_title(book.source, group), band)
-    first = rows.next_row + 1
-    subtotal_start = {"once": first, "year": first}
-    for offset, line in enumerate(group.lines):
-        row = first + offset
-        _write_line(sheet, book, line, row, subtotal_start[line.per], rows.rate_names)
-        rows.line_rows[line.position] = row
+    book.write_text(sheet, rows.next_row, BillColumn.POSITION, title, band)
+    rows.next_row += 1
+
+
+def _write_block(sheet: Worksheet, book: WorkbookWriter, block: BillBlock, rows: _RowTracker, *, titled: bool) -> None:
+    """Write a block's title and lines. The quantities in a server block follow its number of servers."""
+    title_row = rows.next_row
+    if titled:
+        _fill_row(sheet, title_row, book.cell_format(**BLOCK_STYLE))
+        write_block_title(sheet, book, block, title_row)
+        rows.next_row += 1
+    servers = title_row if has_editable_count(book, block) else None
+    rows.server_rows += [] if servers is None else [servers]
+    for line in block.lines:
+        _write_line(sheet, book, line, rows)
+        write_server_share(sheet, book, line, rows.next_row, servers)
+        rows.line_rows[line.position] = rows.next_row
+        rows.next_row += 1
+    write_price_per_server(sheet, book, block, title_row, rows.line_rows)
+
+
+def _write_subtotal_lines(sheet: Worksheet, book: WorkbookWriter, section: BillSection, rows: _RowTracker) -> None:
+    """Write the amounts of the subtotal positions. They follow the item numbers, whichever block a line is in."""
+    pending: dict[tuple[str, str], list[str]] = {}
+    for line in sorted(section.lines, key=lambda line: (len(line.position), line.position)):
+        row, column = rows.line_rows[line.position], amount_column(line)
         if line.kind == "subtotal" and not line.dropped:
-            subtotal_start[line.per] = row + 1
-    last = first + len(group.lines) - 1
-    rows.discount_ranges[group.key] = DiscountRange(
-        first,
-        last,
-        _discount_percent_ref(sheet, book, group.key, last + 1 if group.discounts else None),
-    )
-    for offset, discount in enumerate(group.discounts, start=1):
-        _write_discount(sheet, book, discount, last + offset, (first, last, last + 1), rows.rate_names)
-    row = last + len(group.discounts) + 1
-    if book.source.offer.packaged and group.key != PACKAGE_HEADING:
-        rows.next_row = row
-        return
-    strong = {"bold": True, "top": 1}
-    _fill_row(sheet, row, book.cell_format(**strong))
-    label = book.cell_format(**strong, indent=1, align="left")
-    book.write_text(
-        sheet, row, BillColumn.DESCRIPTION, book.render(Text("Subtotal {number}", number=group.number)), label
-    )
-    for column, value in ((BillColumn.ONCE, group.once_net), (BillColumn.YEAR, group.per_year_net)):
-        book.write_formula(sheet, row, column, f"={_sum_formula(first, row - 1, column)}", value, **strong)
-    rows.subtotal_rows.append((group, row))
-    rows.next_row = row + 1
+            formula = "+".join(pending.pop((line.group, line.per), ["0"]))
+            book.write_formula(sheet, row, column, f"={formula}", line.net, italic=True)
+        elif line.counted and line.priced:
+            pending.setdefault((line.group, line.per), []).append(cell_ref(row, column))
+
+
+def amount_column(line: OfferLine) -> BillColumn:
+    """Return the column of a line's amount."""
+    return BillColumn.YEAR if line.per == "year" else BillColumn.ONCE
+
+
+def _write_group_discounts(sheet: Worksheet, book: WorkbookWriter, group: BillGroup, rows: _RowTracker) -> None:
+    line_rows, top = [rows.line_rows[line.position] for line in group.lines], rows.next_row
+    lines = SummedRows(min(line_rows), max(line_rows), group.key)
+    percent = _discount_percent_ref(sheet, book, group.key, top if group.discounts else None)
+    rows.discount_ranges[group.key] = DiscountRange(lines, percent)
+    for discount in group.discounts:
+        book.write_text(sheet, rows.next_row, BillColumn.HEADING, group.key)
+        _write_discount(sheet, book, discount, lines, top, rows)
 
 
 def _discount_percent_ref(sheet: Worksheet, book: WorkbookWriter, group: str, row: int | None) -> str | None:
@@ -194,15 +298,6 @@ def _discount_percent_ref(sheet: Worksheet, book: WorkbookWriter, group: str, ro
     return str(percent) if percent else None
 
 
-def _sum_formula(first: int, last: int, column: int, rate: str = '">=0"') -> str:
-    """Return a formula that sums the rows with a VAT rate: lines and discounts, but not subtotals."""
-    area = f"{cell_ref(first, column, True, True)}:{cell_ref(last, column, True, True)}"
-    return (
-        f"SUMIFS({area},{cell_ref(first, BillColumn.VAT, True, True)}:"
-        f"{cell_ref(last, BillColumn.VAT, True, True)},{rate})"
-    )
-
-
 def _count_same_rate_above(top: int, row: int) -> str:
     """Return a formula that counts the rows above, starting at ``top``, with this row's VAT rate."""
     return (
@@ -212,31 +307,26 @@ def _count_same_rate_above(top: int, row: int) -> str:
 
 
 def _fill_row(sheet: Worksheet, row: int, style: object) -> None:
-    for column in BillColumn:
+    for column in range(BillColumn.PER_SERVER + 1):
         sheet.write_blank(row, column, None, style)
 
 
-def _write_line(
-    sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: int, subtotal_start: int, rates: Mapping[Decimal, str]
-) -> None:
-    source = book.source
+def _write_line(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, rows: _RowTracker) -> None:
+    source, row = book.source, rows.next_row
     book.write_text(sheet, row, BillColumn.POSITION, line.position)
     book.write_text(sheet, row, BillColumn.KIND, "" if line.kind == "normal" else line_kind_label(source, line))
     book.write_text(sheet, row, BillColumn.DESCRIPTION, describe_line(source, line, columns=True))
-    if line.kind == "subtotal" and not line.dropped:
-        column = BillColumn.YEAR if line.per == "year" else BillColumn.ONCE
-        formula = f"={_sum_formula(subtotal_start, row - 1, column)}" if row > subtotal_start else "=0"
-        book.write_formula(sheet, row, column, formula, line.net, italic=True)
+    book.write_text(sheet, row, BillColumn.HEADING, line.group)
     if line.priced:
         write_line_prices(sheet, book, line, row)
         if line.counted and not line.in_package:
-            column = BillColumn.YEAR if line.per == "year" else BillColumn.ONCE
             product = f"=ROUND({cell_ref(row, BillColumn.QUANTITY)}*{cell_ref(row, BillColumn.UNIT_PRICE)},2)"
-            book.write_formula(sheet, row, column, product, line.net)
-            _write_rate(sheet, book, row, line.vat_percent, rates)
+            book.write_formula(sheet, row, amount_column(line), product, line.net)
+            _write_rate(sheet, book, row, line.vat_percent, rows.rate_names)
+    if line.position in rows.order_items:
+        book.write_number(sheet, row, BillColumn.ORDER_ITEM, rows.order_items[line.position])
     grey = book.cell_format(text_wrap=True, font_color=PALETTE["quiet"], indent=1, align="left")
     book.write_text(sheet, row, BillColumn.REASON, source.formatter.render(line.because), grey)
-    book.write_text(sheet, row, BillColumn.MARK, source.price_marks(line))
 
 
 def _write_rate(
@@ -273,48 +363,39 @@ def _discount_label(percent: int | Decimal) -> Text:
 
 
 def _write_discount(
-    sheet: Worksheet,
-    book: WorkbookWriter,
-    discount: Discount,
-    row: int,
-    rows: tuple[int, int, int],
-    rates: Mapping[Decimal, str],
+    sheet: Worksheet, book: WorkbookWriter, discount: Discount, lines: SummedRows, top: int, rows: _RowTracker
 ) -> None:
-    """Write the discount for one VAT rate; ``rows`` is (first line, last line, first discount).
+    """Write the discount on ``lines`` for one VAT rate; ``top`` is the row of the first such discount.
 
     If the user makes two rates equal, the first discount covers the lines of both.
     """
-    first, last, top = rows
+    row = rows.next_row
     book.write_number(sheet, row, BillColumn.DISCOUNT, discount.percent, NUMBER_FORMAT, **INPUT_STYLE)
     percent = cell_ref(row, BillColumn.DISCOUNT)
     book.write_live_text(sheet, row, BillColumn.DESCRIPTION, _discount_label, [(percent, discount.percent)])
-    _write_rate(sheet, book, row, discount.vat_percent, rates)
+    _write_rate(sheet, book, row, discount.vat_percent, rows.rate_names)
     for column, value in ((BillColumn.ONCE, discount.once_net), (BillColumn.YEAR, discount.per_year_net)):
-        formula = f"-ROUND({_sum_formula(first, last, column, cell_ref(row, BillColumn.VAT))}*{percent}/100,2)"
+        formula = f"-ROUND({lines.sum_formula(column, cell_ref(row, BillColumn.VAT))}*{percent}/100,2)"
         if row > top:
             formula = f"IF({_count_same_rate_above(top, row)}>0,0,{formula})"
         book.write_formula(sheet, row, column, f"={formula}", -value)
+    rows.next_row += 1
 
 
 def _write_totals(sheet: Worksheet, book: WorkbookWriter, rows: _RowTracker) -> BillReferences:
     """Write and name the offer discount, one-off and yearly totals, term, net total, VAT and gross total."""
-    offer, render = book.source.offer, book.render
-    last = max(rows.next_row - 1, rows.first_row)
-    discount_rows = range(rows.next_row, rows.next_row + len(offer.discounts))
-    for discount, row in zip(offer.discounts, discount_rows, strict=True):
-        _write_discount(sheet, book, discount, row, (rows.first_row, last, discount_rows.start), rows.rate_names)
+    offer, render, top = book.source.offer, book.render, rows.next_row
+    lines = SummedRows(rows.first_row, max(top - 1, rows.first_row))
+    for discount in offer.discounts:
+        _write_discount(sheet, book, discount, lines, top, rows)
+    discount_rows = range(top, rows.next_row)
     rows.discount_ranges[""] = DiscountRange(
-        rows.first_row,
-        last,
-        _discount_percent_ref(sheet, book, "", rows.next_row if offer.discounts else None),
+        lines, _discount_percent_ref(sheet, book, "", top if offer.discounts else None)
     )
-    rows.next_row += len(offer.discounts)
-    end = max(rows.next_row - 1, rows.first_row)
+    body = SummedRows(rows.first_row, max(rows.next_row - 1, rows.first_row))
     totals = _TotalsWriter(sheet, book, rows.next_row + 1)
-    once = totals.add_total(Text("One-off, net"), _sum_formula(rows.first_row, end, BillColumn.ONCE), offer.once_net)
-    year = totals.add_total(
-        Text("Per year, net"), _sum_formula(rows.first_row, end, BillColumn.YEAR), offer.per_year_net
-    )
+    once = totals.add_total(Text("One-off, net"), body.sum_formula(BillColumn.ONCE), offer.once_net)
+    year = totals.add_total(Text("Per year, net"), body.sum_formula(BillColumn.YEAR), offer.per_year_net)
     years = cell_ref(totals.row, BillColumn.ONCE)
     book.write_text(sheet, totals.row, BillColumn.DESCRIPTION, render(Text("Years")), totals.label_format)
     book.write_number(sheet, totals.row, BillColumn.ONCE, offer.years, "#,##0", **INPUT_STYLE)
@@ -323,8 +404,8 @@ def _write_totals(sheet: Worksheet, book: WorkbookWriter, rows: _RowTracker) -> 
     total = totals.add_total_with_live_label(
         net_total_label, years_cell, f"{once}+{year}*{years}", offer.total_net, strong=True
     )
-    taxes = list(_write_taxes(totals, rows, end, years))
-    tax = taxes[0] if len(taxes) == 1 else totals.add_total(Text("VAT"), "+".join(taxes) or "0", offer.vat.vat)
+    taxes = list(_write_taxes(totals, body, years))
+    tax = taxes[0] if len(taxes) == 1 else totals.add_total(_TAX_TITLE, "+".join(taxes) or "0", offer.vat.vat)
     gross = totals.add_total_with_live_label(
         gross_total_label, years_cell, f"{total}+{tax}", offer.vat.gross, strong=True
     )
@@ -342,10 +423,10 @@ def gross_total_label(years: int | Decimal) -> Text:
 
 
 def _vat_label(offer: Offer, percent: int | Decimal) -> Text:
-    return with_vat_country(Text("VAT {percent} %", percent=percent), offer)
+    return with_vat_country(tax_rate_label(percent), offer)
 
 
-def _write_taxes(totals: _TotalsWriter, rows: _RowTracker, end: int, years: str) -> Iterator[str]:
+def _write_taxes(totals: _TotalsWriter, body: SummedRows, years: str) -> Iterator[str]:
     """Write each editable VAT rate and its amount; rates that are made equal are not counted twice."""
     sheet, book = totals.sheet, totals.book
     top = totals.row
@@ -353,7 +434,7 @@ def _write_taxes(totals: _TotalsWriter, rows: _RowTracker, end: int, years: str)
         rate = cell_ref(totals.row, BillColumn.VAT)
         book.write_number(sheet, totals.row, BillColumn.VAT, vat.percent, NUMBER_FORMAT, **INPUT_STYLE)
         book.define_name(sheet, vat_rate_name(number), totals.row, BillColumn.VAT)
-        once, year = (_sum_formula(rows.first_row, end, column, rate) for column in (BillColumn.ONCE, BillColumn.YEAR))
+        once, year = (body.sum_formula(column, rate) for column in (BillColumn.ONCE, BillColumn.YEAR))
         net = f"({once}+{year}*{years})"
         formula = f"ROUND({net}*{rate}/100,2)"
         if totals.row > top:
@@ -415,17 +496,16 @@ def _name_cells(
     sheet: Worksheet, book: WorkbookWriter, cells: dict[str, str], rows: _RowTracker, discount_rows: Iterable[int]
 ) -> BillReferences:
     name = book.quoted_sheet_name(sheet)
-
-    def absolute_ref(row: int, column: int) -> str:
-        return f"{name}!{cell_ref(row, column, True, True)}"
-
     for key, defined in _DEFINED_NAMES.items():
         address = cells[key]
         column = address.rstrip("0123456789")
         book.file.define_name(defined, f"={name}!${column}${address[len(column) :]}")
+    offer, body = book.source.offer, rows.discount_ranges[""].rows
+    amounts = BillColumn.ONCE, BillColumn.YEAR
     sums = tuple(
-        GroupSubtotals(group, absolute_ref(row, BillColumn.ONCE), absolute_ref(row, BillColumn.YEAR))
-        for group, row in rows.subtotal_rows
+        GroupSubtotals(group, *(body._replace(heading=group.key).sum_formula(one, sheet=name) for one in amounts))
+        for group in offer.groups
+        if not offer.packaged or group.key == PACKAGE_HEADING
     )
     discounts = tuple((discount, row) for discount, row in zip(book.source.offer.discounts, discount_rows, strict=True))
     return BillReferences(
@@ -444,7 +524,7 @@ def _name_cells(
 
 
 def _write_footnotes(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
-    for note in (*tax_notes(book.source), *price_mark_legend(book.source)):
+    for note in (*tax_notes(book.source), *price_reliability_notes(book.source), *open_items_notice(book.source)):
         book.write_text(
             sheet, row, BillColumn.DESCRIPTION, note, book.cell_format(text_wrap=True, font_color=PALETTE["quiet"])
         )

@@ -1,10 +1,13 @@
-"""The bill sheet's columns from left to right. A new one needs a member here and a cell in the row writer."""
+"""The bill sheet's columns from left to right. Released columns keep their place, so a new one goes at the end."""
 
 from __future__ import annotations
 
 from enum import IntEnum
 
-from wizard.model.text import Text
+from wizard.documents.workbook.writer import cell_ref
+from wizard.model.text import TAX, Text
+
+BILL_HEADER_ROW = 2
 
 
 class BillColumn(IntEnum):
@@ -21,6 +24,10 @@ class BillColumn(IntEnum):
         column.title, column.width, column.numeric = title, width, numeric
         return column
 
+    def cells(self, first_row: int, last_row: int) -> str:
+        """Return the absolute reference to some rows of the column."""
+        return f"{cell_ref(first_row, self, True, True)}:{cell_ref(last_row, self, True, True)}"
+
     POSITION = Text("Item"), 9
     KIND = Text("Kind"), 11
     DESCRIPTION = Text("Description"), 42
@@ -32,9 +39,19 @@ class BillColumn(IntEnum):
     UNIT_PRICE = Text("Unit price"), 11, True
     ONCE = Text("One-off, net"), 13, True
     YEAR = Text("Per year, net"), 12, True
-    VAT = Text("VAT %"), 6.5, True
-    REASON = Text("Reason"), 30
+    VAT = Text("{tax:title} %", tax=TAX), 6.5, True
+    REASON = Text("Reason"), 17
     MARK = Text("Mark"), 8.5
+    """Empty and hidden: it only keeps the following columns in their place."""
     PART_NUMBER = Text("Manufacturer’s number"), 20
     EAN = Text("EAN"), 16
     LOCATION = Text("Location"), 20
+    PER_SERVER = Text("Quantity per server"), 8, True
+    HEADING = Text("Heading"), 14
+    """The key of the heading, by which discounts and totals find its rows at every location."""
+    ORDER_ITEM = Text("Order list item"), 8, True
+    OFFERED_QUANTITY = Text("Offered quantity"), 8, True
+    """The quantity of a server or its parts when the file was written, to detect a change."""
+    TITLE_OF_ONE = Text("Title for one server"), 30
+    TITLE_OF_SEVERAL = Text("Title for several servers"), 30
+    """A block's titles, from which a formula builds the one shown. They keep names out of that formula."""

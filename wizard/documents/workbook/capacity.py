@@ -8,6 +8,7 @@ from typing import Any
 from wizard.documents.drawings.charts import growth_title
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.growth import growth_series
+from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, Worksheet, cell_ref
 from wizard.model.loads import growth_parameters, resource_loads
 from wizard.model.names import POOL_LABELS, STORAGE_LABELS
@@ -25,6 +26,7 @@ def write_capacity_sheet(book: WorkbookWriter) -> None:
     if not book.source.offer.design.has_nodes:
         return
     sheet = book.add_sheet(Text("Capacity"), _WIDTHS)
+    write_changed_servers_warning(sheet, book, 1, 0)
     row = _write_storage(sheet, book, 2)
     row = _write_compute(sheet, book, row + 1)
     row = _write_growth(sheet, book, row + 1)

@@ -70,8 +70,9 @@ def write_costing_sheet(book: WorkbookWriter, bill_refs: BillReferences) -> None
         )
         or "0"
     )
+    groups = {line.position: line.group for line in book.source.offer.lines}
     revenues = [
-        (line, f"{cell_ref(line_row, _NET)}{factor}{_group_discount_factor(book, line, bill_refs)}")
+        (line, f"{cell_ref(line_row, _NET)}{factor}{_group_discount_factor(groups[line.position], bill_refs)}")
         for line, line_row, factor in counted
     ]
     costed_revenue = "+".join(amount for line, amount in revenues if line.cost_net is not None) or "0"
@@ -93,11 +94,8 @@ def write_costing_sheet(book: WorkbookWriter, bill_refs: BillReferences) -> None
     _write_remarks(sheet, book, costing, row + 2)
 
 
-def _group_discount_factor(book: WorkbookWriter, line: LineCost, bill_refs: BillReferences) -> str:
+def _group_discount_factor(group: str, bill_refs: BillReferences) -> str:
     """Return the formula factor for a line's group discount; the offer discount affects all lines equally."""
-    group = next(
-        bill_group.key for bill_group in book.source.offer.groups if line.position.startswith(f"{bill_group.number}.")
-    )
     percent = bill_refs.discount_ranges[group].percent
     return "" if percent is None else f"*(100-{percent})/100"
 

@@ -27,6 +27,7 @@ from wizard.documents.workbook.locations import write_locations_sheet
 from wizard.documents.workbook.network import write_network_sheets
 from wizard.documents.workbook.option_comparison import write_option_comparison_sheet
 from wizard.documents.workbook.options import OPTION_WIDTHS, write_options_sheet
+from wizard.documents.workbook.order_list import write_order_list_sheet
 from wizard.documents.workbook.running_costs import write_running_costs_sheet
 from wizard.documents.workbook.sheets import (
     write_assumptions_sheet,
@@ -69,15 +70,16 @@ def create_workbook(target: io.BytesIO, offer: Offer, language: Language) -> Wor
 
 
 def workbook(offer: Offer, language: Language, tell: ProgressCallback | None = None) -> bytes:
-    """Return the offer as a workbook: summary, bill, capacity, network, assumptions, calculations, prices."""
+    """Return the offer as a workbook: summary, bill, order list, technical sheets, calculations and prices."""
     target = io.BytesIO()
     book = create_workbook(target, offer, language)
     source = book.source
     book.progress = progress = StagedProgress(tell)
-    progress.begin_stage(_WRITING_SHARE, 10 + len(book.cell_index.entries))
+    progress.begin_stage(_WRITING_SHARE, 11 + len(book.cell_index.entries))
     summary = book.add_sheet(Text("Summary"), (46, 24, 60))
     bill_refs = write_bill_sheet(book.add_sheet(Text("Bill"), tuple(column.width for column in BillColumn)), book)
     write_options_sheet(book.add_sheet(Text("Options"), OPTION_WIDTHS), book, bill_refs)
+    write_order_list_sheet(book, bill_refs)
     write_summary_sheet(summary, book, bill_refs)
     write_option_comparison_sheet(book)
     write_capacity_sheet(book)

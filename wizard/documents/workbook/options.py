@@ -8,9 +8,15 @@ from decimal import Decimal
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import describe_line, line_kind_label
 from wizard.documents.offer.choices import OfferChoice, list_choices
-from wizard.documents.workbook.bill import BILL_HEADER_ROW, PROTECTION_OPTIONS, BillReferences, write_line_prices
-from wizard.documents.workbook.bill_columns import BillColumn
-from wizard.documents.workbook.writer import WorkbookWriter, Worksheet, cell_ref
+from wizard.documents.workbook.bill import (
+    PROTECTION_OPTIONS,
+    BillReferences,
+    SummedRows,
+    amount_column,
+    write_line_prices,
+)
+from wizard.documents.workbook.bill_columns import BILL_HEADER_ROW, BillColumn
+from wizard.documents.workbook.writer import INPUT_STYLE, NUMBER_FORMAT, WorkbookWriter, Worksheet, cell_ref
 from wizard.model.offer import OfferLine
 from wizard.model.text import Text
 
@@ -33,9 +39,8 @@ OPTION_WIDTHS = (
     BillColumn.EAN.width,
     BillColumn.LOCATION.width,
 )
-_OPTION_ONCE, _OPTION_YEAR, _OPTION_VAT, _OPTION_CHANGE = 9, 10, 11, 12
-_AMOUNT_COLUMNS = ((_OPTION_ONCE, BillColumn.ONCE), (_OPTION_YEAR, BillColumn.YEAR))
-"""Pairs of (options column, bill column) for one-off and yearly amounts."""
+_OPTION_CHANGE = BillColumn.VAT + 1
+"""The other columns are those of the bill."""
 
 
 def write_options_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences) -> None:
@@ -49,17 +54,21 @@ def write_options_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
         book.write_text(sheet, row, BillColumn.KIND, line_kind_label(source, line))
         book.write_text(sheet, row, BillColumn.DESCRIPTION, describe_line(source, line, columns=True))
         write_line_prices(sheet, book, line, row)
-        column = _OPTION_YEAR if line.per == "year" else _OPTION_ONCE
+        book.write_text(sheet, row, BillColumn.HEADING, line.group)
         if not line.in_package:
+            quantity = f"={bill_refs.line_cell(line.position, BillColumn.QUANTITY)}"
+            book.write_formula(
+                sheet, row, BillColumn.QUANTITY, quantity, line.quantity, num_format=NUMBER_FORMAT, **INPUT_STYLE
+            )
             book.write_formula(
                 sheet,
                 row,
-                column,
+                amount_column(line),
                 f"=ROUND({cell_ref(row, BillColumn.QUANTITY)}*{cell_ref(row, BillColumn.UNIT_PRICE)},2)",
                 line.net,
             )
         if line.kind == "optional":
-            book.write_number(sheet, row, _OPTION_VAT, line.vat_percent)
+            book.write_number(sheet, row, BillColumn.VAT, line.vat_percent)
         _write_change(sheet, book, line, row, bill_refs)
         row += 1
     extras = [choice for choice in list_choices(source) if choice.remedy and not choice.remedy.positions]
@@ -68,6 +77,7 @@ def write_options_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
         row += 1
     _write_option_sums(sheet, book, bill_refs, excluded, row + 1)
     sheet.print_area(0, 0, _write_extras(sheet, book, extras, row + 5), _OPTION_CHANGE)
+    sheet.set_column(BillColumn.HEADING, BillColumn.HEADING, None, None, {"hidden": True})
     sheet.protect("", PROTECTION_OPTIONS)
 
 
@@ -84,7 +94,7 @@ def _write_header(sheet: Worksheet, book: WorkbookWriter) -> None:
         Text("Unit price"),
         Text("One-off, net"),
         Text("Per year, net"),
-        Text("VAT %"),
+        BillColumn.VAT.title,
         Text("Change in total"),
     )
     numeric_columns = (
@@ -92,14 +102,14 @@ def _write_header(sheet: Worksheet, book: WorkbookWriter) -> None:
         BillColumn.LIST_PRICE,
         BillColumn.DISCOUNT,
         BillColumn.UNIT_PRICE,
-        _OPTION_ONCE,
-        _OPTION_YEAR,
-        _OPTION_VAT,
+        BillColumn.ONCE,
+        BillColumn.YEAR,
+        BillColumn.VAT,
         _OPTION_CHANGE,
     )
     book.write_header_row(sheet, BILL_HEADER_ROW, [book.render(title) for title in titles], numeric_columns)
-    for bill_column in (BillColumn.PART_NUMBER, BillColumn.EAN, BillColumn.LOCATION):
-        book.write_text(sheet, BILL_HEADER_ROW, bill_column, book.render(bill_column.title), book.header_format())
+    for column in (BillColumn.PART_NUMBER, BillColumn.EAN, BillColumn.LOCATION):
+        book.write_text(sheet, BILL_HEADER_ROW, column, book.render(column.title), book.header_format())
 
 
 def _write_extras(sheet: Worksheet, book: WorkbookWriter, extras: Sequence[OfferChoice], row: int) -> int:
@@ -111,8 +121,8 @@ def _write_extras(sheet: Worksheet, book: WorkbookWriter, extras: Sequence[Offer
     amount_format = book.cell_format(align="right", text_wrap=True)
     for extra_row, extra in enumerate(extras, start=row + 1):
         book.write_text(sheet, extra_row, BillColumn.DESCRIPTION, f"{extra.title}: {extra.note}")
-        book.write_text(sheet, extra_row, _OPTION_ONCE, extra.once, amount_format)
-        book.write_text(sheet, extra_row, _OPTION_YEAR, extra.per_year, amount_format)
+        book.write_text(sheet, extra_row, BillColumn.ONCE, extra.once, amount_format)
+        book.write_text(sheet, extra_row, BillColumn.YEAR, extra.per_year, amount_format)
     return row + len(extras)
 
 
@@ -120,8 +130,8 @@ def _write_change(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: 
     """Write the change in the term total if an option or alternative is ordered."""
     if line.difference_net is None:
         return
-    option_column, bill_column = _AMOUNT_COLUMNS[line.per == "year"]
-    amount, rate = cell_ref(row, option_column), cell_ref(row, _OPTION_VAT)
+    column = amount_column(line)
+    amount, rate = cell_ref(row, column), cell_ref(row, BillColumn.VAT)
     base = next((other for other in book.source.offer.lines if other.position == line.base), None)
     same_terms = base is None or (
         base.counted and (base.group, base.vat_percent, base.per) == (line.group, line.vat_percent, line.per)
@@ -131,17 +141,17 @@ def _write_change(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: 
         return
     if base is not None:
         amount, rate = (
-            f"({amount}-{bill_refs.line_cell(base.position, bill_column)})",
+            f"({amount}-{bill_refs.line_cell(base.position, column)})",
             bill_refs.line_cell(base.position, BillColumn.VAT) or "",
         )
     change = _discounted_formula(
-        bill_refs, "", bill_column, rate, _discounted_formula(bill_refs, line.group, bill_column, rate, amount)
+        bill_refs, "", column, rate, _discounted_formula(bill_refs, line.group, column, rate, amount)
     )
     term_factor = f"*{bill_refs.years}" if line.per == "year" else ""
     book.write_formula(sheet, row, _OPTION_CHANGE, f"={change}{term_factor}", line.difference_net)
 
 
-def _discounted_formula(bill_refs: BillReferences, group: str, column: int, rate: str, amount: str) -> str:
+def _discounted_formula(bill_refs: BillReferences, group: str, column: BillColumn, rate: str, amount: str) -> str:
     """Return the formula for an added amount net of the group or offer discount, rounded as on the bill."""
     percent = bill_refs.discount_ranges[group].percent
     if percent is None:
@@ -154,9 +164,7 @@ def _total_with_options_label(years: int | Decimal) -> Text:
     return Text("Total over {years:year|years} with all optional items, net", years=years)
 
 
-def _option_sum_formula(
-    bill_refs: BillReferences, lines: Sequence[OfferLine], option_column: int, bill_column: int
-) -> str:
+def _option_sum_formula(bill_refs: BillReferences, lines: Sequence[OfferLine], column: BillColumn) -> str:
     """Return the formula for all options after discounts, rounded by VAT rate and group as on the bill."""
     rows = {BILL_HEADER_ROW + 1 + number: line for number, line in enumerate(lines)}
     first_rows = {
@@ -164,19 +172,15 @@ def _option_sum_formula(
     }
 
     def group_sum(group: str, rate: str) -> str:
-        group_rows = [row for row, line in rows.items() if line.group == group]
-        sums, rates = (
-            f"{cell_ref(group_rows[0], column, True, True)}:{cell_ref(group_rows[-1], column, True, True)}"
-            for column in (option_column, _OPTION_VAT)
-        )
-        return _discounted_formula(bill_refs, group, bill_column, rate, f"SUMIFS({sums},{rates},{rate})")
+        amount = SummedRows(min(rows), max(rows), group).sum_formula(column, rate)
+        return _discounted_formula(bill_refs, group, column, rate, amount)
 
     sums = []
     for percent in sorted({percent for percent, _ in first_rows}):
         groups = {group: row for (group_percent, group), row in first_rows.items() if group_percent == percent}
-        rate = cell_ref(min(groups.values()), _OPTION_VAT)
+        rate = cell_ref(min(groups.values()), BillColumn.VAT)
         amount = "+".join(group_sum(group, rate) for group in groups)
-        sums.append(_discounted_formula(bill_refs, "", bill_column, rate, f"({amount})"))
+        sums.append(_discounted_formula(bill_refs, "", column, rate, f"({amount})"))
     return "+".join(sums) or "0"
 
 
@@ -188,15 +192,15 @@ def _write_option_sums(
     cells = []
     titles = Text("Optional items, one-off, net"), Text("Optional items, per year, net")
     values = offer.optional_once_net, offer.optional_per_year_net
-    for text, value, (option_column, bill_column) in zip(titles, values, _AMOUNT_COLUMNS, strict=True):
+    for text, value, column in zip(titles, values, (BillColumn.ONCE, BillColumn.YEAR), strict=True):
         book.write_text(sheet, row, BillColumn.DESCRIPTION, render(text), label)
-        sum_formula = value if offer.packaged else _option_sum_formula(bill_refs, lines, option_column, bill_column)
-        book.write_formula(sheet, row, _OPTION_ONCE, f"={sum_formula}", value, bold=True)
-        cells.append(cell_ref(row, _OPTION_ONCE))
+        sum_formula = value if offer.packaged else _option_sum_formula(bill_refs, lines, column)
+        book.write_formula(sheet, row, BillColumn.ONCE, f"={sum_formula}", value, bold=True)
+        cells.append(cell_ref(row, BillColumn.ONCE))
         row += 1
     book.write_live_text(
         sheet, row, BillColumn.DESCRIPTION, _total_with_options_label, [(bill_refs.years, offer.years)], label
     )
     formula = f"={bill_refs.total}+{cells[0]}+{cells[1]}*{bill_refs.years}"
     strong = {"bold": True, "top": 1, "bg_color": PALETTE["accent-soft"]}
-    book.write_formula(sheet, row, _OPTION_ONCE, formula, offer.with_options_net, **strong)
+    book.write_formula(sheet, row, BillColumn.ONCE, formula, offer.with_options_net, **strong)

@@ -22,6 +22,7 @@ from openpyxl.utils.cell import range_boundaries
 from openpyxl.worksheet.table import Table
 from openpyxl.worksheet.worksheet import Worksheet
 
+from wizard.documents.bill_files import server_type
 from wizard.documents.offer.bill import describe_line, line_location, unit_label
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.faults import FileFault
@@ -174,6 +175,9 @@ _COLUMNS: tuple[tuple[Text, _ColumnGetter], ...] = (
     (Text("VAT"), lambda source, line: line.vat_percent),
     (Text("Reason"), lambda source, line: source.formatter.render(line.because)),
     (Text("Location"), line_location),
+    (Text("Server type"), server_type),
+    (Text("Number of servers"), lambda source, line: None if line.server is None else line.server.count),
+    (Text("Quantity per server"), lambda source, line: line.per_server),
 )
 """The table's columns by heading, which may be in English or in the document's language."""
 _LEGACY_HEADINGS = {"position": Text("Item"), "because": Text("Reason"), "weil": Text("Reason")}

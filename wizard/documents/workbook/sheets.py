@@ -12,14 +12,14 @@ from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import group_title
 from wizard.documents.offer.existing_servers import describe_existing_verdict
 from wizard.documents.offer.price import indicative_price_notes, licence_notes, validity_notes
-from wizard.documents.offer.source import STALE_MARK
 from wizard.documents.offer.titles import format_contact
 from wizard.documents.workbook.bill import BillReferences, gross_total_label, net_total_label
 from wizard.documents.workbook.bill_columns import BillColumn
+from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, Worksheet
 from wizard.model.names import LEVEL_LABELS, TOPOLOGY_LABELS, VERDICT_LABELS
 from wizard.model.offer import Offer
-from wizard.model.text import Text
+from wizard.model.text import TAX, Text
 
 
 def write_summary_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences) -> None:
@@ -41,6 +41,7 @@ def write_summary_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
         (Text("Prices"), " ".join(indicative_price_notes(source))),
         *((Text("Licences"), note) for note in licence_notes(source)),
     )
+    write_changed_servers_warning(sheet, book, 1, 0)
     row = 2
     for label, value in facts:
         book.write_text(
@@ -113,7 +114,7 @@ def _yearly_discount_label(percent: Decimal, vat: Decimal | None = None) -> Text
 
 
 def _with_vat_rate(text: Text, vat: Decimal | None) -> Text:
-    return text if vat is None else Text("{text} (VAT {vat:number} %)", text=text, vat=vat)
+    return text if vat is None else Text("{text} ({tax} {vat:number} %)", text=text, tax=TAX, vat=vat)
 
 
 def _write_grand_totals(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, row: int) -> int:
@@ -124,9 +125,10 @@ def _write_grand_totals(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
         (Text("One-off, net"), bill_refs.once, offer.once_net, {"top": 1}),
         (Text("Per year, net"), bill_refs.per_year, offer.per_year_net, {}),
         (net_total_label, bill_refs.total, offer.total_net, strong),
-        (Text("VAT"), bill_refs.vat, offer.vat.vat, {}),
-        (gross_total_label, bill_refs.gross, offer.vat.gross, strong),
     ]
+    if offer.states_tax:
+        sums.append((Text("{tax:title}", tax=TAX), bill_refs.vat, offer.vat.vat, {}))
+        sums.append((gross_total_label, bill_refs.gross, offer.vat.gross, strong))
     for label, cell, value, style in sums:
         label_format = book.cell_format(**style, indent=1, align="left")
         if isinstance(label, Text):
@@ -209,9 +211,9 @@ def write_prices_sheet(book: WorkbookWriter) -> None:
     internal = source.is_internal
     sheet = book.add_sheet(Text("Price sources") if internal else Text("Price dates"), (12, 56, 18, 24, 18, 50, 12))
     rows: list[tuple[Cell | date, ...]] = []
-    for line in (line for group in source.offer.groups for line in group.lines if line.quoted):
+    for line in (line for line in source.offer.lines if line.quoted):
         kind = render(Text("estimated")) if line.price_estimated else render(Text("quoted or listed"))
-        kind += f" {STALE_MARK}" if line.price_stale else ""
+        kind = render(Text("{kind}, expired", kind=kind)) if line.price_stale else kind
         cells = (line.position, render(line.text), line.price_date, line.price_valid_until, kind)
         rows.append((*cells, line.price_source, line.price_confidence) if internal else cells)
     titles = [Text("Item"), Text("Part"), Text("Price date"), Text("Valid until"), Text("Price type")]

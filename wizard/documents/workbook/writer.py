@@ -43,9 +43,10 @@ _PROTECTION_OPTIONS = {"format_columns": True, "format_rows": True, "sort": True
 _UNWRITABLE_CHARACTERS = re.compile("[\x00-\x08\x0b-\x1f\ud800-\udfff]")
 _MAX_CELL_LENGTH = 32_000
 """A cell holds 32,767 characters."""
-_A4, _MAX_FOOTER_NUMBER_LENGTH = 9, 40
+_PAPER_CODES = {"letter": 1, "a4": 9}
+_MAX_FOOTER_NUMBER_LENGTH = 40
 _MAX_ROW_LINES = 12
-_PLACEHOLDER_NUMBER = 987_654_321
+PLACEHOLDER_NUMBER = 987_654_321
 """Placeholder used to locate a number in a translated sentence."""
 
 
@@ -98,14 +99,14 @@ class WorkbookWriter:
         return self.cell_format(text_wrap=True, indent=1, align="left")
 
     def add_sheet(self, title: Text, widths: Sequence[float]) -> Worksheet:
-        """Add a sheet: A4 landscape, one page wide, title in the first row."""
+        """Add a sheet: landscape, one page wide, title in the first row."""
         self.progress.advance()  # The previous sheet is finished.
         name = self.render(title)
         sheet = self.file.add_worksheet(name[:31])
         for column, width in enumerate(widths):
             sheet.set_column(column, column, width, self.wrapped_format)
         sheet.set_landscape()
-        sheet.set_paper(_A4)
+        sheet.set_paper(_PAPER_CODES[self.source.offer.paper_size])
         sheet.fit_to_pages(1, 0)
         sheet.set_margins(left=0.4, right=0.4, top=0.7, bottom=0.7)
         sheet.hide_gridlines(2)
@@ -212,7 +213,7 @@ class WorkbookWriter:
         ``build_text`` builds the sentence from its numbers; ``linked_cells`` has each number's cell and current value.
         """
         language = self.source.formatter.language
-        placeholders = [_PLACEHOLDER_NUMBER + number for number in range(len(linked_cells))]
+        placeholders = [PLACEHOLDER_NUMBER + number for number in range(len(linked_cells))]
         rest, parts = self.render(build_text(*placeholders)), []
         decimal_mark = language.number(Decimal("0.5"))[1]
         for (cell, _), placeholder in zip(linked_cells, placeholders, strict=True):
@@ -224,6 +225,12 @@ class WorkbookWriter:
         formula = f"=CONCATENATE({','.join([*parts, _string_literal(rest)])})"
         current_text = self.render(build_text(*(value for _, value in linked_cells)))
         sheet.write_formula(row, column, formula, style or self.wrapped_format, current_text)
+
+    def write_warning(self, sheet: Worksheet, row: int, column: int, condition: str, warning: Text) -> None:
+        """Write a warning that appears once ``condition``, which is false in the file as written, becomes true."""
+        # A space, because XlsxWriter stores an empty result as a number without a value.
+        formula = f'=IF({condition},{_string_literal(self.render(warning))}," ")'
+        sheet.write_formula(row, column, formula, self.cell_format(bold=True, font_color=PALETTE["red"]), " ")
 
     def write_calculated(
         self,

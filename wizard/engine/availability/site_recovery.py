@@ -107,15 +107,19 @@ def check_site_targets(recovery: Recovery, context: Context) -> Iterator[Finding
     rpo, rto = context.answers.site_rpo_minutes, context.answers.site_rto_minutes
     level = Level.WARNING if recovery.site_rto_minutes is None else Level.BLOCKER
     if rpo is not None and (recovery.site_rpo_minutes is None or recovery.site_rpo_minutes > rpo):
+        key = "standby.intervals_lost/exceeded"
         text = Text("The loss of a site may cost at most {asked:minutes} of data; here it costs up to {lost:minutes}.")
         if recovery.site_rpo_minutes is None:
+            key = "standby.intervals_lost/no-copy"
             text = Text("The loss of a site may cost at most {asked:minutes} of data; no off-site copy ensures this.")
-        yield context.finding(level, "standby.intervals_lost", text.filled(asked=rpo, lost=recovery.site_rpo_minutes))
+        yield context.finding(level, key, text.filled(asked=rpo, lost=recovery.site_rpo_minutes))
     if rto is not None and (recovery.site_rto_minutes is None or recovery.site_rto_minutes > rto):
+        key = "standby.decision_minutes/exceeded"
         text = Text("VMs must run within {asked:minutes} after the loss of a site; here it takes {time:minutes}.")
         if recovery.site_rto_minutes is None:
+            key = "standby.decision_minutes/no-standby"
             text = Text("VMs must run within {asked:minutes} after the loss of a site; this needs a standby site.")
-        yield context.finding(level, "standby.decision_minutes", text.filled(asked=rto, time=recovery.site_rto_minutes))
+        yield context.finding(level, key, text.filled(asked=rto, time=recovery.site_rto_minutes))
 
 
 def missed_site_requirements(recovery: Recovery, context: Context) -> tuple[Text, ...]:

@@ -75,19 +75,17 @@ def evaluate_copy_rule(plan: BackupPlan, keeps_up: bool, context: Context, ledge
         rules.whole("backup.offline_copies"),
         (),
     )
-    return replace(result, missing=tuple(text for _, text in copy_rule_violations(result)))
+    return replace(result, missing=tuple(warning.text for warning in _copy_rule_warnings(result, context)))
 
 
 def check_copy_rule(rule: CopyRule, central: bool, context: Context) -> Iterator[Finding]:
     """Yield one warning for all unmet parts of the copy rule. A ``central`` server is off site for the branches."""
     site = context.answers.headquarters.name
     causes = tuple(
-        context.finding(
-            Level.WARNING,
-            rule_id,
-            Text("{sites}: {text}", sites=site, text=text) if central and rule_id == "backup.offsite_copies" else text,
-        )
-        for rule_id, text in copy_rule_violations(rule)
+        replace(cause, text=Text("{sites}: {text}", sites=site, text=cause.text))
+        if central and cause.rule == "backup.offsite_copies"
+        else cause
+        for cause in _copy_rule_warnings(rule, context)
     )
     if len(causes) <= 1:
         yield from causes
@@ -106,48 +104,41 @@ def check_copy_rule(rule: CopyRule, central: bool, context: Context) -> Iterator
     yield replace(causes[0], text=text, combined=causes)
 
 
-def copy_rule_violations(rule: CopyRule) -> Iterator[tuple[str, Text]]:
-    """Yield the rule id and message for each unmet part of the copy rule."""
+def _copy_rule_warnings(rule: CopyRule, context: Context) -> Iterator[Finding]:
+    """Yield a warning for each unmet part of the copy rule."""
     if rule.copies < rule.copies_wanted:
-        yield (
-            "backup.copies",
-            Text(
-                "Copies of the data: {n} of {wanted} (3-2-1 rule). A second server off site, tape or removable disks "
-                "would add one.",
-                n=rule.copies,
-                wanted=rule.copies_wanted,
-            ),
+        text = Text(
+            "Copies of the data: {n} of {wanted} (3-2-1 rule). A second server off site, tape or removable disks "
+            "would add one.",
+            n=rule.copies,
+            wanted=rule.copies_wanted,
         )
+        yield context.finding(Level.WARNING, "backup.copies/too-few", text)
     if len(rule.media) < rule.media_wanted:
-        yield (
-            "backup.media_kinds",
-            Text(
-                "Media types: {n} of {wanted} (3-2-1 rule). Tape, removable disks or an object store would add one.",
-                n=len(rule.media),
-                wanted=rule.media_wanted,
-            ),
+        text = Text(
+            "Media types: {n} of {wanted} (3-2-1 rule). Tape, removable disks or an object store would add one.",
+            n=len(rule.media),
+            wanted=rule.media_wanted,
         )
+        yield context.finding(Level.WARNING, "backup.media_kinds", text)
     if rule.offsite < rule.offsite_wanted:
-        portable_media = {"tape", "removable"} & set(rule.media)
-        yield (
-            "backup.offsite_copies",
-            Text(
+        key = "backup.offsite_copies/too-few"
+        text = Text(
+            "Off-site copies: {n} of {wanted} (3-2-1 rule). A fire at the backup location would destroy both the "
+            "backups and the data there."
+        )
+        if {"tape", "removable"} & set(rule.media):
+            key = "backup.offsite_copies/media-on-site"
+            text = Text(
                 "Off-site copies: {n} of {wanted} (3-2-1 rule). Take the ejected media off site, and decide who is "
                 "responsible."
-                if portable_media
-                else "Off-site copies: {n} of {wanted} (3-2-1 rule). A fire at the backup location would destroy "
-                "both the backups and the data there.",
-                n=rule.offsite,
-                wanted=rule.offsite_wanted,
-            ),
-        )
+            )
+        yield context.finding(Level.WARNING, key, text.filled(n=rule.offsite, wanted=rule.offsite_wanted))
     if rule.offline < rule.offline_wanted:
-        yield (
-            "backup.offline_copies",
-            Text(
-                "Copies out of an attacker’s reach: {n} of {wanted}. Eject tapes, unmount disks, or have a server "
-                "with separate credentials pull the copies.",
-                n=rule.offline,
-                wanted=rule.offline_wanted,
-            ),
+        text = Text(
+            "Copies out of an attacker’s reach: {n} of {wanted}. Eject tapes, unmount disks, or have a server with "
+            "separate credentials pull the copies.",
+            n=rule.offline,
+            wanted=rule.offline_wanted,
         )
+        yield context.finding(Level.WARNING, "backup.offline_copies", text)

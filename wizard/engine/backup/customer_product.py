@@ -23,7 +23,7 @@ def check_backup_product(context: Context) -> Iterator[Finding]:
         yield context.finding(Level.ADVICE, "backup.product", text)
     if backup.tape or backup.removable or backup.s3 or backup.offsite != "none":
         text = Text("The requested backup copies are not included: {product} must make them.", product=backup.product)
-        yield context.finding(Level.WARNING, "backup.product", text)
+        yield context.finding(Level.WARNING, "backup.product/copies", text)
     if "veeam" in backup.product.casefold():
         yield from _check_veeam(context)
 
@@ -49,4 +49,4 @@ def _check_veeam(context: Context) -> Iterator[Finding]:
         text = Text(
             "Veeam does not back up containers: plan another backup for {n:container|containers}.", n=containers
         )
-        yield context.finding(Level.WARNING, "backup.product", text)
+        yield context.finding(Level.WARNING, "backup.product/containers", text)

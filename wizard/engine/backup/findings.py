@@ -81,7 +81,7 @@ def _check_durations(design: BackupDesign, nodes: int, context: Context) -> Iter
             "A daily backup takes {hours:hour|hours}: it does not finish before the next one starts.",
             hours=ceil_exact(Fraction(design.backup_window_minutes, MINUTES_PER_HOUR)),
         )
-        yield context.finding(Level.WARNING, "recovery.backup_interval_minutes", text)
+        yield context.finding(Level.WARNING, "recovery.backup_interval_minutes/too-slow", text)
     if streams is not None and nodes > streams:
         text = Text(
             "{nodes:node|nodes} can back up at the same time, but the server is sized for {streams:stream|streams}: "
@@ -139,7 +139,7 @@ def _check_offsite_copy(plan: BackupPlan, design: BackupDesign, context: Context
             "choose a second backup server for the off-site copy."
         )
         yield context.omission(
-            "backup.offsite_copies", text, Text("Backup copy at a provider; a second server replaces it")
+            "backup.offsite_copies/no-provider", text, Text("Backup copy at a provider; a second server replaces it")
         )
     if copy.mode != "object":
         yield _sync_roles_finding(plan, copy, context)
@@ -192,7 +192,7 @@ def _check_offsite_link(copy: OffsiteCopy, context: Context) -> Iterator[Finding
             hours=copy.window_hours,
             seed=copy.seed_bytes,
         )
-        yield context.finding(Level.WARNING, "offsite.link_share", text)
+        yield context.finding(Level.WARNING, "offsite.link_share/unknown", text)
     elif copy.mbps_stated < copy.mbps_needed:
         text = Text(
             "The daily copy needs {needed} Mbit/s for {hours:hour|hours} a day; the link provides only {stated} "
@@ -201,7 +201,7 @@ def _check_offsite_link(copy: OffsiteCopy, context: Context) -> Iterator[Finding
             hours=copy.window_hours,
             stated=copy.mbps_stated,
         )
-        yield context.finding(Level.WARNING, "offsite.link_share", text)
+        yield context.finding(Level.WARNING, "offsite.link_share/too-slow", text)
     if copy.mbps_everything > copy.mbps_needed:
         text = Text(
             "Where the links from all sites converge, {mbps} Mbit/s is required for {hours:hour|hours} a day.",
@@ -252,7 +252,7 @@ def _check_tape_available(plan: BackupPlan, context: Context) -> Iterator[Findin
             "Tape was requested but is not included. It needs an external tape drive, matching cartridges and a SAS "
             "adapter from the catalogue."
         )
-        yield context.omission("tape.fill", text, Text("Backup to tape"))
+        yield context.omission("tape.fill/not-included", text, Text("Backup to tape"))
 
 
 def _check_tape_operation(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
@@ -272,7 +272,7 @@ def _check_tape_operation(plan: BackupPlan, design: BackupDesign, context: Conte
             "A tape set has {n:cartridge|cartridges}, more than the device has slots: they must be changed manually.",
             n=tape.per_set,
         )
-        yield context.finding(Level.WARNING, "tape.fill", text)
+        yield context.finding(Level.WARNING, "tape.fill/manual-change", text)
     if tape.job_hours > rules("tape.window_hours"):
         text = Text(
             "A tape set takes {hours:hour|hours} to write, more than the planned {window}.",
@@ -338,7 +338,7 @@ def _check_encryption_keys(design: BackupDesign, context: Context) -> Iterator[F
             "restored."
         )
         yield context.finding(Level.WARNING, "backup.key_copies", text)
-        text = Text("For encrypted backups the server checks only the CRC-32, not the SHA-256: test restores.")
+        text = Text("The backup server cannot fully verify encrypted backups, so test restores regularly.")
         yield context.finding(Level.WARNING, "backup.key_checks", text)
     if design.domains > 1:
         text = Text(
@@ -358,11 +358,11 @@ def check_missing_backup(cluster: ResolvedCluster, context: Context) -> Iterator
         return
     if not context.answers.backup_wanted:
         text = Text("No backup is planned: neither replicas nor HA can replace one.")
-        yield context.finding(Level.WARNING, "recovery.backup_interval_minutes", text)
+        yield context.finding(Level.WARNING, "recovery.backup_interval_minutes/no-backup", text)
         backup = context.answers.backup
         if backup.tape or backup.removable or backup.s3 or context.answers.offsite != "none":
             text = Text("The project specifies backup copies but no backups, so neither is planned.")
-            yield context.finding(Level.WARNING, "backup.copies", text)
+            yield context.finding(Level.WARNING, "backup.copies/without-backup", text)
         return
     if context.answers.backup.own_network and cluster.backup is not None and cluster.backup.remote:
         text = Text("Backups go over the link to headquarters, so there is no backup network.")
@@ -371,5 +371,5 @@ def check_missing_backup(cluster: ResolvedCluster, context: Context) -> Iterator
         # Running servers usually have a backup already.
         level = Level.ADVICE if any(group.server for group, _ in cluster.groups) else Level.WARNING
         yield context.finding(
-            level, "backup.copies", Text("No backup server is included: the VMs still need a backup.")
+            level, "backup.copies/no-server", Text("No backup server is included: the VMs still need a backup.")
         )

@@ -86,7 +86,7 @@ def _shape_on_existing_switches(context: Context) -> Shape:
         gbps=rules.whole("backup.gbps"),
         fabric=Fabric.LAN,
         dedicated=False,
-        redundancy=Text("bond to the existing switches; active-backup unless they act as one LACP partner"),
+        redundancy="lan-bond",
         rationale=Text("Backups and restores of all VMs."),
     )
     return Shape(Topology.SINGLE_ZFS, 1, 1, 0, StorageKind.ZFS, 1, (need,))

@@ -19,7 +19,7 @@ from wizard.engine.network.switching import PortClass
 from wizard.engine.storage.pool_capacity import pool_usable_bytes, replicable_node_bytes
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location
 from wizard.engine.topologies.spec import StorageKind
-from wizard.model.bought import ConfigurationPath, PartSource
+from wizard.model.bought import UNNAMED_SERVER, ConfigurationPath, PartSource, ServerRole, ServerType
 from wizard.model.catalogue import Part
 from wizard.model.configuration import Configuration, unowned
 from wizard.model.location import MAIN_SITE
@@ -38,8 +38,8 @@ class _Owner(NamedTuple):
     places: Mapping[ConfigurationPath, int]
     """The number of machines at each path where it occurs."""
     location: str | None
-    installed_in: tuple[Text, ...] = ()
-    """Its machines, if the customer has them."""
+    server: ServerType | None = None
+    """The machines that the components are or go into."""
 
     def child(self, model: object, *path: str) -> _Owner:
         return self._replace(model=model, places={(*place, *path): n for place, n in self.places.items()})
@@ -62,16 +62,19 @@ class _Owner(NamedTuple):
                         per,
                         tuple(PartSource((*path, field), n, component.count) for path, n in self.places.items()),
                         location=self.location or MAIN_SITE,
-                        installed_in=self.installed_in if per == "once" else (),
+                        server=self.server if per == "once" else None,
                     )
 
 
-def _machine_owner(machine: NodeGroup, places: Mapping[ConfigurationPath, int], location: str | None) -> _Owner:
-    if not machine.owned:
-        return _Owner(machine, places, location)
+def _machine_owner(
+    machine: NodeGroup, places: Mapping[ConfigurationPath, int], location: str | None, role: ServerRole, index: int = 0
+) -> _Owner:
     name = machine.server.name if machine.server else short_part_name(machine.chassis.part) if machine.chassis else ""
-    text = Text("{n} × {name:part}", name=name) if name else Text("{n:server|servers}")
-    return _Owner(machine, places, location, (text.filled(n=sum(places.values())),))
+    return _Owner(machine, places, location, _server_type(role, sum(places.values()), name, machine.owned, index))
+
+
+def _server_type(role: ServerRole, count: int, name: str | None, is_existing: bool, index: int = 0) -> ServerType:
+    return ServerType(role, count, Text("{name:part}", name=name) if name else UNNAMED_SERVER, is_existing, index)
 
 
 _CLUSTER = ("clusters", 0)
@@ -87,13 +90,19 @@ def cluster_items(cluster: ResolvedCluster, context: Context) -> list[BillItem]:
     items: list[BillItem] = []
     rooms = cluster_site_names(cluster, context)
     root = _Owner(hardware, {_CLUSTER: 1}, rooms[0])
-    owners = [(kind, nodes) for kind in cluster.kinds for nodes in _owners_of(kind.group, hardware.groups, rooms)]
+    owners = [
+        (kind, nodes)
+        for number, kind in enumerate(cluster.kinds)
+        for nodes in _owners_of(kind.group, hardware.groups, rooms, number)
+    ]
     for kind, nodes in owners:
         parts = _added_items(nodes) if kind.group.owned else _new_node_items(cluster, kind, nodes, usable, context)
         cards = nodes.items("nodes", ["cards"], partial(_card_purpose, kind.group))
         items += _mark_included((*parts, *cards), nodes)
     if hardware.array is not None:
-        items += _array_items(root.child(hardware.array, "array"), usable)
+        chassis = hardware.array.chassis
+        system = _server_type("storage", 1, short_part_name(chassis.part), chassis.owned)
+        items += _array_items(root.child(hardware.array, "array")._replace(server=system), usable)
     items += _network_items(cluster, root, rooms, context)
     for _, nodes in owners:
         purpose = Text("One key per node, for {n:socket|sockets}", n=nodes.model.sockets or ASSUMED_SOCKETS)
@@ -103,9 +112,8 @@ def cluster_items(cluster: ResolvedCluster, context: Context) -> list[BillItem]:
         if cluster.shape.far_tie_breaker:
             purpose = Text("Machine at the third location, outside the cluster: QDevice and Ceph monitor, no VMs")
         places: dict[ConfigurationPath, int] = {(*_CLUSTER, "tie_breaker"): hardware.tie_breaker.count}
-        items += _machine_items(
-            "quorum", _machine_owner(hardware.tie_breaker, places, witness_location(context)), purpose
-        )
+        witness = _machine_owner(hardware.tie_breaker, places, witness_location(context), "tie-breaker")
+        items += _machine_items("quorum", witness, purpose)
     return items
 
 
@@ -124,7 +132,9 @@ def _mark_included(items: Iterable[BillItem], nodes: _Owner) -> Iterator[BillIte
             yield replace(item, quantity=item.quantity - covered, sources=())
 
 
-def _owners_of(merged: NodeGroup, groups: Sequence[NodeGroup], rooms: Sequence[str | None]) -> Iterator[_Owner]:
+def _owners_of(
+    merged: NodeGroup, groups: Sequence[NodeGroup], rooms: Sequence[str | None], number: int
+) -> Iterator[_Owner]:
     """Yield a kind of node in each room, with the groups that it was merged from."""
     for room in rooms:
         places: dict[ConfigurationPath, int] = {
@@ -134,7 +144,7 @@ def _owners_of(merged: NodeGroup, groups: Sequence[NodeGroup], rooms: Sequence[s
             if group is merged or group.changed(site=merged.site, count=merged.count) == merged
         }
         if places:
-            yield _machine_owner(merged, places, room)
+            yield _machine_owner(merged, places, room, "compute", number)
 
 
 def _stored_bytes(cluster: ResolvedCluster, pool: ClusterPool, context: Context) -> int:
@@ -280,7 +290,9 @@ def auxiliary_items(configuration: Configuration, plan: BackupPlan | None, conte
     """Yield the items of the QDevice host, the backup servers, hosted backup and backup media."""
     purpose = Text("Extra vote (QDevice) outside the cluster; no existing machine was specified")
     if configuration.quorum_host is not None or configuration.quorum_cable is not None:
-        root = _Owner(configuration, {(): 1}, qdevice_location(configuration, context))
+        host = configuration.quorum_host
+        server = None if host is None else _server_type("qdevice", host.count, short_part_name(host.part), host.owned)
+        root = _Owner(configuration, {(): 1}, qdevice_location(configuration, context), server)
         yield from root.items("quorum", ["quorum_host", "quorum_cable"], purpose)
     if (backup := configuration.backup) is None or plan is None or plan.server is None:
         return
@@ -294,7 +306,8 @@ def auxiliary_items(configuration: Configuration, plan: BackupPlan | None, conte
             servers, path = hardware.servers, _BACKUP_SERVERS
             if index and hardware.offsite is not None:
                 servers, path = hardware.offsite.servers, _OFFSITE_SERVERS
-            owner = _machine_owner(servers, {path: machines[index, is_added]}, backup_location(index, context))
+            places = {path: machines[index, is_added]}
+            owner = _machine_owner(servers, places, backup_location(index, context), "backup", int(is_added))
             yield from _machine_items("backup", owner, purpose)
         if total := backup.added_servers if is_added else backup.servers.count:
             holders = _Owner(hardware, {("backup",): total // backup.equal_locations}, backup_location(0, context))

@@ -7,32 +7,34 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
+from wizard.engine.bill.estimates import server_estimates
 from wizard.engine.bill_item import BillItem
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies.site_pairs import witness_location
 from wizard.model.assessment import BillLine
+from wizard.model.bought import ServerType
 from wizard.model.catalogue import NO_PRICE
 from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING
 from wizard.model.configuration import ClusterConfiguration, Configuration
 from wizard.model.location import MAIN_SITE
 from wizard.model.money import ZERO, to_cents
-from wizard.model.names import join_texts
 from wizard.model.node_group import NodeGroup
-from wizard.model.shares import numbered_key, share_key
+from wizard.model.shares import numbered_key, server_share_key, share_key
 from wizard.model.text import Text
 
 BILL_GROUP_ORDER = ("nodes", "network", "quorum", "backup", "subscriptions", KEPT_HEADING, LICENCE_HEADING)
-"""Bill headings in order; a position number starts with the number of its heading."""
+"""Bill headings in order."""
 _LineId = tuple[str, str, str, Text]
 """Heading, part, period and purpose."""
+_Section = tuple[str | None, str]
+"""A location, or else a heading."""
 
 
 def build_bill(items: Iterable[BillItem], context: Context, locations: Sequence[str] = ()) -> tuple[BillLine, ...]:
     """Number and price the items of a design.
 
-    Items with the same part and purpose are merged into one line, which has a share for each location. A position
-    number consists of the heading number and the line number, in steps of ten. A line's net price is quantity times
-    unit price, rounded to the cent.
+    Items with the same part and purpose are merged into one line, which has a share for each location and server type.
+    A line's net price is quantity times unit price, rounded to the cent.
 
     Parameters
     ----------
@@ -46,42 +48,63 @@ def build_bill(items: Iterable[BillItem], context: Context, locations: Sequence[
     """
     order = {name: number for number, name in enumerate(locations)}
     keyed = sorted(
-        _merge_items(items, by_location=bool(locations)), key=lambda pair: order.get(pair[1].location or "", len(order))
+        _merge_items(items, by_location=bool(locations)),
+        key=lambda pair: (BILL_GROUP_ORDER.index(pair[1].group), order.get(pair[1].location or "", len(order))),
     )
-    lines = []
-    for group_number, group in enumerate(BILL_GROUP_ORDER, start=1):
-        members = (pair for pair in keyed if pair[1].group == group)
-        for line_number, (key, item) in enumerate(members, start=1):
-            lines.append(_build_line(f"{group_number:02}.{line_number:03}0", key, item, context))
-    return tuple(lines)
+    places = [item.location if locations else None for _, item in keyed]
+    positions = _positions([(place, item.group) for place, (_, item) in zip(places, keyed, strict=True)])
+    return tuple(
+        _build_line(position, key, item, place, context)
+        for position, place, (key, item) in zip(positions, places, keyed, strict=True)
+    )
+
+
+def _positions(places: Sequence[tuple[str | None, str]]) -> Iterator[str]:
+    """Yield a position number for each location and heading: that of its section, then steps of ten."""
+    sections = [(location, heading if location is None else "") for location, heading in places]
+    ordered = sorted(dict.fromkeys(sections), key=lambda section: section[0] is None)
+    numbers, seen = {section: number for number, section in enumerate(ordered, start=1)}, Counter[_Section]()
+    for section in sections:
+        seen[section] += 1
+        yield f"{numbers[section]:02}.{seen[section]:03}0"
+
+
+def renumber_lines(lines: Sequence[BillLine]) -> tuple[BillLine, ...]:
+    """Return the lines with the position numbers of their order: a section for each location, then for each heading."""
+    positions = _positions([(line.location, line.group) for line in lines])
+    return tuple(
+        line if line.position == position else replace(line, position=position)
+        for line, position in zip(lines, positions, strict=True)
+    )
 
 
 def _merge_items(items: Iterable[BillItem], *, by_location: bool) -> Iterator[tuple[str, BillItem]]:
-    """Yield the merged items, with their keys if they have a location. Keys are numbered before the bill is sorted."""
-    shares: dict[tuple[_LineId, str | None], BillItem] = {}
-    share_counts = Counter[_LineId]()
-    for item in (item for item in items if not item.is_included):
+    """Yield the merged items, with keys unless these follow from the order. Keys are numbered before sorting."""
+    shares: dict[tuple[_LineId, str | None, ServerType | None], BillItem] = {}
+    servers: dict[_LineId, dict[str | None, list[ServerType | None]]] = {}
+    for item in (item for item in items if item.quantity and not item.is_included):
         line: _LineId = (item.group, item.part.id, item.per, item.purpose)
-        previous = shares.get(share := (line, item.location if by_location else None))
-        if previous is not None:
-            item = replace(
-                item,
-                quantity=previous.quantity + item.quantity,
-                sources=previous.sources + item.sources,
-                installed_in=previous.installed_in + item.installed_in,
-            )
-        share_counts[line] += previous is None and item.quantity > 0
-        if item.quantity:
-            shares[share] = item
+        location = item.location if by_location else None
+        if (previous := shares.get(share := (line, location, item.server))) is None:
+            servers.setdefault(line, {}).setdefault(location, []).append(item.server)
+        else:
+            item = replace(item, quantity=previous.quantity + item.quantity, sources=previous.sources + item.sources)
+        shares[share] = item
+    if not by_location and len(shares) == len(servers):
+        yield from (("", item) for item in shares.values())
+        return
     seen, keys = Counter[str](), dict[_LineId, str]()
-    for line in +share_counts if by_location else ():
+    for line in servers:
         seen[name := f"{line[0]}/{line[1]}"] += 1
         keys[line] = numbered_key(name, seen[name])
-    for (line, location), item in shares.items():
-        yield (share_key(keys[line], location) if share_counts[line] > 1 else keys.get(line, "")), item
+    for (line, location, server), item in shares.items():
+        if len(types := servers[line][location]) > 1:
+            yield server_share_key(keys[line], location, types.index(server) + 1), item
+        else:
+            yield share_key(keys[line], location if len(servers[line]) > 1 else None), item
 
 
-def _build_line(position: str, key: str, item: BillItem, context: Context) -> BillLine:
+def _build_line(position: str, key: str, item: BillItem, location: str | None, context: Context) -> BillLine:
     """Return an item at its catalogue price; a part that the catalogue does not list is priced on request."""
     part = item.part
     listed = part if item.text and part.price is not NO_PRICE else context.catalogue.parts.get(part.id)
@@ -111,21 +134,22 @@ def _build_line(position: str, key: str, item: BillItem, context: Context) -> Bi
         article=part.article,
         sources=item.sources,
         key=key,
-        location=item.location if key else None,
+        location=location,
         location_count=item.location_count,
-        is_upgrade=item.is_upgrade or bool(item.installed_in),
+        is_upgrade=item.server is not None and item.server.is_existing,
+        server=item.server,
+        estimates=server_estimates(part, context.rules) if item.server else (),
     )
 
 
 def _describe_purpose(item: BillItem) -> Text:
-    if not item.installed_in:
+    if item.server is None or item.names_server or not item.server.is_existing:
         return item.purpose
-    servers = join_texts(dict.fromkeys(item.installed_in))
-    return Text("{purpose}; goes into the existing {servers}", purpose=item.purpose, servers=servers)
+    return Text("{purpose}; goes into the existing {servers}", purpose=item.purpose, servers=item.server.label)
 
 
 def retained_server_lines(configuration: Configuration, context: Context, *, by_location: bool) -> Iterator[BillLine]:
-    """Yield an unpriced line for each group of existing servers that remains in use."""
+    """Yield an unpriced, unnumbered line for each group of existing servers that remains in use."""
     branches = {site.name: site.count for site in context.answers.sites}
     servers = [
         (group.server, group.count, _group_location(group, cluster, context), branches.get(cluster.site or "", 1))
@@ -136,7 +160,7 @@ def retained_server_lines(configuration: Configuration, context: Context, *, by_
     for number, (server, count, location, sites) in enumerate(servers, start=1):
         name = server.name or Text("Server")
         yield BillLine(
-            position=f"{BILL_GROUP_ORDER.index(KEPT_HEADING) + 1:02}.{number:03}0",
+            position="",
             part=f"kept-{number}",
             text=Text("{name}, {n:core|cores}, {size:size}", name=name, n=server.cores, size=server.memory),
             quantity=count * sites,

@@ -6,14 +6,17 @@ reveals a purchase price. A price entered manually for one bill line affects onl
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 
+from wizard.engine.bill.estimates import with_estimate_lines
+from wizard.engine.bill.lines import renumber_lines
 from wizard.engine.choice.catalogue_cache import CatalogueCache
 from wizard.engine.demand.ledger import Ledger, build_calculation
 from wizard.model.assessment import BillLine, Design, DesignPrice, JudgedTopology, SiteDesign
+from wizard.model.bought import ESTIMATE_PREFIX, ServerEstimate
 from wizard.model.calculation import Calculation, FormulaInputs, with_provenance
 from wizard.model.catalogue import Catalogue, Part, Price
 from wizard.model.commercial import LICENCE_HEADING, OfferTerms, SizedEdit
@@ -25,6 +28,7 @@ from wizard.model.shares import line_keys
 from wizard.model.text import Text
 from wizard.model.windows_licensing import WindowsLicensing
 
+_NO_TERMS = OfferTerms()
 _BILL_GROUP_BY_PART_LIST = {
     "switches": "network",
     "cables": "network",
@@ -161,7 +165,8 @@ class OfferPrices:
     catalogue: Catalogue | None = None
     """The source of the prices; if None, the catalogue prices recorded in the bills are used."""
     apply_edits: bool = True
-    """Whether manual price edits of individual lines apply."""
+    """Whether manual edits of individual lines apply. Without them, the prices are those that designs are compared at,
+    which include the estimates for servers in every mode, so that a change of mode keeps the design."""
 
     @property
     def offer_currency(self) -> str:
@@ -188,21 +193,32 @@ class OfferPrices:
 
     def reprice_design(self, design: Design) -> Design:
         """Return a design at these prices, with updated totals and calculations."""
-        stored = line_edits(design.bill, self.terms) if self.apply_edits else {}
-        return self._reprice(design, [stored.get(key, NO_EDIT) for key in line_keys(design.bill)])
+        bill = self._with_estimates(design.bill, self._edits_of(design.bill))
+        stored = self._edits_of(bill)
+        return self._reprice(design, bill, [stored.get(key, NO_EDIT) for key in line_keys(bill)])
 
-    def _reprice(self, design: Design, edits: Sequence[SizedEdit]) -> Design:
-        """Return a design at these prices, given the edit of each line of its bill."""
-        edited = list(zip(design.bill, edits, strict=True))
+    def _edits_of(self, bill: Sequence[BillLine]) -> dict[str, SizedEdit]:
+        return line_edits(bill, self.terms) if self.apply_edits else {}
+
+    def _with_estimates(self, bill: tuple[BillLine, ...], edits: Mapping[str, SizedEdit]) -> tuple[BillLine, ...]:
+        """Return a bill with the estimates that these terms need; a sent one stays as it is."""
+        if not any(line.estimates or line.is_estimate for line in bill) or any(line.as_sent for line in bill):
+            return bill
+        lines = [line for line in bill if not line.is_estimate]
+        if not self.apply_edits:
+            return renumber_lines(with_estimate_lines(lines, _NO_TERMS, {}))
+        is_budgetary = self.terms.mode == "indication"
+        return renumber_lines(with_estimate_lines(lines, self.terms, edits) if is_budgetary else lines)
+
+    def _reprice(self, design: Design, bill: Sequence[BillLine], edits: Sequence[SizedEdit]) -> Design:
+        """Return a design with a bill at these prices, given the edit of each line."""
+        edited = list(zip(bill, edits, strict=True))
         lines = tuple(self._reprice_line(line, edit, design.price.currency) for line, edit in edited)
-        if (
-            all(new is old for new, old in zip(lines, design.bill, strict=True))
-            and self.offer_currency == design.price.currency
-        ):
+        if lines == design.bill and self.offer_currency == design.price.currency:
             return design
         sites = tuple(
-            replace(site, design=self._reprice(site.design, site_edits))
-            for site, site_edits in zip(design.per_site, _edits_by_site(design.per_site, edited), strict=True)
+            replace(site, design=self._reprice(site.design, *site_bill))
+            for site, site_bill in zip(design.per_site, _site_bills(design, edited), strict=True)
         )
         return with_bill(self._with_unbilled_repriced(design), lines, self.offer_currency, sites)
 
@@ -251,19 +267,50 @@ class OfferPrices:
             purchase_net=purchase,
             catalogue_net=None if net == unit_net else net,
             at_cost=at_cost,
+            estimates=line.estimates if currency == self.offer_currency else self._convert_estimates(line),
             on_request=line.on_request and not unit_net,
         )
 
+    def _convert_estimates(self, line: BillLine) -> tuple[ServerEstimate, ...]:
+        return tuple(replace(estimate, net=self.convert(estimate.net) or ZERO) for estimate in line.estimates)
 
-def _edits_by_site(
-    sites: Sequence[SiteDesign], fleet_lines: Sequence[tuple[BillLine, SizedEdit]]
-) -> Iterator[list[SizedEdit]]:
-    """Yield for each site of a fleet the edits of its own lines: those of the fleet's lines for the same parts."""
+
+def _site_bills(
+    fleet: Design, fleet_lines: Sequence[tuple[BillLine, SizedEdit]]
+) -> Iterator[tuple[tuple[BillLine, ...], list[SizedEdit]]]:
+    """Yield the bill of each site with its edits. Both estimates and edits are those of the fleet's same parts."""
+    if not fleet.per_site:
+        return
     edits = {
         (line.part, source.path): edit for line, edit in fleet_lines if edit is not NO_EDIT for source in line.sources
     }
-    for index, site in enumerate(sites):
-        yield [
-            edits.get((line.part, ("clusters", index, *line.sources[0].path[2:])), NO_EDIT) if line.sources else NO_EDIT
-            for line in site.design.bill
-        ]
+    estimates = {
+        (line.part, line.location, line.server): (line, edit) for line, edit in fleet_lines if line.is_estimate
+    }
+    by_server = {
+        (line.part, source.path): estimates[place]
+        for line, _ in fleet_lines
+        if line.estimates and (place := (ESTIMATE_PREFIX + line.part, line.location, line.server)) in estimates
+        for source in line.sources
+    }
+    for index, site in enumerate(fleet.per_site):
+        lines: list[tuple[BillLine, SizedEdit]] = []
+        added = []
+        for line in (line for line in site.design.bill if not line.is_estimate):
+            source = (line.part, ("clusters", index, *line.sources[0].path[2:]) if line.sources else ())
+            lines.append((line, edits.get(source, NO_EDIT)))
+            if source in by_server:
+                estimate, edit = by_server[source]
+                estimate = replace(estimate, quantity=line.quantity, net=to_cents(line.quantity * estimate.unit_net))
+                added.append((replace(estimate, location=line.location, location_count=1, server=line.server), edit))
+        lines += added
+        yield renumber_lines([line for line, _ in lines]), [edit for _, edit in lines]
+
+
+def without_estimates(design: Design) -> Design:
+    """Return a design that has no estimates for its servers, and gets none when it is priced again."""
+    if not any(line.estimates or line.is_estimate for line in design.bill):
+        return design
+    bill = [replace(line, estimates=()) if line.estimates else line for line in design.bill if not line.is_estimate]
+    sites = tuple(replace(site, design=without_estimates(site.design)) for site in design.per_site)
+    return with_bill(design, renumber_lines(bill), design.price.currency, sites)

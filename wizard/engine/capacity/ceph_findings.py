@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from wizard.engine.capacity.ceph_report import CephFigures
+from wizard.engine.demand.context import build_finding
 from wizard.model.assessment import Finding, Level
 from wizard.model.layout import ErasurePool, ReplicatedPool
 from wizard.model.rulebook import Rulebook
@@ -22,7 +23,7 @@ def check_ceph_layout(figures: CephFigures, rules: Rulebook) -> tuple[Finding, .
         *_check_osd_sizes(figures, rules),
     ]
     order = list(Level)
-    findings = (Finding(level, rule, text, rules[rule].source) for level, rule, text in raw_findings)
+    findings = (build_finding(level, key, text, rules) for level, key, text in raw_findings)
     return tuple(sorted(findings, key=lambda finding: order.index(finding.level)))
 
 
@@ -151,7 +152,7 @@ def _check_balance(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding
         if len(set(totals)) > 1:
             yield (
                 Level.WARNING,
-                "ceph.balance.unequal",
+                "ceph.balance.unequal/sites",
                 Text(
                     "Unequal sites, {least:size} and {most:size}: the smaller one limits the capacity, and its "
                     "OSDs fill unevenly",
@@ -169,7 +170,7 @@ def _check_unusable_space(figures: CephFigures) -> Iterator[RawFinding]:
     if unused:
         yield (
             Level.WARNING,
-            "ceph.balance.unequal",
+            "ceph.balance.unequal/unusable",
             Text(
                 "{unused:size} can never be used: a host stores one replica of each block, at most {cap:size}",
                 unused=unused,

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 
 from wizard.engine.capacity.zfs_layouts import Vdev
+from wizard.engine.demand.context import build_finding
 from wizard.engine.demand.formula import Formula
 from wizard.model.assessment import Finding, Level
 from wizard.model.calculation import Calculation, record_calculation
@@ -72,7 +73,7 @@ def describe_limit(figures: ZfsFigures, rules: Rulebook) -> Text:
 
 def check_zfs_layout(figures: ZfsFigures, rules: Rulebook) -> tuple[Finding, ...]:
     """Return the findings for the layout."""
-    return tuple(Finding(level, rule, text, rules[rule].source) for level, rule, text in _check_vdev(figures, rules))
+    return tuple(build_finding(level, key, text, rules) for level, key, text in _check_vdev(figures, rules))
 
 
 def _check_vdev(figures: ZfsFigures, rules: Rulebook) -> Iterator[tuple[Level, str, Text]]:

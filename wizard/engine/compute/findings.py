@@ -42,20 +42,20 @@ def check_guest_mobility(cluster: ResolvedCluster, context: Context) -> Iterator
             "Passthrough devices are not included in the sizing: check slots, lanes, space and power in the node that "
             "will host them."
         )
-        yield context.finding(Level.WARNING, "cluster.local_resources", text)
+        yield context.finding(Level.WARNING, "cluster.local_resources/passthrough", text)
     if without_ha := [name for guest in node_bound if not guest.ha for name in guest.names]:
         text = Text(
             "Tied to their node, with no live migration and no restart elsewhere if it fails: {names}.",
             names=abbreviate_vm_names(without_ha),
         )
-        yield context.finding(Level.WARNING, "cluster.local_resources", text)
+        yield context.finding(Level.WARNING, "cluster.local_resources/without-ha", text)
     if with_ha := [name for guest in node_bound if guest.ha for name in guest.names]:
         text = Text(
             "No live migration; HA restarts them only if every node has the same device, mapped under the same name: "
             "{names}.",
             names=abbreviate_vm_names(with_ha),
         )
-        yield context.finding(Level.WARNING, "cluster.local_resources", text)
+        yield context.finding(Level.WARNING, "cluster.local_resources/with-ha", text)
     yield from _check_anti_affinity(cluster, context)
     yield from _check_memory_after_failure(cluster, context)
 
@@ -94,7 +94,7 @@ def _check_usage_sizing(context: Context) -> Iterator[Finding]:
             "VMs. With their current allocation, the nodes may be too small.",
             sized=usage.memory_bytes,
         )
-        yield context.finding(Level.WARNING, "default.reserve_percent", text)
+        yield context.finding(Level.WARNING, "default.reserve_percent/memory", text)
     if not usage.covers_peaks(context.rules):
         text = Text(
             "VMs are sized by usage, {period}. This may miss peak days: measure for {least:day|days} before ordering.",
@@ -138,4 +138,4 @@ def _check_memory_after_failure(cluster: ResolvedCluster, context: Context) -> I
             left=remaining,
             all=context.demand.required_memory_bytes,
         )
-        yield context.finding(Level.WARNING, "default.node_failures", text)
+        yield context.finding(Level.WARNING, "default.node_failures/memory-without-ha", text)

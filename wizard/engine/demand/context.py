@@ -41,19 +41,28 @@ class Context:
         """Build a reason for excluding a topology, with the source of the violated rule."""
         return Reason(rule_id, text, self.rules[rule_id].source)
 
-    def finding(self, level: Level, rule_id: str, text: Text) -> Finding:
-        """Build a finding with the source of its rule."""
-        return Finding(level, rule_id, text, self.rules[rule_id].source)
+    def finding(self, level: Level, key: str, text: Text) -> Finding:
+        """Build a finding; see :func:`build_finding`."""
+        return build_finding(level, key, text, self.rules)
 
-    def seller_warning(self, rule_id: str, text: Text, exclusion: Text | None = None) -> Finding:
+    def seller_warning(self, key: str, text: Text, exclusion: Text | None = None) -> Finding:
         """Build a warning for the seller; the customer sees only its ``exclusion``, under “Not included”."""
-        source = self.rules[rule_id].source
-        return Finding(Level.WARNING, rule_id, text, source, seller_only=True, exclusion=exclusion)
+        return replace(self.finding(Level.WARNING, key, text), seller_only=True, exclusion=exclusion)
 
-    def omission(self, rule_id: str, text: Text, exclusion: Text | None = None) -> Finding:
+    def omission(self, key: str, text: Text, exclusion: Text | None = None) -> Finding:
         """Build a warning that something requested is missing; with an ``exclusion``, it is for the seller."""
-        finding = Finding(Level.WARNING, rule_id, text, self.rules[rule_id].source, omits_request=True)
-        return replace(finding, seller_only=exclusion is not None, exclusion=exclusion)
+        finding = self.finding(Level.WARNING, key, text)
+        return replace(finding, seller_only=exclusion is not None, exclusion=exclusion, omits_request=True)
+
+
+def build_finding(level: Level, key: str, text: Text, rules: Rulebook) -> Finding:
+    """Build a finding with the source of its rule.
+
+    ``key`` is the rule's id, or ``id/name`` if the rule has several warnings. Projects store the keys of accepted
+    warnings, so a key never changes.
+    """
+    rule_id = key.partition("/")[0]
+    return Finding(level, rule_id, text, rules[rule_id].source, key=key)
 
 
 def build_context(answers: Answers, catalogue: Catalogue, ledger: Ledger, on: date) -> Context:

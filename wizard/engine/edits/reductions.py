@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import count
 
+from wizard.engine.bill.lines import BILL_GROUP_ORDER, renumber_lines
 from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.demand.context import Context
 from wizard.engine.edits.quantity import is_server_line, set_quantity
@@ -14,12 +15,12 @@ from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.violations.assembly import ASSEMBLY_RULE
 from wizard.model.assessment import Assessment, BillLine, Design, Finding, Level
 from wizard.model.bought import PartSource
-from wizard.model.commercial import OfferTerms
+from wizard.model.commercial import KEPT_HEADING, OfferTerms
 from wizard.model.configuration import Configuration
 from wizard.model.money import to_cents
 from wizard.model.names import join_texts
 from wizard.model.selling import NO_EDIT, line_edits, sold_quantities
-from wizard.model.shares import line_keys, numbered_key, share_key, shares_by_base
+from wizard.model.shares import base_key, is_server_share, line_keys, numbered_key, share_key, shares_by_base
 from wizard.model.text import Text
 
 _LEADING_FIELDS = ("chassis", "device", "cpus", "drives", "switches", "quorum_host")
@@ -110,11 +111,25 @@ def evaluate_with_keys(configuration: Configuration, original: Design, context: 
     originals = dict(zip(line_keys(original.bill), original.bill, strict=True))
     shares = _shares_by_key(design.bill, shares_by_base(original.bill))
     lines = [_merge_shares(key, shares.get(key, []), originals.get(key)) for key in {**originals, **shares}]
-    headings = list(dict.fromkeys(line.group for line in sorted(lines, key=lambda line: line.position)))
+    # A line that is no longer installed stays with its machines, whose number may have changed.
+    servers = {_server_place(line): line.server for line in lines if line.quantity}
+    lines = [line if line.quantity else replace(line, server=servers.get(_server_place(line))) for line in lines]
     names = dict.fromkeys(location.name for location in (*original.locations, *design.locations) if location.name)
     order = {name: number for number, name in enumerate(names)}
-    lines.sort(key=lambda line: (headings.index(line.group), order.get(line.location or "", len(order))))
-    return replace(design, bill=tuple(renumber_lines(lines)))
+    blocks = {place: number for number, place in enumerate(dict.fromkeys(map(_server_place, lines)))}
+    lines.sort(
+        key=lambda line: (
+            line.group == KEPT_HEADING,
+            BILL_GROUP_ORDER.index(line.group),
+            order.get(line.location or "", len(order)),
+            blocks[_server_place(line)],
+        )
+    )
+    return replace(design, bill=renumber_lines(lines))
+
+
+def _server_place(line: BillLine) -> tuple[object, ...]:
+    return line.group, line.location, line.server and (line.server.role, line.server.index)
 
 
 def _shares_by_key(bill: Sequence[BillLine], originals: dict[str, dict[str, BillLine]]) -> dict[str, list[BillLine]]:
@@ -137,18 +152,25 @@ def _shares_by_key(bill: Sequence[BillLine], originals: dict[str, dict[str, Bill
                 by_base.setdefault(known.get((line.part, source.path), unused), []).append(source)
             taken.update(by_base)
             for base, sources in by_base.items():
-                key = _key_at(line.location, base, originals.get(base, {}), is_shared=len(lines) > 1)
+                key = _key_at(line, base, originals.get(base, {}), is_shared=len(lines) > 1)
                 quantity = sum(source.machines * source.count for source in sources) if sources else line.quantity
                 shares.setdefault(key, []).append(replace(line, quantity=quantity, sources=tuple(sources)))
     return shares
 
 
-def _key_at(location: str | None, base: str, originals: dict[str, BillLine], *, is_shared: bool) -> str:
-    """Return the key of a line at a location. A design with only one location left continues the first share."""
-    for key, line in originals.items():
-        if None in (location, line.location) or line.location == location:
-            return key
-    return share_key(base, location) if originals or is_shared else base
+def _key_at(line: BillLine, base: str, originals: dict[str, BillLine], *, is_shared: bool) -> str:
+    """Return the key of a share. A design with only one location or server type left continues the first share."""
+    paths = {source.path for source in line.sources}
+    local = {
+        key: any(source.path in paths for source in other.sources)
+        for key, other in originals.items()
+        if None in (line.location, other.location) or line.location == other.location
+    }
+    if local:
+        return max(local, key=local.__getitem__)
+    if is_server_share(line.key):
+        return base + line.key.removeprefix(base_key(line.key))
+    return share_key(base, line.location) if originals or is_shared else base
 
 
 def _merge_shares(key: str, shares: Sequence[BillLine], original: BillLine | None) -> BillLine:
@@ -165,13 +187,6 @@ def _merge_shares(key: str, shares: Sequence[BillLine], original: BillLine | Non
         if len(purposes) > 1
         else next(iter(purposes), Text("Not part of the design")),
         sources=tuple(source for share in shares for source in share.sources),
+        server=line.server if all(share.server == line.server for share in shares) else None,
         sized_quantity=None if original is None else original.sized_quantity or original.quantity,
     )
-
-
-def renumber_lines(lines: Sequence[BillLine]) -> Iterator[BillLine]:
-    """Yield the lines with the position numbers of their order within each heading."""
-    numbers: dict[str, int] = {}
-    for line in lines:
-        numbers[line.group] = number = numbers.get(line.group, 0) + 1
-        yield replace(line, position=f"{line.position[:2]}.{number:03}0")

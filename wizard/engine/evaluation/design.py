@@ -13,7 +13,7 @@ from wizard.engine.backup.findings import check_backup
 from wizard.engine.backup.plan import BackupPlan, restore_source
 from wizard.engine.bill.companion_products import check_companion_products, companion_items
 from wizard.engine.bill.items import auxiliary_items, cluster_items
-from wizard.engine.bill.lines import build_bill, retained_server_lines
+from wizard.engine.bill.lines import build_bill, renumber_lines, retained_server_lines
 from wizard.engine.bill.power import estimate_power
 from wizard.engine.bill.pricing import total_bill, total_licences
 from wizard.engine.bill.unbilled import assumed_support_share, assumed_switch_items
@@ -34,7 +34,7 @@ from wizard.engine.evaluation.node_sets import auxiliary_node_sets, cluster_node
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.runway import backup_runway, resource_runways
 from wizard.engine.licences.items import PlannedLicences, plan_licences, record_cluster_licences
-from wizard.engine.network.cabling import describe_redundancy
+from wizard.engine.network.cabling import redundancy_scheme
 from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
 from wizard.engine.network.links import diagram_links
 from wizard.engine.network.patching import CablingTable, auxiliary_cable_runs, cluster_cable_runs, number_runs
@@ -42,6 +42,7 @@ from wizard.engine.network.port_findings import check_cable_runs, check_existing
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
 from wizard.engine.storage.figures import build_storage_figures, build_storage_system, drive_groups
 from wizard.engine.storage.performance import restore_write_rate
+from wizard.engine.topologies.networks import REDUNDANCY_TEXTS
 from wizard.engine.topologies.quorum import calculate_quorum
 from wizard.engine.topologies.requirements import collect_reasons
 from wizard.engine.topologies.spec import NetworkNeed
@@ -159,22 +160,23 @@ def _ports_per_network(need: NetworkNeed) -> int:
 
 def _describe_networks(cluster: ResolvedCluster) -> Iterator[Network]:
     for need, kind in cluster.network.ports:
-        redundancy = describe_redundancy(need, cluster.network)
+        scheme = redundancy_scheme(need, cluster.network)
         yield Network(
             need.name,
             _ports_per_network(need),
             kind.gbps,
             need.dedicated,
-            redundancy,
+            REDUNDANCY_TEXTS[scheme],
             kind.connector or "",
             need.rationale,
             need.fallback,
+            scheme,
         )
 
 
 def as_blockers(reasons: Iterable[Reason]) -> Iterator[Finding]:
     """Yield violations as findings that prevent sending."""
-    return (Finding(Level.BLOCKER, reason.rule, reason.text, reason.source) for reason in reasons)
+    return (Finding(Level.BLOCKER, reason.rule, reason.text, reason.source, key=reason.rule) for reason in reasons)
 
 
 def build_backup_only_design(configuration: Configuration, backup: BackupPlan | None, context: Context) -> Design:
@@ -196,7 +198,9 @@ def build_backup_only_design(configuration: Configuration, backup: BackupPlan | 
         text = Text("Separate networks are not included: specify the existing servers, which need ports for them.")
         figures = figures._replace(
             findings=(
-                context.omission("existing.free_pcie_slots", text, Text("Separate backup and management networks")),
+                context.omission(
+                    "existing.free_pcie_slots/servers-unknown", text, Text("Separate backup and management networks")
+                ),
             )
         )
     backup_design = build_backup_design(backup, context, ledger, backup_link_gbps({}, context)) if backup else None
@@ -327,7 +331,7 @@ def complete_design(
         missed_requirements=missed_site_requirements(recovery, context),
         power=equipment.power,
         price=total_bill(lines, currency, answers.subscription_years, ledger),
-        bill=(*lines, *kept),
+        bill=renumber_lines((*lines, *kept)),
         findings=sort_by_severity(findings),
         calculations=tuple(ledger.calculations),
         links=diagram_links(

@@ -216,7 +216,8 @@ def _site_items(per_site: Sequence[SiteDesign], configuration: Configuration) ->
                 ),
                 location=line.location or site.site,
                 location_count=count,
-                is_upgrade=line.is_upgrade,
+                server=line.server and replace(line.server, count=line.server.count * count),
+                names_server=line.is_upgrade,
             )
             yield item
             for row in item.part.contents if isinstance(item.part, ConfiguredPlatform) else ():

@@ -29,7 +29,8 @@ def check_pins(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
         for nodes in new if new or pin.scope == "purchase" else hardware.groups:
             values = list(pin.read(PinnedHardware(hardware, nodes, gbps)))
             if values and not any(pin.allows(asked, value) for value in values):
-                yield context.finding(Level.WARNING, PIN_RULE, _describe_miss(name, asked, values[0], cluster, context))
+                text = _describe_miss(name, asked, values[0], cluster, context)
+                yield context.finding(Level.WARNING, f"{PIN_RULE}/{name}", text)
 
 
 def _describe_miss(name: str, asked: object, value: object, cluster: ResolvedCluster, context: Context) -> Text:

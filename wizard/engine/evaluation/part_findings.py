@@ -33,14 +33,14 @@ def _check_catalogue_gaps(chassis: Platform, cpus: Cpus, context: Context) -> It
             platform=platform,
             watts=cpus.part.tdp_watts,
         )
-        yield context.seller_warning("choice.parts_checked", text)
+        yield context.seller_warning("choice.parts_checked/cooling", text)
     if cpus.count < chassis.sockets and chassis.pcie_slots_one_cpu is None:
         text = Text(
             "The catalogue does not specify which slots in {platform} work with one processor: check that the cards "
             "can be fitted.",
             platform=platform,
         )
-        yield context.seller_warning("choice.parts_checked", text)
+        yield context.seller_warning("choice.parts_checked/slots", text)
 
 
 def check_memory_population(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -56,7 +56,7 @@ def check_memory_population(cluster: ResolvedCluster, context: Context) -> Itera
                 n=modules,
                 channels=channels * group.cpus.count,
             )
-            yield context.finding(Level.WARNING, "host.module_step", text)
+            yield context.finding(Level.WARNING, "host.module_step/population", text)
 
 
 def check_power_supplies(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -155,4 +155,4 @@ def check_core_performance(cluster: ResolvedCluster, context: Context) -> Iterat
                 "compare their throughput.",
                 cpu=group.cpu_name,
             )
-            yield context.seller_warning("choice.parts_checked", text)
+            yield context.seller_warning("choice.parts_checked/core-performance", text)

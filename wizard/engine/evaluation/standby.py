@@ -166,14 +166,16 @@ def _check_standby(
             text = Text(
                 "The bandwidth from {site} to the other site is unknown; replication needs {needed:number} Mbit/s."
             )
-            yield context.finding(Level.WARNING, "replication.link_share", text.filled(**values))
+            yield context.finding(Level.WARNING, "replication.link_share/unknown", text.filled(**values))
         elif total > link.mbps_stated:
             text = Text(
                 "Replication and the off-site backup together need {total:number} Mbit/s; the line from {site} has "
                 "{stated:number}. Limit the backup’s rate, or the replicas fall behind."
             )
             yield context.finding(
-                Level.WARNING, "replication.link_share", text.filled(total=total, stated=link.mbps_stated, **values)
+                Level.WARNING,
+                "replication.link_share/too-slow",
+                text.filled(total=total, stated=link.mbps_stated, **values),
             )
         if link.mbps_stated is not None and link.first_copy_hours > context.rules("offsite.seed_days") * HOURS_PER_DAY:
             text = Text(

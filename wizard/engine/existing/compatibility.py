@@ -143,7 +143,7 @@ def _check_age(servers: Sequence[Server], hardware: Hardware, context: Context) 
             age=max(age for _, age in old),
             most=max_age,
         )
-        yield context.finding(Level.WARNING, "meeting.age_years", text)
+        yield context.finding(Level.WARNING, "meeting.age_years/age", text)
 
 
 def _check_support(servers: Sequence[Server], context: Context) -> Iterator[Finding]:
@@ -152,7 +152,7 @@ def _check_support(servers: Sequence[Server], context: Context) -> Iterator[Find
         names = _join_server_names(server for server in servers if server.support_until == day)
         if day < today:
             text = Text("{names}: support ended on {day}. Renew it or stock spare parts.", names=names, day=day)
-            yield context.finding(Level.WARNING, "meeting.age_years", text)
+            yield context.finding(Level.WARNING, "meeting.age_years/support-ended", text)
         elif (day.year - context.answers.years, day.month, day.day) < (today.year, today.month, today.day):
             text = Text(
                 "{names}: support ends on {day}, within the planning period. Ask for the price of a renewal.",

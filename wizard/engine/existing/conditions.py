@@ -53,7 +53,9 @@ def _topology_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
             "The VMs are assumed to be replicated, so two replicas in the ZFS pools are counted once. Without "
             "replication, no VM survives the failure of its node, and the VMs contain up to twice as much data."
         )
-        yield VerdictCondition(Text("the VMs are replicated"), _build_warning(plan, "existing.storage", text))
+        yield VerdictCondition(
+            Text("the VMs are replicated"), _build_warning(plan, "existing.storage/replication-assumed", text)
+        )
 
 
 def _storage_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
@@ -66,7 +68,7 @@ def _storage_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
             "storage for all VMs.",
             size=context.demand.disk_bytes,
         )
-        yield VerdictCondition(_STORAGE_CLAUSE, _build_warning(plan, "existing.storage", text))
+        yield VerdictCondition(_STORAGE_CLAUSE, _build_warning(plan, "existing.storage/not-specified", text))
     if (fill := percent_to_share(plan.existing.storage_fill_percent or 0)) > context.rules("existing.fill_warning"):
         text = Text("The fullest storage is currently {fill:percent} full.", fill=fill)
         yield VerdictCondition(_STORAGE_CLAUSE, _build_warning(plan, "existing.fill_warning", text))
@@ -75,7 +77,7 @@ def _storage_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     elif context.demand.iops and shape.storage is not StorageKind.CEPH and shape.array is None:
         text = Text("It is not known whether the storage delivers {n} IOPS: measure it.")
         yield VerdictCondition(
-            _STORAGE_CLAUSE, _build_warning(plan, "existing.storage", text.filled(n=context.demand.iops))
+            _STORAGE_CLAUSE, _build_warning(plan, "existing.storage/iops-unknown", text.filled(n=context.demand.iops))
         )
     system = plan.cluster.external
     if system is not None and system.redundant is None and context.answers.ha:
@@ -88,23 +90,26 @@ def datastore_condition(plan: ExtensionPlan) -> VerdictCondition:
     kinds = ("shared", "local") if plan.cluster.shape.nodes == 1 else ("shared",)
     size = sum(datastore.capacity for datastore in datastores if datastore.kind in kinds)
     if not size:
+        key = "existing.storage/local-datastores"
         clause, size = Text("{size:size} of storage is provided", size=needed), sum(one.capacity for one in datastores)
         text = Text(
             "The VMs need {needed:size}. Today’s datastores of {size:size} are on the hosts’ own drives and cannot be "
             "taken over as they are: enter these drives to plan Ceph or ZFS on them."
         )
     elif size < needed:
+        key = "existing.storage/datastores-too-small"
         clause = Text("the storage grows by {size:size}", size=needed - size)
         text = Text(
             "The VMs need {needed:size}, but today’s datastores hold {size:size}. More storage is not included."
         )
     else:
+        key = "existing.storage/datastores-kept"
         clause = Text("today’s storage is kept")
         text = Text(
             "The VMs need {needed:size}, and today’s datastores hold {size:size}. Check that Proxmox VE can use this "
             "storage, and that it has room for the migration."
         )
-    return VerdictCondition(clause, _build_warning(plan, "existing.storage", text.filled(needed=needed, size=size)))
+    return VerdictCondition(clause, _build_warning(plan, key, text.filled(needed=needed, size=size)))
 
 
 def _drive_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
@@ -114,10 +119,10 @@ def _drive_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     clause = Text("the drives are as assumed")
     if any(drive.assumed for drive in drives):
         text = Text("The drives are unknown: each local storage is assumed to be a two-drive mirror.")
-        yield VerdictCondition(clause, _build_warning(plan, "existing.storage", text))
+        yield VerdictCondition(clause, _build_warning(plan, "existing.storage/drives-unknown", text))
     if any(drive.kind is None for drive in drives):
         text = Text("Drives of unspecified type are counted as flash.")
-        yield VerdictCondition(clause, _build_warning(plan, "existing.storage", text))
+        yield VerdictCondition(clause, _build_warning(plan, "existing.storage/drive-type-unknown", text))
     for pool in (pool for group in plan.kept if group.server for pool in group.pools):
         is_unchanged_mirror = pool.layout == "mirror" and all(drives.owned for drives in pool.drives)
         if is_unchanged_mirror and pool.medium == "disk" and plan.cluster.shape.storage is StorageKind.ZFS:
@@ -135,12 +140,15 @@ def _ceph_pool_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
         text = Text(
             "A Ceph pool has size {has} and min_size {has_least}; the verdict assumes size {size} and min_size {least}."
         ).filled(has=pool.size, has_least=pool.min_size, **planned)
+        key = "ceph.min_size/differs"
         if pool.min_size < planned["least"]:
+            key = "ceph.min_size/single-replica"
             text = Text("{pool} The pool accepts writes with a single replica, and these can be lost.", pool=text)
         elif pool.size - plan.cluster.shape.host_failures < pool.min_size:
+            key = "ceph.min_size/vms-stop"
             text = Text("{pool} In the planned failure, the VMs on this pool stop.", pool=text)
         clause = Text("the Ceph pools are set to size {size} and min_size {least}").filled(**planned)
-        yield VerdictCondition(clause, _build_warning(plan, "ceph.min_size", text))
+        yield VerdictCondition(clause, _build_warning(plan, key, text))
 
 
 def _network_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
@@ -152,7 +160,7 @@ def _network_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     if any(not server.ports for server in plan.servers):
         text = Text("The network ports are unknown: the verdict applies if each server has {links} × {gbps} Gbit/s.")
         text = text.filled(links=need.links, gbps=need.gbps)
-        yield VerdictCondition(clause, _build_warning(plan, "network.ceph_gbps_minimum", text))
+        yield VerdictCondition(clause, _build_warning(plan, "network.ceph_gbps_minimum/ports-unknown", text))
     if (
         need.fabric is Fabric.PAIR
         and plan.existing.switch_gbps is None
@@ -174,5 +182,5 @@ def _processor_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
         yield VerdictCondition(Text("the processors have no efficiency cores"))
 
 
-def _build_warning(plan: ExtensionPlan, rule: str, text: Text) -> Finding:
-    return plan.context.finding(Level.WARNING, rule, text)
+def _build_warning(plan: ExtensionPlan, key: str, text: Text) -> Finding:
+    return plan.context.finding(Level.WARNING, key, text)

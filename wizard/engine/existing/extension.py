@@ -86,7 +86,7 @@ def _replaced_servers(sized: SizedLayout, context: Context) -> Iterator[Finding]
             for finding in check_unfit(request.owned, (), context):
                 yield replace(finding, text=Text("{site}: {reason}", site=request.site, reason=finding.text))
         elif request.owned is not None and proposal.plan is None:
-            yield context.finding(Level.WARNING, "existing.nodes_beyond", text.filled(site=request.site))
+            yield context.finding(Level.WARNING, "existing.nodes_beyond/site-replaced", text.filled(site=request.site))
 
 
 def _servers(sized: SizedLayout, context: Context, *, owned: bool) -> Iterator[Server]:

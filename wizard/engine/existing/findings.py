@@ -13,7 +13,7 @@ from wizard.engine.extension.memory import DEFAULT_MEMORY_TYPE, has_supported_me
 from wizard.engine.extension.plan import SUPPORTED_UPGRADES_RULE, ExtensionPlan, has_added_memory, has_additions
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
-from wizard.model.findings import CONVERSION_WORK_MISSING
+from wizard.model.findings import CONVERSION_WORK_KEY
 from wizard.model.names import join_texts
 from wizard.model.node_group import NodeGroup
 from wizard.model.project import Existing
@@ -45,7 +45,7 @@ def check_server_assumptions(plan: ExtensionPlan) -> Iterator[Finding]:
             "a dedicated port; otherwise nodes may reboot under load."
         )
         yield context.finding(
-            Level.WARNING, "network.corosync_links", text.filled(n=fewest_ports, wanted=recommended_ports)
+            Level.WARNING, "network.corosync_links/shared-ports", text.filled(n=fewest_ports, wanted=recommended_ports)
         )
     yield from _check_drives(cluster, context)
 
@@ -54,10 +54,10 @@ def _check_drives(cluster: ResolvedCluster, context: Context) -> Iterator[Findin
     storage = cluster.shape.storage
     if context.demand.disk is None and any(pool.medium == "disk" for pool in cluster.node_pools):
         text = Text("The hard disks are not counted: no VM is marked as suitable for hard disks.")
-        yield context.finding(Level.WARNING, "existing.storage", text)
+        yield context.finding(Level.WARNING, "existing.storage/disks-not-counted", text)
     if storage is StorageKind.CEPH and any(_has_unused_disks(group) for group, _ in cluster.groups):
         text = Text("The hard disks are not used: too few servers have any for the copies of a Ceph pool.")
-        yield context.finding(Level.WARNING, "existing.storage", text)
+        yield context.finding(Level.WARNING, "existing.storage/too-few-disks", text)
     if storage in (StorageKind.CEPH, StorageKind.ZFS):
         text = Text(
             "Ceph and ZFS need drives without hardware RAID, flash with power-loss protection, and separate boot "
@@ -77,10 +77,10 @@ def check_upgrade_prerequisites(plan: ExtensionPlan) -> Iterator[Finding]:
     for kind, message in _UNKNOWN_SLOT_TEXTS.items():
         used = (used_slots(group)[kind] for group in unlisted if getattr(group.server, kind) is None)
         if (most := max(used, default=0)) > 0:
-            yield context.finding(Level.WARNING, f"existing.{kind}", message.filled(n=most))
+            yield context.finding(Level.WARNING, f"existing.{kind}/not-specified", message.filled(n=most))
     if any(group.memory and group.server is not None and group.server.memory_type is None for group in unlisted):
         text = Text("The memory type is unknown: {type} is offered.", type=DEFAULT_MEMORY_TYPE)
-        yield context.finding(Level.WARNING, "existing.free_memory_slots", text)
+        yield context.finding(Level.WARNING, "existing.free_memory_slots/type-unknown", text)
     yield from _check_fitted_memory(unlisted, context)
     if any(map(has_additions, unlisted)):
         text = Text(
@@ -114,7 +114,7 @@ def _check_fitted_memory(groups: Sequence[NodeGroup], context: Context) -> Itera
             "The memory of {n:server|servers} would mix module sizes or have a number of modules that manufacturers "
             "do not support."
         )
-        yield context.seller_warning("host.module_step", text.filled(n=unsupported))
+        yield context.seller_warning("host.module_step/upgrade", text.filled(n=unsupported))
     if replaced := sum(group.count for group, _ in upgraded if group.replaces_memory):
         text = Text("All memory modules of {n:server|servers} are replaced, so that they have one size.", n=replaced)
         yield context.finding(Level.ADVICE, "host.module_step", text)
@@ -125,9 +125,8 @@ def check_omitted_items(
 ) -> Iterator[Finding]:
     """Yield findings on what the price of an extension does not include."""
     if any(plan.needs_rebuild for plan in plans):
-        yield context.seller_warning(
-            "existing.storage", CONVERSION_WORK_MISSING, Text("Work on converting the existing servers")
-        )
+        text = Text("The bill has the parts for the conversion, but not the work: add it as a service item.")
+        yield context.seller_warning(CONVERSION_WORK_KEY, text, Text("Work on converting the existing servers"))
     if existing.servers and not subscriptions and existing.subscription is None:
         text = Text(
             "Subscriptions for the existing servers are not included. All nodes of a cluster need the same level."

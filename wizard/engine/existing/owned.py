@@ -233,4 +233,4 @@ def check_unused_servers(layout: Layout, inputs: ExistingInputs, context: Contex
             unused[server.site or ""] += server.count
     for site, count in unused.items():
         text = Text("{site} has no VMs, so {n:existing server is|existing servers are} not used.", site=site, n=count)
-        yield context.finding(Level.WARNING, "existing.nodes_beyond", text)
+        yield context.finding(Level.WARNING, "existing.nodes_beyond/unused", text)

@@ -30,7 +30,7 @@ def _check_remaining_servers(plan: ExtensionPlan) -> Finding:
     cluster, context = plan.cluster, plan.context
     if cluster.shape.nodes == 1:
         text = Text("The only server is reinstalled: its VMs are down until they are restored, unless one is lent.")
-        return context.finding(Level.WARNING, _RULE, text)
+        return context.finding(Level.WARNING, f"{_RULE}/only-server", text)
     owned = [capacity for group, capacity in cluster.groups if group.owned]
     cores = cluster.available("cores", 0) - max(capacity.cores for capacity in owned)
     memory = cluster.available("memory", 0) - max(capacity.memory_bytes for capacity in owned)
@@ -48,7 +48,7 @@ def _check_remaining_servers(plan: ExtensionPlan) -> Finding:
         text = Text(
             "{told} They are short of {what}: stop VMs or lend a server.", told=text, what=join_with_and(missing)
         )
-    return context.finding(Level.WARNING if missing else Level.ADVICE, _RULE, text)
+    return context.finding(Level.WARNING if missing else Level.ADVICE, f"{_RULE}/capacity", text)
 
 
 def _check_free_storage(plan: ExtensionPlan) -> Iterator[Finding]:
@@ -63,12 +63,12 @@ def _check_free_storage(plan: ExtensionPlan) -> Iterator[Finding]:
                 "a restore from backup.",
                 size=data,
             )
-            yield context.finding(Level.WARNING, _RULE, text)
+            yield context.finding(Level.WARNING, f"{_RULE}/erased", text)
         return
     free = max(0, system.usable - (system.other_data or 0) - (plan.existing.storage_used or data))
     if free < largest:
         text = Text("The storage has {free:size} free; copying the largest VM needs {size:size}. Plan interim storage.")
-        yield context.finding(Level.WARNING, _RULE, text.filled(free=free, size=largest))
+        yield context.finding(Level.WARNING, f"{_RULE}/free-space", text.filled(free=free, size=largest))
     elif data and system.kind not in _FILE_STORAGE:
         rounds = ceil_exact(Fraction(data, free))
         text = Text(
@@ -79,4 +79,4 @@ def _check_free_storage(plan: ExtensionPlan) -> Iterator[Finding]:
             size=data,
             n=rounds,
         )
-        yield context.finding(Level.WARNING if rounds > 1 else Level.ADVICE, _RULE, text)
+        yield context.finding(Level.WARNING if rounds > 1 else Level.ADVICE, f"{_RULE}/rounds", text)

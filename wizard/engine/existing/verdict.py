@@ -10,7 +10,7 @@ from itertools import chain
 from wizard.engine.backup.plan import plan_backup
 from wizard.engine.choice.pins import PIN_RULE
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
-from wizard.engine.demand.context import Context
+from wizard.engine.demand.context import Context, build_finding
 from wizard.engine.demand.requests import ClusterRequest, requests_of
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.evaluate import evaluate
@@ -40,7 +40,7 @@ from wizard.engine.search.propose import extension_search
 from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.capacity import capacity_violations
 from wizard.engine.violations.cluster import hardware_violations
-from wizard.model.assessment import Design, Finding, Level
+from wizard.model.assessment import Design, Level
 from wizard.model.calculation import Calculation
 from wizard.model.configuration import NO_HARDWARE, Configuration
 from wizard.model.existing import ExistingAssessment, Extension, ResourceRunway, Shortfall, has_ended
@@ -266,7 +266,7 @@ def select_extension(
         text = Text(
             "{why} No upgrade was found that fixes this for less than the cost of new servers.", why=assessment.because
         )
-        warning = Finding(Level.WARNING, "existing.nodes_beyond", text, rules["existing.nodes_beyond"].source)
+        warning = build_finding(Level.WARNING, "existing.nodes_beyond/no-upgrade", text, rules)
         return replace(
             assessment, verdict="replace", extension=None, others=(), findings=(warning, *assessment.findings)
         )

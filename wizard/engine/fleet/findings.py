@@ -55,23 +55,26 @@ def check_fleet(
 
 def _describe_failover(sites: Sequence[SiteDesign], context: Context) -> Finding:
     answers = context.answers
+    key = "fleet.failover/none"
     text = Text("There is no automatic failover between sites: if one is lost, its VMs are restored elsewhere.")
     is_missed = answers.survive_site_loss
     if any(site.design.recovery.site_loss_survived for site in sites):
+        key = "fleet.failover/rooms-only"
         text = Text(
             "VMs fail over automatically only between {rooms}. Those of any other site are restored from backup."
         )
         has_targets = answers.site_rpo_minutes is not None or answers.site_rto_minutes is not None
         is_missed = has_targets and answers.standby is None and len(sites) > 1
         if is_missed:
+            key = "fleet.failover/targets-missed"
             text = Text(
                 "The targets for the loss of a site are met only for {rooms}. For the other sites, they need a standby "
                 "site."
             )
         text = text.filled(rooms=abbreviate_names(answers.rooms))
     if answers.standby is not None:
-        text = MANUAL_FAILOVER_NOTICE
-    return context.finding(Level.WARNING if is_missed else Level.ADVICE, "fleet.failover", text)
+        key, text = "fleet.failover/manual", MANUAL_FAILOVER_NOTICE
+    return context.finding(Level.WARNING if is_missed else Level.ADVICE, key, text)
 
 
 def _check_shared_qdevice(clusters: int, context: Context) -> Finding:

@@ -75,7 +75,7 @@ def _check_assurance(required: RequiredCores, calculator: LicenceCalculator, con
             "The owned licences of Windows Server Standard are counted per VM, which needs Software Assurance for "
             "them. If they have none, license per host or do not count them."
         )
-        yield context.finding(Level.WARNING, WINDOWS_RULE, text)
+        yield context.finding(Level.WARNING, f"{WINDOWS_RULE}/assurance", text)
 
 
 def _check_price_currency(editions: Iterable[Edition], context: Context) -> Iterator[Finding]:

@@ -18,10 +18,9 @@ from wizard.engine.network.switching import (
     uses_existing_switches,
 )
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
-from wizard.model.cabling import BMC_NETWORK
+from wizard.model.cabling import BMC_NETWORK, RedundancyScheme
 from wizard.model.catalogue import Adapter, Cable, Catalogue, Connector
 from wizard.model.node_group import Cables, Cards, Connection
-from wizard.model.text import Text
 
 """Network of the remote management ports: one per mainboard, connected if there is a management switch."""
 PEER_NETWORK = "peer"
@@ -321,10 +320,7 @@ def _card_combinations(
             return
 
 
-ACTIVE_BACKUP = Text("active-backup bond across both switches: LACP across both would require MLAG")
-
-
-def describe_redundancy(need: NetworkNeed, network: ClusterNetwork) -> Text:
+def redundancy_scheme(need: NetworkNeed, network: ClusterNetwork) -> RedundancyScheme:
     """Return how a network survives a lost cable or switch, with the switches that were chosen.
 
     References
@@ -334,7 +330,7 @@ def describe_redundancy(need: NetworkNeed, network: ClusterNetwork) -> Text:
     """
     stack = network.stack_for(need.name)
     if need.fabric is Fabric.PAIR and not need.dedicated_cards and stack is not None and not stack.supports_mlag:
-        return ACTIVE_BACKUP
+        return "active-backup"
     return need.redundancy
 
 

@@ -19,7 +19,7 @@ def check_corosync_link(cluster: ResolvedCluster, context: Context) -> Iterator[
     if cluster.shape.nodes == 1:
         return
     text = Text(
-        "The second Corosync link runs over the bonded production network: set the LACP rate to fast on nodes and "
+        "The second Corosync link runs over the bonded VM network: set the LACP rate to fast on nodes and "
         "switches so that a failed port is detected within {seconds} s.",
         seconds=context.rules("network.lacp_fast_s"),
     )
@@ -61,7 +61,7 @@ def _check_storage_uplink(stack: SwitchStack, target: str, rule: str, context: C
             ports=port_gbps,
             needed=needed,
         )
-        yield context.finding(Level.WARNING, rule, text)
+        yield context.finding(Level.WARNING, f"{rule}/storage-ports", text)
 
 
 def _describe_uplinks(stack: SwitchStack, target: str, per_switch: int) -> Text:
@@ -130,4 +130,4 @@ def check_separate_networks(cluster: ResolvedCluster, context: Context) -> Itera
                 "The separate network “{network}” is not included: the nodes have no ports for it.",
                 network=NETWORK_LABELS[name],
             )
-            yield context.omission("existing.free_pcie_slots", text)
+            yield context.omission(f"existing.free_pcie_slots/no-{name}-ports", text)

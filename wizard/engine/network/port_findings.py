@@ -72,7 +72,9 @@ def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], contex
         # A new switch's SFP28 uplink also runs at the 10 Gbit/s of a fast existing network.
         too_fast = {run.network for run in runs if run.end.device == "lan" and run.gbps > existing_gbps}
         is_minor = too_fast == {UPLINK_NETWORK} and existing_gbps >= context.rules("network.production_gbps")
-        yield context.finding(Level.ADVICE if is_minor else Level.WARNING, "network.uplinks_per_switch", text)
+        yield context.finding(
+            Level.ADVICE if is_minor else Level.WARNING, "network.uplinks_per_switch/slower-network", text
+        )
     else:
         yield context.finding(Level.ADVICE, "network.uplinks_per_switch", text)
 

@@ -364,7 +364,7 @@ def _check_cluster_traffic(cluster: ResolvedCluster, figures: Traffic, context: 
         yield _evacuation_finding(cluster, figures, context)
     elif context.demand.guests:
         text = Text("All VMs are tied to their node: they are shut down during node maintenance.")
-        yield context.finding(Level.WARNING, "cluster.local_resources", text)
+        yield context.finding(Level.WARNING, "cluster.local_resources/all-vms", text)
     if cluster.shape.storage is StorageKind.CEPH and figures.rebuild_minutes is not None:
         text = Text(
             "A failed node’s replicas are rebuilt within about {minutes:minutes}.",
@@ -399,20 +399,20 @@ def _check_site_link(cluster: ResolvedCluster, figures: Traffic, context: Contex
             ports=port_gbps,
             needed=needed,
         )
-        yield context.finding(Level.WARNING, "network.uplinks_per_switch", text)
+        yield context.finding(Level.WARNING, "network.uplinks_per_switch/site-ports", text)
     if stated is None:
         text = Text(
             "The inter-site bandwidth is unknown; {needed:number} Gbit/s is required, over two paths.",
             needed=needed,
         )
-        yield context.finding(Level.WARNING, "network.ceph_gbps_minimum", text)
+        yield context.finding(Level.WARNING, "network.ceph_gbps_minimum/site-link-unknown", text)
     elif needed is not None and stated < needed:
         text = Text(
             "{stated:number} Gbit/s between the sites is not enough: {needed:number} Gbit/s is required.",
             stated=stated,
             needed=needed,
         )
-        yield context.finding(Level.WARNING, "network.ceph_gbps_minimum", text)
+        yield context.finding(Level.WARNING, "network.ceph_gbps_minimum/site-link-too-slow", text)
 
 
 def _check_switch_stacks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:

@@ -26,6 +26,7 @@ from wizard.engine.storage.pools import PoolRequest, raid_layouts, vdev_layouts
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.networks import tie_breaker_networks
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, StorageKind
+from wizard.model.bought import ESTIMATE_PREFIX
 from wizard.model.catalogue import (
     Adapter,
     Array,
@@ -76,11 +77,12 @@ def split_key(key: str) -> tuple[str, str]:
 
 
 def sold_parts(revision: Revision) -> list[tuple[str, str, int]]:
-    """Return heading, part id and quantity of each sized position; an edited one with the quantity that was sized."""
+    """Return heading, part id and quantity of each sized part; an edited one with the quantity that was sized."""
     edits = {edit.key: edit for edit in revision.asked.offer.edits}
     return [
         (*split_key(position.key), edits.get(position.key, NO_EDIT).sized_quantity or int(position.quantity))
         for position in sized_positions(revision)
+        if not split_key(position.key)[1].startswith(ESTIMATE_PREFIX)
     ]
 
 

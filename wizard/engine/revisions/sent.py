@@ -10,11 +10,11 @@ from datetime import timedelta
 from itertools import chain
 
 from wizard.engine.bill.companion_products import is_mirror_hardware
-from wizard.engine.bill.lines import build_bill
-from wizard.engine.bill.pricing import OfferPrices, with_bill
+from wizard.engine.bill.lines import BILL_GROUP_ORDER, build_bill, renumber_lines
+from wizard.engine.bill.pricing import OfferPrices, with_bill, without_estimates
 from wizard.engine.bill_item import BillItem
 from wizard.engine.demand.context import Context
-from wizard.engine.edits.reductions import apply_reductions, renumber_lines, with_sold_hardware
+from wizard.engine.edits.reductions import apply_reductions, with_sold_hardware
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.licences.items import is_purchase_calculation
 from wizard.engine.revisions.earlier_rules import (
@@ -33,10 +33,12 @@ from wizard.engine.revisions.positions import (
 )
 from wizard.engine.revisions.sent_licences import with_count_warning, with_sent_licensing
 from wizard.model.assessment import Assessment, BillLine, Design, Level
+from wizard.model.bought import ESTIMATE_PREFIX
 from wizard.model.catalogue import Cable, Catalogue
 from wizard.model.commercial import KEPT_HEADING, LICENCE_HEADING, SentPosition
 from wizard.model.configuration import NO_HARDWARE, Configuration
 from wizard.model.faults import InputFault
+from wizard.model.findings import Finding
 from wizard.model.location import at_locations
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import EXTENSION_SOLUTION
@@ -44,7 +46,7 @@ from wizard.model.project import Project, Revision
 from wizard.model.promised import LICENCE_COST_PATH, differing_figures, with_promised_figures
 from wizard.model.revisions import is_unchanged_since_sent
 from wizard.model.selling import NO_EDIT, line_edits, quantity_edits
-from wizard.model.shares import base_key, distribute_total, line_keys, merge_shares, shares_by_base
+from wizard.model.shares import base_key, can_be_share, distribute_total, line_keys, merge_shares, shares_by_base
 from wizard.model.text import Text
 from wizard.model.topology import Topology
 
@@ -81,6 +83,8 @@ def with_sent_hardware(
         design = next(proposed, None) or prices.reprice_design(evaluate(unedited, context))
         result = revision.configuration if revision.unedited_configuration and is_sold_alike else None
         design = with_count_warning(apply_reductions(design, context, prices, result), context)
+    if revision.mode == "indication" and not _has_estimates(revision):
+        design = without_estimates(design)
     if is_unchanged:
         design = as_sent(design, revision, context)
     else:
@@ -91,10 +95,17 @@ def with_sent_hardware(
     return replace(assessment, configured=design, configured_by_revision=project.configuration is None)
 
 
+def _has_estimates(revision: Revision) -> bool:
+    """Return whether a revision had estimates for its servers, even if an edit had removed them."""
+    keys = (*(position.key for position in revision.positions), *(edit.key for edit in revision.asked.offer.edits))
+    return any(split_key(key)[1].startswith(ESTIMATE_PREFIX) for key in keys)
+
+
 def _with_sent_items(design: Design, revision: Revision, context: Context, prices: OfferPrices) -> Design:
     """Return a design that sells the items of a revision, even where this version would count them differently."""
     merged = _bill_with_sent_keys(design, revision)
-    today, sent = dict(zip(line_keys(merged), merged, strict=True)), tuple(_sent_bill(merged, revision))
+    today = {key: line for key, line in zip(line_keys(merged), merged, strict=True) if not line.is_estimate}
+    sent = [line for line in _sent_bill(merged, revision) if not line.is_estimate]  # pricing adds today's
     if [(line.key, line.quantity) for line in sent] == [(key, line.quantity) for key, line in today.items()]:
         return design
     shares = {} if merged is design.bill else shares_by_base(design.bill)
@@ -210,9 +221,8 @@ def _hardware_of(parts: Iterable[tuple[str, str, int]], context: Context) -> Cou
     """Count parts by heading and id, without cables, which earlier releases counted differently."""
     counts: Counter[tuple[str, str]] = Counter()
     for heading, part, quantity in parts:
-        if heading not in (KEPT_HEADING, LICENCE_HEADING, "subscriptions") and not isinstance(
-            context.catalogue.parts.get(part), Cable
-        ):
+        is_compared = not (part.startswith(ESTIMATE_PREFIX) or isinstance(context.catalogue.parts.get(part), Cable))
+        if is_compared and heading not in (KEPT_HEADING, LICENCE_HEADING, "subscriptions"):
             counts[heading, part] += quantity
     return +counts
 
@@ -224,7 +234,9 @@ def positions_only_design(revision: Revision, context: Context) -> Design:
         "items and the total are as sent; capacity figures are not available.",
         label=revision.label,
     )
-    return replace(evaluate(NO_HARDWARE, context), findings=(context.finding(Level.WARNING, _RULE, text),))
+    return replace(
+        evaluate(NO_HARDWARE, context), findings=(context.finding(Level.WARNING, f"{_RULE}/items-only", text),)
+    )
 
 
 def as_sent(design: Design, revision: Revision, context: Context) -> Design:
@@ -250,23 +262,39 @@ def as_sent(design: Design, revision: Revision, context: Context) -> Design:
             "figures are today’s.",
             label=revision.label,
         )
-    findings = (
-        replace(finding, level=Level.WARNING) if finding.level is Level.BLOCKER else finding
-        for finding in design.findings
-    )
-    design = replace(design, findings=(context.finding(Level.WARNING, _RULE, text), *findings))
+    findings = (_as_warning(finding) if finding.level is Level.BLOCKER else finding for finding in design.findings)
+    design = replace(design, findings=(context.finding(Level.WARNING, f"{_RULE}/rated-differently", text), *findings))
     return with_promised_figures(design, revision.promised)
+
+
+def _as_warning(blocker: Finding) -> Finding:
+    """Return a blocker as a warning that no accepted warning of the same rule covers."""
+    return replace(
+        blocker, level=Level.WARNING, key=blocker.key if blocker.omits_request else f"{blocker.rule}/blocker"
+    )
 
 
 def _bill_with_sent_keys(design: Design, revision: Revision) -> tuple[BillLine, ...]:
     """Return a design's bill; for a revision that was sent without locations, with the shares merged again."""
-    if not predates_locations(revision) or all(line.location is None for line in design.bill):
+    if not predates_locations(revision) or not any(can_be_share(line.key, line.location) for line in design.bill):
         return design.bill
     sent_order = {position.key: number for number, position in enumerate(revision.positions)}
     lines = [_merged_line(list(shares.values()), design) for shares in shares_by_base(design.bill).values()]
     keyed = [replace(line, key=key) for key, line in zip(line_keys(lines), lines, strict=True)]
-    keyed.sort(key=lambda line: (line.position[:2], sent_order.get(line.key, len(sent_order))))
-    return tuple(renumber_lines(keyed))
+    keyed.sort(key=lambda line: (BILL_GROUP_ORDER.index(line.group), sent_order.get(line.key, len(sent_order))))
+    # If a line serves machines of different builds, no block of its heading would list a whole server.
+    before, after = _machines_by_heading(design.bill), _machines_by_heading(keyed)
+    in_servers = {base_key(line.key) for line in design.bill if line.server is not None}
+    mixed = {heading for heading in before if before[heading] != after[heading]}
+    mixed |= {line.group for line in keyed if line.server is None and line.key in in_servers}
+    return renumber_lines([replace(line, server=None) if line.group in mixed else line for line in keyed])
+
+
+def _machines_by_heading(bill: Iterable[BillLine]) -> Counter[str]:
+    counts = Counter[str]()
+    for heading, _, server in {(line.group, line.location, line.server) for line in bill}:
+        counts[heading] += server.count if server else 0
+    return counts
 
 
 def _merged_line(shares: Sequence[BillLine], design: Design) -> BillLine:

@@ -57,7 +57,10 @@ def with_count_warning(design: Design, context: Context) -> Design:
         "The sent count of Windows Server Standard assumes that the VMs stay evenly spread over the nodes, which HA "
         "does not enforce. “Size again” (--size-again) gives a count that holds on every node."
     )
-    return replace(design, findings=sort_by_severity((*design.findings, context.seller_warning(WINDOWS_RULE, text))))
+    return replace(
+        design,
+        findings=sort_by_severity((*design.findings, context.seller_warning(f"{WINDOWS_RULE}/sent-count", text))),
+    )
 
 
 def _windows_items(revision: Revision) -> dict[str, int]:

@@ -30,7 +30,7 @@ def check_replication(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
     text = Text("Replication is asynchronous: changes since the last run are lost on failover. Monitor the jobs.")
     yield context.finding(Level.WARNING, "replication.interval_minimum", text)
     if cluster.shape.nodes > context.rules("replication.two_nodes"):
-        text = Text("Bind each VM with a strict node affinity rule to the nodes that hold its replica.")
+        text = Text("Each VM must be restricted to the nodes that hold its replica.")
         yield context.finding(Level.WARNING, "replication.two_nodes", text)
 
 
@@ -39,14 +39,16 @@ def check_thin_disks(cluster: ResolvedCluster, context: Context) -> Iterator[Fin
     answers, array = context.answers, cluster.hardware.array
     if answers.reserve_percent is None or all(group.disk_used is None for group in answers.groups):
         return
+    key = "default.reserve_percent/thin-disks"
     text = Text("Storage is sized by used space. Thin disks can outgrow it: monitor the fill level.")
     protocol = array.chassis.part.protocol if array else cluster.external.kind if cluster.external else None
     if protocol in external.BLOCK_KINDS:
+        key = "default.reserve_percent/shared-lvm"
         text = Text(
             "Storage is sized by used space, but shared LVM reserves each disk in full. The storage system must "
             "provide thin volumes; otherwise size by allocation."
         )
-    yield context.finding(Level.WARNING, "default.reserve_percent", text)
+    yield context.finding(Level.WARNING, key, text)
 
 
 def check_osd_count(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -188,17 +190,17 @@ def check_existing_storage(cluster: ResolvedCluster, context: Context) -> Iterat
             "It is not known whether the existing storage delivers {iops} IOPS: measure it.",
             iops=context.demand.iops,
         )
-        yield context.finding(Level.WARNING, "external.controllers", text)
+        yield context.finding(Level.WARNING, "external.controllers/iops-unknown", text)
     yield from check_shared_lvm(existing.kind, context)
     yield from _check_storage_features(existing, context)
     if existing.redundant is False:
         text = Text("The existing storage has no redundant controllers: it is a single point of failure.")
-        yield context.finding(Level.WARNING, "external.controllers", text)
+        yield context.finding(Level.WARNING, "external.controllers/not-redundant", text)
     elif existing.redundant is None and existing.kind != "ceph":
         text = Text(
             "The existing storage is not known to have redundant controllers: it may be a single point of failure."
         )
-        yield context.finding(Level.WARNING, "external.controllers", text)
+        yield context.finding(Level.WARNING, "external.controllers/redundancy-unknown", text)
 
 
 def check_shared_lvm(kind: str, context: Context) -> Iterator[Finding]:
@@ -218,17 +220,17 @@ def _check_storage_features(existing: ExternalStorage, context: Context) -> Iter
             "The storage plugin comes from the storage manufacturer, not from Proxmox: have it confirmed for each new "
             "Proxmox VE version. The design assumes Ethernet, with all nodes seeing the same disks."
         )
-        yield context.finding(Level.WARNING, "external.plugins", text)
-    for supported, feature in (
-        (existing.snapshots, Text("snapshots")),
-        (existing.live_migration, Text("live migration")),
+        yield context.finding(Level.WARNING, "external.plugins/third-party", text)
+    for name, supported, feature in (
+        ("snapshots", existing.snapshots, Text("snapshots")),
+        ("live-migration", existing.live_migration, Text("live migration")),
     ):
         if supported is False:
             text = Text("The existing storage does not support {what}.", what=feature)
-            yield context.finding(Level.WARNING, "external.plugins", text)
+            yield context.finding(Level.WARNING, f"external.plugins/no-{name}", text)
         elif is_plugin and supported is None:
             text = Text("It is not known whether the plugin supports {what}: ask the manufacturer.", what=feature)
-            yield context.finding(Level.WARNING, "external.plugins", text)
+            yield context.finding(Level.WARNING, f"external.plugins/{name}-unknown", text)
         elif is_plugin:
             text = Text("The plugin supports {what}, as specified in the project.", what=feature)
             yield context.finding(Level.ADVICE, "external.plugins", text)

@@ -24,15 +24,17 @@ def check_redundancy(cluster: ResolvedCluster, context: Context) -> Iterator[Fin
             text = Text(
                 "There is only one node: if it fails, everything is down until it is repaired and the VMs are restored."
             )
-        yield context.finding(Level.WARNING, "default.node_failures", text)
+        yield context.finding(Level.WARNING, "default.node_failures/one-node", text)
     if cluster.shape.storage is StorageKind.SINGLE:
+        key = "default.disk_failures/no-backup"
         text = Text("There is only one drive and no backup: if it fails, all data is lost.")
         if has_backup:
+            key = "default.disk_failures/one-drive"
             text = Text("There is only one drive: if it fails, everything must be restored from backup.")
-        yield context.finding(Level.WARNING, "default.disk_failures", text)
+        yield context.finding(Level.WARNING, key, text)
     if cluster.shape.nodes > 1 and context.answers.ha and cluster.shape.failures == 0:
         text = Text("The design does not allow for a node failure: there is no spare memory for HA to restart VMs.")
-        yield context.finding(Level.WARNING, "default.node_failures", text)
+        yield context.finding(Level.WARNING, "default.node_failures/no-reserve", text)
 
 
 def check_rack_layout(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -46,13 +48,13 @@ def check_rack_layout(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
         each=shape.nodes // shape.racks,
         racks=shape.racks,
     )
-    yield context.finding(Level.WARNING, "cluster.racks", text)
+    yield context.finding(Level.WARNING, "cluster.racks/mounting", text)
     if shape.storage is not StorageKind.ZFS:
         text = Text(
             "Ceph needs a CRUSH rule with rack as the failure domain, and monitors spread evenly across the racks. "
             "While a rack is down, its replicas are not rebuilt."
         )
-        yield context.finding(Level.WARNING, "cluster.racks", text)
+        yield context.finding(Level.WARNING, "cluster.racks/crush-rule", text)
 
 
 def check_empty_sites(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -74,7 +76,7 @@ def check_site_latency(cluster: ResolvedCluster, context: Context) -> Iterator[F
             text = Text(
                 "The round-trip time between {one} and {other} is unknown; it must be below {limit} ms.", **params
             )
-            yield context.finding(Level.WARNING, "cluster.latency_supported_ms", text)
+            yield context.finding(Level.WARNING, "cluster.latency_supported_ms/unknown", text)
         elif pair.rtt_ms > limit:
             text = Text(
                 "{rtt} ms between {one} and {other} is outside the documented limit of {limit} ms: measure and record "
@@ -82,7 +84,7 @@ def check_site_latency(cluster: ResolvedCluster, context: Context) -> Iterator[F
                 rtt=pair.rtt_ms,
                 **params,
             )
-            yield context.finding(Level.WARNING, "cluster.latency_supported_ms", text)
+            yield context.finding(Level.WARNING, "cluster.latency_supported_ms/exceeded", text)
 
 
 def check_mesh_size(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -95,10 +97,12 @@ def check_mesh_size(cluster: ResolvedCluster, context: Context) -> Iterator[Find
             "A mesh of {n:node|nodes}; switches are recommended above {most}.", n=cluster.shape.nodes, most=max_nodes
         )
         is_allowed = cluster.shape.nodes <= (enforced_limits(context.answers, context.rules).max_mesh_nodes or 0)
-        yield context.finding(Level.ADVICE if is_allowed else Level.WARNING, "cluster.mesh_nodes_recommended", text)
+        yield context.finding(
+            Level.ADVICE if is_allowed else Level.WARNING, "cluster.mesh_nodes_recommended/size", text
+        )
     if context.answers.growth and context.answers.years:
         text = Text("Growth is planned: without switches, each additional node needs a port on every other node.")
-        yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended", text)
+        yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended/growth", text)
 
 
 def check_qdevice_host(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -112,7 +116,7 @@ def check_qdevice_host(cluster: ResolvedCluster, context: Context) -> Iterator[F
             "remove that key afterwards. The QDevice must never run on a node or in a VM of this cluster.",
             port=str(port),
         )
-        yield context.finding(Level.WARNING, "cluster.qdevice_port", text)
+        yield context.finding(Level.WARNING, "cluster.qdevice_port/on-backup-server", text)
     elif cluster.shape.sites > 1:
         text = Text(
             "The QDevice host belongs at the third location. Each room must reach it on TCP port {port} without "
@@ -126,7 +130,7 @@ def check_qdevice_host(cluster: ResolvedCluster, context: Context) -> Iterator[F
             "or remove the key after setup (TCP port {port}).",
             port=str(port),
         )
-        yield context.finding(Level.WARNING, "cluster.qdevice_port", text)
+        yield context.finding(Level.WARNING, "cluster.qdevice_port/no-host", text)
     else:
         text = Text(
             "The QDevice host must be reachable from every node (TCP port {port}) and must not be a node or VM of "
@@ -186,13 +190,13 @@ def check_stretch_cluster(cluster: ResolvedCluster, context: Context) -> Iterato
             n=shape.nodes // shape.sites,
             heal=nodes_to_heal,
         )
-        yield context.finding(Level.WARNING, "cluster.stretch_heal_nodes_per_site", text)
+        yield context.finding(Level.WARNING, "cluster.stretch_heal_nodes_per_site/stretch", text)
     yield _tie_breaker_finding(cluster, context)
     if context.answers.backup.qdevice:
         text = Text("The backup server cannot provide the third vote here: it would be lost along with its site.")
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
     text = Text("Corosync needs two inter-site links that share no equipment: one dedicated, one over the VM network.")
-    yield context.finding(Level.WARNING, "network.corosync_links", text)
+    yield context.finding(Level.WARNING, "network.corosync_links/between-sites", text)
     text = Text(
         "There must be a route in both directions between the tie-breaker’s monitor and the Ceph network at both sites."
     )
@@ -215,7 +219,7 @@ def check_rooms(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]
             "The storage system must fail over by itself, with its own witness at the third location. If only the link "
             "fails, it may keep the other room than the cluster does: all VMs then stop until one room is powered off."
         )
-        yield context.finding(Level.WARNING, "external.controllers", text)
+        yield context.finding(Level.WARNING, "external.controllers/room-failover", text)
     if shape.storage is StorageKind.CEPH:
         text = Text(
             "Ceph needs a CRUSH rule that keeps one replica in each room, and a monitor in each. While a room is down, "
@@ -224,7 +228,7 @@ def check_rooms(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]
         yield context.finding(Level.ADVICE, "cluster.room_routes", text)
     if shape.storage is StorageKind.CEPH and shape.nodes == shape.sites:
         text = Text("With one node per room, a failed node’s replicas are not rebuilt until it is repaired.")
-        yield context.finding(Level.WARNING, "cluster.stretch_heal_nodes_per_site", text)
+        yield context.finding(Level.WARNING, "cluster.stretch_heal_nodes_per_site/rooms", text)
 
 
 def _tie_breaker_finding(cluster: ResolvedCluster, context: Context) -> Finding:

@@ -2,19 +2,29 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies.site_pairs import is_tie_breaker_distant
-from wizard.engine.topologies.spec import MLAG_BOND, Fabric, NetworkNeed
+from wizard.engine.topologies.spec import Fabric, NetworkNeed
+from wizard.model.cabling import RedundancyScheme
 from wizard.model.catalogue import Array, Connector, Medium
 from wizard.model.names import STORAGE_LABELS
 from wizard.model.project import ExternalStorage
 from wizard.model.text import Text
 from wizard.model.units import floor_exact
 
-_LAN_BOND = Text("bond to the existing switches; active-backup unless they act as one LACP partner")
-_DIRECT_MULTIPATH = Text("multipath over two paths, one direct cable to each controller")
-_MANUAL_FAILOVER = Text("manual: if this link fails, replication pauses until it is switched to the production network")
-_SWITCHED_MULTIPATH = Text("multipath over two paths through separate switches, not bonded")
+REDUNDANCY_TEXTS: Mapping[RedundancyScheme, Text] = {
+    "lacp": Text("LACP bond across both switches, which act as one partner (MLAG)"),
+    "active-backup": Text("active-backup bond across both switches: LACP across both would require MLAG"),
+    "lan-bond": Text("bond to the existing switches; active-backup unless they act as one LACP partner"),
+    "vlan-bond": Text("active-backup bond to the existing switches, in a dedicated VLAN"),
+    "direct-multipath": Text("multipath over two paths, one direct cable to each controller"),
+    "switched-multipath": Text("multipath over two paths through separate switches, not bonded"),
+    "second-link": Text("second link over the VM network, not a bond"),
+    "routed-mesh": Text("routed full mesh with fallback: if a cable fails, traffic is routed via a third node"),
+    "manual": Text("manual: if this link fails, replication pauses until it is switched to the VM network"),
+}
 
 
 def production_network(context: Context, fabric: Fabric) -> NetworkNeed:
@@ -33,7 +43,7 @@ def production_network(context: Context, fabric: Fabric) -> NetworkNeed:
         gbps=speed,
         fabric=fabric,
         dedicated=False,
-        redundancy=_LAN_BOND if fabric is Fabric.LAN else MLAG_BOND,
+        redundancy="lan-bond" if fabric is Fabric.LAN else "lacp",
         rationale=rationale,
         uplink_targets=("lan",),
     )
@@ -50,7 +60,7 @@ def corosync_network(context: Context, fabric: Fabric, uplink_targets: tuple[str
         gbps=context.rules.whole("network.corosync_gbps"),
         fabric=fabric,
         dedicated=True,
-        redundancy=Text("second link over the production network, not a bond"),
+        redundancy="second-link",
         rationale=Text("The cluster heartbeat needs low latency, so nothing else may use this link."),
         fallback="second-link",
         uplink_targets=uplink_targets,
@@ -65,7 +75,7 @@ def ceph_network(context: Context, uplink_targets: tuple[str, ...] = ()) -> Netw
         gbps=context.rules.whole("network.ceph_gbps"),
         fabric=Fabric.PAIR,
         dedicated=True,
-        redundancy=MLAG_BOND,
+        redundancy="lacp",
         rationale=Text("Every write crosses this network once per replica; a rebuild saturates it."),
         uplink_targets=uplink_targets,
     )
@@ -79,7 +89,7 @@ def mesh_network(context: Context, nodes: int) -> NetworkNeed:
         gbps=context.rules.whole("network.ceph_gbps"),
         fabric=Fabric.MESH,
         dedicated=True,
-        redundancy=Text("routed full mesh with fallback: if a cable fails, traffic is routed via a third node"),
+        redundancy="routed-mesh",
         rationale=Text("Ceph without switches: one port for each of the other nodes."),
         fallback="routed",
     )
@@ -94,7 +104,7 @@ def replication_network(context: Context, fabric: Fabric) -> NetworkNeed:
         gbps=context.rules.whole("network.replication_gbps"),
         fabric=fabric,
         dedicated=True,
-        redundancy=_MANUAL_FAILOVER if direct else MLAG_BOND,
+        redundancy="manual" if direct else "lacp",
         fallback="by-hand" if direct else "bond",
         rationale=Text("VM disk replication and live migration, separate from VM traffic."),
     )
@@ -118,7 +128,7 @@ def existing_storage_network(context: Context, store: ExternalStorage, fabric: F
         gbps=rules.whole(speed_rules.get(store.kind, "network.storage_gbps")),
         fabric=Fabric.ARRAY if direct else fabric,
         dedicated=True,
-        redundancy=_SWITCHED_MULTIPATH if is_block else (_LAN_BOND if fabric is Fabric.LAN else MLAG_BOND),
+        redundancy="switched-multipath" if is_block else ("lan-bond" if fabric is Fabric.LAN else "lacp"),
         rationale=Text("VM disks are on the existing storage ({kind}).", kind=STORAGE_LABELS[store.kind]),
         medium=media.get(store.kind, "ethernet"),
         uplink_targets=("pool" if store.kind == "ceph" else "array",),
@@ -129,14 +139,14 @@ def existing_storage_network(context: Context, store: ExternalStorage, fabric: F
 
 def new_array_network(context: Context, part: Array, *, direct: bool) -> NetworkNeed:
     """Return the network to a new storage system: direct to its controllers, or through a pair of switches."""
-    switched_redundancy = MLAG_BOND if part.protocol == "nfs" else _SWITCHED_MULTIPATH
+    switched_redundancy: RedundancyScheme = "lacp" if part.protocol == "nfs" else "switched-multipath"
     return NetworkNeed(
         name="storage",
         links=context.rules.whole("network.storage_links"),
         gbps=part.ports.gbps,
         fabric=Fabric.ARRAY if direct else Fabric.PAIR,
         dedicated=True,
-        redundancy=_DIRECT_MULTIPATH if direct else switched_redundancy,
+        redundancy="direct-multipath" if direct else switched_redundancy,
         rationale=Text("VM disks are on the new storage system ({kind}).", kind=STORAGE_LABELS[part.protocol]),
         medium=part.ports.medium,
         uplink_targets=("array",),
@@ -154,7 +164,7 @@ def management_network(context: Context) -> NetworkNeed:
         gbps=context.rules.whole("network.management_gbps"),
         fabric=Fabric.LAN,
         dedicated=True,
-        redundancy=Text("active-backup bond to the existing switches, in a dedicated VLAN"),
+        redundancy="vlan-bond",
         rationale=Text("The web interface and SSH stay reachable, whatever happens on the VM network."),
     )
 
@@ -178,7 +188,7 @@ def backup_network(context: Context, gbps: int, connector: Connector | None, ser
         gbps=gbps,
         fabric=Fabric.PAIR,
         dedicated=True,
-        redundancy=_LAN_BOND if gbps <= context.answers.switch_gbps else MLAG_BOND,
+        redundancy="lan-bond" if gbps <= context.answers.switch_gbps else "lacp",
         rationale=Text("Backups and restores at the backup server’s speed, separate from VM traffic."),
         uplink_targets=("lan", "site") if sites > 1 else ("lan",),
         connector=connector,

@@ -9,13 +9,11 @@ from typing import NamedTuple
 
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Reason
-from wizard.model.cabling import LinkFallback
+from wizard.model.cabling import LinkFallback, RedundancyScheme
 from wizard.model.catalogue import Connector, Medium
 from wizard.model.project import Topology
 from wizard.model.text import Text
 from wizard.model.topology import ROOM_COUNTS
-
-MLAG_BOND = Text("LACP bond across both switches, which act as one partner (MLAG)")
 
 
 class StorageKind(StrEnum):
@@ -74,7 +72,7 @@ class NetworkNeed:
     gbps: int
     fabric: Fabric
     dedicated: bool
-    redundancy: Text
+    redundancy: RedundancyScheme
     rationale: Text
     medium: Medium = "ethernet"
     uplink_targets: tuple[str, ...] = ()
@@ -216,5 +214,5 @@ def _between_rooms(need: NetworkNeed, context: Context) -> NetworkNeed:
         return replace(need, fabric=Fabric.MANAGEMENT, uplink_targets=("lan", "site"))
     if need.name == "replication":
         links = context.rules.whole("network.replication_links")
-        need = replace(need, links=links, fabric=Fabric.PAIR, redundancy=MLAG_BOND, fallback="bond")
+        need = replace(need, links=links, fabric=Fabric.PAIR, redundancy="lacp", fallback="bond")
     return need if need.name == "production" else replace(need, uplink_targets=("site",))

@@ -31,7 +31,7 @@ from wizard.model.selling import (
     sold_quantities,
     surplus_quantity,
 )
-from wizard.model.shares import SPARES_SUFFIX, base_key, line_keys, share_key
+from wizard.model.shares import SPARES_SUFFIX, base_key, line_keys, share_key, without_server_number
 
 
 class QuantityChange(NamedTuple):
@@ -202,10 +202,12 @@ def _absorb_quantities(project: Project, design: Design, context: Context) -> tu
     }
     lines = dict(zip(line_keys(design.bill), design.bill, strict=True))
     for name in inherited_amounts(design.bill, project.offer):
-        project = change_edit(project, base_key(name), quantity=None, sized_quantity=None, spares=None)
+        for total in dict.fromkeys((base_key(name), without_server_number(name))):
+            project = change_edit(project, total, quantity=None, sized_quantity=None, spares=None)
         project = change_edit(project, name, quantity=edits[name].quantity, spares=edits[name].spares)
     for name, line in lines.items():
-        if name in absorbed or (base_key(name) in absorbed and stored.get(name, NO_EDIT).quantity is None):
+        is_in_total = base_key(name) in absorbed or without_server_number(name) in absorbed
+        if name in absorbed or (is_in_total and stored.get(name, NO_EDIT).quantity is None):
             spares = (edits[name].spares or 0) + surplus_quantity(line, edits[name])
             project = change_edit(project, name, quantity=None, sized_quantity=None, spares=spares or None)
     terms = project.offer.model_copy(update={"edits": tuple(absorbed.values())})

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date
 
 from wizard.flow.export.revisions import changes_since_last_revision
+from wizard.flow.handover.schedule import estimate_schedule
 from wizard.flow.offer.yearly_costs import calculate_yearly_costs
 from wizard.flow.offers import make_offer, running_defaults
 from wizard.flow.results.comparison import compare_options, has_comparison
@@ -86,7 +87,7 @@ def _is_stored(offer: Offer, project: Project) -> bool:
 
 def with_additions_of(offer: Offer, completed: Offer) -> Offer:
     """Return an offer with the changes, next expansion, remedies and options of the same offer in another view."""
-    names = ("changes", "changes_since", "comparison", "costs", "expansion", "remedies")
+    names = ("changes", "changes_since", "comparison", "costs", "expansion", "remedies", "schedule")
     return replace(offer, **{name: getattr(completed, name) for name in names})
 
 
@@ -102,7 +103,7 @@ def _add_changes_and_expansion(
         )
         are_costs_known = bool(offer.sized.nodes) and not (forecast and forecast.first)
         return replace(offer, expansion=forecast, costs=offer.costs if are_costs_known else None)
-    offer = with_remedies(offer, project, size)
+    offer = replace(with_remedies(offer, project, size), schedule=estimate_schedule(offer, project))
     # In a tender, pricing an unrequested item would count as a variant bid.
     if offer.sized.topology and not offer.sized.configuration.has_owned_nodes and offer.mode != "tender":
         offer = replace(offer, expansion=plan_expansion(project, offer, size))

@@ -12,8 +12,8 @@ from wizard.persistence.languages import LANGUAGES, language
 
 
 def application_names(app: Application) -> tuple[str, ...]:
-    """Return an application's name in every language; its guest group may use any of them."""
-    return tuple(app.text.render(language(code)) for code in LANGUAGES)
+    """Return an application's names, also earlier ones, in every language; its guest group may use any of them."""
+    return (*(app.text.render(language(code)) for code in LANGUAGES), *app.stored_as)
 
 
 _GROUPS_BY_NAME = EqualityCache[tuple[GuestGroup, ...], dict[str, GuestGroup]](maxsize=1)

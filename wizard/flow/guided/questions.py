@@ -91,6 +91,8 @@ class Application:
     typical_for: tuple[str, ...]
     """Organisation types that typically run it, as option ids of the organisation question."""
     sizes: Mapping[str, tuple[Text, Mapping[str, Any]]]
+    stored_as: tuple[str, ...]
+    """The names that its guest group has had in any language and version."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,6 +136,7 @@ def load_questionnaire() -> Questionnaire:
             entry.get("assumed", False),
             tuple(entry.get("usual_for", ())),
             {size: (Text.of(entry[size]["text"]), _without_text(entry[size])) for size in APPLICATION_SIZES},
+            tuple(entry["stored_as"]),
         )
         for entry in data["program"]
     )

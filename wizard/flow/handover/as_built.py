@@ -58,6 +58,7 @@ def compare_as_built(
         vendor=sale.offer.vendor,
         site=None if sized is sale.offer.sized else site,
         date=on,
+        paper_size=sale.offer.paper_size,
         basis=sale.basis,
         points=compare_cluster(sized, level, cluster, rules),
         notes=(*sale.notes, *notes, *_comparison_caveats(cluster)),

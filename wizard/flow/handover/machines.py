@@ -270,7 +270,7 @@ class MachinePlanner:
                 subnet = self.allocator.allocate_subnet(slot.location, name, switched=switched, jumbo=jumbo)
                 bond = "active-backup" if len(members) > 1 and (switched or name != "ceph") else ""
                 if bond and slot.role == "compute":
-                    default = "802.3ad" if network.redundancy.render().startswith("LACP") else bond
+                    default = "802.3ad" if network.scheme == "lacp" else bond
                     bond = self.allocator.resolve_value(
                         f"{subnet.key}.bond", subnet.title, Text("Bond mode"), "bond", default
                     )

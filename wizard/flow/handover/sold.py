@@ -97,7 +97,7 @@ def _sent_offer(project: Project, sent: Revision, sizer: Sizer) -> Offer:
 def _manual_quantity_notes(offer: Offer) -> Iterator[Text]:
     counted = {line.key: line.quantity for line in offer.lines if line.counted}
     for key, line in zip(line_keys(offer.sized.bill), offer.sized.bill, strict=True):
-        if line.group == "nodes" and counted.get(key, 0) != line.quantity:
+        if line.group == "nodes" and not line.is_estimate and counted.get(key, 0) != line.quantity:
             yield Text(
                 "{part}: the offer has {sold:number}, the design {sized}. The comparison uses the design.",
                 part=line.text,

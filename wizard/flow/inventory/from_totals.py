@@ -83,8 +83,9 @@ def _average_per_guest(field: str, total: int | None, guests: int) -> int:
 
 
 def find_average_group(project: Project) -> GuestGroup | None:
-    """Return the guest group created from totals, found by its name in any language."""
+    """Return the guest group created from totals, found by its name in any language and version."""
     names = {_AVERAGE_GROUP_NAME.render(language(code)) for code in LANGUAGES}
+    names.update(load_questionnaire().totals["stored_as"])
     return next((group for group in project.workload.groups if group.name in names), None)
 
 

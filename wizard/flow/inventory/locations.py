@@ -13,7 +13,6 @@ from wizard.model.names import join_texts
 from wizard.model.project import Server
 from wizard.model.servers import Datastore, Equipment
 from wizard.model.stored_inventory import (
-    PLANNED_TOGETHER,
     ExcludedLocation,
     Location,
     SourceVm,
@@ -115,7 +114,8 @@ def describe_locations(inventory: StoredInventory, vms: Sequence[PlannedVm]) -> 
         yield Statement(Text("left out by choice: {places}, with {n:VM|VMs}", places=places, n=count))
     if choices.sites != "separately" and (sites := dict.fromkeys(separate_sites(vms).values())):
         places = _list_places([Text("{place}", place=site) for site in sites])
-        yield Statement(PLANNED_TOGETHER.filled(places=places), is_doubt=choices.sites is None)
+        text = Text("the VMs of {places} are planned together in one cluster", places=places)
+        yield Statement(text, is_doubt=choices.sites is None, key="sites")
 
 
 def _list_places(labels: Sequence[Text]) -> Text:

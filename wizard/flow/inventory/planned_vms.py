@@ -57,6 +57,7 @@ class Statement(NamedTuple):
 
     text: Text
     is_doubt: bool = False
+    key: Literal["sites"] | None = None
 
 
 def plan_vms(inventory: StoredInventory) -> tuple[list[PlannedVm], list[Statement]]:

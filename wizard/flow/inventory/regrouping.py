@@ -74,7 +74,7 @@ def with_inventory(
     groups, average_disks = group_vms(profiles, inventory, language, _memory_shrinker(project))
     statements += describe_locations(inventory, vms)
     statements += [Statement(AVERAGED_DISKS_NOTE)] * bool(average_disks)
-    notes = tuple(as_import_note(text, is_doubt=is_doubt) for text, is_doubt in statements)
+    notes = tuple(as_import_note(text, is_doubt=is_doubt, key=key) for text, is_doubt, key in statements)
     obstacles = collect_obstacles((vm.source for vm in vms), project.workload.obstacles, earlier.vms_by_name())
     before = (*planned_servers(earlier, edits.sites), *added_servers)
     servers = replace_servers(project.existing.servers, before, planned_servers(inventory, sites))

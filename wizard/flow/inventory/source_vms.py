@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Sequence
-from typing import Any, Final
+from typing import Any, Final, Literal
 
 from pydantic import ValidationError
 
@@ -80,13 +80,15 @@ def _observations(guest: Guest, usage: Usage | None, all_names: Container[str]) 
     return fields
 
 
-def as_import_note(text: Text, where: str = "", *, is_doubt: bool = False) -> ImportNote:
+def as_import_note(
+    text: Text, where: str = "", *, is_doubt: bool = False, key: Literal["sites"] | None = None
+) -> ImportNote:
     """Return a statement as a project stores it: in all languages, with the cited text set apart."""
     quotes: list[str] = []
     names: list[str] = []
 
-    def with_placeholders(key: str, value: Any) -> Any:
-        if key in _NAME_VALUES:
+    def with_placeholders(field: str, value: Any) -> Any:
+        if field in _NAME_VALUES:
             names.append(str(value)[:_MAX_TEXT_LENGTH])
             return NAMES_PLACEHOLDER
         if isinstance(value, Text):
@@ -104,4 +106,5 @@ def as_import_note(text: Text, where: str = "", *, is_doubt: bool = False) -> Im
         names=tuple(names),
         where=where[:_MAX_TEXT_LENGTH],
         is_doubt=is_doubt,
+        key=key,
     )

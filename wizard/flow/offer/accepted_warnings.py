@@ -2,49 +2,33 @@
 
 from __future__ import annotations
 
-import json
-import zlib
 from collections.abc import Iterable
-from functools import cache
 
-from wizard.assets import AssetKind, asset_folder
 from wizard.flow.project.answers import with_answer
 from wizard.model.commercial import OfferTerms, WarningWaiver
 from wizard.model.findings import Finding
 from wizard.model.judgement import Level
 from wizard.model.project import Project
 from wizard.model.remedy import AcceptedWarning
-from wizard.model.text import Text
-
-_FIRST_KEYS = {"network.production_links/2939ae37": "network.guests_per_gbps/1e90eb5f"}
-"""The stored keys of warnings that have moved to another rule."""
+from wizard.persistence.earlier_keys import checksum_key, current_warning_keys
 
 
-def warning_key(finding: Finding) -> str:
-    """Return a key that identifies a warning regardless of its figures; one rule may raise several warnings."""
-    key = f"{finding.rule}/{zlib.crc32(_joined_templates(finding.text).encode()):08x}"
-    return _FIRST_KEYS.get(key, key)
+def warning_keys(finding: Finding) -> list[str]:
+    """Return the keys under which a warning is accepted: one for each of its causes."""
+    return [key for cause in finding.causes for key in current_warning_keys(cause.key or checksum_key(cause))]
 
 
-def _joined_templates(text: Text) -> str:
-    if (values := dict(text.values)).keys() == {"location", "text"} and isinstance(values["text"], Text):
-        return _joined_templates(values["text"])  # a warning stays accepted when it comes to name its location
-    template = original_wordings().get(text.template, text.template)
-    return template + "".join(
-        _joined_templates(value) for value in dict(text.values).values() if isinstance(value, Text)
-    )
-
-
-@cache
-def original_wordings() -> dict[str, str]:
-    """Return the first wording of each reworded sentence: stored keys are checksums of that wording."""
-    return dict(json.loads((asset_folder(AssetKind.RESOURCES) / "warning_keys.json").read_bytes()))
+def _reasons_by_key(terms: OfferTerms) -> dict[str, str]:
+    reasons: dict[str, str] = {}
+    for waiver in terms.set_aside:
+        for key in current_warning_keys(waiver.warning):
+            reasons.setdefault(key, waiver.reason)
+    return reasons
 
 
 def acceptance_reason(terms: OfferTerms, finding: Finding) -> str | None:
     """Return the reason for accepting a warning, as entered. A combined warning needs one for each of its causes."""
-    reasons = {entry.warning: entry.reason for entry in reversed(terms.set_aside)}
-    keys = [warning_key(cause) for cause in finding.causes]
+    reasons, keys = _reasons_by_key(terms), warning_keys(finding)
     return "; ".join(dict.fromkeys(reasons[key] for key in keys)) if reasons.keys() >= set(keys) else None
 
 
@@ -65,8 +49,16 @@ def unaccepted_findings(terms: OfferTerms, findings: Iterable[Finding]) -> list[
 
 def accept_warning(project: Project, finding: Finding, reason: str) -> Project:
     """Return the project with a warning accepted; an empty reason withdraws the acceptance."""
-    keys = [warning_key(cause) for cause in finding.causes]
-    kept = [entry for entry in project.offer.set_aside if entry.warning not in keys]
+    keys = warning_keys(finding)
+    reasons = {key: kept for key, kept in _reasons_by_key(project.offer).items() if key not in keys}
     if reason.strip():
-        kept += (WarningWaiver(warning=key, reason=reason) for key in keys)
-    return with_answer(project, "offer.set_aside", tuple(kept) or None)
+        reasons |= dict.fromkeys(keys, reason)
+    waivers = tuple(WarningWaiver(warning=key, reason=text) for key, text in reasons.items())
+    return with_answer(project, "offer.set_aside", waivers or None)
+
+
+def without_waivers(terms: OfferTerms, findings: Iterable[Finding]) -> OfferTerms:
+    """Return the terms without the reasons for accepting some warnings."""
+    keys = {key for finding in findings for key in warning_keys(finding)}
+    waivers = tuple(waiver for waiver in terms.set_aside if keys.isdisjoint(current_warning_keys(waiver.warning)))
+    return terms.model_copy(update={"set_aside": waivers})

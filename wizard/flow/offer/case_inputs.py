@@ -12,7 +12,7 @@ from typing import Any
 from wizard.engine.evaluation.runway import runway_end_date
 from wizard.flow.offer.current_hosts import current_hosts, host_watts, kept_hosts, months_left, replaced_hosts
 from wizard.flow.offer.kept_costs import kept_server_assumptions, kept_server_watts
-from wizard.flow.offer.services import estimate_service_days
+from wizard.flow.offer.services import estimate_service_days, sells_migration
 from wizard.model.bought import NodeSet
 from wizard.model.commercial import RunningCosts
 from wizard.model.money import ZERO, round_to_whole, to_cents
@@ -234,8 +234,7 @@ class CaseInputs:
         rate = self._converted(round(self._rules("services.day_rate")))
         headings = self.values["services_once"].headings
         work = [line for line in offer.lines if line.counted and line.per == "once" and line.group in headings]
-        sells_migration = any("migra" in f"{line.key} {line.text}".casefold() for line in work)
-        if self._costs.migration_net is not None or (days and not sells_migration):
+        if self._costs.migration_net is not None or (days and not sells_migration(offer)):
             # Before discounts, since a lower price leaves no more work to do.
             covered = round(sum((line.quantity * (line.list_net or line.unit_net) for line in work), ZERO), -2)
             lacking = None if rate is None else max(rate * sum(days.values()) - covered, ZERO)

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.choice.ranking import apply_budget
-from wizard.flow.offer.accepted_warnings import warning_key
+from wizard.flow.offer.accepted_warnings import without_waivers
 from wizard.flow.offer.lines import PricedLine
 from wizard.model.answers import with_answer
 from wizard.model.assessment import Assessment, BillLine, Design, Verdict
@@ -18,7 +18,7 @@ from wizard.model.findings import Finding
 from wizard.model.offer import EXTENSION_SOLUTION, OfferLine, Remark, Solution
 from wizard.model.project import Project, Revision
 from wizard.model.selling import NO_EDIT
-from wizard.model.shares import base_key, share_key
+from wizard.model.shares import base_key, can_be_share, is_server_share, share_key, without_server_number
 from wizard.model.text import Text
 from wizard.model.vm_aliases import imported_names, vm_aliases, with_vm_aliases
 
@@ -84,15 +84,13 @@ def without_vm_list(project: Project, known_names: Iterable[str] = ()) -> Projec
 
 def without_seller_waivers(project: Project, findings: Iterable[Finding]) -> Project:
     """Return the project and its revisions without the reasons for accepting warnings that only the seller sees."""
-    keys = {warning_key(finding) for finding in findings if finding.seller_only}
+    hidden = [finding for finding in findings if finding.seller_only]
 
     def cleaned(original: Project) -> Project:
-        waivers = tuple(waiver for waiver in original.offer.set_aside if waiver.warning not in keys)
         revisions = tuple(sent.model_copy(update={"asked": cleaned(sent.asked)}) for sent in original.revisions)
-        terms = original.offer.model_copy(update={"set_aside": waivers})
-        return original.model_copy(update={"offer": terms, "revisions": revisions})
+        return original.model_copy(update={"offer": without_waivers(original.offer, hidden), "revisions": revisions})
 
-    return cleaned(project) if keys else project
+    return cleaned(project) if hidden else project
 
 
 def _customer_revision(revision: Revision) -> Revision:
@@ -135,14 +133,19 @@ def _prices_by_edit(
     common: dict[str, dict[str, object]] = {}
     local: dict[str, dict[str, object]] = {}
     for (key, location), price in prices.items():
-        own = share_key(key, location) if "/" in key else key
-        has_own_terms = location is not None and edits.get(own, NO_EDIT).sets_price_terms
+        own = share_key(key, location) if "/" in key and not is_server_share(key) else key
+        has_own_terms = can_be_share(key, location) and any(
+            edits.get(name, NO_EDIT).sets_price_terms for name in (own, share_key(own, location))
+        )
         is_lump_sum = "quantity" in price and key != base_key(key)
         if has_own_terms or is_lump_sum or common.setdefault(base_key(key), price) != price:
             local[own] = price
     # A discount for all locations must not remain where every one of them overrides it.
     hidden: dict[str, dict[str, object]] = {
-        base_key(key): {"discount_percent": None} for key in local if base_key(key) in edits and hide_discounts
+        name: {"discount_percent": None}
+        for key in local
+        for name in (base_key(key), without_server_number(key))
+        if name in edits and hide_discounts
     }
     return hidden | common | local
 

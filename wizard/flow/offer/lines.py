@@ -9,7 +9,7 @@ from datetime import date
 from decimal import Decimal
 
 from wizard.engine.demand.equality_cache import EqualityCache
-from wizard.flow.offer.position_numbers import assign_position_numbers
+from wizard.flow.offer.position_numbers import NumberedItem, SentItem, number_positions
 from wizard.model.article import Article
 from wizard.model.assessment import BillLine
 from wizard.model.commercial import (
@@ -20,7 +20,6 @@ from wizard.model.commercial import (
     OfferTerms,
     OwnPosition,
     PositionTerms,
-    SentPosition,
     SizedEdit,
 )
 from wizard.model.money import ZERO, to_cents
@@ -35,7 +34,7 @@ from wizard.model.selling import (
     selling_price,
     surplus_quantity,
 )
-from wizard.model.shares import SPARES_SUFFIX, base_key, line_keys
+from wizard.model.shares import SPARES_SUFFIX, base_key, line_keys, without_server_number
 from wizard.model.text import Text
 
 ONE = Decimal(1)
@@ -99,11 +98,11 @@ def _build_lines(revisions: Sequence[Revision], bill: Sequence[BillLine], pricin
     custom = [_price_custom_line(position, pricing) for position in pricing.terms.positions]
     lines: list[PricedLine] = []
     for group in OFFER_HEADINGS:
-        members = _insert_custom_lines(
-            [priced for priced in sized if priced.line.group == group], custom, pricing.terms, group
-        )
-        lines += _number_lines(members, group, revisions)
-    return _resolve_accessories(_link_alternatives(lines))
+        members = [priced for priced in sized if priced.line.group == group]
+        lines += _insert_custom_lines(members, custom, pricing.terms, group)
+    by_key = {priced.line.key: priced for priced in lines}
+    numbered = (_at_position(one, by_key) for one in number_positions([priced.line for priced in lines], revisions))
+    return _resolve_accessories(_link_alternatives(list(_fill_subtotals(numbered))))
 
 
 def _part_keys(bill: Sequence[BillLine]) -> dict[tuple[str, str], tuple[str, ...]]:
@@ -133,10 +132,11 @@ def _resolve_accessories(lines: list[PricedLine]) -> list[PricedLine]:
     }
     totals: defaultdict[str, Decimal] = defaultdict(Decimal)
     for priced in lines if sold else ():
-        totals[base_key(priced.line.key)] += priced.line.quantity
+        for key in _covering_keys(priced.line.key):
+            totals[key] += priced.line.quantity
 
     def without_sold_accessories(line: OfferLine) -> OfferLine:
-        needed = {base_key(line.key): totals[base_key(line.key)], line.key: line.quantity}
+        needed = {key: totals[key] for key in _covering_keys(line.key)}
         lacks = tuple(
             accessory
             for accessory in line.article.lacks
@@ -145,6 +145,10 @@ def _resolve_accessories(lines: list[PricedLine]) -> list[PricedLine]:
         return replace(line, article=replace(line.article, lacks=lacks))
 
     return [replace(priced, line=without_sold_accessories(priced.line)) for priced in lines] if sold else lines
+
+
+def _covering_keys(key: str) -> set[str]:
+    return {key, without_server_number(key), base_key(key)}
 
 
 def _effective_article(listed: Article, edit: SizedEdit) -> Article:
@@ -159,82 +163,43 @@ def _effective_article(listed: Article, edit: SizedEdit) -> Article:
 def _insert_custom_lines(
     sized: list[PricedLine], custom: list[PricedLine], terms: OfferTerms, group: str
 ) -> list[PricedLine]:
+    """Insert a heading's custom positions. Each joins the location and the block of the position that it follows."""
     order = list(sized)
     anchors = {position.id: position.after for position in terms.positions}
-    for priced in custom:
-        if priced.line.group == group:
-            after = anchors[priced.line.key]
-            index = next((n for n, other in enumerate(order, start=1) if other.line.key == after), 0) if after else 0
-            if index and (location := order[index - 1].line.location) is not None:
-                count = order[index - 1].line.location_count
-                priced = replace(priced, line=replace(priced.line, location=location, location_count=count))
-            order.insert(index or len(order), priced)
+    for priced in (priced for priced in custom if priced.line.group == group):
+        after, keys = anchors[priced.line.key], [other.line.key for other in order]
+        index, server = 0, None
+        if after in keys:
+            index = keys.index(after) + 1
+            server = order[index - 1].line.server
+        elif shares := [other.line for other in order if without_server_number(other.line.key) == after]:
+            index = max(n for n, other in enumerate(order, start=1) if other.line.location == shares[0].location)
+        elif priced.line.kind == "subtotal":
+            index = len(order)
+        if index:
+            before = order[index - 1].line
+            line = replace(priced.line, location=before.location, location_count=before.location_count, server=server)
+            priced = replace(priced, line=line)
+        order.insert(index or len(order), priced)
     return order
 
 
-def _at_position(priced: PricedLine, position: str) -> PricedLine:
-    return priced if priced.line.position == position else replace(priced, line=replace(priced.line, position=position))
+def _at_position(numbered: NumberedItem, present: Mapping[str, PricedLine]) -> PricedLine:
+    priced = _dropped_line(numbered.item) if isinstance(numbered.item, SentItem) else present[numbered.item.key]
+    line = replace(priced.line, position=numbered.position, in_location_section=numbered.in_location_section)
+    return replace(priced, line=line)
 
 
-def _number_lines(members: list[PricedLine], group: str, revisions: Sequence[Revision]) -> Iterator[PricedLine]:
-    """Number a heading's positions. Sent positions keep their number and stay listed when dropped."""
-    prefix = f"{OFFER_HEADINGS.index(group) + 1:02}"
-    by_number = {
-        position.number: position
-        for revision in revisions
-        for position in revision.positions
-        if position.number.startswith(f"{prefix}.")
-    }
-    sent = _sent_by_current_key(by_number.values(), [priced.line for priced in members])
-    last_revision = {position.key: revision.label for revision in revisions for position in revision.positions}
-    sent_numbers = {key: int(position.number[3:]) for key, position in sent.items()}
-    numbers = assign_position_numbers([priced.line.key for priced in members], sent_numbers)
-    present = {priced.line.key for priced in members}
-    numbered = [
-        (number := numbers[priced.line.key], _at_position(priced, f"{prefix}.{number:04}")) for priced in members
-    ]
-    numbered += [
-        (sent_numbers[key], _dropped_line(position, group, last_revision[key]))
-        for key, position in sent.items()
-        if key not in present
-    ]
-    yield from (priced for _, priced in _fill_subtotals(sorted(numbered, key=lambda pair: pair[0])))
-
-
-def _sent_by_current_key(positions: Iterable[SentPosition], lines: Sequence[OfferLine]) -> dict[str, SentPosition]:
-    """Return the sent positions by key. One continues as a line whose key differs only in the location.
-
-    That happens if it was split by location, has only one location left, or its site was renamed.
-    """
-    sent, present = {position.key: position for position in positions}, {line.key for line in lines}
-    before, now = {position.location for position in sent.values()}, {line.location for line in lines}
-    new: dict[str, list[OfferLine]] = {}
-    for line in (line for line in lines if sent and line.key not in sent):
-        new.setdefault(base_key(line.key), []).append(line)
-
-    def continues(line: OfferLine, position: SentPosition) -> bool:
-        is_renamed = position.location not in now and line.location not in before
-        return is_renamed or None in (position.location, line.location) or line.location == position.location
-
-    for key, position in [(key, position) for key, position in sent.items() if key not in present]:
-        candidates = new.get(base_key(key), [])
-        if (successor := next((line for line in candidates if continues(line, position)), None)) is not None:
-            sent[successor.key] = sent.pop(key)
-            candidates.remove(successor)
-    return sent
-
-
-def _fill_subtotals(numbered: list[tuple[int, PricedLine]]) -> Iterator[tuple[int, PricedLine]]:
-    """Set each subtotal to the sum of the counted lines since the previous subtotal."""
-    sums = {"once": ZERO, "year": ZERO}
-    for number, priced in numbered:
+def _fill_subtotals(lines: Iterable[PricedLine]) -> Iterator[PricedLine]:
+    """Set each subtotal to the sum of its heading's counted lines in its section since the previous subtotal."""
+    sums: defaultdict[tuple[str, str, str], Decimal] = defaultdict(lambda: ZERO)
+    for priced in lines:
         line = priced.line
         if line.kind == "subtotal" and not line.dropped:
-            priced = replace(priced, line=replace(line, net=sums[line.per]))
-            sums[line.per] = ZERO
+            priced = replace(priced, line=replace(line, net=sums.pop((line.section, line.group, line.per), ZERO)))
         elif line.counted:
-            sums[line.per] += line.net
-        yield number, priced
+            sums[line.section, line.group, line.per] += line.net
+        yield priced
 
 
 def _link_alternatives(lines: list[PricedLine]) -> list[PricedLine]:
@@ -242,14 +207,15 @@ def _link_alternatives(lines: list[PricedLine]) -> list[PricedLine]:
     result = []
     for priced in lines:
         if priced.line.kind == "alternative" and (key := priced.edit.base):
-            exact = [other.line.position for other in lines if other.line.key == key]
+            exact = [one.line.position for one in lines if key in (one.line.key, without_server_number(one.line.key))]
             if bases := exact or [other.line.position for other in lines if base_key(other.line.key) == key]:
                 priced = replace(priced, line=replace(priced.line, base=bases[0], further_bases=tuple(bases[1:])))
         result.append(priced)
     return result
 
 
-def _dropped_line(sent: SentPosition, group: str, label: str) -> PricedLine:
+def _dropped_line(item: SentItem) -> PricedLine:
+    sent, group, label = item
     line = OfferLine(
         position=sent.number,
         key=sent.key,
@@ -354,6 +320,7 @@ def _price_sized_line(key: str, line: BillLine, edit: SizedEdit, pricing: Pricin
         location=line.location,
         location_count=line.location_count,
         is_upgrade=line.is_upgrade,
+        server=line.server,
     )
     priced = PricedLine(
         offer_line, list_net, purchase, sized, edit, price.unit_net or ZERO, price.from_purchase, line.at_cost

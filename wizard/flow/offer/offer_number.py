@@ -17,17 +17,20 @@ _DIGITS: Final = 8
 def automatic_offer_number(offer: Offer) -> str:
     """Return a number derived from the offer's content, so that different offers get different numbers.
 
-    Purchase prices and margins are left out: the number must not let a customer test guesses of them.
+    Purchase prices and margins are left out: the number must not let a customer test guesses of them. So is the
+    program's wording; only the texts that the seller entered count.
     """
     terms = offer.project.offer.model_dump_json(
         exclude={*VENDOR_FIELDS, "groups", "edits", "positions"}, exclude_defaults=True
     )
+    texts = [(edit.key, edit.text) for edit in offer.project.offer.edits if edit.text]
+    texts += ((position.id, position.text) for position in offer.project.offer.positions)
     lines = [
-        (line.key, line.kind, line.text, line.note, line.quantity.normalize(), line.net, line.support_years)
+        (line.key, line.kind, line.part, line.note, line.quantity.normalize(), line.net, line.support_years)
         for line in offer.lines
     ]
     content = (offer.assessment.fingerprint, offer.topology, terms, offer.vendor, *offer.contact.said, offer.vat.gross)
-    text = "\0".join(map(str, (*content, *(value for line in lines for value in line))))
+    text = "\0".join(map(str, (*content, *texts, *(value for line in lines for value in line))))
     return _format_number(offer.date, hashlib.sha256(text.encode(errors="replace")).hexdigest())
 
 

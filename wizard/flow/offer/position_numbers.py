@@ -1,14 +1,153 @@
-"""Position numbers: assigned in steps of ten, and permanent once sent."""
+"""Position numbers: the number of a section, then steps of ten. Both are permanent once sent.
+
+A section is a location, or a heading whose positions have none. If the first revision had a section for each heading,
+as in releases up to 0.2.0, all later ones do.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+from wizard.engine.revisions.positions import split_key
+from wizard.model.commercial import SentPosition
+from wizard.model.offer import OfferLine
+from wizard.model.project import Revision
+from wizard.model.shares import base_key
 
 POSITION_NUMBER_STEP = 10
+_Section = tuple[str | None, str]
+"""A location, or else a heading."""
+
+
+class SentItem(NamedTuple):
+    """A position as the last revision that had its number sent it."""
+
+    position: SentPosition
+    heading: str
+    revision: str
+
+    @property
+    def section(self) -> int:
+        return int(self.position.number.partition(".")[0])
+
+    @property
+    def number(self) -> int:
+        """The number within its section."""
+        return int(self.position.number.partition(".")[2])
+
+
+class NumberedItem(NamedTuple):
+    """The number of a present position, or of one that was sent and has been removed."""
+
+    position: str
+    item: OfferLine | SentItem
+    in_location_section: bool
+
+
+def number_positions(lines: Sequence[OfferLine], revisions: Sequence[Revision]) -> list[NumberedItem]:
+    """Return the lines and the removed positions by number; ``lines`` are in the order of their headings."""
+    sent, removed = _match_sent_items(_sent_items(revisions), lines)
+    by_location = not revisions or _has_location_sections(revisions[0])
+
+    def section_of(location: str | None, heading: str) -> _Section:
+        return (location, "") if by_location and location is not None else (None, heading)
+
+    known = {section_of(item.position.location, item.heading): item.section for item in removed}
+    for line in sorted(lines, key=lambda line: not line.own):  # a custom position may have moved since it was sent
+        if (item := sent.get(line.key)) is not None and not (line.own and line.location != item.position.location):
+            known[section_of(line.location, line.group)] = item.section
+    wanted = {line.key: section_of(line.location, line.group) for line in lines}
+    order = dict.fromkeys(section for key, section in wanted.items() if section in known or key not in sent)
+    used = {item.section for item in (*sent.values(), *removed)}
+    sections = _number_sections(sorted(order, key=lambda section: section[0] is None), known, used)
+    members: dict[int, list[OfferLine | SentItem]] = {}
+    for line in lines:
+        members.setdefault(sent[line.key].section if line.key in sent else sections[wanted[line.key]], []).append(line)
+    for item in removed:
+        members.setdefault(item.section, []).append(item)
+    located = {number for (location, _), number in sections.items() if location is not None}
+    located |= {item.section for item in (*sent.values(), *removed) if by_location and item.position.location}
+    return [
+        NumberedItem(f"{section:02}.{number:04}", member, section in located)
+        for section in sorted(members)
+        for number, member in _number_members(members[section], sent)
+    ]
+
+
+def _sent_items(revisions: Iterable[Revision]) -> list[SentItem]:
+    items: dict[str, SentItem] = {}
+    for revision in revisions:
+        headings = {own.id: own.group for own in revision.asked.offer.positions}
+        for position in revision.positions:
+            heading = split_key(position.key)[0] if "/" in position.key else headings.get(position.key, "other")
+            items.pop(position.number, None)
+            items[position.number] = SentItem(position, heading, revision.label)
+    return list(items.values())
+
+
+def _has_location_sections(revision: Revision) -> bool:
+    """Return whether a revision has locations, and exactly one section for each."""
+    pairs = {(item.section, item.position.location) for item in _sent_items([revision])}
+    sections, locations = [section for section, _ in pairs], [location for _, location in pairs if location]
+    return bool(locations) and len(set(sections)) == len(sections) and len(set(locations)) == len(locations)
+
+
+def _match_sent_items(
+    items: Sequence[SentItem], lines: Sequence[OfferLine]
+) -> tuple[dict[str, SentItem], list[SentItem]]:
+    """Return the sent positions by the key of the line that continues each, and those that none continues.
+
+    A line continues one whose key differs only in the share: if it was split by location or server type, has only one
+    of them left, or its site was renamed.
+    """
+    headings = {line.key: line.group for line in lines}
+    sent = {item.position.key: item for item in items if headings.get(item.position.key) == item.heading}
+    before, now = {item.position.location for item in items}, {line.location for line in lines}
+    new: dict[tuple[str, str], list[OfferLine]] = {}
+    for line in (line for line in lines if items and line.key not in sent):
+        new.setdefault((line.group, base_key(line.key)), []).append(line)
+
+    def continues(line: OfferLine, position: SentPosition) -> bool:
+        is_renamed = position.location not in now and line.location not in before
+        return is_renamed or None in (position.location, line.location) or line.location == position.location
+
+    removed = []
+    for item in [item for item in items if sent.get(item.position.key) is not item]:
+        candidates = new.get((item.heading, base_key(item.position.key)), [])
+        if (successor := next((line for line in candidates if continues(line, item.position)), None)) is None:
+            removed.append(item)
+        else:
+            sent[successor.key] = item
+            candidates.remove(successor)
+    return sent, removed
+
+
+def _number_sections(order: Sequence[_Section], known: Mapping[_Section, int], used: set[int]) -> dict[_Section, int]:
+    """Give each new section the number after its predecessor's if that is free, otherwise one after all others."""
+    numbers, taken, previous = dict(known), set(used), 0
+    for section in order:
+        if section not in numbers:
+            numbers[section] = max(taken) + 1 if previous + 1 in taken else previous + 1
+            taken.add(numbers[section])
+        previous = numbers[section]
+    return numbers
+
+
+def _number_members(
+    members: Sequence[OfferLine | SentItem], sent: Mapping[str, SentItem]
+) -> list[tuple[int, OfferLine | SentItem]]:
+    """Return the positions of one section with their numbers, in order."""
+    lines = {member.key: member for member in members if isinstance(member, OfferLine)}
+    removed = [member for member in members if isinstance(member, SentItem)]
+    known = {key: sent[key].number for key in lines if key in sent}
+    numbers = assign_position_numbers(list(lines), known | {item.position.number: item.number for item in removed})
+    pairs: list[tuple[int, OfferLine | SentItem]] = [(numbers[key], line) for key, line in lines.items()]
+    return sorted((*pairs, *((item.number, item) for item in removed)), key=lambda pair: pair[0])
 
 
 def assign_position_numbers(keys: Sequence[str], known: Mapping[str, int], highest_used: int = 0) -> dict[str, int]:
-    """Assign a number to every position key of one heading.
+    """Assign a number to every position key of one section.
 
     Known numbers are kept. A new key gets a number between its neighbours if one is free, otherwise one after all
     others. Numbers are never reused, not even those of removed positions.
@@ -20,7 +159,7 @@ def assign_position_numbers(keys: Sequence[str], known: Mapping[str, int], highe
     known
         Numbers already sent, including those of removed positions.
     highest_used
-        The highest number ever assigned under this heading.
+        The highest number ever assigned in this section.
 
     Examples
     --------

@@ -31,7 +31,7 @@ from wizard.model.faults import InputFault
 from wizard.model.offer import OfferLine
 from wizard.model.project import Project
 from wizard.model.selling import NO_EDIT, SHARE_FIELDS, overlay_edit
-from wizard.model.shares import SPARES_SUFFIX, base_key, share_key
+from wizard.model.shares import SPARES_SUFFIX, base_key, can_be_share, is_server_share, share_key
 from wizard.model.text import Language, Text
 from wizard.model.units import floor_exact
 from wizard.persistence.faults import describe_validation_errors
@@ -103,9 +103,11 @@ def change_position(project: Project, line: OfferLine, **changes: Any) -> Projec
 
 def _keys_to_change(line: OfferLine, field: str, local: SizedEdit) -> list[str]:
     """Return the keys of the edits that hold a field of a position; ``local`` is the edit of its location alone."""
+    if field in SHARE_FIELDS and is_server_share(line.key):
+        return [line.key]
     if field in local.model_fields_set or (field in _PRICE_FIELDS and local.sets_price_terms):
         return [local.key]
-    if field in SHARE_FIELDS or line.location is None:
+    if field in SHARE_FIELDS or not can_be_share(line.key, line.location):
         return [line.key]
     if line.key.endswith(SPARES_SUFFIX):
         return [base_key(line.key)]
@@ -127,16 +129,18 @@ def _stored_edit(project: Project, key: str) -> SizedEdit:
 
 
 def _detach_share(project: Project, line: OfferLine, *, resets_total: bool = False) -> Project:
-    """Store with a position its part of the quantity and spares that an edit gives for all locations together."""
+    """Store with a position its part of the quantity and spares that an edit gives for several shares together."""
     key = line.key.removesuffix(SPARES_SUFFIX)
-    total = _stored_edit(project, base_key(key))
     if line.inherited is None:
         return project
+    totals = [_stored_edit(project, name) for name in (share_key(key, line.location), base_key(key)) if name != key]
+    total = next((edit for edit in totals if edit.quantity is not None), NO_EDIT)
     if (quantity := line.inherited.quantity) is not None and total.quantity is not None:
         rest = None if resets_total else max(Decimal(0), total.quantity - quantity)
         project = change_edit(
             change_edit(project, total.key, quantity=rest, sized_quantity=None), key, quantity=quantity
         )
+    total = next((edit for edit in totals if edit.spares), NO_EDIT)
     if total.spares and line.inherited.spares:
         project = change_edit(change_edit(project, total.key, spares=None), key, spares=total.spares)
     return project
@@ -193,7 +197,8 @@ def reset_position(project: Project, key: str) -> Project:
 
 def edit_to_reset(project: Project, line: OfferLine) -> str | None:
     """Return the key of the edit that a reset removes: that of the position's location, else the one for all."""
-    keys = (share_key(line.key, line.location), line.key, base_key(line.key))
+    local = share_key(line.key, line.location)
+    keys = (*((line.key, local) if is_server_share(line.key) else (local, line.key)), base_key(line.key))
     return next((key for key in keys if _stored_edit(project, key) is not NO_EDIT), None)
 
 
@@ -255,9 +260,11 @@ def position_terms(project: Project, line: OfferLine) -> PositionTerms:
     """Return the manually entered terms of a position."""
     if line.own:
         return next(position for position in project.offer.positions if position.id == line.key)
-    if line.location is None:
+    if not can_be_share(line.key, line.location):
         return overlay_edit(_stored_edit(project, line.key), None, key=line.key)
     common, local = (_stored_edit(project, key) for key in (base_key(line.key), share_key(line.key, line.location)))
+    if is_server_share(line.key):
+        local = overlay_edit(local, _stored_edit(project, line.key))
     return overlay_edit(common, local, key=line.key)
 
 

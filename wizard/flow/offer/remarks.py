@@ -13,7 +13,7 @@ from wizard.flow.offer.lines import PricedLine
 from wizard.model.assessment import Assessment, BillLine
 from wizard.model.commercial import OfferTerms
 from wizard.model.offer import Costing, Offer, Remark, RemarkLevel
-from wizard.model.shares import SPARES_SUFFIX, base_key, line_keys, share_key
+from wizard.model.shares import SPARES_SUFFIX, base_key, line_keys, share_key, without_server_number
 from wizard.model.text import Text
 
 EXPIRED_PRICES = Text("{n:price has|prices have} expired. Enter current ones in “Prices and parts”.")
@@ -30,18 +30,29 @@ class OfferValidity:
     """The position whose price expires first, if that is before the requested date."""
 
 
-def offer_validity(terms: OfferTerms, lines: Sequence[PricedLine], requested: date) -> OfferValidity:
-    """Return the offer's validity, capped at the earliest unexpired price unless a reason is recorded."""
+def offer_validity(
+    terms: OfferTerms, lines: Sequence[PricedLine], requested: date, *, has_example_catalogue: bool
+) -> OfferValidity:
+    """Return the offer's validity, capped at the earliest unexpired price unless a reason is recorded.
+
+    An example price has no supplier behind it, so its date limits nothing.
+    """
     expiries = [
         (priced.line.price_valid_until, priced)
         for priced in lines
         if priced.line.priced and not priced.line.price_stale and priced.line.price_valid_until is not None
+        if not _has_example_date(priced, has_example_catalogue)
     ]
     expiry, first_to_expire = min(expiries, key=lambda pair: pair[0], default=(requested, None))
     if expiry >= requested:
         return OfferValidity(requested, requested, None)
     has_reason = bool(terms.validity_reason.strip())
     return OfferValidity(requested, requested if has_reason else expiry, first_to_expire)
+
+
+def _has_example_date(priced: PricedLine, has_example_catalogue: bool) -> bool:
+    is_from_catalogue = not (priced.line.own or priced.edit.valid_until)
+    return is_from_catalogue and (has_example_catalogue or priced.line.price_indicative)
 
 
 def check_vendor_and_terms(
@@ -114,7 +125,8 @@ def check_customer_prices(
         if not line.unit_net:
             missing = Text("{position}: the price is missing.", position=line.position)
             yield Remark(level if terms.mode == "tender" or line.own else "note", missing, line.key)
-    if not firm and (expired := sum(priced.line.quoted and priced.line.price_stale for priced in lines)):
+    dated = (priced.line for priced in lines if not _has_example_date(priced, assessment.catalogue_indicative))
+    if not firm and (expired := sum(line.quoted and line.price_stale for line in dated)):
         yield Remark("note", EXPIRED_PRICES.filled(n=expired))
     yield from check_orderability(terms.mode, [priced.line for priced in lines])
     shortened = validity.first_expiring is not None and validity.until < validity.requested
@@ -141,7 +153,7 @@ def check_edits_against_sizing(
         for name in (key, base_key(key), share_key(key, line.location))
     }
     by_key = {priced.line.key: priced for priced in lines}
-    bases = {*by_key, *map(base_key, by_key)}
+    bases = {*by_key, *map(base_key, by_key), *map(without_server_number, by_key)}
     for edit in terms.edits:
         if edit.key.removesuffix(SPARES_SUFFIX) not in known:
             yield Remark(

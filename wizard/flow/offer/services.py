@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal
@@ -14,12 +15,15 @@ from wizard.model.commercial import OwnPosition, ServiceProposal
 from wizard.model.configuration import BackupConfiguration, ClusterConfiguration, Configuration, storage_family
 from wizard.model.handover import RunningCluster
 from wizard.model.money import to_cents
+from wizard.model.offer import Offer
 from wizard.model.project import GuestGroup, Project
 from wizard.model.rulebook import Rulebook
+from wizard.model.running import ONE_OFF_COST_HEADINGS
 from wizard.model.site_settings import branch_count, with_site_settings_in_groups
 from wizard.model.text import Language
 from wizard.model.units import floor_exact
 
+_MIGRATION_WORDS = re.compile("migra|umzug", re.IGNORECASE)
 _NO_PROPOSAL = {"quantity": None, "unit_net": None}
 
 
@@ -64,6 +68,13 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
     design = rules("services.design_days") + rules("services.design_days_per_vm") * sum(group.count for group in moved)
     management = (design + Fraction(sum(days.values()))) * rules("services.management_share")
     return {key: number for key, number in {"design": _round_to_half(design + management), **days}.items() if number}
+
+
+def sells_migration(offer: Offer) -> bool:
+    """Return whether the total includes a migration service, proposed or typed."""
+    headings = ONE_OFF_COST_HEADINGS["services"]
+    work = (line for line in offer.lines if line.counted and line.per == "once" and line.group in headings)
+    return any(_MIGRATION_WORDS.search(f"{line.key} {line.text}") for line in work)
 
 
 def _round_to_half(days: Fraction | int) -> Decimal:

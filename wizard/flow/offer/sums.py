@@ -38,11 +38,9 @@ class NetSums:
 
 def build_bill_groups(lines: Sequence[OfferLine], terms: OfferTerms) -> tuple[BillGroup, ...]:
     """Group the lines under their headings, with sums and discounts."""
-    groups = []
-    for number, key in enumerate(OFFER_HEADINGS, start=1):
-        members = tuple(line for line in lines if line.group == key)
-        if not members:
-            continue
+    by_heading = {key: found for key in OFFER_HEADINGS if (found := tuple(one for one in lines if one.group == key))}
+    has_locations, groups = any(line.in_location_section for line in lines), []
+    for number, (key, members) in enumerate(by_heading.items(), start=1):
         heading = next((group for group in terms.groups if group.group == key), None)
         discounts = calculate_discounts(
             _line_sums_by_rate(members), None if heading is None else heading.discount_percent
@@ -52,7 +50,7 @@ def build_bill_groups(lines: Sequence[OfferLine], terms: OfferTerms) -> tuple[Bi
         )
         groups.append(
             BillGroup(
-                number=f"{number:02}",
+                number=f"{number:02}" if has_locations else members[0].section,
                 key=key,
                 lines=members,
                 title="" if heading is None else heading.title,

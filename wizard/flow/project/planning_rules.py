@@ -25,6 +25,7 @@ _AREAS: Final[Mapping[tuple[str, ...], Text]] = {
     ("power",): Text("Power"),
     ("existing", "expansion"): Text("Expansion"),
     ("windows", "sql", "licence"): Text("Licences"),
+    ("estimate",): Text("Estimates"),
     ("services", "moving"): Text("Services"),
     ("choice", "budget", "meeting", "revision"): Text("Recommendation"),
 }

@@ -26,6 +26,7 @@ from wizard.model.tender import (
 )
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_DAY, SECONDS_PER_MINUTE
+from wizard.persistence.earlier_keys import figure_key
 
 COMPARISON_LABELS: Final[Mapping[ComparisonOperator, Text]] = {
     "at least": Text("at least"),
@@ -59,7 +60,7 @@ class InputUnit:
 
 
 def figure_name(proof: Proof) -> Text:
-    """Return the name that identifies a figure in any design: its label, but not its amount."""
+    """Return the name of a figure in any design: its label, but not its amount."""
     if proof.amount is None:
         return _describe_figure(proof)
     values = dict(proof.value.values)
@@ -75,8 +76,8 @@ def _describe_figure(proof: Proof) -> Text:
 
 def find_figure(link: FigureLink, proofs: Sequence[Proof]) -> Proof | None:
     """Return the linked figure, or None if the design lacks it or one of its attributes."""
-    named = (proof for proof in proofs if str(figure_name(proof)) == link.figure)
-    return next((proof for proof in named if proof.kinds >= set(link.kinds)), None)
+    key = link.key or figure_key(link.figure)
+    return next((proof for proof in proofs if proof.key == key and proof.kinds >= set(link.kinds)), None)
 
 
 def provable_comparisons(proof: Proof) -> tuple[ComparisonOperator, ...]:
@@ -102,7 +103,7 @@ def link_to(proof: Proof, comparison: ComparisonOperator, value: int | Fraction 
     """
     exact = None if value is None else Decimal(value.numerator) / Decimal(value.denominator)
     kinds = tuple(sorted(proof.kinds))
-    return FigureLink(figure=str(figure_name(proof)), kinds=kinds, comparison=comparison, value=exact)
+    return FigureLink(figure=str(figure_name(proof)), kinds=kinds, comparison=comparison, value=exact, key=proof.key)
 
 
 def is_link_met(link: FigureLink, proof: Proof) -> bool:

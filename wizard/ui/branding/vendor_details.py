@@ -8,6 +8,8 @@ from functools import partial
 from operator import attrgetter
 
 from wizard.model.brand import Brand, CommercialTermKind
+from wizard.model.country import PAPER_SIZE_LABELS
+from wizard.model.field_table import FIELDS
 from wizard.model.text import Text
 from wizard.ui.branding.editor import BrandEditor
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -19,6 +21,8 @@ from wizard.ui.widgets.fields.address import create_address_editor
 from wizard.ui.widgets.fields.labelled import LabelledControl
 from wizard.ui.widgets.text_edits import LineEdit
 
+_TAX_NAME, _PAPER_SIZE = FIELDS["offer.tax_name"], FIELDS["offer.paper_size"]
+
 
 class VendorDetailsCard(Card):
     """Fields for the vendor's details; the conditions are entered per language."""
@@ -27,7 +31,7 @@ class VendorDetailsCard(Card):
         super().__init__(tr("Address and terms"), tr("Applies to every offer, unless its own terms specify otherwise."))
         self._editor = editor
         self.lines: dict[str, LineEdit] = {}
-        self.address, self.language = create_address_editor(), ComboBox()
+        self.address, self.language, self.paper_size = create_address_editor(), ComboBox(), ComboBox()
         for code, name in languages.items():
             self.language.addItem(name, code)
         self.language.setCurrentIndex(max(self.language.findData(i18n.current_language().code), 0))
@@ -39,6 +43,12 @@ class VendorDetailsCard(Card):
         self._add_line_field("tax_number", TAX_NUMBER_LABEL, lambda text: replace(self._editor.brand, tax_number=text))
         for part, name in CONTACT_LABELS.items():
             self._add_line_field(f"contact.{part}", name, partial(self._with_contact, part))
+        self._add_line_field("tax_name", _TAX_NAME.label, lambda text: replace(self._editor.brand, tax_name=text))
+        self.paper_size.addItem(localise(_PAPER_SIZE.empty), None)
+        for size, label in PAPER_SIZE_LABELS.items():
+            self.paper_size.addItem(localise(label), size)
+        self.paper_size.activated.connect(self._on_paper_size)
+        self.add(LabelledControl(localise(_PAPER_SIZE.label), self.paper_size))
         yield
         self.add(LabelledControl(tr("Language of the terms"), self.language))
         for subject, (name, hint) in CONDITION_LABELS.items():
@@ -56,6 +66,9 @@ class VendorDetailsCard(Card):
     def _on_address(self) -> None:
         self._editor.set_field("address", self.address.toPlainText(), ADDRESS_LABEL)
 
+    def _on_paper_size(self) -> None:
+        self._editor.set_field("paper_size", self.paper_size.currentData(), _PAPER_SIZE.label)
+
     def _with_contact(self, part: str, text: str) -> Brand:
         brand = self._editor.brand
         return replace(brand, contact=brand.contact.model_copy(update={part: text}))
@@ -72,6 +85,7 @@ class VendorDetailsCard(Card):
         entered, printed = replace(brand, conditions=conditions).particulars(code), brand.particulars(code)
         if self.address.toPlainText() != entered.address:
             self.address.set_text_silently(entered.address)
+        self.paper_size.setCurrentIndex(max(self.paper_size.findData(brand.paper_size), 0))
         for path, line in self.lines.items():
             line.setPlaceholderText(attrgetter(path)(printed))
             if line.text() != (text := attrgetter(path)(entered)):

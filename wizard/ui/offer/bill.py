@@ -3,19 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
+from decimal import Decimal
 from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
-from wizard.model.names import BILL_GROUP_LABELS, SHORT_POSITION_KIND_LABELS
-from wizard.model.offer import BillGroup, Offer
+from wizard.documents.offer.bill_titles import BillTitles
+from wizard.documents.offer.tax import tax_rate_label
+from wizard.model.bill_sections import bill_sections, section_net, spanning_headings
+from wizard.model.money import ZERO
+from wizard.model.names import SHORT_POSITION_KIND_LABELS
+from wizard.model.offer import Offer
 from wizard.model.text import Text
 from wizard.ui.offer.items import OfferItemsEditor
 from wizard.ui.offer.locations import LocationsCard
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import current_language, tr
 from wizard.ui.widgets.base import Card, create_label
 from wizard.ui.widgets.fields.project_fields import create_line_field
 from wizard.ui.widgets.tables.sums import TotalLine, TotalsList
@@ -35,35 +41,53 @@ def _offer_totals(offer: Offer, formatter: Formatter) -> Iterator[TotalLine]:
     yield TotalLine("2", _term_total_label(offer.years), formatter.money(offer.total_net), emphasised=True)
     if len(offer.vat_lines) > 1:
         for number, rate in enumerate(offer.vat_lines):
-            text = tr("VAT {percent:number} % on {net}", percent=rate.percent, net=formatter.money(rate.net))
+            text = tr("{rate} on {net}", rate=_tax_label(offer, rate.percent), net=formatter.money(rate.net))
             yield TotalLine(f"rate-{number}", text, formatter.money(rate.vat))
-    yield TotalLine("3", _vat_label(offer), formatter.money(offer.vat.vat))
-    yield TotalLine("4", tr("Total, gross"), formatter.money(offer.vat.gross))
+    if offer.states_tax:
+        yield TotalLine("3", _total_tax_label(offer), formatter.money(offer.vat.vat))
+        yield TotalLine("4", tr("Total, gross"), formatter.money(offer.vat.gross))
+    else:
+        yield TotalLine("3", _tax_label(offer, None), tr("added on the invoice"))
     if offer.optional_once_net or offer.optional_per_year_net:
         yield TotalLine("options", tr("With all optional items, net"), formatter.money(offer.with_options_net))
 
 
-def _vat_label(offer: Offer) -> str:
-    vat = offer.vat
+def _tax_label(offer: Offer, percent: Decimal | None) -> str:
+    return tax_rate_label(percent).render(replace(current_language(), tax_name=offer.tax_name))
+
+
+def _total_tax_label(offer: Offer) -> str:
     if offer.reverse_charge:
-        return tr("VAT: reverse charge")
-    if vat.percent is None:
-        return tr("VAT ({country})", country=vat.country)
-    return tr("VAT {percent:number} % ({country})", percent=vat.percent, country=vat.country)
+        return tr("{tax}: reverse charge", tax=_tax_label(offer, None))
+    return tr("{label} ({country})", label=_tax_label(offer, offer.vat.percent), country=offer.vat.country)
 
 
 def _term_total_label(years: int) -> str:
     return tr("Over {n:year|years}, net", n=years)
 
 
-def _section_total(group: BillGroup, formatter: Formatter) -> TotalLine:
-    amounts = [formatter.money(group.once_net)] if group.once_net or not group.per_year_net else []
-    if group.per_year_net:
-        amounts.append(tr("{net} per year", net=formatter.money(group.per_year_net)))
-    if group.beside is not None:
-        amounts = [formatter.label_for(SHORT_POSITION_KIND_LABELS, group.beside)]
-    name = group.title or formatter.label_for(BILL_GROUP_LABELS, group.key)
-    return TotalLine(group.key, f"{group.number} {name}", " + ".join(amounts))
+def _section_totals(offer: Offer, formatter: Formatter) -> Iterator[TotalLine]:
+    """Yield the subtotal of each section, then the discounts of the headings that have no section."""
+
+    def amounts(once: Decimal, yearly: Decimal) -> str:
+        texts = [formatter.money(once)] if once or not yearly else []
+        return " + ".join((*texts, *([tr("{net} per year", net=formatter.money(yearly))] if yearly else ())))
+
+    titles, sections = BillTitles(offer, formatter), bill_sections(offer)
+    for section in sections:
+        text = amounts(section_net(section, offer, "once"), section_net(section, offer, "year"))
+        priced = [line for line in section.lines if line.priced]
+        if priced and not any(line.counted for line in priced):
+            text = formatter.label_for(SHORT_POSITION_KIND_LABELS, priced[0].kind)
+        yield TotalLine(section.heading or section.number, titles.section(section), text)
+    for group in (group for group in spanning_headings(sections, offer) if group.discounts):
+        once, yearly = (
+            sum((getattr(one, name) for one in group.discounts), ZERO) for name in ("once_net", "per_year_net")
+        )
+        name = (
+            f"{titles.heading(group.key)} · {tr('Discount of {percent:number} %', percent=group.discounts[0].percent)}"
+        )
+        yield TotalLine(f"discount-{group.key}", name, amounts(-once, -yearly))
 
 
 class BillTab(OfferTab):
@@ -109,14 +133,14 @@ class BillTab(OfferTab):
         self.locations.show_design(offer.design, formatter)
         self.total_caption.setText(_term_total_label(offer.years))
         self.total_label.setText(formatter.money(offer.total_net))
-        self.section_totals.show_totals(_section_total(group, formatter) for group in offer.groups)
+        self.section_totals.show_totals(_section_totals(offer, formatter))
         self.totals.show_totals(_offer_totals(offer, formatter))
         remarks = [tr("The bundled prices are indicative.")] if offer.assessment.catalogue_indicative else []
         if offer.lacking is not None:
             remarks.insert(0, formatter.render(offer.lacking))
         if offer.project.offer.package_price:
             remarks.append(tr("The customer’s files show a package price instead of these prices."))
-        if offer.stale:
+        if any(line.price_stale and not offer.has_example_price(line) for line in offer.lines):
             remarks.append(tr("At least one price has expired."))
         if offer.estimated:
             remarks.append(tr("At least one price is estimated."))

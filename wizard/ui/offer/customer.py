@@ -35,7 +35,7 @@ class CustomerTab(OfferTab):
             "customer.tax_number",
         )
         for widget in (
-            ProjectFields(session, "customer.name", "customer.contact", country, language, "title"),
+            ProjectFields(session, "customer.name", "customer.contact", country, language, "title", "offer.goal"),
             FoldedSection(tr("Ordering information"), "ordering", ordering),
         ):
             card.add(widget)

@@ -69,7 +69,7 @@ class OfferItemDetails(QWidget):
     # --- fields -------------------------------------------------------------------------------------------------------
 
     def _create_fields(self, line: OfferLine, offer: Offer) -> Iterator[FormField]:
-        language, net_unit = i18n.current_language(), tr("net of VAT")
+        language, net_unit = i18n.current_language(), tr("net")
         if line.kind == "alternative":
             bases: list[FieldOption] = [(None, Text("no other item"))]
             bases += [
@@ -91,7 +91,7 @@ class OfferItemDetails(QWidget):
         if offer.view == "internal":
             yield from self._create_cost_fields(line, net_unit)
         vat = language.number(line.vat_percent)
-        yield self._create_line_field(line, "vat_percent", Text("VAT"), DecimalCodec(), "%", vat)
+        yield self._create_line_field(line, "vat_percent", Text("Tax rate"), DecimalCodec(), "%", vat)
         yield self._create_line_field(line, "support", Text("Support"), TextCodec(optional=True), "", line.support)
         years = "" if line.support_years is None else str(line.support_years)
         yield self._create_line_field(

@@ -6,6 +6,7 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QHBoxLayout, QMenu, QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
+from wizard.documents.offer.bill_titles import BillTitles
 from wizard.flow.offer.positions import (
     STANDARD_SERVICES,
     add_accessory,
@@ -16,6 +17,7 @@ from wizard.flow.offer.positions import (
     reset_position,
 )
 from wizard.model.article import ACCESSORIES
+from wizard.model.bill_sections import bill_sections
 from wizard.model.commercial import PositionKind
 from wizard.model.names import POSITION_KIND_LABELS
 from wizard.model.offer import Offer, OfferLine
@@ -29,8 +31,22 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.fixed_hardware import FixedHardwareNotice
 from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
+from wizard.ui.widgets.tables.table_view import RowHeading
 
 _DESCRIPTION_COLUMN = 1
+
+
+def _rows_of(offer: Offer, formatter: Formatter) -> tuple[tuple[OfferLine, ...], dict[int, list[RowHeading]]]:
+    """Return the items in the order of the printed bill, and the titles of its sections and blocks by row."""
+    titles, lines, headings = BillTitles(offer, formatter), list[OfferLine](), dict[int, list[RowHeading]]()
+    for section in bill_sections(offer):
+        headings[len(lines)] = [RowHeading(titles.section(section), is_major=True)]
+        for block in section.blocks:
+            if not section.names(block):
+                heading = RowHeading(titles.block(block), titles.price_per_server(block))
+                headings.setdefault(len(lines), []).append(heading)
+            lines += block.lines
+    return tuple(lines), headings
 
 
 class OfferItemsEditor(QWidget):
@@ -95,11 +111,12 @@ class OfferItemsEditor(QWidget):
 
     def show_offer(self, offer: Offer, formatter: Formatter) -> None:
         """Show an offer's items, and focus a newly added one for editing."""
-        lines = self._lines = offer.lines
+        lines, headings = _rows_of(offer, formatter)
+        self._lines = lines
         self.fixed_notice.refresh()
         self.services.show_offer(offer)
         self.model.show_lines(lines, formatter)
-        self.view.show_records(lines)
+        self.view.show_records(lines, headings)
         added_row = self._take_added_row(lines)
         if added_row is not None:
             self.view.focus_row(added_row)

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from decimal import Decimal
 from typing import Any, Final
 
-from PySide6.QtCore import QObject
+from PySide6.QtCore import QObject, Qt
 
 from wizard.documents.formatting import Formatter
 from wizard.documents.locations import location_name
@@ -17,6 +17,7 @@ from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.models.editable_records import EditableRecordsModel
+from wizard.ui.models.grid import AnyModelIndex
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
@@ -92,6 +93,16 @@ class OfferItemsModel(EditableRecordsModel[OfferLine]):
         """Return the tooltip; for the description, this is the reason why the sizing included the item."""
         return localise(record.because) if column.key == "text" else self.display_text(record, column)
 
+    def data(self, index: AnyModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        """Return a cell's data. Screen readers get the location and the servers, which the headings show."""
+        value = super().data(index, role)
+        if value is None and role == Qt.ItemDataRole.AccessibleDescriptionRole and (line := self.record(index.row())):
+            servers = localise(line.server.label) if line.server else ""
+            return ", ".join(
+                filter(None, (location_name(line.location, self._formatter, line.location_count), servers))
+            )
+        return value
+
     def text_colour_role(self, record: OfferLine, column: EditableColumn) -> str | None:
         """Mute items that are excluded from the total; the last column also states this in text."""
         return None if record.counted else "quiet"
@@ -105,8 +116,9 @@ class OfferItemsModel(EditableRecordsModel[OfferLine]):
             case "text":
                 yearly = tr("per year") if record.per == "year" and record.priced else ""
                 drop_reason = localise(record.because) if record.dropped else ""
+                is_divided = record.per_server not in (None, 1, record.quantity)
                 details = (
-                    location_name(record.location, formatter, record.location_count),
+                    tr("{n:number} per server", n=record.per_server) if is_divided else "",
                     localise(record.because) if record.is_upgrade else "",
                     record.article.number or record.article.ean,
                     record.note,

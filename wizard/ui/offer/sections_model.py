@@ -33,7 +33,7 @@ def _section_columns(view: OfferView) -> tuple[EditableColumn, ...]:
         create_column("heading", Text("Section"), TextCodec(), 104, numeric=False),
         title_column,
         create_column("support", Text("Support for all"), TextCodec(optional=True), 114, numeric=False),
-        create_column("vat_percent", Text("VAT %"), DecimalCodec(), 74),
+        create_column("vat_percent", Text("Tax %"), DecimalCodec(), 74),
         create_column("discount_percent", Text("Discount %"), DecimalCodec(), 94),
         create_column("net", Text("Net sum"), TextCodec(), 136),
     )

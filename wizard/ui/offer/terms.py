@@ -119,20 +119,23 @@ class TermsTab(OfferTab):
             self.add_field(grid, create_field(session, path), span=2)
         card.add(grid)
         self.section_terms = SectionTermsPanel(
-            session, tr("By section: title, support, VAT and discount"), "customer", name="headings"
+            session, tr("By section: title, support, tax and discount"), "customer", name="headings"
         )
         card.add(self.section_terms)
         return card
 
     def _build_tax_card(self) -> Card:
-        card, grid, session = Card(tr("VAT and currency")), FieldGrid(), self.session
+        card, grid, session = Card(tr("Tax, paper and currency")), FieldGrid(), self.session
         self.add_field(grid, create_country_field(session))
         self.vat = create_line_field(session, "offer.vat_percent")
         self.add_field(grid, self.vat)
+        self._tax_name = create_line_field(session, "offer.tax_name")
+        self.add_field(grid, self._tax_name)
+        self.add_field(grid, create_field(session, "offer.paper_size"))
         self.add_field(grid, create_field(session, "offer.reverse_charge"), span=2)
         self.add_field(grid, CurrencyField(session), span=2)
         card.add(grid)
-        rounding = tr("Prices, line totals, discounts and VAT per rate are each rounded half up to the nearest cent.")
+        rounding = tr("Prices, line totals, discounts and tax per rate are each rounded half up to the nearest cent.")
         card.add(create_label(rounding, "caption", wrap=True))
         return card
 
@@ -165,4 +168,5 @@ class TermsTab(OfferTab):
         elif line := next((line for line in offer.lines if limit is not None and limit in (line.part, line.key)), None):
             text = tr("Valid until {day}, when the price of {part} expires.", day=until, part=line.text)
         self.valid_until_label.setText(text)
+        self._tax_name.set_placeholder(localise(offer.tax_name or Text("VAT")))
         self.section_terms.show_offer(displayed)

@@ -8,7 +8,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
-from wizard.flow.offer.accepted_warnings import accept_warning, acceptance_reason, warning_key
+from wizard.flow.offer.accepted_warnings import accept_warning, acceptance_reason, warning_keys
 from wizard.flow.offer.remedy_options import RemedyTrial, remedy_option_lines, with_remedy_option, without_remedy_option
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.model.findings import Finding
@@ -110,7 +110,7 @@ class WarningRow(Notice):
 
     def __init__(self, session: Session, finding: Finding) -> None:
         super().__init__()
-        self.finding, key = finding, warning_key(finding)
+        self.finding, key = finding, "+".join(warning_keys(finding))
         self._reason = LineField(
             session,
             f"offer.set_aside.{key}",

@@ -25,7 +25,7 @@ class BudgetPage(Page):
         super().__init__(
             session,
             Text("What is the budget?"),
-            Text("Excluding VAT, including the subscriptions for all years. Empty: no limit."),
+            Text("Excluding tax, including the subscriptions for all years. Empty: no limit."),
         )
 
     def create_cards(self) -> Iterator[QWidget]:

@@ -35,7 +35,7 @@ class FigureLinkDialog(QDialog):
         super().__init__(parent)
         apply_style_sheet(self)
         self.link: FigureLink | None = None
-        proofs = list({figure_name(proof): proof for proof in proofs}.values())  # A line may prove several subjects.
+        proofs = list({proof.key: proof for proof in proofs}.values())  # A line may prove several subjects.
         self._requirement, self._proofs = requirement, proofs
         self.setWindowTitle(tr("Link to a figure"))
         self.setAccessibleName(self.windowTitle())

@@ -58,7 +58,7 @@ class ExtensionCard(Card):
             price = replace(price, total_net=self._session.total_of(choice.design))
         amount = format_amount(price.total_net, not_none(self._session.assessment))
         self.price.setText(amount)
-        price_notes = tr("Over {n:year|years}, excl. VAT", n=price.years), localise(unpriced_items_note(choice.bill))
+        price_notes = tr("Over {n:year|years}, net", n=price.years), localise(unpriced_items_note(choice.bill))
         self._price_note.setText("\n".join(filter(None, price_notes)))
         clear_layout(self._lines)
         for name, value in choice.lines:

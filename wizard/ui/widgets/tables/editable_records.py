@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from PySide6.QtCore import QItemSelectionModel, QModelIndex, Qt
-from PySide6.QtGui import QResizeEvent
+from PySide6.QtGui import QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import (
     QApplication,
     QHBoxLayout,
@@ -27,7 +27,7 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, not_none
 from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.tables.cells import CellEditDelegate
-from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, ROWS_MEASURED_PER_STEP, TableView
+from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, ROWS_MEASURED_PER_STEP, RowHeading, TableView
 
 _MAX_MESSAGES: Final = 4
 _MAX_MEASURED_ROWS: Final = 400
@@ -65,7 +65,8 @@ class EditableRecordsView(TableView):
         model.setParent(self)
         self.setModel(model)
         model.dataChanged.connect(self._on_data_changed)
-        self.setItemDelegate(CellEditDelegate(session, self, model.columns))
+        self._delegate = CellEditDelegate(session, self, model.columns)
+        self.setItemDelegate(self._delegate)
         self.setShowGrid(False)
         if full_height:
             self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
@@ -74,8 +75,11 @@ class EditableRecordsView(TableView):
             self.setColumnWidth(number, column.width)
         header.setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
 
-    def show_records(self, records: Sequence[Any]) -> None:
-        """Replace the records and keep the current cell."""
+    def show_records(self, records: Sequence[Any], headings: Mapping[int, Sequence[RowHeading]] | None = None) -> None:
+        """Replace the records and the headings above some rows, and keep the current cell."""
+        if (headings := headings or {}) != self.row_headings:
+            self._delegate.row_headings = headings
+            self.viewport().update()
         current = self.currentIndex()
         self.records_model.set_records(records)
         if not self.currentIndex().isValid() and records:
@@ -84,6 +88,19 @@ class EditableRecordsView(TableView):
         self._min_widths = [self._required_width(number) for number in range(len(self._min_widths))]
         self._fit_columns()
         self._schedule_fit()
+
+    @property
+    def row_headings(self) -> Mapping[int, Sequence[RowHeading]]:
+        """The headings above each row that has any."""
+        return self._delegate.row_headings
+
+    @guard_exceptions
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the cells, then the headings."""
+        super().paintEvent(event)
+        for row, headings in self.row_headings.items():
+            if -self.rowHeight(row) < self.rowViewportPosition(row) - event.rect().top() < event.rect().height():
+                self.paint_row_headings(row, headings)
 
     def focus_row(self, row: int) -> None:
         """Focus a row for editing and scroll the page to it, unless the user is typing elsewhere."""
@@ -136,11 +153,11 @@ class EditableRecordsView(TableView):
 
     def _fit_rows_in_steps(self) -> WorkSteps:
         """Fit the rows to their text, a few per event-loop step, and a full-height table to its rows."""
-        rows = range(self.records_model.rowCount())
+        rows: Sequence[int] = range(self.records_model.rowCount())
         if len(rows) > _MAX_MEASURED_ROWS:
             # Measuring every row of a long list would take too long.
             self.verticalHeader().setDefaultSectionSize(2 * ROW_HEIGHT)
-            rows = range(0)
+            rows = tuple(self.row_headings)
         if len(rows) > ROWS_MEASURED_PER_STEP:
             self._fit_table_height()
             # Let other pending updates run first.

@@ -6,11 +6,11 @@ the shaped text.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from math import ceil
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
-from PySide6.QtCore import QEvent, QModelIndex, QPersistentModelIndex, QPointF, QSize, Qt, QTimer
+from PySide6.QtCore import QEvent, QModelIndex, QPersistentModelIndex, QPointF, QRect, QSize, Qt, QTimer
 from PySide6.QtGui import (
     QAccessible,
     QAccessibleEvent,
@@ -36,6 +36,7 @@ from PySide6.QtWidgets import (
     QStyledItemDelegate,
     QStyleOptionViewItem,
     QTableView,
+    QWidget,
 )
 from shiboken6 import isValid
 
@@ -48,6 +49,7 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.widgets.scroll import ScrollPage
 
 ROW_HEIGHT: Final = 32
+HEADING_HEIGHT: Final = 28
 ROWS_MEASURED_PER_STEP: Final = 30
 """Number of rows whose height is measured per event-loop step."""
 _HORIZONTAL_PADDING: Final = 9
@@ -67,6 +69,15 @@ _BACKGROUND_ROLE, _FOREGROUND_ROLE, _DISPLAY_ROLE = (
 )
 
 
+class RowHeading(NamedTuple):
+    """A band across all columns at the top of a row, which titles the rows from there on."""
+
+    title: str
+    detail: str = ""
+    """Shown on the right."""
+    is_major: bool = False
+
+
 class CellPainter(QStyledItemDelegate):
     """Paints cells with numbers right-aligned and text left-aligned, elided or wrapped as the table specifies.
 
@@ -77,6 +88,7 @@ class CellPainter(QStyledItemDelegate):
         super().__init__(view)
         self._view = view
         self.numeric = [column.numeric for column in columns]
+        self.row_headings: Mapping[int, Sequence[RowHeading]] = {}
         self._font: QFont | None = None
         self._fonts: tuple[QFont, QFont]
         self._text_cache: dict[tuple[str, int, bool], QStaticText] = {}
@@ -89,7 +101,7 @@ class CellPainter(QStyledItemDelegate):
         # Query the model directly: going through the index costs a round trip through Qt per role.
         model: Any = index.model()
         style_option: Any = option  # the type stubs lack its attributes
-        rect, state = style_option.rect, style_option.state.value
+        rect, state = self._below_headings(style_option.rect, index.row()), style_option.state.value
         if background := model.data(index, _BACKGROUND_ROLE):
             painter.fillRect(rect, background)
         elif state & _SELECTED:
@@ -115,6 +127,18 @@ class CellPainter(QStyledItemDelegate):
         if state & _FOCUS:
             painter.setPen(QPen(theme.colour("focus"), 2))
             painter.drawRect(rect.adjusted(1, 1, -1, -1))
+
+    def updateEditorGeometry(
+        self, editor: QWidget, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> None:
+        """Keep an editor below the headings of its row."""
+        cell: Any = QStyleOptionViewItem(option)
+        cell.rect = self._below_headings(cell.rect, index.row())
+        super().updateEditorGeometry(editor, cell, index)
+
+    def _below_headings(self, rect: QRect, row: int) -> QRect:
+        headings = self.row_headings.get(row)
+        return rect.adjusted(0, HEADING_HEIGHT * len(headings), 0, 0) if headings else rect
 
     def shaped_text(self, text: str, width: int, *, numeric: bool) -> QStaticText:
         """Return a cell's text shaped for ``width``, from the cache if possible."""
@@ -333,6 +357,23 @@ class TableView(QTableView):
             if isValid(self):
                 self.viewport().setUpdatesEnabled(True)
 
+    def paint_row_headings(self, row: int, headings: Sequence[RowHeading]) -> None:
+        """Paint the bands at the top of a row; call this in a paint event."""
+        font = QFont(self.font())
+        font.setWeight(QFont.Weight.DemiBold)
+        metrics, centre = QFontMetrics(font), Qt.AlignmentFlag.AlignVCenter
+        with QPainter(self.viewport()) as painter:
+            painter.setFont(font)
+            painter.setPen(theme.colour("ink"))
+            for number, heading in enumerate(headings):
+                top = self.rowViewportPosition(row) + number * HEADING_HEIGHT
+                band = QRect(self.columnViewportPosition(0), top, self.horizontalHeader().length(), HEADING_HEIGHT)
+                painter.fillRect(band, theme.colour("hairline" if heading.is_major else "surface"))
+                band.adjust(_HORIZONTAL_PADDING, 0, -_HORIZONTAL_PADDING, 0)
+                width = band.width() - metrics.horizontalAdvance(heading.detail) - _PADDING
+                painter.drawText(band, centre, metrics.elidedText(heading.title, Qt.TextElideMode.ElideRight, width))
+                painter.drawText(band, centre | Qt.AlignmentFlag.AlignRight, heading.detail)
+
     def _wrapped_height(self, row: int) -> int:
         """Return the height a row needs for its wrapped text."""
         painter, model = self.itemDelegate(), self.model()
@@ -343,4 +384,4 @@ class TableView(QTableView):
             if text and not self.isColumnHidden(column):
                 static_text = painter.shaped_text(text, self.columnWidth(column), numeric=painter.numeric[column])
                 height = max(height, round(static_text.size().height()) + _PADDING)
-        return height
+        return height + HEADING_HEIGHT * len(painter.row_headings.get(row, ()))

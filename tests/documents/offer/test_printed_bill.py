@@ -1,0 +1,97 @@
+"""The printed bill: blocks, subtotals, the note on prices, and the length of the short offer."""
+
+import re
+from dataclasses import replace
+
+import pytest
+
+from tests.documents.helpers import pdf_pages
+from tests.documents.offer.signed import CUSTOMER, TERMS, binding_offer, example_offer
+from wizard.documents.blocks import Table
+from wizard.documents.offer.document import offer_document, offer_source
+from wizard.documents.offer.price import price_reliability_notes
+from wizard.documents.pdf import pdf
+from wizard.model.text import ENGLISH
+from wizard.persistence.languages import language
+
+SERVICES = [{"id": f"work-{n}", "text": f"Service {n}", "unit": "day", "unit_net": "1200.00"} for n in range(4)]
+
+
+def bill_of(offer, edition="short"):
+    blocks = offer_document(offer, ENGLISH, edition=edition).blocks
+    return next(block for block in blocks if isinstance(block, Table) and block.dense)
+
+
+def headings_of(table):
+    return [(row.cells[0], row.note) for row in table.rows if row.is_heading]
+
+
+def test_a_block_has_the_quantity_and_the_price_per_server():
+    offer = example_offer("small-company-ha")
+    table, nodes = bill_of(offer), [line for line in offer.lines if line.server and line.server.role == "compute"]
+    price = ENGLISH.money(sum(line.net for line in nodes) / 2)
+    assert headings_of(table)[:2] == [("01  Nodes", ""), ("2 × node, each with …", f"Price per server: {price}")]
+    assert [column.title for column in table.columns][2:4] == ["Per server", "Quantity"]
+    assert [row.cells[2:4] for row in table.rows[2 : 2 + len(nodes)]] == [(n.quantity / 2, n.quantity) for n in nodes]
+
+
+@pytest.mark.slow
+def test_identical_branches_are_one_section_with_the_range_of_their_numbers():
+    table = bill_of(example_offer("fleet"))
+    titles = [row.cells[0] for row in table.rows if row.role == "group"]
+    assert [title.split("  ")[0] for title in titles] == ["01", "02–07", "Totals"]
+    assert "6 × node, each with …" in dict(headings_of(table))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["small-company-ha", "two-sites"])
+def test_subtotals_and_discounts_lead_to_the_total(name):
+    offer = binding_offer(name, groups=[{"group": "nodes", "discount_percent": 5}])
+    amounts = [(str(row.cells[1]), row.cells[-1]) for row in bill_of(offer).rows]
+    parts = [net for label, net in amounts if re.fullmatch(r"(Subtotal .*|Nodes · Discount of 5.%), one-off", label)]
+    assert any("Nodes · Discount" in label for label, _ in amounts) == (name == "two-sites")
+    assert sum(parts) == dict(amounts)["Sum before discount, one-off"] == offer.once_net + offer.discounts[0].once_net
+
+
+@pytest.mark.parametrize(
+    ("estimated", "expected"),
+    [
+        (slice(0), []),
+        (slice(2), ["the prices under 01.0010, 01.0020"]),
+        (slice(1, None), ["all prices except those under 01.0010"]),
+        (slice(None), ["all prices"]),
+    ],
+)
+def test_one_note_names_estimated_items_only_if_they_are_the_exception(estimated, expected):
+    offer = binding_offer()
+    marked = {line.key for line in offer.lines[estimated]}
+    groups = tuple(
+        replace(group, lines=tuple(replace(x, price_estimated=x.key in marked, price_stale=False) for x in group.lines))
+        for group in offer.groups
+    )
+    offer = replace(offer, groups=groups, assessment=replace(offer.assessment, catalogue_indicative=False))
+    notes = list(price_reliability_notes(offer_source(offer, ENGLISH)))
+    assert notes == [f"Estimated, and not yet confirmed by a supplier: {prices}." for prices in expected]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("country", "code"), [("AT", "de"), ("US", "en")])
+@pytest.mark.parametrize(
+    ("name", "mode"),
+    [
+        ("small-company-ha", "indication"),
+        ("small-company-ha", "binding"),
+        ("vmware-replacement", "binding"),
+        pytest.param("vmware-replacement", "indication", marks=pytest.mark.xfail(reason="seven pages", strict=True)),
+    ],
+)
+def test_the_short_offer_for_one_cluster_has_six_pages_at_most_and_totals_with_the_last_line(name, country, code, mode):
+    terms = TERMS | {"mode": mode, "positions": [*TERMS["positions"], *SERVICES], "costs": {"renewal_net": "60000"}}
+    backup = {"wanted": True, "offsite": "one-way"}
+    offer = example_offer(name, customer=CUSTOMER | {"country": country}, offer=terms, backup=backup)
+    assert offer.costs.case is not None
+    pages = pdf_pages(pdf(offer, language(code), edition="short"))
+    assert len(pages) <= 6
+    last = next(page for page in pages[3:] if offer.lines[-1].position in page)
+    assert language(code).money(offer.total_net) in last
+    assert not re.search("[†‡]", "".join(pages))

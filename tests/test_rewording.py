@@ -1,0 +1,103 @@
+"""Nothing that a project stores depends on the wording of a sentence or label."""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.estates import inventory_of, vm
+from tests.features import DAY, SIZER, project_with
+from tests.imported import draft_project
+from tests.reworded import stored_states
+from wizard.documents.proofs.collect import collect_proofs
+from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.guided.applications import with_default_applications
+from wizard.flow.guided.questions import load_questionnaire
+from wizard.flow.inventory.from_totals import WorkloadTotals, with_totals
+from wizard.flow.offer.accepted_warnings import accept_warning
+from wizard.flow.offer.remedy_options import with_remedy_option
+from wizard.flow.offers import make_offer
+from wizard.flow.scenarios.remedies import find_remedies
+from wizard.flow.tender.answers import change_bidder_answer
+from wizard.flow.tender.confirmation import design_digest, record_hardware
+from wizard.flow.tender.links import figure_name, link_to, provable_comparisons
+from wizard.model.tender import Requirement
+from wizard.model.text import ENGLISH
+from wizard.persistence.languages import LANGUAGES, language
+from wizard.persistence.projects import write_project
+
+DATA = Path(__file__).parent / "data"
+DEALS = (
+    ("rooms", "branch", "site pins"),
+    ("standby", "licences", "air gap"),
+    ("running short", "branches", "pin"),
+    ("vmware", "off-site", "as used"),
+)
+
+
+def offer_of(project):
+    return make_offer(project, SIZER.size(project, DAY), on=DAY, view="internal")
+
+
+def with_every_reference(project):
+    """Return a project in which each warning is accepted, each figure is linked and one answer is manual."""
+    offer = offer_of(project)
+    for number, warning in enumerate(offer.sized.warnings):
+        project = accept_warning(project, warning, f"Reason {number}")
+    proofs = collect_proofs(offer)
+    assert len({proof.key for proof in proofs}) == len({figure_name(proof) for proof in proofs})
+    for row, proof in enumerate(proofs, start=2):
+        value = proof.amount and int(proof.amount.number) + (proof.bound == "at most")
+        link = link_to(proof, provable_comparisons(proof)[0], value)
+        project = change_bidder_answer(project, Requirement(row, "", f"Row {row}", "exclusion"), link=link)
+    project = change_bidder_answer(project, Requirement(1, "", "Delivery", "exclusion"), status="fulfilled")
+    return record_hardware(project, design_digest(offer.design))
+
+
+def projects_of_today():
+    for names in DEALS:
+        draft = with_every_reference(project_with(*names))
+        yield draft
+        yield freeze_revision(draft, offer_of(draft), language("de"))
+    plain = project_with()
+    trial, *_ = find_remedies(plain, offer_of(plain).topology, SIZER.size, DAY)
+    yield with_remedy_option(trial, ENGLISH)
+    yield with_default_applications(with_totals(plain, WorkloadTotals(guests=60), ENGLISH), language("de"))
+    yield draft_project(inventory_of([vm("erp", site="Hamburg"), vm("web", site="Lisbon")]))
+
+
+@pytest.mark.slow
+def test_rewording_every_sentence_changes_nothing_that_is_stored(tmp_path):
+    own = []
+    for number, project in enumerate(projects_of_today()):
+        own.append(tmp_path / f"{number}.rackwright")
+        write_project(project, own[-1])
+    paths = [*own, *DATA.glob("earlier_keys/*.rackwright"), *DATA.glob("releases/*/*.rackwright")]
+    command = [sys.executable, "-m", "tests.reworded", *paths]
+    reworded = json.loads(subprocess.run(command, cwd=DATA.parents[1], stdout=subprocess.PIPE, check=True).stdout)
+    assert reworded["sample"] == "Bayl 2 abqrf~"
+    for path in paths:
+        assert reworded["states"][str(path)] == stored_states(path), path
+    *deals, (option,), (guided,), (imported,) = (reworded["states"][str(path)] for path in own)
+    assert [states[0]["is_sent"] for states in deals] == [False, True] * len(DEALS)
+    for state in (state for states in deals for state in states):
+        assert state["accepted"]
+        assert None not in state["reasons"].values()
+        assert (set(state["answers"]), state["unconfirmed"]) == ({"fulfilled"}, 0)
+    assert any(key.startswith("remedy.") for key, _ in option["items"])
+    assert not option["outdated_options"]
+    assert guided["has_totals"]
+    assert "medium" in guided["applications"]
+    assert any(imported["site_question"])
+
+
+@pytest.mark.parametrize("code", LANGUAGES)
+def test_the_names_of_guided_groups_are_recorded(code):
+    """A group is recognised by its name, which the user may change; ``stored_as`` keeps the earlier ones."""
+    questionnaire = load_questionnaire()
+    for app in questionnaire.applications:
+        assert app.text.render(language(code)) in app.stored_as
+    average = with_totals(project_with(), WorkloadTotals(guests=60), language(code)).workload.groups[-1]
+    assert average.name in questionnaire.totals["stored_as"]

@@ -1,0 +1,55 @@
+"""A type of node and its networks: one box, and one bar for each network with a line for each port."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from wizard.documents.drawings.lines import wrap_to_two_lines
+from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer, elide_text
+
+_WIDTH, _BOX_WIDTH, _LINK_WIDTH, _NAME_WIDTH, _PADDING = 482.0, 150.0, 62.0, 76.0, 7.0
+_FONT_SIZE, _LEADING, _BAR_HEIGHT, _BAR_STEP, _LINE_GAP, _MAX_LINES = 7.5, 10.0, 16.0, 23.0, 2.2, 4
+
+
+class NetworkBar(NamedTuple):
+    """One network of a node. ``lines`` is the number of ports, or None if they are not known."""
+
+    name: str
+    purpose: str
+    ports: str
+    lines: int | None
+
+
+def network_bars_scene(title: str, details: Sequence[str], bars: Sequence[NetworkBar], measure: TextMeasurer) -> Scene:
+    """Draw the node on the left and its networks on the right."""
+    room = _BOX_WIDTH - 2 * _PADDING
+    titles = wrap_to_two_lines(title, room, _FONT_SIZE + 1, "semibold", measure)
+    lines = [line for text in details for line in wrap_to_two_lines(text, room, _FONT_SIZE, "regular", measure)]
+    text_height = (len(titles) + len(lines)) * _LEADING
+    height = max(len(bars) * _BAR_STEP, text_height + 2 * _PADDING) + 2
+    shapes: list[Shape] = [Rect(0.5, 1, _BOX_WIDTH, height - 2, "accent-soft", "accent", 3)]
+    top = (height - text_height) / 2 - 2
+    shapes += (
+        Label(_PADDING, top + n * _LEADING, text, _FONT_SIZE + 1, "accent", "semibold")
+        for n, text in enumerate(titles, 1)
+    )
+    shapes += (Label(_PADDING, top + n * _LEADING, text, _FONT_SIZE) for n, text in enumerate(lines, len(titles) + 1))
+    for number, bar in enumerate(bars):
+        shapes += _draw_bar(bar, height / 2 + (number - (len(bars) - 1) / 2) * _BAR_STEP + 1.5, measure)
+    return Scene(_WIDTH, height + 4, tuple(shapes))
+
+
+def _draw_bar(bar: NetworkBar, middle: float, measure: TextMeasurer) -> list[Shape]:
+    left, count = _BOX_WIDTH + _LINK_WIDTH, min(bar.lines or 1, _MAX_LINES)
+    levels = [middle + 1 + number * _LINE_GAP for number in range(count)]
+    role: ColourRole = "slate" if bar.lines else "line"
+    name_width = max(measure(bar.name, _FONT_SIZE, "semibold") + _PADDING, _NAME_WIDTH)
+    purpose = elide_text(bar.purpose, _WIDTH - left - name_width - 2 * _PADDING, _FONT_SIZE, "regular", measure)
+    return [
+        *(Line(((_BOX_WIDTH + 0.5, y), (left, y)), role, 0.7) for y in levels),
+        Label(left - _LINK_WIDTH / 2, middle - 1.5, bar.ports, _FONT_SIZE, anchor="middle"),
+        Rect(left, middle - _BAR_HEIGHT / 2, _WIDTH - left - 0.5, _BAR_HEIGHT, "surface", "slate", 2.5, 0.6),
+        Label(left + _PADDING, middle + 2.7, bar.name, _FONT_SIZE, "ink", "semibold"),
+        Label(left + _PADDING + name_width, middle + 2.7, purpose, _FONT_SIZE, "quiet"),
+    ]

@@ -1,0 +1,68 @@
+"""The titles of a bill's sections and blocks, as the window and every document show them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter, truncate_line
+from wizard.documents.locations import location_name
+from wizard.documents.package_price import PACKAGE_TITLE
+from wizard.model.bill_sections import BillBlock, BillSection
+from wizard.model.names import BILL_GROUP_LABELS
+from wizard.model.offer import PACKAGE_HEADING, Offer, OfferLine
+from wizard.model.text import Text
+
+
+@dataclass(frozen=True, slots=True)
+class BillTitles:
+    """Words the titles of an offer's bill."""
+
+    offer: Offer
+    formatter: Formatter
+
+    def section(self, section: BillSection) -> str:
+        """Return a section's number and its location or heading."""
+        if section.heading is not None:
+            title = self.heading(section.heading)
+        elif located := [line for line in section.lines if section.location and line.location == section.location]:
+            title = self.location(max(located, key=lambda line: line.location_count))
+        else:  # It was sent as one of several locations, and is now the only one.
+            title = self.formatter.render(Text("Equipment"))
+        return f"{section.label}  {title}"
+
+    def block(self, block: BillBlock) -> str:
+        """Return the machines of a block, or else its heading; with its location, unless its section names that."""
+        if block.server is not None:
+            title = truncate_line(self.formatter.render(block.server.title), MAX_SENTENCE_LENGTH)
+        elif block.location is None and self._shares_heading_section_with_servers(block.lines[0]):
+            title = self.formatter.render(Text("Other items"))
+        else:
+            title = self.heading(block.heading)
+        return title if block.location is None else f"{self.location(block.lines[0])} · {title}"
+
+    def _shares_heading_section_with_servers(self, line: OfferLine) -> bool:
+        others = () if line.in_location_section else self.offer.lines
+        return any(other.server is not None and other.section == line.section for other in others)
+
+    def price_per_server(self, block: BillBlock) -> str:
+        """Return the labelled price of one of a block's machines; empty if it has none."""
+        if not (price := block.net_per_server):
+            return ""
+        return self.formatter.render(Text("Price per server: {amount}", amount=self.formatter.language.money(price)))
+
+    def heading(self, key: str) -> str:
+        """Return the custom title of a heading, or else its default."""
+        custom = next(group.title for group in self.offer.groups if group.key == key)
+        return truncate_line(custom, MAX_NAME_LENGTH) or self.default_heading(key)
+
+    def default_heading(self, key: str) -> str:
+        """Return the title of a heading that has no custom one."""
+        if key == PACKAGE_HEADING:
+            return self.formatter.render(PACKAGE_TITLE)
+        return self.formatter.label_for(BILL_GROUP_LABELS, key)
+
+    def location(self, line: OfferLine) -> str:
+        """Return the location of a line, with the number of identical branches; empty if it has none."""
+        if line.location is not None and line.merged_sections:  # The location is a text that names them all.
+            return truncate_line(line.location, 2 * MAX_NAME_LENGTH)
+        return location_name(line.location, self.formatter, line.location_count)

@@ -1,0 +1,109 @@
+"""The opening of an offer: the customer's situation and goal, and what is proposed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from wizard.documents.blocks import Block, Paragraph
+from wizard.documents.formatting import MAX_SENTENCE_LENGTH, truncate_line
+from wizard.documents.offer.existing_servers import describe_addition, describe_existing_verdict, describe_service_life
+from wizard.documents.offer.site_figures import describe_site_capacity, short_site_name
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.design import Design
+from wizard.model.estate import project_estate
+from wizard.model.loads import growth_parameters
+from wizard.model.names import HYPERVISOR_NAMES, join_with_and
+from wizard.model.offer import Offer
+from wizard.model.pools import UNSPECIFIED_STORAGE_NOTICE, describe_room
+from wizard.model.site_loss import survives_loss_of_any_site
+from wizard.model.text import Text
+
+
+def opening_blocks(source: DocumentSource) -> Iterator[Block]:
+    """Yield the partner's words on the goal, if any, and a paragraph from the situation to the design."""
+    offer, render = source.offer, source.formatter.render
+    if goal := truncate_line(offer.project.offer.goal, MAX_SENTENCE_LENGTH):
+        yield Paragraph(goal, "opening")
+    verdict = describe_existing_verdict(source, brief=True) if offer.design.keeps_servers else ()
+    proposal = (*describe_addition(source), *_describe_design(source))
+    if sentences := (*map(render, _describe_situation(offer)), *verdict, *map(render, proposal)):
+        yield Paragraph(" ".join(sentences), "body" if goal else "opening")
+
+
+def _describe_situation(offer: Offer) -> Iterator[Text]:
+    project, vms = offer.project, offer.assessment.demand.guests
+    platform = HYPERVISOR_NAMES.get("proxmox" if project.existing.runs_proxmox else project.existing.hypervisor or "")
+    hosts = project_estate(project).hosts if project.existing.servers else 0
+    if hosts and platform:
+        yield Text("Today you run {platform} on {n:server|servers}.", platform=platform, n=hosts)
+    elif platform and vms:
+        yield Text("Today you run {platform}.", platform=platform)
+    until = project.offer.costs.contract_until
+    if until is not None and until >= offer.date:
+        yield Text("Your contract ends on {day}.", day=until)
+
+
+def _describe_design(source: DocumentSource) -> Iterator[Text]:
+    offer, design = source.offer, source.offer.design
+    if offer.is_specified:
+        yield Text("This offer is for the specified configuration.")
+    if design.blockers:
+        return
+    if not design.has_nodes:
+        if design.backup is not None:
+            yield Text("Proxmox Backup Server backs up your {n:VM|VMs}.", n=offer.assessment.demand.guests)
+        return
+    yield _describe_nodes(offer)
+    yield from _describe_protection(design)
+    yield from _describe_capacity(source)
+    if design.retained_nodes:
+        yield from describe_service_life(source)
+
+
+def _describe_nodes(offer: Offer) -> Text:
+    design, vms = offer.design, offer.assessment.demand.guests
+    count = sum(nodes.count for nodes in design.active_nodes)
+    if design.is_fleet:
+        target = Text("{n:Proxmox VE server|Proxmox VE servers} at {sites:site|sites}, managed centrally")
+    elif design.failover_rooms:
+        target = Text("a Proxmox VE cluster of {n:server|servers} across {sites:site|sites}")
+    else:
+        target = Text("one Proxmox VE server") if count == 1 else Text("a Proxmox VE cluster of {n:server|servers}")
+    target = target.filled(n=count, sites=design.active_site_count)
+    if not vms:
+        return Text("You get {target}.", target=target)
+    if vms == 1:
+        return Text("Your virtual machine (VM) will run on {target}.", target=target)
+    return Text("Your {vms:number} virtual machines (VMs) will run on {target}.", vms=vms, target=target)
+
+
+def _describe_protection(design: Design) -> Iterator[Text]:
+    """Yield the largest failure that the design is built for."""
+    if design.is_fleet and design.failover_rooms:
+        rooms = join_with_and([Text("{name}", name=short_site_name(room)) for room in design.failover_rooms])
+        yield Text("{rooms} form one failover cluster; every other site operates independently.", rooms=rooms)
+    elif survives_loss_of_any_site(design):
+        yield Text("Work continues even if a whole site fails.")
+    elif design.is_fleet:
+        yield Text("Each site operates independently.")
+    elif design.recovery.manual_restart:
+        yield Text("If a server fails, its VMs are started manually on another.")
+    elif design.compute.plans_failure and not design.standby_nodes:
+        yield Text("If a server fails, its VMs restart automatically.")
+    if standby := sum(nodes.count for nodes in design.standby_nodes):
+        yield Text("{n:standby server|standby servers} at another site can take over.", n=standby)
+
+
+def _describe_capacity(source: DocumentSource) -> Iterator[Text]:
+    """Yield the planned growth; a self-assessment, which has no table of figures here, also gets the capacity."""
+    offer, storage = source.offer, source.offer.design.storage
+    if not storage.specified:
+        yield UNSPECIFIED_STORAGE_NOTICE
+        return
+    if source.is_self_assessment:
+        room = Text("There is room for about {room}, including today’s data.", room=describe_room(storage))
+        yield describe_site_capacity(offer.design) or room
+    rate, years = growth_parameters(offer.assessment)
+    states_date = offer.design.retained_nodes and offer.lasts_until is not None
+    if rate and years and offer.assessment.demand.guests and not states_date:
+        yield Text("The design allows for {rate:percent} growth a year over {n:year|years}.", n=years, rate=rate)

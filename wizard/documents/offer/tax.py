@@ -1,0 +1,80 @@
+"""How documents state the tax: its name, its rates and the notes on it."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from decimal import Decimal
+from typing import Literal
+
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.money import ZERO, round_to_whole, to_cents
+from wizard.model.offer import Offer
+from wizard.model.text import TAX, Text
+
+
+def tax_rate_label(percent: Decimal | int | None) -> Text:
+    """Return the name of the tax, with its rate if there is one."""
+    if percent is None:
+        return Text("{tax:title}", tax=TAX)
+    return Text("{tax:title} {percent:number} %", tax=TAX, percent=percent)
+
+
+def net_prices_note(offer: Offer) -> Text:
+    """Return the sentence above a bill that names its currency."""
+    return Text("All prices in {currency}, excluding {tax}.", currency=offer.currency, tax=TAX)
+
+
+def vat_rows(source: DocumentSource) -> Iterator[tuple[str, Decimal]]:
+    """Yield the label and the amount for each rate."""
+    offer = source.offer
+    for vat in offer.vat_lines:
+        label = tax_rate_label(vat.percent)
+        if len(offer.vat_lines) > 1:
+            label = Text("{rate} on {net}", rate=label, net=source.formatter.language.money(vat.net))
+        yield source.formatter.render(with_vat_country(label, offer)), vat.vat
+
+
+def with_vat_country(label: Text, offer: Offer) -> Text:
+    """Add the customer's country to the label of a rate, if the project states it."""
+    country = offer.project.customer.country
+    return Text("{label} ({country})", label=label, country=country) if country else label
+
+
+def tax_notes(source: DocumentSource) -> Iterator[str]:
+    """Yield notes on reverse charge, a tax that is not calculated or assumed, and the exchange rate used."""
+    offer, render = source.offer, source.formatter.render
+    if offer.reverse_charge:
+        yield render(Text("The recipient of the supply is liable for {tax} (reverse charge).", tax=TAX))
+    elif not offer.states_tax:
+        yield render(Text("{tax:title} is added on the invoice where it applies.", tax=TAX))
+    elif offer.project.customer.country is None and offer.project.offer.vat_percent is None:
+        text = Text("Your country is not stated; the tax rate of {country} is assumed.", country=offer.vat.country)
+        yield render(text)
+    if offer.exchange is not None:
+        rate = source.formatter.language.number(offer.exchange.rate, 8)
+        day = source.format_date(offer.exchange.date)
+        text = Text("Prices were converted at {rate} {currency} on {day}.", rate=rate, currency=offer.currency, day=day)
+        yield render(text)
+
+
+def vat_amount(offer: Offer, per: Literal["once", "year"]) -> Decimal:
+    """Return the tax on the one-off or yearly amount, rounded per rate as on the invoice."""
+    if offer.vat.percent is not None:
+        return to_cents((offer.once_net if per == "once" else offer.per_year_net) * offer.vat.percent / 100)
+    sums: defaultdict[Decimal, Decimal] = defaultdict(Decimal)
+    for line in offer.lines:
+        if line.counted and line.per == per:
+            sums[line.vat_percent] += line.net
+    for discount in (*offer.discounts, *(discount for group in offer.groups for discount in group.discounts)):
+        sums[discount.vat_percent] -= discount.once_net if per == "once" else discount.per_year_net
+    return sum((to_cents(net * rate / 100) for rate, net in sums.items()), ZERO)
+
+
+def can_omit_cents(offer: Offer) -> bool:
+    """Return whether an offer is a budgetary estimate whose totals still add up when each is rounded."""
+    if offer.mode != "indication" or not (offer.estimated or offer.indicative):
+        return False
+    once, yearly = offer.once_net, offer.per_year_net
+    sums = ((once, vat_amount(offer, "once")), (yearly, vat_amount(offer, "year")), (once, *[yearly] * offer.years))
+    return all(sum(map(round_to_whole, amounts)) == round_to_whole(sum(amounts, ZERO)) for amounts in sums)

@@ -1,0 +1,86 @@
+"""The order list sheet: each article once, with quantities and amounts that follow the bill."""
+
+from __future__ import annotations
+
+from wizard.documents.drawings.scene import PALETTE
+from wizard.documents.offer.bill import article_texts, unit_label
+from wizard.documents.workbook.bill import BillReferences, amount_column
+from wizard.documents.workbook.bill_columns import BillColumn
+from wizard.documents.workbook.writer import NUMBER_FORMAT, WorkbookWriter, Worksheet, cell_ref
+from wizard.model.money import ZERO
+from wizard.model.names import abbreviate_names
+from wizard.model.order_list import OrderItem, order_items
+from wizard.model.text import Text
+
+_COLUMNS = (
+    (Text("No."), 6),
+    (BillColumn.PART_NUMBER.title, 20),
+    (BillColumn.EAN.title, 16),
+    (BillColumn.PART.title, 20),
+    (BillColumn.DESCRIPTION.title, 48),
+    (BillColumn.QUANTITY.title, 10),
+    (BillColumn.UNIT_LABEL.title, 10),
+    (BillColumn.ONCE.title, 14),
+    (BillColumn.YEAR.title, 14),
+    (Text("Items in the bill"), 30),
+)
+_NUMBER, _PART_NUMBER, _EAN, _PART, _DESCRIPTION, _QUANTITY, _UNIT, _ONCE, _YEAR, _POSITIONS = range(len(_COLUMNS))
+_HEADER_ROW = 2
+
+
+def write_order_list_sheet(book: WorkbookWriter, bill_refs: BillReferences) -> None:
+    """Write the order list, unless there is nothing to order."""
+    items = order_items(book.source.offer)
+    if not items:
+        return
+    sheet = book.add_sheet(Text("Order list"), [width for _, width in _COLUMNS])
+    note = Text(
+        "Summed by part number over all locations, without options and alternatives. Change quantities in the bill."
+    )
+    book.write_text(sheet, 1, 0, book.render(note), book.cell_format())
+    titles = [book.render(title) for title, _ in _COLUMNS]
+    book.write_header_row(sheet, _HEADER_ROW, titles, (_NUMBER, _QUANTITY, _ONCE, _YEAR))
+    for item in items:
+        _write_item(sheet, book, item, bill_refs)
+    last = _HEADER_ROW + len(items)
+    sheet.autofilter(_HEADER_ROW, 0, last, _POSITIONS)
+    if not book.source.offer.packaged:
+        _write_totals(sheet, book, items, last + 2)
+    sheet.print_area(0, 0, last + 2, _POSITIONS)
+    book.protect_sheet(sheet)
+
+
+def _write_item(sheet: Worksheet, book: WorkbookWriter, item: OrderItem, bill_refs: BillReferences) -> None:
+    source, line, row = book.source, item.article_line, _HEADER_ROW + item.number
+    texts = {
+        _PART_NUMBER: line.article.number,
+        _EAN: next((other.article.ean for other in item.lines if other.article.ean), ""),
+        _PART: "" if line.is_estimate else line.part,
+        _DESCRIPTION: " · ".join((source.format_sentence(line.text), *article_texts(source, line))),
+        _UNIT: unit_label(source, line),
+        _POSITIONS: book.render(abbreviate_names([other.position for other in item.lines])),
+    }
+    book.write_number(sheet, row, _NUMBER, item.number, "0")
+    for column, text in texts.items():
+        book.write_text(sheet, row, column, text)
+
+    def bill_sum(column: BillColumn) -> str:
+        numbers = bill_refs.column_ref(BillColumn.ORDER_ITEM)
+        return f"=SUMIFS({bill_refs.column_ref(column)},{numbers},{cell_ref(row, _NUMBER)})"
+
+    book.write_formula(
+        sheet, row, _QUANTITY, bill_sum(BillColumn.QUANTITY), item.quantity, num_format=NUMBER_FORMAT, bold=True
+    )
+    if not all(other.in_package or other.on_request for other in item.lines):
+        book.write_formula(sheet, row, _YEAR if line.per == "year" else _ONCE, bill_sum(amount_column(line)), item.net)
+
+
+def _write_totals(sheet: Worksheet, book: WorkbookWriter, items: tuple[OrderItem, ...], row: int) -> None:
+    offer = book.source.offer
+    has_discounts = offer.discounts or any(group.discounts for group in offer.groups)
+    label = book.render(Text("Total before discounts on sums") if has_discounts else Text("Total"))
+    book.write_text(sheet, row, _DESCRIPTION, label, book.cell_format(bold=True, indent=1, align="left"))
+    for column, per in ((_ONCE, "once"), (_YEAR, "year")):
+        formula = f"=SUM({cell_ref(_HEADER_ROW + 1, column)}:{cell_ref(_HEADER_ROW + len(items), column)})"
+        total = sum((item.net for item in items if item.lines[0].per == per), ZERO)
+        book.write_formula(sheet, row, column, formula, total, bold=True, top=1, bg_color=PALETTE["accent-soft"])

@@ -1,0 +1,125 @@
+"""The cells that make a server block of the bill live: number of servers, quantity per server, and their warning."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from wizard.documents.drawings.scene import PALETTE
+from wizard.documents.offer.bill import block_title
+from wizard.documents.workbook.bill_columns import BILL_HEADER_ROW, BillColumn
+from wizard.documents.workbook.writer import (
+    INPUT_STYLE,
+    NUMBER_FORMAT,
+    PLACEHOLDER_NUMBER,
+    WorkbookWriter,
+    Worksheet,
+    cell_ref,
+)
+from wizard.model.bill_sections import BillBlock
+from wizard.model.commercial import KEPT_HEADING
+from wizard.model.names import SALES_UNIT_LABELS
+from wizard.model.offer import OfferLine
+from wizard.model.text import Text
+
+BLOCK_STYLE: dict[str, Any] = {"bold": True, "bg_color": PALETTE["surface"]}
+_CHANGES_NAME = "Server_changes"
+"""The defined name of the number of server quantities that differ from the offer."""
+_CHANGED_WARNING = Text(
+    "Servers changed: the capacity sheet no longer applies. Check subscriptions, licences and network as well."
+)
+
+
+def _is_editable(line: OfferLine) -> bool:
+    """Return whether a line belongs to servers whose number the reader may change."""
+    return line.server is not None and line.priced and not line.in_package and line.group != KEPT_HEADING
+
+
+def _is_installed(line: OfferLine) -> bool:
+    """Return whether the design's figures depend on a line's quantity."""
+    return _is_editable(line) and line.counted and not (line.is_spare or line.own or line.is_estimate)
+
+
+def has_editable_count(book: WorkbookWriter, block: BillBlock) -> bool:
+    """Return whether a block's number of servers is an input. A package price would not follow it."""
+    return not book.source.offer.packaged and any(_is_editable(line) and line.per_server for line in block.lines)
+
+
+def write_block_title(sheet: Worksheet, book: WorkbookWriter, block: BillBlock, row: int) -> None:
+    """Write a block's title and, for servers, their number, which the title follows."""
+    style = book.cell_format(**BLOCK_STYLE, text_wrap=True, indent=1, align="left")
+    title = block_title(book.source, block)
+    book.write_text(sheet, row, BillColumn.DESCRIPTION, title, style)
+    if (server := block.server) is None or not has_editable_count(book, block):
+        return
+    book.write_number(sheet, row, BillColumn.QUANTITY, server.count, **BLOCK_STYLE | INPUT_STYLE)
+    book.write_number(sheet, row, BillColumn.OFFERED_QUANTITY, server.count)
+    book.write_text(sheet, row, BillColumn.UNIT_LABEL, book.render(SALES_UNIT_LABELS["piece"]), style)
+    for column, number in ((BillColumn.TITLE_OF_ONE, 1), (BillColumn.TITLE_OF_SEVERAL, PLACEHOLDER_NUMBER)):
+        resized = replace(block, server=replace(server, count=number))
+        book.write_text(sheet, row, column, block_title(book.source, resized), book.cell_format())
+    count, one, several = (
+        cell_ref(row, column) for column in (BillColumn.QUANTITY, BillColumn.TITLE_OF_ONE, BillColumn.TITLE_OF_SEVERAL)
+    )
+    placeholder = book.source.formatter.language.number(PLACEHOLDER_NUMBER)
+    formula = f'=IF({count}=1,{one},SUBSTITUTE({several},"{placeholder}",{count}))'
+    sheet.write_formula(row, BillColumn.DESCRIPTION, formula, style, title)
+
+
+def write_price_per_server(
+    sheet: Worksheet, book: WorkbookWriter, block: BillBlock, row: int, line_rows: Mapping[str, int]
+) -> None:
+    """Write the price of one server. It is derived from the amounts, so it also follows a typed quantity."""
+    if not (price := block.net_per_server) or not has_editable_count(book, block):
+        return
+    count = cell_ref(row, BillColumn.QUANTITY)
+    amounts = "+".join(cell_ref(line_rows[line.position], BillColumn.ONCE) for line in block.lines_per_server)
+    formula = f"=IF({count}>0,ROUND(({amounts})/{count},2),0)"
+    book.write_formula(sheet, row, BillColumn.UNIT_PRICE, formula, price, **BLOCK_STYLE)
+    label_format = book.cell_format(**BLOCK_STYLE, indent=1, align="left")
+    book.write_text(sheet, row, BillColumn.ONCE, book.render(Text("per server")), label_format)
+
+
+def write_server_share(
+    sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: int, count_row: int | None
+) -> None:
+    """Write a line's quantity per server, and make its quantity follow the number of servers in ``count_row``."""
+    if _is_installed(line):
+        book.write_number(sheet, row, BillColumn.OFFERED_QUANTITY, line.quantity)
+    if line.per_server is None:
+        return
+    style = {} if count_row is None else INPUT_STYLE
+    book.write_number(sheet, row, BillColumn.PER_SERVER, line.per_server, NUMBER_FORMAT, **style)
+    if count_row is not None:
+        formula = f"={cell_ref(count_row, BillColumn.QUANTITY, True, True)}*{cell_ref(row, BillColumn.PER_SERVER)}"
+        book.write_formula(sheet, row, BillColumn.QUANTITY, formula, line.quantity, num_format=NUMBER_FORMAT, **style)
+
+
+def watch_server_quantities(sheet: Worksheet, book: WorkbookWriter, server_rows: Sequence[int], last_row: int) -> None:
+    """Count the changed quantities, accept only whole servers, and strike out a share that was typed over."""
+    if not any(map(_is_editable, book.source.offer.lines)):
+        return
+    first_row = BILL_HEADER_ROW + 1
+    current, offered = (one.cells(first_row, last_row) for one in (BillColumn.QUANTITY, BillColumn.OFFERED_QUANTITY))
+    formula = f"=SUMPRODUCT(ISNUMBER({offered})*({current}<>{offered}))"
+    book.write_formula(sheet, 0, BillColumn.OFFERED_QUANTITY, formula, 0, num_format=NUMBER_FORMAT)
+    book.define_name(sheet, _CHANGES_NAME, 0, BillColumn.OFFERED_QUANTITY)
+    if not server_rows:
+        return
+    cells = [cell_ref(row, BillColumn.QUANTITY) for row in server_rows]
+    whole_number = {"validate": "integer", "criteria": ">=", "value": 0, "multi_range": " ".join(cells)}
+    sheet.data_validation(cells[0], whole_number | {"error_message": book.render(Text("Enter a whole number."))})
+    quantity = cell_ref(first_row, BillColumn.QUANTITY, col_abs=True)
+    typed_over = {
+        "type": "formula",
+        "criteria": f"=NOT(_xlfn.ISFORMULA({quantity}))",
+        "format": book.file.add_format({"font_strikeout": True}),
+    }
+    sheet.conditional_format(first_row, BillColumn.PER_SERVER, last_row, BillColumn.PER_SERVER, typed_over)
+
+
+def write_changed_servers_warning(sheet: Worksheet, book: WorkbookWriter, row: int, column: int) -> None:
+    """Write the warning that appears when the number of servers, or a quantity in them, is changed."""
+    if any(map(_is_editable, book.source.offer.lines)):
+        book.write_warning(sheet, row, column, f"{_CHANGES_NAME}>0", _CHANGED_WARNING)

@@ -1,0 +1,95 @@
+"""Estimates for what a new server's price does not state: power supplies, rails, remote management and warranty.
+
+Only a budgetary quote bills them. A binding offer must state these things, so it never has such a line.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+
+from wizard.model.article import ACCESSORIES, NO_ARTICLE, Accessory
+from wizard.model.bought import ESTIMATE_PREFIX, BillLine, ServerEstimate
+from wizard.model.catalogue import Part, Platform
+from wizard.model.commercial import OfferTerms, SizedEdit
+from wizard.model.money import ZERO, to_cents
+from wizard.model.names import join_texts
+from wizard.model.rulebook import Rulebook
+from wizard.model.selling import NO_EDIT
+from wizard.model.shares import base_key, line_keys, without_server_number
+from wizard.model.text import Text
+
+_ACCESSORY_RULES: Mapping[Accessory, str] = {
+    "supplies": "estimate.supplies_price",
+    "rails": "estimate.rails_price",
+    "management": "estimate.management_price",
+}
+_LABELS: Mapping[str, Text] = {**{str(name): text for name, text in ACCESSORIES.items()}, "warranty": Text("warranty")}
+
+
+def server_estimates(part: Part, rules: Rulebook) -> tuple[ServerEstimate, ...]:
+    """Return the estimate for each thing that a server's article does not include; none for any other part."""
+    if not isinstance(part, Platform):
+        return ()
+    lacking = [(name, rule) for name, rule in _ACCESSORY_RULES.items() if name in part.article.lacks]
+    estimates = [ServerEstimate(name, to_cents(rules(rule))) for name, rule in lacking]
+    if not part.warranty.strip():
+        estimates.append(ServerEstimate("warranty", to_cents(rules("estimate.warranty_price"))))
+    return tuple(estimate for estimate in estimates if estimate.net)
+
+
+def with_estimate_lines(bill: Sequence[BillLine], terms: OfferTerms, edits: Mapping[str, SizedEdit]) -> list[BillLine]:
+    """Return a bill without estimates with one such line after the parts of each new server type that needs it.
+
+    Parameters
+    ----------
+    terms, edits
+        The offer's terms and the edits of the bill's lines. What they sell or promise for a server is not estimated.
+    """
+    estimates: dict[int, list[BillLine]] = {}
+    last = {(line.group, line.location, line.server): index for index, line in enumerate(bill)}
+    for key, line in zip(line_keys(bill), bill, strict=True):
+        edit = edits.get(key, NO_EDIT)
+        if line.estimates and line.quantity and edit.is_counted:
+            stated = set(_stated_subjects(key, line, terms, edit))
+            if unstated := [estimate for estimate in line.estimates if estimate.subject not in stated]:
+                index = last[line.group, line.location, line.server]
+                estimates.setdefault(index, []).append(_estimate_line(key, line, unstated))
+    return [one for index, line in enumerate(bill) for one in (line, *estimates.get(index, ()))]
+
+
+def _stated_subjects(key: str, server: BillLine, terms: OfferTerms, edit: SizedEdit) -> Iterator[str]:
+    for own in terms.positions:
+        if own.accessory and own.after in (key, without_server_number(key), base_key(key)):
+            yield own.accessory
+    if edit.support.strip() or any(one.group == server.group and one.support.strip() for one in terms.groups):
+        yield "warranty"
+
+
+def _estimate_line(key: str, server: BillLine, estimates: Sequence[ServerEstimate]) -> BillLine:
+    unit_net = sum((estimate.net for estimate in estimates), ZERO)
+    return replace(
+        server,
+        key=key.replace("/", f"/{ESTIMATE_PREFIX}", 1),
+        part=ESTIMATE_PREFIX + server.part,
+        text=Text("Estimate for {things}", things=join_texts(_LABELS[estimate.subject] for estimate in estimates)),
+        because=Text("The binding offer specifies these and replaces the estimate"),
+        unit_net=unit_net,
+        net=to_cents(server.quantity * unit_net),
+        price_valid_until=date.max,
+        price_source="",
+        price_confidence="C",
+        price_stale=False,
+        price_estimated=True,
+        price_indicative=False,
+        list_net=None,
+        purchase_net=None,
+        catalogue_net=None,
+        rack_units=0,
+        at_cost=False,
+        on_request=False,
+        article=NO_ARTICLE,
+        sources=(),
+        estimates=(),
+    )
