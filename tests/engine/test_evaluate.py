@@ -17,6 +17,7 @@ from tests.engine.designs import design_for
 from tests.engine.test_properties import EXISTING_STORAGE, RULES, SMALL_CATALOGUE, groups, property_settings
 from tests.examples import example_count
 from wizard.engine.assess import assess
+from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.search.first_limit import with_first_limit
 from wizard.model.assessment import ASSESSMENT_ADAPTER, Level
@@ -295,8 +296,8 @@ def bought_quantities(configuration):
 def billed_quantities(design):
     counts = Counter()
     for line in design.bill:
-        counts[line.part] += line.quantity
-    return counts
+        counts[line.part] += 0 if line.is_estimate else line.quantity
+    return +counts
 
 
 @pytest.mark.slow
@@ -306,7 +307,7 @@ def billed_quantities(design):
 def test_proposed_designs_survive_saving_and_changes_of_ownership(situation, guests, archive, seed):
     project = random_project(guests, SITUATIONS[situation], archive)
     assessment, context = assess(project, SMALL_CATALOGUE, RULES, DAY), make_context(project, SMALL_CATALOGUE)
-    draw = random.Random(seed)
+    draw, prices = random.Random(seed), OfferPrices(project.offer, SMALL_CATALOGUE.currency)
     for judged in assessment.topologies:
         if judged.design is None:
             # The search counts candidates only for a topology it tried, so its winner must not have been rejected.
@@ -318,7 +319,7 @@ def test_proposed_designs_survive_saving_and_changes_of_ownership(situation, gue
             project_text(project.model_copy(update={"configuration": design.configuration}))
         )
         assert saved.configuration == design.configuration
-        evaluated = evaluate(saved.configuration, context)
+        evaluated = prices.reprice_design(evaluate(saved.configuration, context))
         assert (with_first_limit(evaluated, context) if design is assessment.chosen else evaluated) == design
         assert billed_quantities(design) == bought_quantities(design.configuration)
 

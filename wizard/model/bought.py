@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated, Literal
 
-from pydantic import Field
+from pydantic import Field, computed_field
 
 from wizard.model.article import NO_ARTICLE, Accessory, Article
 from wizard.model.catalogue import Confidence
@@ -228,6 +228,12 @@ class BillLine:
     """The machines that the line is or goes into."""
     estimates: Annotated[tuple[ServerEstimate, ...], Field(exclude=True)] = ()
     """For a new server, what a budgetary quote adds to it."""
+
+    @computed_field  # type: ignore[prop-decorator]
+    @property
+    def per_server(self) -> int | None:
+        """The quantity in each server; null if the line belongs to none, or does not divide among them."""
+        return None if self.server is None or self.quantity % self.server.count else self.quantity // self.server.count
 
     @property
     def is_estimate(self) -> bool:

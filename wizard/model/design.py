@@ -244,6 +244,11 @@ class Design:
             return figures
         return {name: None if type(value) is int and not value else value for name, value in figures.items()}
 
+    @field_serializer("bill", mode="wrap")
+    def _in_position_order(self, bill: tuple[BillLine, ...], serialise: SerializerFunctionWrapHandler):  # type: ignore[no-untyped-def]
+        """List the lines as the documents do. The record keeps them by heading, on which their keys depend."""
+        return serialise(tuple(sorted(bill, key=lambda line: tuple(map(int, line.position.split("."))))))
+
     @computed_field  # type: ignore[prop-decorator]
     @property
     def clusters(self) -> tuple[ClusterDesign, ...]:

@@ -82,7 +82,7 @@ def test_one_note_names_estimated_items_only_if_they_are_the_exception(estimated
         ("small-company-ha", "indication"),
         ("small-company-ha", "binding"),
         ("vmware-replacement", "binding"),
-        pytest.param("vmware-replacement", "indication", marks=pytest.mark.xfail(reason="seven pages", strict=True)),
+        ("vmware-replacement", "indication"),
     ],
 )
 def test_the_short_offer_for_one_cluster_has_six_pages_at_most_and_totals_with_the_last_line(name, country, code, mode):

@@ -168,9 +168,7 @@ def test_impossible_roles_are_refused(roles):
 @pytest.mark.parametrize("required", [{"rto_minutes": 30}, {"rpo_minutes": 0}, {"rpo_minutes": 15}])
 def test_rpo_and_rto_do_not_bind_shops_without_ha(required):
     head_office, *branches = size(shops(required)).chosen.per_site
-    assert [(site.design.nodes, site.design.price, site.design.findings) for site in branches] == [
-        (site.design.nodes, site.design.price, site.design.findings) for site in size(shops({})).chosen.per_site[1:]
-    ]
+    assert branches == list(size(shops({})).chosen.per_site[1:])
     assert {site.topology for site in branches} == {Topology.SINGLE_ZFS}
     assert all(getattr(head_office.design.recovery, name) <= limit for name, limit in required.items())
 

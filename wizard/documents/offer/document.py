@@ -69,9 +69,11 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
     offer, has, is_report = source.offer, source.has_chapter, source.edition == "self-assessment"
     is_offer, is_annex = source.edition in OFFER_EDITIONS, source.edition == "annex"
     is_sale = is_offer and not offer.check_only
+    has_early_findings = is_sale and source.edition == "short" and has("glance")  # They share the design's page.
     is_sized_by_use = offer.assessment.demand.reserve_percent is not None
     return (
         (glance_chapter, has("glance") or (offer.check_only and not is_annex)),
+        (findings_chapter, has_early_findings),
         (scope_chapter, is_sale and not source.has_decision_pages),
         (price_chapters, is_sale),
         (continued_chapters, is_sale and source.has_decision_pages),
@@ -97,7 +99,7 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
         (technical_data_chapter, is_offer),
         (extension_options_chapter, has("topologies") and not is_annex and not offer.check_only),
         (exploration_chapter, not (is_annex or is_report or source.is_bid or offer.is_configured)),
-        (findings_chapter, not is_annex),
+        (findings_chapter, not is_annex and not has_early_findings),
         (topologies_chapter, source.is_search_result and has("topologies")),
         (
             assumptions_chapter,

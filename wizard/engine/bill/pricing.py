@@ -301,7 +301,8 @@ def _site_bills(
             lines.append((line, edits.get(source, NO_EDIT)))
             if source in by_server:
                 estimate, edit = by_server[source]
-                estimate = replace(estimate, quantity=line.quantity, net=to_cents(line.quantity * estimate.unit_net))
+                net = to_cents(line.quantity * estimate.unit_net)
+                estimate = replace(estimate, key="", quantity=line.quantity, net=net)
                 added.append((replace(estimate, location=line.location, location_count=1, server=line.server), edit))
         lines += added
         yield renumber_lines([line for line, _ in lines]), [edit for _, edit in lines]
