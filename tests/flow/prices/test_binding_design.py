@@ -52,7 +52,7 @@ def sizer_without(*unpriced):
 
 
 def parts_of(project, sizer, on=DAY):
-    return [line.part for line in sizer.size(project, on).chosen.bill]
+    return [line.part for line in sizer.size(project, on).chosen.bill if not line.is_estimate]
 
 
 @cache
@@ -133,7 +133,8 @@ def test_pricing_exactly_the_items_of_a_quote_keeps_its_hardware(layout, seed):
     quoted = Sizer(BUNDLED, bundled_rulebook()).size(project, DAY).chosen
     binding = sizer_pricing_only(quoted).size(change_terms(project, mode="binding"), DAY).chosen
     assert quoted.backup is not None
-    assert [(line.part, line.quantity) for line in binding.bill] == [(line.part, line.quantity) for line in quoted.bill]
+    parts = [(line.part, line.quantity) for line in quoted.bill if not line.is_estimate]
+    assert [(line.part, line.quantity) for line in binding.bill] == parts
     assert not binding.blockers
 
 

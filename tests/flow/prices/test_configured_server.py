@@ -64,7 +64,7 @@ def offer_of(project):
 
 
 def node_lines(offer):
-    return [line for line in offer.lines if line.group == "nodes"]
+    return [line for line in offer.lines if line.group == "nodes" and not line.is_estimate]
 
 
 def evaluate_with(**fields):

@@ -48,7 +48,8 @@ def advise(project: Project, path: Path) -> DesignAdvice:
 
 
 def offer_of(project: Project) -> Offer:
-    return make_offer(project, bundled_sizer().size(project, DAY), on=DAY)
+    bid = change_terms(project, mode="tender")
+    return make_offer(bid, bundled_sizer().size(bid, DAY), on=DAY)
 
 
 @pytest.mark.parametrize(

@@ -244,7 +244,7 @@ def test_a_releasable_bid_is_written_for_upload(tmp_path):
         "Prüfen Sie, ob Ihre Antworten für diese Hardware gelten: Anforderung 3.",
         "Anforderung 2: nicht beantwortet",
         "Anforderung 3: teilweise erfüllt",
-        f"{names[2]}: Viele Portale nehmen diesen Dateityp nicht an",
+        f"{names[2]}: Viele Portale akzeptieren diesen Dateityp nicht",
         "Beizulegen: Eigenerklärung (EEE)",
     ]
     assert all(line.startswith("Beizulegen: ") for line in to_do[4:])
@@ -256,7 +256,7 @@ def test_list_without_a_criterion_class_blocks_the_release(tmp_path):
     path.write_text("Nr;Anforderung;Antwort\n1;Mindestens 3 Server;\n", encoding="utf-8")
     blocked = build_firm_price_bid(path)
     assert [text.render(GERMAN)[:47] for text in blocked.blockers] == [
-        "Ob dies Ausschlusskriterien sind, ist nicht bek"
+        "Unklar, ob es sich um Ausschlusskriterien hande"
     ]
     assert [file.name for file in write_bid_bundle(blocked, tmp_path / "bid", GERMAN)] == ["Pruefliste.txt"]
     assert build_firm_price_bid(path, {"class": ""}).releasable, "each one counts as excluding, and is met"

@@ -153,7 +153,7 @@ def is_in_view(person: Person, widget: QWidget) -> bool:
     return global_rect(person.window.view.stack).contains(global_rect(widget))
 
 
-def test_twelve_vms_with_ha_and_40000_eur_take_nine_inputs_to_a_saved_verdict(customer: Person, tmp_path: Path) -> None:
+def test_twelve_vms_with_ha_and_45000_eur_take_nine_inputs_to_a_saved_verdict(customer: Person, tmp_path: Path) -> None:
     """The fixture's click on the tile is the first input, and confirming the folder is the last."""
     customer.window.resize(1366, 748)
     customer.rest()
@@ -162,10 +162,10 @@ def test_twelve_vms_with_ha_and_40000_eur_take_nine_inputs_to_a_saved_verdict(cu
     assert is_in_view(customer, budget)
     customer.write("12")
     customer.click(minutes)
-    type_into(customer, budget, "40,000")
+    type_into(customer, budget, "45,000")
     customer.click(customer.window.view.next_button)
     cards = show_choices(customer)
-    assert customer.found(QLabel, "budget-verdict").text() == "Your budget of 40,000 EUR is enough."
+    assert customer.found(QLabel, "budget-verdict").text() == "Your budget of 45,000 EUR is enough."
     assert [is_in_view(customer, card) for card in cards] == [True] * 3
     assert customer.focus().objectName() not in ("choose-basic", "choose-takeover")
     shown = [label.text() for card in cards for label in (card.title, card.price)]
@@ -174,14 +174,14 @@ def test_twelve_vms_with_ha_and_40000_eur_take_nine_inputs_to_a_saved_verdict(cu
     customer.qtbot.waitUntil(lambda: "The report is ready." in customer.words(), timeout=60_000)
     (path,) = (tmp_path / "out").iterdir()
     report = " ".join(pdf_text(path.read_bytes()).split())
-    assert all(text in report for text in ("Your budget of 40,000 EUR is enough.", *shown))
-    assert customer.session.project.budget.net == 40_000
+    assert all(text in report for text in ("Your budget of 45,000 EUR is enough.", *shown))
+    assert customer.session.project.budget.net == 45_000
     assert {button.state for button in customer.window.view.rail.buttons} == {"done"}
 
 
 def test_a_choice_or_a_concession_changes_the_project(customer: Person) -> None:
     customer.write("12")
-    customer.fill("budget.net", "30000")
+    customer.fill("budget.net", "34000")
     customer.wait()
     customer.go(StepId.DESIGN)
     before, prices = customer.session.project, [card.price.text() for card in show_choices(customer)]
@@ -190,7 +190,7 @@ def test_a_choice_or_a_concession_changes_the_project(customer: Person) -> None:
     assert "Accept losing about 15 minutes of work" in customer.words()
     customer.click(customer.found(QPushButton, "concede-availability.rpo_minutes"))
     show_choices(customer)
-    assert customer.found(QLabel, "budget-verdict").text() == "Your budget of 30,000 EUR is enough."
+    assert customer.found(QLabel, "budget-verdict").text() == "Your budget of 34,000 EUR is enough."
     assert "What would lower the price" not in customer.words()
     customer.click(customer.found(QPushButton, "choose-basic"))
     assert [card.price.text() for card in show_choices(customer)] == prices
@@ -273,7 +273,7 @@ def test_answers_and_report_are_saved_to_files(customer: Person, tmp_path: Path)
     assert str(path) in customer.words()
     report = pdf_text(path.read_bytes())
     assert "Initial estimate" in report
-    assert "Your applications run on" in report
+    assert "will run on" in report
     assert re.search(r"[\d,]+(?= EUR)", estimate)[0] in report
     assert not re.search(r"Offer number|AN-2026|Infrastructure offer|\d\.\d\d\s*EUR", report)
 

@@ -182,8 +182,8 @@ def test_guide_search_uses_the_ui_language(open_window: OpenWindow) -> None:
     person.press("F1")
     guide = person.window.guide
     assert guide is not None
-    guide.search_field.setText("rabatt geben")
-    assert guide.page_list.item(0).text() == "Rabatt geben\nWie geht das?"
+    guide.search_field.setText("rabatt gewähren")
+    assert guide.page_list.item(0).text() == "Rabatt gewähren\nAnleitungen"
     guide.close()
 
 

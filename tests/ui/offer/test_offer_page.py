@@ -130,6 +130,7 @@ def test_a_new_item_is_scrolled_into_view_and_focused(person: Person) -> None:
 @pytest.mark.slow
 def test_an_optional_item_is_excluded_from_the_total(person: Person) -> None:
     before, net = parse_amount(total_text(person)), parse_amount(cell_text(person, 0, "net"))
+    net += next(line.net for line in person.session.make_offer().lines if line.is_estimate)  # It goes with its server.
     view = bill_editor(person).view
     view.setCurrentIndex(view.model().index(0, COLUMN_KEYS.index("kind")))
     view.setFocus()

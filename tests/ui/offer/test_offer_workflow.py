@@ -32,7 +32,8 @@ def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person
     click_button(person, "option-offsite")
     offer = session.make_offer()
     assert offer.total_net == total < offer.with_options_net
-    assert "The customer can select it: item 09.0010." in person.words()
+    option = next(line for line in offer.lines if line.kind == "optional")
+    assert f"The customer can select it: item {option.position}." in person.words()
     click_button(person, "option-offline")
     click_button(person, "take-offsite")
     assert session.offer_total() == offer.with_options_net

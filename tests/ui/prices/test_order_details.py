@@ -23,7 +23,7 @@ def test_product_details_reach_the_bill_and_an_accessory_is_added(open_window: O
     person.click(person.found(QPushButton, "order-details"))
     tool = person.window.tools.current
     person.settle(tool)
-    assert tool.offer_parts.model.rowCount() == len({line.part for line in lines})
+    assert tool.offer_parts.model.rowCount() == len({line.part for line in lines if not line.is_estimate})
     assert part_cell_text(tool, server, "missing") == "price, product, accessories, warranty"
     for column, text in (("sold_as", "Exempla One"), ("number", "EX-1"), ("warranty", "5 years"), ("ean", "123")):
         edit_part_cell(person, tool, server, column, text)

@@ -53,7 +53,8 @@ def test_from_a_quote_to_an_evaluated_offer(person, tmp_path):
     use_server(person, tool)
     offer = person.session.make_offer()
     assert [(str(line.text), line.net) for line in offer.lines if line.group == "nodes"] == [
-        (f"Lenovo {NAME}", 2 * to_cents(PRICE * Decimal("1.1")))
+        (f"Lenovo {NAME}", 2 * to_cents(PRICE * Decimal("1.1"))),
+        ("Estimate for rack mounting kit, remote management licence", 700),
     ]
     assert not offer.design.blockers
     person.go(StepId.DESIGN)
@@ -78,7 +79,7 @@ def test_typed_server_asks_for_what_is_missing(person):
     assert tool.form.fields["dimm_slots"].message == "a value is required"
     enter(tool.form, dimm_slots="12", pcie_slots="3", ocp_slots="1")
     use_server(person, tool)
-    assert [line.net for line in person.session.make_offer().lines if line.group == "nodes"] == [9000]
+    assert [line.net for line in person.session.make_offer().lines if line.group == "nodes" and line.goods] == [9000]
 
 
 def test_row_of_a_price_list_becomes_a_server_that_the_search_uses(person, tmp_path):

@@ -43,6 +43,7 @@ from wizard.ui.theme import Theme, ThemeMode, load_colours
 from wizard.ui.widgets.base import Card
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.tables.editable_records import EditableRecordsView
+from wizard.ui.widgets.tables.table_view import HEADING_HEIGHT
 
 OpenWindow = Callable[..., Person]
 _TEXT_BACKGROUND_PAIRS = [
@@ -220,7 +221,9 @@ def test_bill_rows_have_at_most_two_lines_beside_the_preview(open_window: OpenWi
         widths[width] = page.preview.width()
         table = page.findChild(EditableRecordsView)
         assert table is not None
-        heights = [table.rowHeight(row) for row in range(table.records_model.rowCount())]
+        headings = table.itemDelegate().row_headings
+        rows = range(table.records_model.rowCount())
+        heights = [table.rowHeight(row) - HEADING_HEIGHT * len(headings.get(row, ())) for row in rows]
         assert heights
         assert max(heights) < 3 * table.fontMetrics().lineSpacing()
     assert widths[1366] < widths[1920]

@@ -137,7 +137,7 @@ def test_a_country_without_a_known_vat_rate_needs_an_explicit_one(person: Person
     click_tab(person, "terms")
     person.fill("customer.country", "Norway")
     person.wait()
-    assert "Customer, Country: no VAT rate is known for NO" in person.words()
+    assert "Customer, Country: no tax rate is known for NO" in person.words()
     person.fill("offer.vat_percent", "25")
     person.wait()
     click_tab(person, "bill")

@@ -98,7 +98,7 @@ class _BoxBuilder:
         if cluster.role == "standby" and standby is not None:
             return Text("manual failover; replicated {when}", when=describe_interval(standby))
         if cluster.rooms:
-            return Text("one cluster across {n:room|rooms}", n=len(cluster.rooms))
+            return Text("one cluster across {n:location|locations}", n=len(cluster.rooms))
         if storage.kind.startswith("ceph"):
             return Text("Ceph keeps {n:copy|copies} of the data", n=storage.copies)
         if storage.kind == "zfs" and storage.copies > 1:

@@ -39,8 +39,8 @@ from wizard.model.text import Text
 
 PREREQUISITES_TITLE = Text("What you provide")
 _UNNAMED_LOCATION_NEEDS = {
-    OFF_SITE: Text("a room in another building for the off-site backup; please tell us its address"),
-    THIRD_SITE: Text("a room apart from the others for the witness; please tell us its address"),
+    OFF_SITE: (Text("Room for the off-site backup"), Text("in another building; please tell us its address")),
+    THIRD_SITE: (Text("Room for the witness"), Text("apart from the others; please tell us its address")),
 }
 _COLUMN_WEIGHTS = (1.15, 0.98, 1.42, 2.55)
 _MAX_STORAGE_ROWS = 6
@@ -134,7 +134,8 @@ def _room_facts(source: DocumentSource) -> Iterator[Fact]:
         condition = Text("in working order and as described; their space, power and cooling are not included here")
         yield Fact(formatter.render(Text("Servers retained")), formatter.render(condition))
     for name in (location.name for location in design.locations if location.name in _UNNAMED_LOCATION_NEEDS):
-        yield Fact(location_name(name, formatter), formatter.render(_UNNAMED_LOCATION_NEEDS[name or ""]))
+        room, condition = _UNNAMED_LOCATION_NEEDS[name or ""]
+        yield Fact(formatter.render(room), formatter.render(condition))
 
 
 def _equipment_facts(source: DocumentSource) -> Iterator[Fact]:

@@ -53,10 +53,10 @@ def price_chapters(source: DocumentSource) -> Iterable[Block]:
         yield from (bill_table(source), *options_section(source))
         yield Heading(1, render(Text("Price summary")), SUMS_ANCHOR)
         yield totals_table(source, short=False)
-    notes = (*validity_notes(source), *indicative_price_notes(source), *tax_notes(source))
-    if source.edition == "short":
-        yield Paragraph(" ".join((*licence_notes(source), *notes)), "small")
+    if source.edition == "short":  # The first page and the note above the bill say where the prices come from.
+        yield Paragraph(" ".join((*licence_notes(source), *validity_notes(source), *tax_notes(source))), "small")
     else:
+        notes = (*validity_notes(source), *indicative_price_notes(source), *tax_notes(source))
         yield from (*map(Paragraph, licence_notes(source)), Paragraph(" ".join(notes), "small"))
 
 

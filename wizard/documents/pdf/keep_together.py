@@ -31,6 +31,8 @@ _MIN_KEPT_HEIGHT = 90.0
 _STRONG_LEVEL = 9
 _KEPT_ROWS, _MAX_KEPT_ROWS_HEIGHT = 3, 150.0
 """Number of table rows kept with a heading, and their maximum total height."""
+_KEPT_ROWS_BEFORE_CARRY = 8
+"""The same for a table that carries sums forward, which is not worth starting for less."""
 _MIN_LAST_PAGE_HEIGHT, _MAX_MOVED_HEIGHT = TEXT_HEIGHT * 0.3, TEXT_HEIGHT * 0.78
 """The least content of the last page, and the most that is moved there to reach it."""
 _MAX_CLOSING_HEIGHT = 42.0
@@ -136,6 +138,8 @@ def _first_block_height(block: Block, flowables: Sequence[Any], height: float) -
         return height if isinstance(block, Figure) else min(height, TEXT_HEIGHT / 2)
     rows = flowables[0]
     start = max(rows.first_part_height(1), min(rows.first_part_height(_KEPT_ROWS), _MAX_KEPT_ROWS_HEIGHT))
+    if rows.settings.carry is not None:
+        start = max(start, min(rows.first_part_height(_KEPT_ROWS_BEFORE_CARRY), _SHORT_SECTION_HEIGHT))
     return start + float(rows.getSpaceBefore())
 
 

@@ -33,6 +33,8 @@ class RemedyTrial:
     after: Offer
     applied_project: Project
     """The project with the remedy applied."""
+    is_firm: bool
+    """Whether the added parts can be ordered at their prices."""
 
 
 def _position_ids(key: RemedyKey) -> dict[str, _Period]:
@@ -86,8 +88,7 @@ def with_remedy_option(trial: RemedyTrial, language: Language) -> Project:
 def _option_positions(trial: RemedyTrial, language: Language) -> Iterator[OwnPosition]:
     remedy, before, after = trial.remedy, trial.before, trial.after
     lines = added_lines(before, after)
-    blocked = {remark.key for remark in after.remarks if remark.level == "blocker"}
-    basis = RemedyPriceBasis(bill=_bill_digest(before), firm=not any(line.key in blocked for line in lines))
+    basis = RemedyPriceBasis(bill=_bill_digest(before), firm=trial.is_firm)
     # The parts are already discounted under their own headings, so offset this heading's discount.
     remaining_percent = 100 - next(
         (group.discount_percent or 0 for group in before.project.offer.groups if group.group == _OPTION_HEADING), 0
@@ -126,9 +127,12 @@ def _purchase_cost(offer: Offer, per: _Period) -> tuple[Decimal, Decimal]:
 
 
 def _bill_digest(offer: Offer) -> str:
-    """Return a hash of the sized positions and their prices, using only data that the customer may see."""
+    """Return a hash of the sized positions and their prices, using only data that the customer may see.
+
+    Estimates are left out, so that an option is still valid when the quote becomes a binding offer.
+    """
     project = offer.project
-    amounts = _amounts_by_base_key(line for line in offer.lines if line.counted and not line.own)
+    amounts = _amounts_by_base_key(line for line in offer.lines if line.counted and not (line.own or line.is_estimate))
     lines = [f"{key} {net:.2f}" for key, net in amounts.items()]
     discounts = [
         f"{group.group} {group.discount_percent:.2f}" for group in project.offer.groups if group.discount_percent

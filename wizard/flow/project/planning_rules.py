@@ -26,7 +26,7 @@ _AREAS: Final[Mapping[tuple[str, ...], Text]] = {
     ("existing", "expansion"): Text("Expansion"),
     ("windows", "sql", "licence"): Text("Licences"),
     ("estimate",): Text("Estimates"),
-    ("services", "moving"): Text("Services"),
+    ("services", "moving", "schedule"): Text("Services"),
     ("choice", "budget", "meeting", "revision"): Text("Recommendation"),
 }
 """The area for the first part of a rule's id, in display order."""

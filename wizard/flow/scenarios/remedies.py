@@ -17,6 +17,7 @@ from wizard.flow.offers import make_offer
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES, RemedyRule
 from wizard.model.answers import AnswerChanges
 from wizard.model.assessment import Assessment
+from wizard.model.commercial import OfferMode
 from wizard.model.faults import InputFault
 from wizard.model.judgement import Level
 from wizard.model.money import ZERO, to_cents
@@ -83,7 +84,7 @@ def _try_remedy(
     project = without_remedy_option(offer.project, remedy_rule.key)
     runner = ScenarioRunner(project, lambda changed: size(changed, offer.date), offer.sized)
     for comparison in _comparisons(remedy_rule, offer, base_answers, runner):
-        after = _binding_offer(comparison, offer.date)
+        after = _offer_of(comparison, offer.mode, offer.date)
         if after is None or not _is_comparable(offer, after):
             continue
         remaining = {(cause.rule, cause.level) for finding in after.sized.findings for cause in finding.causes}
@@ -91,7 +92,8 @@ def _try_remedy(
         if target in resolved and comparison.scenario.changes.get("preferences.topology") in (None, after.topology):
             mends = tuple(finding for finding in relevant if not resolved.isdisjoint(finding.causes))
             remedy = replace(_build_remedy(remedy_rule, offer, after), mends=mends)
-            yield RemedyTrial(_at_option_price(remedy, offer), offer, after, comparison.project)
+            is_firm = _is_firm(comparison, offer, after)
+            yield RemedyTrial(_at_option_price(remedy, offer), offer, after, comparison.project, is_firm)
 
 
 def _comparisons(
@@ -114,16 +116,23 @@ def _comparisons(
         yield from islice((comparison for comparison in fixed if comparison.design is not None), 1)
 
 
-def _binding_offer(comparison: Comparison, on: date) -> Offer | None:
-    """Build a binding offer, so that its remarks show which lines cannot be ordered."""
+def _offer_of(comparison: Comparison, mode: OfferMode, on: date) -> Offer | None:
     if comparison.assessment is None or comparison.design is None:
         return None
     try:
-        return make_offer(
-            change_terms(comparison.project, mode="binding"), comparison.assessment, on=on, view="internal"
-        )
+        return make_offer(change_terms(comparison.project, mode=mode), comparison.assessment, on=on, view="internal")
     except InputFault:
         return None
+
+
+def _is_firm(comparison: Comparison, before: Offer, after: Offer) -> bool:
+    """Return whether a binding offer could sell what a remedy adds, at the same price."""
+    added = added_lines(before, after)
+    if any(line.is_estimate for line in added):
+        return False
+    binding = _offer_of(comparison, "binding", after.date) if after.mode == "indication" else after
+    blocked = {remark.key for remark in binding.remarks if remark.level == "blocker"} if binding else set()
+    return binding is not None and not any(line.key in blocked for line in added)
 
 
 def _is_comparable(before: Offer, after: Offer) -> bool:
