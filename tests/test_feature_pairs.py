@@ -185,7 +185,7 @@ def test_the_first_pages_show_every_server_and_a_schedule(names):
         assert offer.design.blockers or offer.design.keeps_servers
     else:
         assert [step.day for step in schedule.milestones] == sorted({step.day for step in schedule.milestones})
-        assert str(schedule.milestones[-1].title) == "All migrated"
+        assert str(schedule.milestones[-1].title) == "Migration complete"
 
 
 @each(PAIRS + TRIPLES)

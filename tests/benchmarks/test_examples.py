@@ -1,7 +1,9 @@
-"""Benchmarks on the bundled examples: assessment against the baseline, and evaluation against assessment."""
+"""Benchmarks on the bundled examples: assessment and offers against the baseline, and evaluation against assessment."""
 
 import json
 import time
+
+import pytest
 
 from tests.benchmarks.assess_examples import with_more_guests
 from tests.benchmarks.checkouts import ROOT, print_ratios, start_script
@@ -14,8 +16,8 @@ EXAMPLES = "templates/examples"
 ROUNDS = 12
 
 
-def assessment_seconds(checkout, examples, settings_folder):
-    with start_script(checkout, settings_folder, "assess_examples.py", examples, DAY.isoformat()) as script:
+def script_seconds(name, checkout, examples, settings_folder):
+    with start_script(checkout, settings_folder, name, examples, DAY.isoformat()) as script:
         return json.loads(script.stdout.read())
 
 
@@ -27,14 +29,15 @@ def fastest(rounds):
     return {name: min(seconds[name] for seconds in rounds) for name in rounds[0]}
 
 
-def test_assessment_against_the_baseline(baseline, tmp_path):
-    """Both versions assess the baseline's examples, in alternating processes."""
+@pytest.mark.parametrize(
+    ("title", "script", "count"), [("Assessment", "assess_examples.py", ROUNDS), ("Offer", "quote_examples.py", 3)]
+)
+def test_examples_against_the_baseline(baseline, tmp_path, title, script, count):
+    """Both versions work on the baseline's examples, in alternating processes."""
     examples = baseline / EXAMPLES
-    rounds = [
-        [assessment_seconds(checkout, examples, tmp_path) for checkout in (ROOT, baseline)] for _ in range(ROUNDS)
-    ]
+    rounds = [[script_seconds(script, one, examples, tmp_path) for one in (ROOT, baseline)] for _ in range(count)]
     current, earlier = map(fastest, zip(*rounds, strict=True))
-    print_ratios(f"Assessment now and in {baseline.name}", with_total(current), with_total(earlier))
+    print_ratios(f"{title} now and in {baseline.name}", with_total(current), with_total(earlier))
     assert current.keys() == earlier.keys() != set()
 
 

@@ -85,7 +85,7 @@ def test_two_rooms_share_their_subnets_and_the_qdevice_has_its_own(name):
     assert len({node.legs[0].subnet for node in cluster.nodes}) == 1
     assert cluster.qdevice.legs[0].subnet.key == "witness/production"
     assert f"pvecm qdevice setup {cluster.qdevice.address}" in commands(name)
-    assert all(title in files(name)["runbook.md"] for title in ("Test the loss of a room", "The room returns"))
+    assert all(title in files(name)["runbook.md"] for title in ("Test the loss of a room", "After the room is back"))
 
 
 @pytest.mark.parametrize("name", [*METHODS, "rbd-journal"])

@@ -248,8 +248,8 @@ def customer_backup_label(product: str) -> Text:
 def unchecked_backup_notice(product: str) -> Text:
     """Return the statement that an existing backup, with its product if known, was not assessed."""
     if product:
-        return Text("You rely on your backup with {product}, which we have not checked.", product=product)
-    return Text("You rely on your existing backup, which we have not checked.")
+        return Text("Recovery depends on your backup with {product}, which we have not checked.", product=product)
+    return Text("Recovery depends on your existing backup, which we have not checked.")
 
 
 def design_label(design: Design) -> Text:

@@ -23,7 +23,7 @@ def test_no_backup_is_sold_or_missed_and_its_setup_is_a_service() -> None:
     uncovered = [
         str(scenario.consequences[0]) for scenario in failure_scenarios(offer) if scenario.outcome == NOT_COVERED
     ]
-    assert uncovered == ["You rely on your backup with Acme Safe, which we have not checked."]
+    assert uncovered == ["Recovery depends on your backup with Acme Safe, which we have not checked."]
     assert not [proof for proof in collect_proofs(offer) if proof.chapter == "backup"]
     without = project_with(10, preferences=MESH, backup={"wanted": False})
     assert days_for(project)["installation"] == days_for(without)["installation"] + 1

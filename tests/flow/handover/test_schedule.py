@@ -23,7 +23,7 @@ def weeks_after_order(offer):
 
 def test_fourteen_vms_take_a_pilot_and_one_wave():
     offer = offer_with()
-    assert weeks_after_order(offer) == {"You order": 0, "Installed": 5, "Pilot": 6, "All migrated": 7}
+    assert weeks_after_order(offer) == {"Order placed": 0, "Installed": 5, "Pilot": 6, "Migration complete": 7}
     assert "delivery 4 weeks after the order" in str(offer.schedule.basis)
 
 
@@ -34,7 +34,7 @@ def test_each_wave_of_the_handover_takes_a_week():
     waves = {guest.wave for guest in plan.installations[0].guests}
     weeks = weeks_after_order(offer)
     assert len(waves) > 3
-    assert weeks["All migrated"] - weeks["Installed"] == len(waves)
+    assert weeks["Migration complete"] - weeks["Installed"] == len(waves)
 
 
 @pytest.mark.parametrize(

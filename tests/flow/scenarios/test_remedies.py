@@ -9,7 +9,7 @@ import pytest
 from tests.purchases import with_orderable_parts, with_purchase_prices
 from wizard.flow.offer import positions
 from wizard.flow.offer.accepted_warnings import accept_warning
-from wizard.flow.offer.remedy_options import RemedyTrial, added_lines, check_remedy_options, with_remedy_option
+from wizard.flow.offer.remedy_options import RemedyTrial, check_remedy_options, with_remedy_option
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answers import with_answer
 from wizard.flow.scenarios.remedies import find_remedies, with_remedies
@@ -214,8 +214,10 @@ def test_binding_offer_with_firmly_priced_options_is_sendable() -> None:
     ] == []
 
 
-@pytest.mark.parametrize("mode", ["indication", "binding"])
-def test_removable_disks_cost_the_same_with_and_without_estimates_for_the_servers(mode: str) -> None:
-    trial = remedies_by_key(example_with_answers(answers={"offer.mode": mode}))["offline"]
-    assert any(line.is_estimate for line in trial.before.lines) == (mode == "indication")
-    assert trial.remedy.once_net == sum(line.net for line in added_lines(trial.before, trial.after)) > 0
+def test_removable_disks_cost_the_same_with_and_without_estimates_for_the_servers() -> None:
+    quoted, binding = (
+        remedies_by_key(example_with_answers(answers={"offer.mode": mode}))["offline"]
+        for mode in ("indication", "binding")
+    )
+    assert quoted.before.once_net > binding.before.once_net
+    assert quoted.remedy.once_net == binding.remedy.once_net > 0

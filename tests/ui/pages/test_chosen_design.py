@@ -95,7 +95,7 @@ def test_plain_result_describes_the_chosen_design(show: Show) -> None:
     for case, statement in (
         ("server-check", "If a server fails, work resumes"),
         ("backup-only", "Your existing servers stay as they are"),
-        ("nothing", "You rely on your existing backup"),
+        ("nothing", "Recovery depends on your existing backup"),
         ("little-memory", "cannot be promised"),
     ):
         person = show(case)

@@ -105,7 +105,7 @@ def _site_returns_step(failover: Failover, standby: Standby) -> RunbookStep:
     ]
     expected = Text("Every VM that was taken over is stopped and locked on {name}.", name=failover.source.name)
     check = run_on(failover.source.first_node, _LIST_GUESTS)
-    return RunbookStep(Text("The lost site returns"), actions, expected, [check])
+    return RunbookStep(Text("After the failed site is back"), actions, expected, [check])
 
 
 def _failback_step(failover: Failover, standby: Standby) -> RunbookStep:
@@ -144,8 +144,8 @@ def failover_test_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
             run_script(failover, "status"),
             Text(
                 "Then add a test VM without a network connection to standby.txt and wait for its replica. Cut the line "
-                "between the sites, and follow “Unplanned failover”, “The lost site returns” and “Failback” with only "
-                "this VM’s ID appended to each standby.sh command. Leave the nodes on and the VLANs open, and "
+                "between the sites, and follow “Unplanned failover”, “After the failed site is back” and “Failback” "
+                "with only this VM’s ID appended to each standby.sh command. Leave the nodes on and the VLANs open, and "
                 "reconnect the line after the takeover."
             ),
             RunbookTable(columns, rows),

@@ -124,4 +124,4 @@ def room_loss_steps(cluster: Installation) -> Iterator[RunbookStep]:
         Text("Then migrate the VMs back to their usual nodes."),
     ]
     expected = Text("Every node and storage is online.")
-    yield RunbookStep(Text("The room returns"), actions, expected, _health_checks(cluster))
+    yield RunbookStep(Text("After the room is back"), actions, expected, _health_checks(cluster))

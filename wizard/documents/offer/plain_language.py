@@ -74,7 +74,7 @@ def describe_design_plainly(design: Design) -> Text:
     if design.standby_nodes:
         return Text("{description} Standby servers at another site can take over.", description=description)
     if design.rooms and design.topology is not Topology.STRETCH_CEPH:
-        return Text("{description} They stand in {n:room|rooms}.", description=description, n=len(design.rooms))
+        return Text("{description} They are in {n:room|rooms}.", description=description, n=len(design.rooms))
     return description
 
 

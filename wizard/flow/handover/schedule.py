@@ -65,12 +65,12 @@ def _work_milestones(plan: HandoverPlan, waves: Sequence[Counter[int]], delivery
     days = estimate_service_days(offer.project, offer.design.configuration, rules)
     work_days = Fraction(days.get("installation", 0) + days.get("acceptance", 0))
     installed = offer.valid_until + _WEEK * (delivery_weeks + max(1, ceil(work_days / rules("schedule.week_days"))))
-    yield Milestone(offer.valid_until, Text("You order"), Text("at the latest"))
+    yield Milestone(offer.valid_until, Text("Order placed"), Text("at the latest"))
     yield Milestone(installed, Text("Installed"), Text("and tested"))
     largest = max(waves, key=Counter.total)
     pilot, total = largest[min(largest)], sum(sizes.total() for sizes in waves)
     if pilot == total:
-        yield Milestone(installed + _WEEK, Text("All migrated"), Text("{n:VM|VMs}", n=total))
+        yield Milestone(installed + _WEEK, Text("Migration complete"), Text("{n:VM|VMs}", n=total))
         return
     yield Milestone(installed + _WEEK, Text("Pilot"), Text("{n:VM|VMs}", n=pilot))
     # Small waves of different clusters share a date.
@@ -78,7 +78,7 @@ def _work_milestones(plan: HandoverPlan, waves: Sequence[Counter[int]], delivery
     per_week = ceil(Fraction(rounds, rules.whole("schedule.wave_weeks")))
     note = Text("{n:more wave|more waves}, {rate} a week") if rounds > 1 else Text("{n:more wave|more waves}")
     finished = installed + _WEEK * (1 + ceil(Fraction(rounds, per_week)))
-    yield Milestone(finished, Text("All migrated"), note.filled(n=rounds, rate=per_week))
+    yield Milestone(finished, Text("Migration complete"), note.filled(n=rounds, rate=per_week))
 
 
 def _contract_end(until: date, finished: date) -> Milestone:
