@@ -79,6 +79,7 @@ class _TextStyle:
     align_right: bool = False
 
 
+_TIGHT_LINE_HEIGHT, _TIGHT_SPACING = 1.22, 0.7
 _STYLES: Mapping[str, _TextStyle] = {
     "body": _TextStyle(BODY_SIZE, 13.5, space_after=6),
     "strong": _TextStyle(BODY_SIZE, 13.5, "semibold", space_before=4, space_after=2),
@@ -144,6 +145,13 @@ class PageTheme:
     page: PageSize = PAGE_SIZES["a4"]
     is_compact: bool = False
     """Whether the decision pages use the next smaller sizes of the type scale."""
+    is_tight: bool = False
+    """Whether lines and headings stand closer together, which saves about a tenth of the height."""
+
+    @cached_property
+    def tight(self) -> PageTheme:
+        """This theme for a document that would otherwise have a page too many."""
+        return replace(self, is_tight=True)
 
     @cached_property
     def compact(self) -> PageTheme:
@@ -187,6 +195,9 @@ class PageTheme:
             style = replace(style, size=BODY_SIZE, leading=13, space_after=7)
         elif self.is_compact and name in ("eyebrow", "front-2"):
             style = replace(style, space_before=15, space_after=2)
+        if self.is_tight:
+            leading = min(style.leading, style.size * _TIGHT_LINE_HEIGHT)
+            style = replace(style, leading=leading, space_before=style.space_before * _TIGHT_SPACING)
         return ParagraphStyle(
             name,
             fontName=self.faces[style.font],

@@ -145,8 +145,8 @@ def failover_test_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
             Text(
                 "Then add a test VM without a network connection to standby.txt and wait for its replica. Cut the line "
                 "between the sites, and follow “Unplanned failover”, “After the failed site is back” and “Failback” "
-                "with only this VM’s ID appended to each standby.sh command. Leave the nodes on and the VLANs open, and "
-                "reconnect the line after the takeover."
+                "with only this VM’s ID appended to each standby.sh command. Leave the nodes on and the VLANs open, "
+                "and reconnect the line after the takeover."
             ),
             RunbookTable(columns, rows),
         ]

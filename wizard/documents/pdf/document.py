@@ -8,7 +8,9 @@ contents are filled into reserved slots at the end.
 from __future__ import annotations
 
 import io
+from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import Any, NamedTuple
 
 from reportlab import rl_config
@@ -35,6 +37,8 @@ from wizard.model.text import Language
 _DEFAULT_STYLE = BrandStyle()
 _SPARE_LINES = (6, -1, -30)
 """How full the decision pages are filled, in the order in which it is tried."""
+_SHORT_OFFER_PAGES = 6
+"""A short offer with one page more is set tighter, if that saves the page."""
 _DRAWING_SHARE = 0.65
 """Share of the total time spent on drawing the pages."""
 _NO_LOGO_EXTRA_HEIGHT = 18
@@ -63,15 +67,13 @@ def pdf(
         If the branding cannot be used.
     """
     brand_style = load_brand_style(brand)
-    drafts: list[_Draft] = []
-    for spare_lines in _SPARE_LINES:
-        document = offer_document(offer, language, brand_style.look.measure, edition, brand, chapters, spare_lines)
-        drafts.append(_compose(document, brand_style, None if drafts else tell))
-        if not drafts[-1].builder.overfull_pages:
-            break
-    best = min(drafts, key=lambda draft: draft.builder.overfull_pages)
-    best.builder.progress = drafts[0].builder.progress
-    return _draw(best, attachment)
+    build = partial(offer_document, offer, language, brand_style.look.measure, edition, brand, chapters)
+    drawn = _draw(_fill_decision_pages(build, brand_style, tell))
+    progress = drawn.draft.builder.progress
+    if edition == "short" and drawn.pages == _SHORT_OFFER_PAGES + 1:
+        tight = _draw(_fill_decision_pages(build, replace(brand_style, look=brand_style.look.tight), None))
+        drawn = min(drawn, tight, key=lambda one: one.pages)
+    return _archive(drawn, attachment, progress)
 
 
 def render_pdf(
@@ -81,7 +83,8 @@ def render_pdf(
     on_progress: ProgressCallback | None = None,
 ) -> bytes:
     """Render a document as a PDF file."""
-    return _draw(_compose(document, brand_style, on_progress), attachment)
+    draft = _compose(document, brand_style, on_progress)
+    return _archive(_draw(draft), attachment, draft.builder.progress)
 
 
 class _Draft(NamedTuple):
@@ -91,6 +94,28 @@ class _Draft(NamedTuple):
     brand_style: BrandStyle
     builder: StoryBuilder
     story: list[Flowable]
+
+
+class _Drawn(NamedTuple):
+    """A document as reportlab wrote it."""
+
+    draft: _Draft
+    content: bytes
+    pages: int
+
+
+def _fill_decision_pages(
+    build: Callable[[int], Document], brand_style: BrandStyle, on_progress: ProgressCallback | None
+) -> _Draft:
+    """Return the fullest draft whose decision pages do not run over; ``build`` takes the number of spare lines."""
+    drafts: list[_Draft] = []
+    for spare_lines in _SPARE_LINES:
+        drafts.append(_compose(build(spare_lines), brand_style, None if drafts else on_progress))
+        if not drafts[-1].builder.overfull_pages:
+            break
+    best = min(drafts, key=lambda draft: draft.builder.overfull_pages)
+    best.builder.progress = drafts[0].builder.progress
+    return best
 
 
 def _compose(document: Document, brand_style: BrandStyle, on_progress: ProgressCallback | None) -> _Draft:
@@ -103,11 +128,16 @@ def _compose(document: Document, brand_style: BrandStyle, on_progress: ProgressC
     return _Draft(document, brand_style, builder, story)
 
 
-def _draw(draft: _Draft, attachment: Attachment | None) -> bytes:
-    target, progress = io.BytesIO(), draft.builder.progress
-    progress.begin_stage(_DRAWING_SHARE, len(draft.story))
-    _DocTemplate(target, *draft).build(draft.story, canvasmaker=TaggedCanvas)
-    return convert_to_pdfa(target.getvalue(), draft.document, draft.builder.root, attachment, progress)
+def _draw(draft: _Draft) -> _Drawn:
+    target = io.BytesIO()
+    draft.builder.progress.begin_stage(_DRAWING_SHARE, len(draft.story))
+    template = _DocTemplate(target, *draft)
+    template.build(draft.story, canvasmaker=TaggedCanvas)
+    return _Drawn(draft, target.getvalue(), len(template.page_number_slots))
+
+
+def _archive(drawn: _Drawn, attachment: Attachment | None, progress: StagedProgress) -> bytes:
+    return convert_to_pdfa(drawn.content, drawn.draft.document, drawn.draft.builder.root, attachment, progress)
 
 
 def _first_page_text_area(brand_style: BrandStyle) -> tuple[float, float]:

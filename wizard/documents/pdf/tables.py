@@ -92,7 +92,7 @@ class _TableLayout:
             if layout_row.height > max_row_height:
                 body.children.pop()
                 layout_row = self._body_row(row, body, _SHORT_CELL_LENGTH)
-            if self.block.dense:
+            if self.block.dense or self.look.is_tight:
                 layout_row.add_padding(-_DENSE_SAVING / 2 if row.is_heading else -_DENSE_SAVING)
             layout_row.keep_with_previous = bool(rows) and row.stays_with(self.block.rows[len(rows) - 1])
             rows.append(layout_row)
