@@ -100,7 +100,7 @@ def test_the_short_offer_for_one_cluster_has_six_pages_at_most_and_totals_with_t
 
 @pytest.mark.slow
 def test_a_short_offer_of_seven_pages_is_set_tighter_and_keeps_every_item():
-    more = [SERVICES[0] | {"id": f"more-{number}", "text": f"Workshop {number}"} for number in range(8)]
+    more = [SERVICES[0] | {"id": f"more-{number}", "text": f"Workshop {number}"} for number in range(24)]
     terms = TERMS | {"mode": "indication", "positions": [*SERVICES, *more], "costs": {"renewal_net": "60000"}}
     backup = {"wanted": True, "offsite": "one-way"}
     offer, german = example_offer("vmware-replacement", customer=CUSTOMER, offer=terms, backup=backup), language("de")
