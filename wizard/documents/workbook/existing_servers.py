@@ -50,7 +50,7 @@ def _write_runway(sheet: Worksheet, book: WorkbookWriter, row: int, runway: Reso
 def _write_extension_options(book: WorkbookWriter) -> None:
     match list(extension_options_chapter(book.source)):
         case [_, Paragraph(intro), Table(columns, rows)]:
-            sheet, last = book.add_sheet(Text("Options compared"), (46, 60, 26, 20)), len(columns) - 1
+            sheet, last = book.add_sheet(Text("The ways compared"), (46, 60, 26, 20)), len(columns) - 1
             book.write_text(sheet, 1, 0, intro, book.cell_format())
             book.write_header_row(sheet, _HEADER_ROW, [column.title for column in columns], (last,))
             for row, table_row in enumerate(rows, start=_HEADER_ROW + 1):
