@@ -53,6 +53,7 @@ def test_enough_parts_of_every_group(catalogue: Catalogue) -> None:
         "array_drives": 4,
         "hosted_backups": 1,
         "mirror_hosts": 1,
+        "battery_packs": 1,
         "portable_drives": 1,
         "ups": 4,
         "accessories": 0,

@@ -20,7 +20,7 @@ from wizard.model.results.findings import Finding
 from wizard.model.results.licence_notes import separate_licence_note, windows_method_note
 from wizard.model.results.loads import used_share
 from wizard.model.results.location import location_label
-from wizard.model.results.pools import Storage, stated_pools
+from wizard.model.results.pools import Storage, describe_ceph_settings, stated_pools
 from wizard.model.values.text import Language, Text
 
 if TYPE_CHECKING:
@@ -173,6 +173,8 @@ def _design_lines(design: Design, assessment: Assessment, language: Language) ->
     has_guests = bool(assessment.demand.guests)
     for pool in stated_pools(design.storage) if design.storage.specified else ():
         yield (_storage_line(pool) if has_guests else _capacity_line(pool)).render(language)
+    if (settings := describe_ceph_settings(design.storage)) is not None:
+        yield settings.render(language)
     if not has_guests:
         yield from (text.render(language) for text in _describe_hardware(design))
     yield Text(

@@ -32,3 +32,11 @@ def describe_connection(ups: LocationUps) -> Text:
     if ups.units.count == 1:
         text = Text("{va} VA, with {circuit} and a network port")
     return text.filled(n=ups.units.count, va=ups.units.part.va, circuit=circuit)
+
+
+def describe_units(ups: LocationUps) -> Text:
+    """Return the units of a location with their battery packs."""
+    text = Text("{n} × {va} VA", n=ups.units.count, va=ups.units.part.va)
+    if not ups.units.batteries:
+        return text
+    return Text("{units} and {n:battery pack|battery packs}", units=text, n=ups.units.count * ups.units.batteries)

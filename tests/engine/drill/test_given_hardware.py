@@ -89,7 +89,7 @@ def test_a_failure_without_room_leaves_guests_down():
     drill = drill_for("ceph", with_memory(sized("ceph"), 40, 40, 200), group(count=10))
     node = find_scenario(drill, "One node")
     assert (node.devices, node.state, node.guests.down) == (("node-3",), "stops", 6)
-    assert "No node has capacity for 6 VMs" in str(node.text)
+    assert "6 VMs get no node with enough capacity" in str(node.text)
 
 
 def test_guests_that_an_even_spread_rejects_follow_the_proven_assignment():
@@ -98,12 +98,19 @@ def test_guests_that_an_even_spread_rejects_follow_the_proven_assignment():
     assert sorted(guests_per_node(drill)) == [2, 3]
 
 
-def test_a_failover_migrates_guests_instead_of_overfilling_a_node():
+def test_a_node_is_kept_free_for_a_large_guest():
     groups = group(name="large", count=1, memory="60 GiB"), group(name="small", count=2, memory="30 GiB")
     drill = drill_for("ceph", with_memory(sized("ceph"), 64, 64, 64), *groups)
-    outcome = drill.simulate(["node-1"])
-    assert (outcome.state, outcome.guests.restart, outcome.guests.down) == ("manual", 1, 0)
-    assert "Migrate VMs manually" in str(outcome.remedy)
+    assert sorted(guests_per_node(drill)) == [0, 1, 2]
+    assert {drill.simulate([f"node-{number}"]).guests.down for number in (1, 2, 3)} == {0}
+
+
+def test_the_worst_node_is_that_of_the_large_guest_although_it_has_the_fewest():
+    groups = group(name="small", count=9, memory="8 GiB"), group(name="large", count=2, memory="70 GiB", apart="db")
+    drill = drill_for("ceph", with_memory(sized("ceph"), 75, 75, 75), *groups)
+    assert guests_per_node(drill) == [1, 1, 9]
+    assert drill.simulate(["node-1"]).down_names == ("large 1",)
+    assert find_scenario(drill, "One node").state == "stops"
 
 
 def test_guests_without_room_are_down_before_any_failure():

@@ -26,6 +26,7 @@ from wizard.flow.prices.part_drafts import PartDraft
 from wizard.flow.scenarios.remedies import find_remedies, with_remedies
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
+from wizard.model.parts.ups import UpsUnits
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import project_text
 
@@ -60,20 +61,27 @@ def extra_of(project, sizer=SIZER):
 
 @pytest.mark.parametrize(
     ("load", "vms_per_node", "need", "model", "runtime"),
-    [((546, 832), 5, (854, 949, 10), "ups-smt1500", 21), ((1629, 2540), 25, (2546, 2829, 14), "ups-9px-6000", 14)],
-    ids=["10 VMs", "100 VMs"],
+    [
+        ((546, 832), 5, (854, 949, 10), ("ups-smt1500", 1, 0), 21),
+        ((1629, 2540), 25, (2546, 2829, 14), ("ups-9px-3000", 1, 1), 32),
+        ((1867, 2900), 25, (2918, 3243, 14), ("ups-9px-6000", 1, 1), 33),
+        ((3903, 6000), 50, (6099, 6777, 22), ("ups-online-10000", 1, 1), 23),
+        ((12000, 18000), 50, (18750, 20834, 22), ("ups-online-10000", 3, 1), 23),
+    ],
+    ids=["10 VMs", "100 VMs", "1.9 kW", "3.9 kW", "12 kW"],
 )
 def test_worked_examples(load, vms_per_node, need, model, runtime):
     context = evaluation_context(project_with("UPS"), SIZER.catalogue, SIZER.rulebook, DAY)
     found = record_need(*load, vms_per_node, UpsLedger(Ledger(context.rules), "ups"))
     assert (found.watts, found.va, found.minutes) == need
-    assert cheapest_ups(found, context).id == model
-    assert runtime_formula(MODELS[model], load[0]).value(context.rules) == runtime
+    units = cheapest_ups(found, context)
+    assert (units.part.id, units.sharing, units.batteries) == model
+    assert runtime_formula(units, load[0]).value(context.rules) == runtime
 
 
 @pytest.mark.parametrize(("watts", "minutes"), [(2700, 3), (1629, 8), (1350, 11), (675, 22), (10, 60)])
 def test_runtime_follows_the_data_sheet(watts, minutes):
-    assert runtime_formula(MODELS["ups-smt3000"], watts).value(SIZER.rulebook) == minutes
+    assert runtime_formula(UpsUnits(location="A", part=MODELS["ups-smt3000"]), watts).value(SIZER.rulebook) == minutes
 
 
 def test_the_load_is_what_the_location_draws_without_the_ups():
@@ -88,7 +96,7 @@ def test_the_load_is_what_the_location_draws_without_the_ups():
 
 def test_performance_has_two_units():
     design = offer_of(with_answers(project_with("UPS"), {"preferences.standard": "performance"})).design
-    assert [quantity for _, quantity in ups_lines(design)] == [2]
+    assert [quantity for _, quantity in ups_lines(design)] == [2, 2]  # each with a battery pack
 
 
 def test_existing_servers_count_with_their_stated_or_an_assumed_draw():
@@ -102,7 +110,7 @@ def test_existing_servers_count_with_their_stated_or_an_assumed_draw():
 
 @pytest.mark.parametrize(("ids", "reason"), [((), "has no priced UPS"), (["ups-smt1500"], "is rated for 1,327")])
 def test_without_a_sufficient_model_the_ups_is_on_request(ids, reason):
-    sizer = with_models(*(MODELS[id] for id in ids))
+    sizer = with_models(*(MODELS[id].model_copy(update={"watts": 100}) for id in ids))  # eight are too few
     design = offer_of(project_with("UPS"), sizer).design
     assert [line.on_request for line in design.bill if line.group == "ups"] == [True]
     assert reason in ups_findings(design)
@@ -144,7 +152,7 @@ def test_a_binding_offer_takes_a_model_with_a_firm_price(is_stored):
     hardware = offer_of(project_with()).design.configuration if is_stored else None
     project = with_answers(project_with("UPS"), {"configuration": hardware})
     assert ups_lines(offer_of(project, sizer).design) == [("ups-smt3000", 1)]
-    assert ups_lines(offer_of(with_answers(project, {"offer.mode": "binding"}), sizer).design) == [("ups-9px-6000", 1)]
+    assert ups_lines(offer_of(with_answers(project, {"offer.mode": "binding"}), sizer).design) == [("ups-9px-3000", 1)]
 
 
 def test_the_ups_counts_in_the_budget():
@@ -206,4 +214,16 @@ def test_the_documents_show_the_ups():
     assert any("The UPS bridges" in notice.render() for notice in drill_notices(offer.design))
     runbook = handover_text_files(build_handover_plan(offer, {}, SIZER), ENGLISH)["runbook.md"]
     step = runbook.partition("Set up the shutdown on power failure")[2]
-    assert step.index("shut them all down") < step.index("noout") < step.index("switches last") < step.index("mains")
+    assert step.index("power-cut down") < step.index("power-cut up") < step.index("mains supply")
+
+
+def test_a_large_load_is_shared_and_its_packs_are_billed_and_racked():
+    design = offer_of(with_answers(project_with("UPS"), {"workload.groups.0.count": 900})).design
+    (location,) = design.locations
+    units = location.ups.units
+    assert units.sharing > 1
+    assert ups_lines(design) == [(units.part.id, units.sharing), ("ups-battery-pack", units.sharing * units.batteries)]
+    assert sum(device.count for device in location.devices if device.kind == "ups") == units.count * (
+        1 + units.batteries
+    )
+    assert location.ups.runtime_minutes >= location.ups.minutes_needed

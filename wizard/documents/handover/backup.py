@@ -18,6 +18,7 @@ from wizard.documents.handover.steps import (
     run_on,
     standby_list_path,
 )
+from wizard.documents.handover.storage import BLOCK_PROTOCOLS
 from wizard.model.delivery.handover import Failover, HandoverPlan, Installation, Machine, Target
 from wizard.model.parts.node_group import PoolLayout
 from wizard.model.results.backup import BackupDesign, ObjectCopy, RemovableCopy, TapeCopy
@@ -256,6 +257,12 @@ def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: Handove
             "prompts for it and for the fingerprint."
         ),
     ]
+    fleecing = ""
+    if (cache := _fleecing_storage(cluster)) is not None:
+        fleecing = f" --fleecing enabled=1,storage={cache}"
+        actions.append(
+            Text("Fleecing buffers old data on “{pool}”, so a slow backup does not slow the VMs.", pool=cache)
+        )
     for target in _new_targets(cluster):
         user = f"{target.namespace}-{target.store}"
         datastore = _datastore(target.server, target)
@@ -264,7 +271,7 @@ def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: Handove
         )
         job = (
             f"pvesh create /cluster/backup --id {target.name} --storage "
-            f"{target.name} --mode snapshot --schedule {schedule}"
+            f"{target.name} --mode snapshot --schedule {schedule}{fleecing}"
         )
         jobs = [f"pveum pool add {target.name}", f"{job} --pool {target.name}"] if uses_pools else [f"{job} --all 1"]
         add += " --encryption-key autogen" * design.encrypted
@@ -279,6 +286,13 @@ def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: Handove
     title = Text("{name}: set up backups", name=cluster.name)
     check = run_on(cluster.nodes, "pvesm status")
     return RunbookStep(title, with_variables_explained(actions), expected, [check])
+
+
+def _fleecing_storage(cluster: Installation) -> str | None:
+    """Return a thin-provisioned storage with a known name. On thick LVM, fleecing would reserve each whole disk."""
+    if cluster.keeps_storage or not cluster.pools or cluster.design.storage.layout in BLOCK_PROTOCOLS:
+        return None
+    return cluster.pools[0].name
 
 
 def _encryption_warnings(design: BackupDesign) -> Iterator[StepWarning]:

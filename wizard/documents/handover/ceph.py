@@ -21,6 +21,7 @@ from wizard.model.delivery.handover import ERASURE_SUFFIX, HandoverPlan, Install
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.erasure import chunks_of
 from wizard.model.parts.topology import Topology
+from wizard.model.results.pools import describe_ceph_settings
 from wizard.model.values.text import Text
 
 MESH_GUIDE = GuideLink("Proxmox VE wiki, Full Mesh Network for Ceph Server")
@@ -36,6 +37,7 @@ def ceph_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[RunbookSte
     if cluster.tie_breaker is not None:
         yield _stretch_mode_step(cluster, cluster.tie_breaker)
     yield _pools_step(cluster)
+    yield from balancer_steps(cluster)
 
 
 def _mesh_step(cluster: Installation) -> RunbookStep:
@@ -209,24 +211,59 @@ def pool_rule_command(pool: Pool, cluster: Installation, device_class: str) -> s
     return f"ceph osd crush rule create-replicated {pool.name}_rule default {_failure_domain(cluster)} {device_class}"
 
 
-def pool_create_command(
+def pool_create_commands(
     pool: Pool, name: str = "", rule: str = "", *, starts_small: bool = False, device_class: str = ""
-) -> str:
-    """Return the command that creates a pool and its storage entry, or one like it with another name or rule.
+) -> list[str]:
+    """Return the commands that create a pool and its storage entry, or one like it with another name or rule.
 
     With ``starts_small``, it gets placement groups only as it fills: Ceph limits their number per OSD. With a
     ``device_class``, an erasure-coded pool is created as such; size and rule then apply to its metadata pool.
     """
-    size = pool.held.copies
-    min_size = pool.held.min_size
+    held = pool.held
+    name = name or pool.name
+    size = held.copies
+    min_size = held.min_size
     coding = ""
-    if pool.held.erasure:
-        chunks = chunks_of(pool.held.erasure)
+    if held.erasure:
+        chunks = chunks_of(held.erasure)
         size, min_size = (count - chunks.data + 1 for count in (chunks.total, chunks.min_size))
         coding = f"--erasure-coding k={chunks.data},m={chunks.coding},device-class={device_class} " * bool(device_class)
-    sizes = f"--size {size} --min_size {min_size} --crush_rule {rule or f'{pool.name}_rule'}"
-    groups = "--pg_num 1 --pg_num_min 1" if starts_small else "--target_size_ratio 1"
-    return f"pveceph pool create {name or pool.name} {coding}{sizes} --pg_autoscale_mode on {groups} --add_storages 1"
+    create = f"pveceph pool create {name} {coding}--size {size} --min_size {min_size}"
+    create += f" --crush_rule {rule or f'{pool.name}_rule'}"
+    if starts_small or held.placement_groups is None:
+        return [f"{create} --pg_autoscale_mode on --pg_num 1 --pg_num_min 1 --add_storages 1"]
+    create += f" --pg_num {held.placement_groups}"
+    scaling = f"--pg_num_min {held.placement_groups} --target_size_ratio {float(held.drive_share or 1):g}"
+    scaling += " --pg_autoscale_mode on"
+    if not coding:
+        return [f"{create} {scaling} --add_storages 1"]
+    # Given at creation, these would also apply to the nearly empty metadata pool.
+    return [f"{create} --pg_autoscale_mode warn --add_storages 1", f"pveceph pool set {name}-data {scaling}"]
+
+
+def balancer_steps(cluster: Installation) -> Iterator[RunbookStep]:
+    """Yield the step that balances the OSDs as the usable capacity assumes, and warns when it is reached."""
+    storage = cluster.design.storage
+    if storage.nearfull_ratio is None or (settings := describe_ceph_settings(storage)) is None:
+        return
+    first = cluster.first_node
+    explanation = Text(
+        "From that warning on, Ceph may be unable to rebuild after a failure: have the monitoring report HEALTH_WARN. "
+        "Adding nodes or drives changes the level."
+    )
+    actions: list[StepAction] = [settings, explanation]
+    if len({pool.held.medium for pool in cluster.pools}) > 1:
+        actions.append(Text("One level applies to all drives, so one of the pools may warn before it is full."))
+    if cluster.keeps_storage:
+        actions.append(Text("Raise pg_num of each existing pool that has fewer placement groups, one pool at a time."))
+    commands = (
+        "ceph balancer mode upmap && ceph balancer on",
+        f"ceph config set mgr mgr/balancer/upmap_max_deviation {storage.upmap_max_deviation}",
+        f"ceph osd set-nearfull-ratio {float(storage.nearfull_ratio):g}",
+    )
+    checks = run_on(first, "ceph balancer status", "ceph osd dump | grep -E 'nearfull|pg_num'")
+    expected = Text("The balancer is active, and the ratio and the placement groups are as above.")
+    yield RunbookStep(Text("Balance and watch the capacity"), [*actions, run_on(first, *commands)], expected, [checks])
 
 
 def erasure_notes(pools: Iterable[Pool]) -> Iterator[Text]:
@@ -249,8 +286,9 @@ def _pools_step(cluster: Installation) -> RunbookStep:
         lines += (pool_rule_command(pool, cluster, device_class_of(pool, cluster)) for pool in cluster.pools)
         # The autoscaler stops while one pool has a rule without a device class.
         lines.append(f"ceph osd pool set .mgr crush_rule {cluster.pools[0].name}_rule")
-    for pool in cluster.pools:
-        lines.append(pool_create_command(pool, device_class=device_class_of(pool, cluster)))
+    # The largest pool comes first: until the next one exists, the autoscaler gives it all the drives.
+    for pool in sorted(cluster.pools, key=lambda pool: -(pool.held.drive_share or 1)):
+        lines += pool_create_commands(pool, device_class=device_class_of(pool, cluster))
         if cluster.tie_breaker is not None:
             lines.append(f"pvesm set {pool.name} --nodes {join_machine_names(cluster.nodes)}")
     expected = Text(

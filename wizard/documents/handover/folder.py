@@ -18,6 +18,7 @@ from wizard.documents.handover.standby import standby_list_lines, standby_script
 from wizard.documents.handover.steps import RunbookTable, template_lines
 from wizard.documents.handover.variables import ansible_inventory_lines, example_files, tfvars_lines
 from wizard.documents.pdf.document import render_pdf
+from wizard.documents.ups import locations_with_ups
 from wizard.model.delivery.handover import HandoverPlan
 from wizard.model.values.text import Language
 
@@ -48,10 +49,7 @@ def _iter_text_files(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple
     yield "cables.csv", _csv_lines(listings.cable_listing(plan, formatter), formatter)
     yield "subscriptions.csv", _csv_lines(listings.subscription_listing(plan), formatter)
     new_machines = [machine for machine in machines if machine.role != "qdevice" and not machine.owned]
-    for name in ["make-iso"] * bool(new_machines) + ["free-drives", *example_files(plan)]:
-        yield name, template_lines(name)
-    if any(map(backed_up_hosts, plan.installations)):
-        yield "backup-host", template_lines("backup-host")
+    yield from ((name, template_lines(name)) for name in _script_names(plan, installs=bool(new_machines)))
     for machine in new_machines:
         yield f"machines/{machine.name}/answer.toml", configs.answer_file_lines(machine, plan)
         if machine.ports:
@@ -69,6 +67,17 @@ def _iter_text_files(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple
         for failover in plan.failovers:
             yield f"clusters/{failover.source.name}/standby.txt", standby_list_lines(failover)
             yield f"clusters/{failover.source.name}/standby.sh", standby_script_lines(failover, standby, plan)
+
+
+def _script_names(plan: HandoverPlan, *, installs: bool) -> Iterator[str]:
+    """Yield the bundled scripts and examples that a plan needs."""
+    if installs:
+        yield "make-iso"
+    yield from ("free-drives", *example_files(plan))
+    if any(map(backed_up_hosts, plan.installations)):
+        yield "backup-host"
+    if locations_with_ups(plan.offer.design) and plan.offer.design.has_nodes:
+        yield "power-cut"
 
 
 def _csv_lines(listing: RunbookTable, formatter: Formatter) -> list[str]:

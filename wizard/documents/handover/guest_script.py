@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from wizard.documents.formatting import Formatter
 from wizard.documents.handover.backup import uses_backup_pools
 from wizard.documents.handover.guest_list import GUEST_COLUMNS
 from wizard.documents.handover.steps import HANDOVER_DIR, interval_schedule, join_machine_names, template_lines
-from wizard.model.delivery.handover import Installation
+from wizard.model.delivery.handover import Installation, Machine
 from wizard.model.values.units import SECONDS_PER_MINUTE
 
 _HEADER = """#!/bin/bash
@@ -20,10 +20,10 @@ _HEADER = """#!/bin/bash
 # Add a row to the table for each later VM. Its columns, with "-" for none:
 #   ID
 #   START       ha: restarted by HA; boot: started with its node; off: neither
-#   NODES       the nodes on which it may run
+#   NODES       the nodes on which it may run; HA prefers the online one with the highest number after the colon
 #   REPLICATE   yes: keep a replica on each of these nodes
 #   POOL        the resource pool of its backup job
-#   NODE_RULE   the HA rule that keeps it on these nodes; one name for each set of nodes
+#   NODE_RULE   the HA rule that keeps it on these nodes; one name for each value of NODES
 #   APART_RULE  the HA rule that keeps it away from the other VMs of that rule"""
 
 
@@ -56,6 +56,8 @@ def _plan_rows(cluster: Installation) -> Iterator[str]:
         nodes = compute_nodes
         if is_replicated:
             nodes = join_machine_names(sorted(guest.nodes, key=lambda node: position[node.name]))
+        if guest.ha and guest.priorities:
+            nodes = _with_priorities(guest.priorities)
         node_rule = apart_rule = "-"
         if guest.ha and nodes != members:
             node_rule = node_rules.setdefault(nodes, f"nodes-{len(node_rules) + 1}")
@@ -65,3 +67,12 @@ def _plan_rows(cluster: Installation) -> Iterator[str]:
         allowed = nodes if is_replicated or nodes != members else "-"
         pool = guest.target if uses_pools and guest.target else "-"
         yield f"{guest.id} {start} {allowed} {'yes' if is_replicated else '-'} {pool} {node_rule} {apart_rule}"
+
+
+def _with_priorities(tiers: Sequence[Sequence[Machine]]) -> str:
+    """Return the nodes of a rule, such as ``pve-01:2,pve-03:1,pve-02``. Those without a number have priority 0."""
+    return ",".join(
+        f"{node.name}:{priority}" if priority else node.name
+        for priority, tier in reversed(list(enumerate(reversed(tiers))))
+        for node in tier
+    )

@@ -19,8 +19,9 @@ def ha_operation_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the procedures for the new clusters that have guests in HA."""
     if clusters := [cluster for cluster in plan.installations if any(guest.ha for guest in cluster.guests)]:
         yield _network_work_step(clusters)
-    if without_gpus := [cluster for cluster in clusters if cluster.design.gpu is None]:
-        yield _rebalancing_step(without_gpus)
+    # Rebalancing would move VMs into the room that is kept for large ones.
+    if free := [cluster for cluster in clusters if cluster.design.gpu is None and not cluster.relies_on_placement]:
+        yield _rebalancing_step(free)
 
 
 def _network_work_step(clusters: Sequence[Installation]) -> RunbookStep:

@@ -7,8 +7,16 @@ from collections.abc import Iterator
 from wizard.documents.drawings.topology_graph import switch_devices
 from wizard.documents.formatting import Formatter, truncate_line
 from wizard.documents.handover.steps import RunbookTable
+from wizard.documents.ups import describe_units, locations_with_ups
 from wizard.model.delivery.handover import HandoverPlan, Machine, Port
-from wizard.model.labels.names import DRIVE_USE_LABELS, ENDPOINT_LABELS, NETWORK_LABELS, join_labels, join_texts
+from wizard.model.labels.names import (
+    DRIVE_USE_LABELS,
+    ENDPOINT_LABELS,
+    NETWORK_LABELS,
+    join_labels,
+    join_texts,
+    short_part_name,
+)
 from wizard.model.results.cabling import CableRun, PortEnd
 from wizard.model.results.design import Design
 from wizard.model.results.location import location_label
@@ -53,6 +61,9 @@ def machine_listing(plan: HandoverPlan, formatter: Formatter) -> RunbookTable:
             room = sites.get(switch.keys[0]) if cluster.design.rooms or not cluster.label else cluster.label
             site = truncate_line(room or "–", 60)
             rows.append((switch.title, "–", _literal_text(site), _literal_text("; ".join(switch.parts))))
+    for place, ups in locations_with_ups(plan.offer.design):
+        site_name = location_label(truncate_line(ups.units.location, 60), place.count)
+        rows.append((formatter.render(Text("UPS")), "–", site_name, describe_units(ups)))
     return RunbookTable((_NAME_COLUMN, (Text("System"), 1.2), (Text("Site"), 1), (Text("Hardware"), 3.5)), rows)
 
 
@@ -72,6 +83,8 @@ def _describe_hardware(machine: Machine) -> Iterator[Text]:
         yield _literal_text(f"{bought.sockets} × {bought.cpu_text}; {bought.memory_modules}")
     for drive in bought.drives:
         yield Text("{n} × {name:part} ({use})", n=drive.count, name=drive.text, use=DRIVE_USE_LABELS[drive.use])
+    for cards in machine.group.gpus if machine.group else ():
+        yield Text("{n} × {part}", n=cards.count, part=part.filled(name=short_part_name(cards.part)))
 
 
 def network_listing(plan: HandoverPlan) -> RunbookTable:

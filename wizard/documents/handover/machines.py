@@ -21,6 +21,7 @@ from wizard.documents.handover.steps import (
     run_on,
     run_on_each,
 )
+from wizard.documents.handover.ups import ups_installation_steps
 from wizard.model.delivery.handover import HandoverPlan, Installation, Machine, SubnetInterface
 from wizard.model.parts.topology import Topology
 from wizard.model.values.judgement import Level
@@ -58,6 +59,7 @@ def preparation_steps(plan: HandoverPlan, formatter: Formatter) -> Iterator[Runb
         tables += [] if plan.to_install() else _design_warnings(plan)
         expected = Text("Every server is identified, and the delivery is complete.")
         yield RunbookStep(Text("Identify the existing servers"), [instructions, *tables], expected)
+    yield from ups_installation_steps(plan)
     if _new_servers(plan):
         yield _rack_step(plan, machines, addresses)
     bought = (not cables.owned for cluster in plan.offer.design.configuration.clusters for cables in cluster.cables)

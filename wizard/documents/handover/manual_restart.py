@@ -25,7 +25,7 @@ _MOVE_AND_START = 'mv "/etc/pve/nodes/$FAILED/{folder}/$ID.conf" /etc/pve/local/
 def manual_restart_step(cluster: Installation) -> RunbookStep:
     """Return the step that an administrator follows after a node failure."""
     design = cluster.design
-    where = Text("Run the commands for each VM on a node that has enough free memory.")
+    where = Text("Run the commands for each VM, largest first, on the node with the most free memory.")
     after = Text("Migrate the VMs back once the node is repaired.")
     if design.storage.kind == "zfs":
         where = Text(

@@ -242,7 +242,7 @@ def failure_test_step(cluster: Installation) -> RunbookStep:
     actions: list[StepAction] = [
         Text(
             "Create a test VM on the storage “{pool}”, start it and migrate it to {name}. Unplug that node’s network "
-            "and storage cables one at a time, reconnecting each before the next. Delete the VM afterwards.",
+            "and storage cables one at a time, reconnecting each before the next.",
             name=last.name,
             pool=cluster.pools[0].name,
         )
@@ -282,6 +282,7 @@ def failure_test_step(cluster: Installation) -> RunbookStep:
             actions.append(Text("Once everything is healthy again, repeat with all nodes in its site or rack."))
     if cluster.tie_breaker is not None:
         actions.append(_SITE_SPLIT_TEST)
+    actions.append(Text("Finally, delete the test VM with any HA entry and rule."))
     return RunbookStep(
         Text("Test failure scenarios"), actions, expected, [run_on(first, "pvecm status", "ha-manager status")]
     )

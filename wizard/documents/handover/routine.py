@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from wizard.documents.handover.answer_server import answer_server_steps
-from wizard.documents.handover.steps import Checklist, RunbookStep
-from wizard.model.delivery.handover import HandoverPlan, Installation
+from wizard.documents.handover.steps import Checklist, RunbookStep, RunbookTable, StepAction, join_machine_names
+from wizard.model.delivery.handover import HandoverPlan, Installation, Machine
 from wizard.model.results.pools import ERASURE_KIND
 from wizard.model.values.text import Text
 
@@ -40,10 +40,38 @@ def routine_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
             "APART_RULE, and run the script with that ID."
         )
         yield RunbookStep(Text("Add a VM"), [instructions], Text("The script reports “skipped: 0, failed: 0”."))
+    yield from (_placement_step(cluster) for cluster in clusters if cluster.relies_on_placement)
     yield RunbookStep(Text("Install updates"), [Checklist(tuple(_update_tasks(clusters)))], _HEALTHY)
     yield RunbookStep(Text("Replace a drive"), [Checklist(tuple(_drive_tasks(clusters, plan)))], _HEALTHY)
     yield from answer_server_steps(plan)
     yield RunbookStep(Text("Shut everything down"), [Checklist(tuple(_shutdown_tasks(clusters)))], _HEALTHY)
+
+
+def _placement_step(cluster: Installation) -> RunbookStep:
+    """Return the step that keeps the room which large VMs need after a failure."""
+    instructions = Text(
+        "Proxmox HA does not check that a VM fits on the node where it restarts. Keep each VM of {name} on its node in "
+        "guests.csv, and leave the static scheduler on. Before you add or enlarge VMs, have the placement planned "
+        "again: a node that looks empty keeps room for a large VM.",
+        name=cluster.name,
+    )
+    rows = [_placement_row(node, cluster) for node in cluster.nodes]
+    columns = ((Text("Node"), 1), (Text("Memory of its VMs"), 1), (Text("Largest VM"), 2), (Text("Restarts on"), 1))
+    actions: list[StepAction] = [instructions, RunbookTable(columns, rows)]
+    if any(guest.priorities for guest in cluster.guests):
+        actions.append(Text("VMs with node priorities return by themselves after a repair. Move the others back."))
+    expected = Text("Each VM runs on its planned node.")
+    return RunbookStep(Text("Keep room for large VMs"), actions, expected)
+
+
+def _placement_row(node: Machine, cluster: Installation) -> tuple[str | Text, ...]:
+    guests = [guest for guest in cluster.guests if guest.nodes[0] is node and not guest.stays_off]
+    total = Text("{size:size}", size=sum(guest.group.memory for guest in guests))
+    if (largest := max(guests, key=lambda guest: guest.group.memory, default=None)) is None:
+        return node.name, total, "", ""
+    targets = [other for tier in largest.priorities[:2] for other in tier if other is not node]
+    name = Text("{name} ({size:size})", name=largest.proxmox_name, size=largest.group.memory)
+    return node.name, total, name, join_machine_names(targets, ", ")
 
 
 def _runs_ceph(clusters: Sequence[Installation]) -> bool:
@@ -77,7 +105,7 @@ def _drive_tasks(clusters: Sequence[Installation], plan: HandoverPlan) -> Iterat
         yield _BOOT_DRIVE_TASK
 
 
-def power_off_tasks(clusters: Sequence[Installation]) -> Iterator[Text]:
+def _power_off_tasks(clusters: Sequence[Installation]) -> Iterator[Text]:
     """Yield the order in which everything is shut down."""
     yield Text("Note which VMs are running, and shut them all down first; HA then keeps them off.")
     if _runs_ceph(clusters):
@@ -86,7 +114,7 @@ def power_off_tasks(clusters: Sequence[Installation]) -> Iterator[Text]:
 
 
 def _shutdown_tasks(clusters: Sequence[Installation]) -> Iterator[Text]:
-    yield from power_off_tasks(clusters)
+    yield from _power_off_tasks(clusters)
     yield Text("Power on in the reverse order, and wait until every node and storage is online.")
     if _runs_ceph(clusters):
         yield Text("Ceph: run “ceph osd unset noout”, and wait for HEALTH_OK.")

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from math import ceil
 
 from wizard.documents.handover.backup import read_only_storage_actions, with_variables_explained
-from wizard.documents.handover.ceph import device_class_of, pool_create_command
+from wizard.documents.handover.ceph import device_class_of, pool_create_commands
 from wizard.documents.handover.steps import (
     HANDOVER_DIR,
     GuideLink,
@@ -157,16 +157,17 @@ def _missing_pool_commands(failover: Failover, loop: str, *, starts_small: bool)
         asks = target.keeps_storage or len(target.pools) > 1
         yield from (loop, "do ceph osd pool ls | grep -qx $p && continue")
         yield from ['echo "$p needs one of these rules:"; ceph osd crush rule ls', prompt_command("RULE")] * asks
-        yield pool_create_command(target.pools[0], "$p", '"$RULE"' * asks, starts_small=starts_small) + "; done"
+        (create,) = pool_create_commands(target.pools[0], "$p", '"$RULE"' * asks, starts_small=starts_small)
+        yield f"{create}; done"
         return
     for pool in source.pools:
         if all(pool.name != other.name for other in target.pools):
             like = _like_pool(pool, target)
             if pool.held.erasure and like.held.erasure:
                 drives = device_class_of(like, target)
-                yield pool_create_command(like, pool.name, starts_small=starts_small, device_class=drives)
+                yield from pool_create_commands(like, pool.name, starts_small=starts_small, device_class=drives)
                 continue
-            yield pool_create_command(like, pool.ceph_name, starts_small=starts_small)
+            yield from pool_create_commands(like, pool.ceph_name, starts_small=starts_small)
             if pool.held.erasure:  # the VMs' settings name the storage, not its pool
                 yield f"pvesm remove {pool.ceph_name}"
                 yield f"pvesm add rbd {pool.name} --pool {pool.ceph_name} --content images,rootdir"

@@ -6,9 +6,10 @@ from collections.abc import Iterator, Sequence
 
 from wizard.documents.handover.ceph import (
     MESH_GUIDE,
+    balancer_steps,
     ceph_repository,
     erasure_notes,
-    pool_create_command,
+    pool_create_commands,
     pool_rule_command,
 )
 from wizard.documents.handover.drives import (
@@ -43,6 +44,8 @@ def storage_growth_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[
         for pool in (pool for pool in cluster.pools if not pool.held.shares_drives):
             yield from _osd_growth_steps(pool, cluster)
         yield from (_erasure_pool_step(pool, cluster) for pool in cluster.pools if pool.held.erasure)
+        has_new_drives = any(_added_drives(cluster.nodes, pool) for pool in cluster.pools)
+        yield from balancer_steps(cluster) if has_new_drives else ()
     elif storage.kind == "zfs":
         for pool in cluster.pools:
             yield from _zfs_growth_steps(pool, cluster, plan)
@@ -146,7 +149,7 @@ def _osd_growth_steps(pool: Pool, cluster: Installation) -> Iterator[RunbookStep
     )
     if is_new and not pool.held.erasure:
         rule = pool_rule_command(pool, cluster, '"$CLASS"')
-        actions.append(run_on(first, prompt_command("CLASS"), rule, pool_create_command(pool)))
+        actions.append(run_on(first, prompt_command("CLASS"), rule, *pool_create_commands(pool)))
     expected = Text(
         "HEALTH_OK, with {n:new OSD|new OSDs} up. Keep the pool’s VM data below {usable:size}.",
         n=sum(layout.drive_count for _, layout in added),
@@ -158,7 +161,7 @@ def _osd_growth_steps(pool: Pool, cluster: Installation) -> Iterator[RunbookStep
 def _erasure_pool_step(pool: Pool, cluster: Installation) -> RunbookStep:
     first = cluster.first_node
     drives = '"$CLASS"'
-    commands = (pool_rule_command(pool, cluster, drives), pool_create_command(pool, device_class=drives))
+    commands = (pool_rule_command(pool, cluster, drives), *pool_create_commands(pool, device_class=drives))
     actions: list[StepAction] = [
         Text(
             "Skip this step if the cluster already has this pool. CLASS is the device class that “ceph osd tree” shows "

@@ -4,10 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.documents.handover.routine import power_off_tasks
-from wizard.documents.handover.steps import Checklist, RunbookStep, RunbookTable, StepAction, StepWarning
+from wizard.documents.handover.steps import (
+    HANDOVER_DIR,
+    RunbookStep,
+    RunbookTable,
+    StepAction,
+    StepWarning,
+    run_on,
+)
 from wizard.documents.locations import LOCATION_TITLE
-from wizard.documents.ups import locations_with_ups
+from wizard.documents.ups import describe_connection, describe_units, locations_with_ups
 from wizard.model.delivery.handover import HandoverPlan
 from wizard.model.results.location import location_label
 from wizard.model.values.text import Text
@@ -20,14 +26,29 @@ _COLUMNS = (
     (Text("Estimated runtime"), 1.0),
 )
 _SET_UP = Text(
-    "Connect the machines, the storage system and the switches to the UPS, and its network card to the management "
-    "network. Set up Network UPS Tools (NUT) with a script for the following order; this folder does not contain one."
+    "Set up Network UPS Tools (NUT) with the network card of each UPS: as the primary on the first node of each "
+    "cluster, and as a secondary on each backup server. Let upssched run “upsmon -c fsd” after the time in the "
+    "table. The UPS must switch off after the shutdown and on when power returns, so that the machines start "
+    "again."
 )
-_TWO_UNITS = Text(
-    "Connect one power supply of each machine to each UPS, and start the shutdown only when neither has mains power."
+_SCRIPT = Text(
+    "The script power-cut stops all VMs, sets Ceph’s noout, and powers off the nodes. At the next start, it unsets "
+    "noout and starts these VMs again, which HA would otherwise keep off. It runs only while this node is up."
+)
+_SCRIPT_COMMANDS = (
+    f"install -m 755 {HANDOVER_DIR}/power-cut /usr/local/sbin/ && apt install nut",
+    "sed -i '/^SHUTDOWNCMD/d' /etc/nut/upsmon.conf",
+    """echo 'SHUTDOWNCMD "/usr/local/sbin/power-cut down"' >> /etc/nut/upsmon.conf""",
+    "echo '@reboot root /usr/local/sbin/power-cut up' > /etc/cron.d/power-cut",
+)
+_SHARED_LOAD = Text("Divide the machines evenly among the units, and start the shutdown when any has lost mains power.")
+_TWO_SETS = Text(
+    "Connect one power supply of each machine to each set of units, and start the shutdown only when neither set has "
+    "mains power."
 )
 _ROOMS = Text(
-    "If only one room of a cluster loses power, migrate its VMs to another room and power off only its own machines."
+    "The script stops the whole cluster: run it only if all rooms lose power. If one does, migrate its VMs to another "
+    "room and power off only its own machines."
 )
 _TEST = Text("The test shuts down all VMs at the location. Agree on a time with the customer.")
 
@@ -40,17 +61,46 @@ def ups_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     rows = [
         (
             location_label(ups.units.location, location.count),
-            Text("{n} × {va} VA", n=ups.units.count, va=ups.units.part.va),
+            describe_units(ups),
             Text("{watts} W", watts=ups.typical_watts),
             minutes.filled(n=ups.wait_minutes),
             minutes.filled(n=ups.runtime_minutes),
         )
         for location, ups in supplies
     ]
-    order = tuple(power_off_tasks(plan.installations))
-    actions: list[StepAction] = [RunbookTable(_COLUMNS, rows), _SET_UP, Checklist(order)]
-    actions += [_TWO_UNITS] * any(ups.units.count > 1 for _, ups in supplies)
-    actions += [_ROOMS] * any(cluster.rooms for cluster in plan.installations)
-    actions += (StepWarning(_TEST), Text("Switch off the mains supply of the UPS, and time the shutdown."))
-    expected = Text("Every machine is off before the battery is empty. Repeat the test with the real VMs.")
+    actions: list[StepAction] = [RunbookTable(_COLUMNS, rows), _SET_UP]
+    if any(ups.units.sharing > 1 for _, ups in supplies):
+        actions.append(_SHARED_LOAD)
+    if any(ups.units.count > ups.units.sharing for _, ups in supplies):
+        actions.append(_TWO_SETS)
+    if plan.offer.design.has_nodes:
+        actions += (_SCRIPT, run_on((cluster.first_node for cluster in plan.installations), *_SCRIPT_COMMANDS))
+    if any(cluster.design.rooms for cluster in plan.installations):
+        actions.append(_ROOMS)
+    actions += (StepWarning(_TEST), Text("Switch off the mains supply of the UPS, time the shutdown, and restore it."))
+    expected = Text(
+        "Every machine is off before the battery is empty. With the power back, the VMs that were running start by "
+        "themselves. Repeat the test with the real VMs."
+    )
     yield RunbookStep(Text("Set up the shutdown on power failure"), actions, expected)
+
+
+def ups_installation_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
+    """Yield the step that installs the UPS, before any machine is powered."""
+    if not (supplies := locations_with_ups(plan.offer.design)):
+        return
+    rows = [
+        (location_label(ups.units.location, location.count), describe_connection(ups)) for location, ups in supplies
+    ]
+    actions: list[StepAction] = [
+        RunbookTable(((LOCATION_TITLE, 1), (Text("UPS"), 3)), rows),
+        Text(
+            "Mount the UPS and any battery packs at the bottom of the rack, and connect its network card to the "
+            "management network. Power the machines, the storage system and the switches from it."
+        ),
+    ]
+    if any(ups.needs_fixed_wiring for _, ups in supplies):
+        actions.insert(
+            0, StepWarning(Text("Book an electrician first: nothing can be powered before the UPS is wired."))
+        )
+    yield RunbookStep(Text("Install the UPS"), actions, Text("The UPS passes its self-test."))

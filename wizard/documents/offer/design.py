@@ -33,6 +33,7 @@ from wizard.model.results.loads import resource_loads
 from wizard.model.results.pools import (
     UNSPECIFIED_STORAGE_NOTICE,
     Storage,
+    describe_ceph_settings,
     describe_pools,
     pool_sizes,
     stated_pools,
@@ -193,15 +194,21 @@ def _storage_chapter(source: DocumentSource) -> Iterable[Block]:
         facts.append(
             Fact(render(Text("RAID")), " + ".join(formatter.drive_layout(pool.layout) for pool in storage.pools))
         )
+    yield FactList((*facts, *_redundancy_facts(storage, source)))
+    if (settings := describe_ceph_settings(storage)) is not None:
+        yield Paragraph(render(settings), "small")
+
+
+def _redundancy_facts(storage: Storage, source: DocumentSource) -> Iterator[Fact]:
+    formatter = source.formatter
+    render = formatter.render
     if (profile := storage.erasure_profile) is not None:
-        yield FactList((*facts, *_erasure_facts(storage, profile, source)))
+        yield from _erasure_facts(storage, profile, source)
         return
     if storage.kind != "external":  # An external array manages its own redundancy.
-        copies_link = source.link_to(storage.nominal_bytes)
-        facts.append(Fact(render(Text("Replicas")), formatter.number(storage.copies), copies_link))
+        yield Fact(render(Text("Replicas")), formatter.number(storage.copies), source.link_to(storage.nominal_bytes))
     if storage.min_size is not None:
-        facts.append(Fact(render(Text("Minimum replicas for writes (min_size)")), formatter.number(storage.min_size)))
-    yield FactList(tuple(facts))
+        yield Fact(render(Text("Minimum replicas for writes (min_size)")), formatter.number(storage.min_size))
 
 
 def describe_storage_kinds(storage: Storage, source: DocumentSource) -> str:

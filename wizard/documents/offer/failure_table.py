@@ -156,6 +156,9 @@ def _server_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failu
                     [truncate_line(cluster_label(site), _MAX_SITE_NAME_LENGTH) for site in clusters]
                 ),
             )
+        if shortfalls := tuple(filter(None, (design.recovery.shortfall for design in matching))):
+            yield FailureScenario(WORK_STOPS, event, shortfalls[:1], "memory")
+            continue
         follows = [_describe_downtime(matching, reserve=reserve), _describe_data_loss(offer, matching)]
         workload = with_site_settings_in_groups(offer.project).workload
         groups = [group for group in workload.groups if not sites or group.site in (None, *sites)]

@@ -137,7 +137,8 @@ def _benefit_figures(source: DocumentSource) -> Iterator[KeyFigure]:
     design = source.offer.design
     render = source.formatter.render
     protected = [one.design.recovery for one in design.clusters if one.design.compute.plans_failure]
-    if protected and None not in (times := [recovery.rto_minutes for recovery in protected]):
+    times = [recovery.rto_minutes for recovery in protected]
+    if protected and None not in times and design.recovery.shortfall is None:
         is_everywhere = all(one.design.compute.plans_failure for one in design.clusters if one.role != "standby")
         note = Text("after a server failure") if is_everywhere else Text("after a server failure at a site with HA")
         time = approximate_duration(max(minutes or 0 for minutes in times))

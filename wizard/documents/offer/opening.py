@@ -82,7 +82,9 @@ def _describe_nodes(offer: Offer) -> Text:
 
 def _describe_protection(design: Design) -> Iterator[Text]:
     """Yield the largest failure that the design is built for."""
-    if design.is_fleet and design.failover_rooms:
+    if design.recovery.shortfall is not None:
+        yield design.recovery.shortfall
+    elif design.is_fleet and design.failover_rooms:
         rooms = join_with_and([Text("{name}", name=short_site_name(room)) for room in design.failover_rooms])
         yield Text("{rooms} form one failover cluster; every other site operates independently.", rooms=rooms)
     elif survives_loss_of_any_site(design):

@@ -100,7 +100,9 @@ def describe_consequences(design: Design, assessment: Assessment | None = None) 
     if design.has_items_only:
         return []
     statements = _describe_server_failure(design) if design.has_nodes else []
-    if design.recovery.site_loss_survived and design.is_fleet:
+    if design.recovery.shortfall is not None:
+        statements = [design.recovery.shortfall]
+    elif design.recovery.site_loss_survived and design.is_fleet:
         text = Text("If {site} is lost, work is only briefly interrupted. This does not apply to the other sites.")
         statements.append(text.filled(site=describe_either_room(design.failover_rooms)))
     if survives_loss_of_any_site(design):

@@ -141,7 +141,7 @@ def _site_proofs(design: Design, *, all_protected: bool) -> Iterator[Proof]:
 
 
 def _restart_proofs(design: Design, *, all_protected: bool) -> Iterator[Proof]:
-    minutes = design.recovery.rto_minutes
+    minutes = design.recovery.rto_minutes if design.recovery.shortfall is None else None
     if design.quorum.votes >= _MIN_HA_VOTES and not design.per_site:
         label = Text("Server failures tolerated without loss of quorum")
         tolerated = design.quorum.node_failures_tolerated

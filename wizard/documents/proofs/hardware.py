@@ -147,10 +147,13 @@ def tolerated_failures(design: Design) -> int:
     """Return the number of server failures that the design tolerates; for a fleet, at every active site."""
     if design.per_site:
         return min(tolerated_failures(site.design) for site in design.active_sites)
-    planned = design.compute.failures_tolerated if design.compute.plans_failure else 0
+    restarts = design.compute.plans_failure and design.recovery.shortfall is None
+    planned = design.compute.failures_tolerated if restarts else 0
     storage = design.storage
     if design.quorum.tie_breaker and planned > (site_copies := storage.copies // 2):
         return site_copies - 1  # stretch mode needs a copy at each site that still has a node
+    if not storage.is_ceph and (design.rooms or design.racks > 1):
+        return min(planned, 2)  # the restart is checked for a whole room or rack, and for any two nodes
     # A whole rack or site may fail, but not as many arbitrary servers: each could hold a different copy.
     pools = (pool for pool in (storage, *storage.pools) if pool.min_size is not None)
     return min([planned, *(pool.copies - (pool.min_size or 0) for pool in pools)])

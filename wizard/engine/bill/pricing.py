@@ -40,6 +40,7 @@ _BILL_GROUP_BY_PART_LIST = {
     "portable_drives": "network",
     "quorum_hosts": "quorum",
     "ups": "ups",
+    "battery_packs": "ups",
     "subscriptions": "subscriptions",
     "tape_drives": "backup",
     "tape_media": "backup",

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
+from itertools import chain, islice
 
 from wizard.engine.bill.power import record_draw, sum_power_load
 from wizard.engine.bill.ups_load import KeptLoad, Place, cluster_places, kept_loads
@@ -24,12 +25,11 @@ from wizard.model.results.findings import Finding
 from wizard.model.results.location import at_locations
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
-from wizard.model.values.units import ceil_div
+from wizard.model.values.units import MINUTES_PER_HOUR, ceil_div
 
-_RUNTIME = Formula(
-    "floor(min(at_full_load + (at_half_load - at_full_load) * (rated / load - 1), "
-    "at_half_load * rated / (2 * load), longest_runtime))"
-)
+_BUILT_IN = "min(at_full_load + (at_half_load - at_full_load) * (rated / load - 1), at_half_load * rated / (2 * load))"
+_RUNTIME = Formula(f"floor(min({_BUILT_IN}, longest_runtime))")
+_EXTENDED_RUNTIME = Formula(f"floor(min({_BUILT_IN} + packs * pack_energy * hour / load, longest_runtime))")
 _WATTS = Formula("max(maximum_draw, ceil(typical_draw * load_reserve / load_limit))")
 _VA = Formula("ceil(output / power_factor)")
 _MINUTES = Formula("max(minimum, round((on_battery + node_vms / vms_per_minute + node_shutdown) / aged_battery))")
@@ -54,7 +54,7 @@ class UpsPlan:
     """The UPS of each location that draws power, with its bill items and findings."""
 
     by_place: dict[Place, LocationUps] = field(default_factory=dict)
-    items: list[BillItem] = field(default_factory=list)
+    items: dict[Place, list[BillItem]] = field(default_factory=dict)
     findings: list[Finding] = field(default_factory=list)
 
 
@@ -76,21 +76,28 @@ class UpsLedger:
         return figure
 
 
-def runtime_formula(model: Ups, watts: int) -> BoundFormula:
-    """Return the runtime of a UPS with new batteries at a load [minutes].
+def runtime_formula(units: UpsUnits, watts: int) -> BoundFormula:
+    """Return the runtime of some units with new batteries, which share a load equally [minutes].
 
     References
     ----------
     Data sheets state the runtime at half and at full load. Between them, it is interpolated over the reciprocal of
-    the load. Below half load, the battery is taken to deliver no more energy than at half load.
+    the load. Below half load, the battery is taken to deliver no more energy than at half load. Each battery pack adds
+    its energy.
     """
-    given = {
+    model = units.part
+    given: dict[str, tuple[int | Fraction, str]] = {
         "at_full_load": (model.full_load_minutes, "minutes"),
         "at_half_load": (model.half_load_minutes, "minutes"),
         "rated": (model.watts, "watts"),
-        "load": (watts, "watts"),
+        "load": (ceil_div(watts, units.sharing), "watts"),
     }
-    return BoundFormula(_RUNTIME, given, longest_runtime="ups.longest_runtime")
+    if units.battery is None:
+        return BoundFormula(_RUNTIME, given, longest_runtime="ups.longest_runtime")
+    given["packs"] = units.batteries, ""
+    given["pack_energy"] = units.battery.watt_hours, "Wh"
+    given["hour"] = MINUTES_PER_HOUR, "minutes"
+    return BoundFormula(_EXTENDED_RUNTIME, given, longest_runtime="ups.longest_runtime")
 
 
 def record_need(typical: int, maximum: int, vms_per_node: int, ledger: UpsLedger) -> UpsNeed:
@@ -113,24 +120,41 @@ def record_need(typical: int, maximum: int, vms_per_node: int, ledger: UpsLedger
     return UpsNeed(typical, maximum, watts, va, minutes)
 
 
-def is_sufficient(model: Ups, need: UpsNeed, context: Context) -> bool:
-    """Return whether a UPS carries a load for long enough."""
-    if model.watts < need.watts or model.va < need.va:
+def is_sufficient(units: UpsUnits, need: UpsNeed, context: Context) -> bool:
+    """Return whether some units carry a load for long enough."""
+    if units.sharing * units.part.watts < need.watts or units.sharing * units.part.va < need.va:
         return False
-    return bool(runtime_formula(model, need.typical_watts).value(context.rules) >= need.minutes)
+    return bool(runtime_formula(units, need.typical_watts).value(context.rules) >= need.minutes)
 
 
-def cheapest_ups(need: UpsNeed, context: Context) -> Ups | None:
-    """Return the cheapest sufficient model; for a binding offer, those with a firm price come first."""
-    return min(
-        (model for model in context.catalogue.ups if model.available and is_sufficient(model, need, context)),
-        key=lambda model: (
-            context.answers.ups == "firm" and not model.price.is_own,
-            model.cents,
-            model.id,
-        ),
-        default=None,
-    )
+def cheapest_ups(need: UpsNeed, context: Context) -> UpsUnits | None:
+    """Return the cheapest sufficient set with the fewest units; for a binding offer, firm prices come first."""
+
+    def rank(units: UpsUnits) -> tuple[bool, int, int, str]:
+        is_firm = units.part.price.is_own and (units.battery is None or units.battery.price.is_own)
+        cents = units.part.cents + (units.batteries * units.battery.cents if units.battery else 0)
+        return context.answers.ups == "firm" and not is_firm, units.sharing, cents, units.part.id
+
+    models = (model for model in context.catalogue.ups if model.available)
+    return min(chain.from_iterable(_smallest_sets(model, need, context) for model in models), key=rank, default=None)
+
+
+def _smallest_sets(model: Ups, need: UpsNeed, context: Context) -> Iterator[UpsUnits]:
+    """Yield the sufficient sets of the fewest units of a model: without packs, or with the fewest of each kind."""
+    packs = [pack for pack in context.catalogue.battery_packs if pack.available and pack.fits(model)]
+    by_power = max(1, ceil_div(need.watts, model.watts), ceil_div(need.va, model.va))
+    for sharing in range(by_power, context.rules.whole("ups.most_sharing") + 1):
+        plain = UpsUnits.model_construct(location="", part=model, count=sharing, sharing=sharing)
+        if is_sufficient(plain, need, context):
+            yield plain
+            return
+        extended = list[UpsUnits]()
+        for pack in packs:
+            sets = (plain.model_copy(update={"battery": pack, "batteries": n + 1}) for n in range(pack.most_per_ups))
+            extended += islice((units for units in sets if is_sufficient(units, need, context)), 1)
+        if extended:
+            yield from extended
+            return
 
 
 def plan_ups(
@@ -141,7 +165,7 @@ def plan_ups(
     kept = kept_loads(configuration, context)
     vms_per_node = _vms_per_node(configuration, context)
     sold = {(u.location, u.branches): u for u in context.sold_ups}
-    count = context.rules.whole("ups.units.performance" if context.answers.standard == "performance" else "ups.units")
+    sets = context.rules.whole("ups.units.performance" if context.answers.standard == "performance" else "ups.units")
     for number, (place, items) in enumerate(bought.items()):
         name, branches = place
         local = UpsLedger(ledger, f"ups.{number}", name if len(bought) > 1 else None)
@@ -149,11 +173,19 @@ def plan_ups(
             continue
         need = record_need(*load, vms_per_node.get(place, 0), local)
         if (units := sold.get(place)) is None:
-            model = cheapest_ups(need, context) or _ups_on_request(need)
-            units = UpsUnits(location=name, branches=branches, part=model.specification, count=count)
+            chosen = cheapest_ups(need, context) or UpsUnits(location=name, part=_ups_on_request(need))
+            units = UpsUnits(
+                location=name,
+                branches=branches,
+                part=chosen.part.specification,
+                count=sets * chosen.sharing,
+                sharing=chosen.sharing,
+                battery=chosen.battery and chosen.battery.specification,
+                batteries=chosen.batteries,
+            )
         plan.by_place[place] = _describe_ups(units, need, context, local)
-        plan.items.append(_bill_item(units, need))
-        findings = _check_location(units.part, need, kept[place], context)
+        plan.items[place] = list(_bill_items(units, need))
+        findings = _check_location(units, need, kept[place], context)
         plan.findings += (replace(finding, text=local.title(finding.text)) for finding in findings)
     return plan
 
@@ -207,7 +239,7 @@ def _ups_on_request(need: UpsNeed) -> Ups:
 def _describe_ups(units: UpsUnits, need: UpsNeed, context: Context, ledger: UpsLedger) -> LocationUps:
     runtime = need.minutes
     if units.part.id != UPS_ON_REQUEST:
-        formula = runtime_formula(units.part, need.typical_watts)
+        formula = runtime_formula(units, need.typical_watts)
         runtime = ledger.record("runtime_minutes", Text("Estimated UPS runtime"), formula, "minutes")
     return LocationUps(
         units,
@@ -222,19 +254,23 @@ def _describe_ups(units: UpsUnits, need: UpsNeed, context: Context, ledger: UpsL
     )
 
 
-def _bill_item(units: UpsUnits, need: UpsNeed) -> BillItem:
+def _bill_items(units: UpsUnits, need: UpsNeed) -> Iterator[BillItem]:
     quantity = units.count * units.branches
     place = units.location
     item = BillItem(UPS_HEADING, units.part, quantity, _PURPOSE, location=place, location_count=units.branches)
-    if units.part.id != UPS_ON_REQUEST:
-        return item
-    # The figures are in the purpose, so that unequal locations get separate lines and prices.
-    purpose = Text("An estimated {watts} W and {va} VA, for {minutes:minute|minutes} at a load of {load} W")
-    purpose = purpose.filled(watts=need.watts, va=need.va, minutes=need.minutes, load=need.typical_watts)
-    return replace(item, purpose=purpose, text=Text("UPS with network card"))
+    if units.part.id == UPS_ON_REQUEST:
+        # The figures are in the purpose, so that unequal locations get separate lines and prices.
+        purpose = Text("An estimated {watts} W and {va} VA, for {minutes:minute|minutes} at a load of {load} W")
+        purpose = purpose.filled(watts=need.watts, va=need.va, minutes=need.minutes, load=need.typical_watts)
+        item = replace(item, purpose=purpose, text=Text("UPS with network card"))
+    yield item
+    if units.battery is not None:
+        purpose = Text("Extends the runtime of the UPS for an orderly shutdown")
+        yield replace(item, part=units.battery, quantity=quantity * units.batteries, purpose=purpose)
 
 
-def _check_location(model: Ups, need: UpsNeed, kept: KeptLoad, context: Context) -> Iterator[Finding]:
+def _check_location(units: UpsUnits, need: UpsNeed, kept: KeptLoad, context: Context) -> Iterator[Finding]:
+    model = units.part
     figures = {"watts": need.watts, "minutes": need.minutes, "load": need.typical_watts}
     if model.id == UPS_ON_REQUEST and not context.catalogue.ups:
         text = Text("The UPS is priced on request: the catalogue has no priced UPS. Add one, or enter a price.")
@@ -242,10 +278,10 @@ def _check_location(model: Ups, need: UpsNeed, kept: KeptLoad, context: Context)
     elif model.id == UPS_ON_REQUEST:
         text = Text(
             "The UPS is priced on request: no model in the catalogue is rated for {watts} W and lasts "
-            "{minutes:minute|minutes} at {load} W. Add a larger one or one with battery packs, or enter a price."
+            "{minutes:minute|minutes} at {load} W. Add a larger one or battery packs, or enter a price."
         )
         yield context.seller_warning("ups.load_limit", text.filled(**figures))
-    elif not is_sufficient(model, need, context):
+    elif not is_sufficient(units, need, context):
         text = Text("The UPS as sent is too small: it needs {watts} W, and {minutes:minute|minutes} at {load} W.")
         yield context.finding(Level.WARNING, "ups.load_limit/as-sent", text.filled(**figures))
     if kept.unknown_servers:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from functools import partial
 
 from wizard.engine.backup.planning import backup_configuration, plan_backup, resolve_backup, separate_networks
 from wizard.engine.changes.change import changeable_pins, changed_cluster, stepped_cluster
@@ -15,10 +16,12 @@ from wizard.engine.changes.topology import fit_cards
 from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.choice.pin_validation import parts_required_by_pins
 from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
 from wizard.engine.edits.backup_additions import with_backup_additions
 from wizard.engine.edits.quantity import with_backup
 from wizard.engine.edits.wiring import connect_cluster
+from wizard.engine.evaluation.restart import find_restart_failure
 from wizard.engine.fleet.shared_backup import with_fleet_locations
 from wizard.engine.search.fleet import plan_standby_backup
 from wizard.engine.search.project_search import ProjectSearch, connected_backup
@@ -81,6 +84,21 @@ def with_failover_nodes(hardware: Configuration, context: Context) -> Iterator[C
         return edit
 
     return _in_each_cluster(hardware, context, add)
+
+
+def with_room_to_restart(hardware: Configuration, context: Context) -> Iterator[Configuration]:
+    """Yield the hardware with the least further memory, or else the fewest further nodes, that restart every VM."""
+
+    def add(pin: str, edit: ClusterEdit) -> ClusterEdit:
+        placements = GuestPlacements(edit.context)
+        while find_restart_failure(edit.resolved, edit.context, placements) is not None:
+            if pin not in changeable_pins(edit.configuration, edit.index):
+                raise InputFault(Text("No cluster can be built with this value."))
+            edit = stepped_cluster(edit, pin, 1)
+        return edit
+
+    for pin in ("memory_per_node", "nodes_per_site"):
+        yield from _in_each_cluster(hardware, context, partial(add, pin))
 
 
 def with_topology(old: Topology, new: Topology, hardware: Configuration, context: Context) -> Iterator[Configuration]:

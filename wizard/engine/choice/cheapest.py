@@ -21,15 +21,24 @@ from wizard.engine.cluster import Resources
 from wizard.engine.compute.cores import node_requirement, with_headroom
 from wizard.engine.compute.memory import MemorySet, installed_memory_for
 from wizard.engine.compute.placement import UnplacedGuest
+from wizard.engine.compute.restart.cluster import Node
 from wizard.engine.demand.context import Context
 from wizard.engine.licences.calculator import Hosts
 from wizard.engine.network.cabling import Cabling, CablingPlanner, qdevice_cable
 from wizard.engine.network.port_speeds import needs_fast_ceph_ports, with_fast_ceph_ports, with_rebuild_bandwidth
 from wizard.engine.storage.lower_bounds import min_host_memory, min_storage_cents
-from wizard.engine.storage.options import StorageOption, find_storage_options
+from wizard.engine.storage.options import StorageOption, find_storage_options, replica_factor
 from wizard.engine.storage.pools import max_platform_bays
-from wizard.engine.topologies.spec import Shape
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.catalogue import Cpu
+from wizard.model.values.units import floor_exact
+
+
+class RestartCost(NamedTuple):
+    """A VM that cannot restart on some hardware, and the price of that hardware [cents]."""
+
+    vm: UnplacedGuest
+    cents: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,6 +51,8 @@ class SearchResult:
     nodes_tried: int
     min_cents: Mapping[int, int] = field(default_factory=dict)
     """Lower bounds on the price without a storage system, by node count; they also hold for stricter limits."""
+    restart_cost: RestartCost | None = None
+    """Set if a cheaper candidate failed only to restart a VM."""
 
 
 @dataclass(slots=True)
@@ -53,6 +64,7 @@ class _SearchState:
     unplaced: UnplacedGuest | None = None
     nodes: int = 0
     min_cents: dict[int, int] = field(default_factory=dict)
+    failed_restarts: list[RestartCost] = field(default_factory=list)
 
     def would_improve(self, cents: int, nodes: int) -> bool:
         if self.best is None:
@@ -107,7 +119,9 @@ def find_cheapest_design(
         ]
         if shape.array is None and min_cents:
             state.min_cents[nodes] = min(min_cents)
-    return SearchResult(state.best, state.evaluated, state.unplaced, state.nodes, state.min_cents)
+    cheaper = (failed for failed in state.failed_restarts if state.best and failed.cents < state.best.cents)
+    restart_cost = min(cheaper, key=lambda failed: failed.cents, default=None)
+    return SearchResult(state.best, state.evaluated, state.unplaced, state.nodes, state.min_cents, restart_cost)
 
 
 def _search_if_promising(
@@ -267,6 +281,8 @@ def _try_cpus_and_memory(
             state.limit = candidate.cents
             return
         state.unplaced = unplaced_guest
+        if unplaced_guest.only_on_restart is not None:
+            state.failed_restarts.append(RestartCost(unplaced_guest, cents))
 
 
 class _CpuMemoryPair(NamedTuple):
@@ -316,6 +332,18 @@ def has_enough_cores(cpu: Cpu, sockets: int, need: Resources, threads: int, opti
 
 
 def find_unplaced_guest(candidate: Candidate, search_cache: SearchCache) -> UnplacedGuest | None:
-    """Return a guest that does not fit on a candidate's nodes, before or after the planned failure."""
+    """Return a guest that does not fit on a candidate's nodes, or cannot restart on them after a planned failure."""
+    placements = search_cache.placements
+    cards = candidate.variant.gpus
     capacity = Resources(candidate.guest_cores, candidate.guest_memory)
-    return search_cache.placements.on_equal_nodes(candidate.shape, capacity, candidate.variant.gpus)
+    unplaced = placements.on_equal_nodes(candidate.shape, capacity, cards)
+    if unplaced is not None or not search_cache.context.limits.restarts:
+        return unplaced
+    node = Node(
+        placements.node_size(capacity), candidate.cpu.threads * candidate.variant.sockets, candidate.memory.bytes
+    )
+    usable = None
+    if candidate.shape.storage is StorageKind.ZFS:
+        factor = replica_factor(candidate.shape, search_cache.context)
+        usable = sum(floor_exact(pool.usable_bytes / factor) for pool in candidate.storage.pools)
+    return placements.restart_on_equal_nodes(candidate.shape, node, usable, cards)

@@ -181,8 +181,14 @@ def rank_key(topology: JudgedTopology) -> tuple[int, Decimal, int]:
 
 
 def design_rank(design: Design) -> tuple[int, Decimal]:
-    """Return the weight of the missed rules and the price. Each rule outweighs all less important ones."""
-    return sum(1 << STANDARD_RULES.index(rule) for rule in unexplained_deviations(design)), design.ranking_net
+    """Return the weight of what a design misses, and its price.
+
+    Each rule outweighs all less important ones, and a restart that fails outweighs all rules.
+    """
+    weight = sum(1 << STANDARD_RULES.index(rule) for rule in unexplained_deviations(design))
+    if design.recovery.shortfall is not None:
+        weight += 1 << len(STANDARD_RULES)
+    return weight, design.ranking_net
 
 
 def _needs_manual_site_recovery(topology: JudgedTopology, answers: Answers) -> bool:
@@ -202,6 +208,8 @@ def _describe_rank(
     amount = {"amount": round(abs(difference)), "currency": design.price.currency}
     if difference >= 0:
         return Text("{amount:number} {currency} more than the first choice.", **amount)
+    if design.recovery.shortfall is not None and _design_of(first).recovery.shortfall is None:
+        return Text("{amount:number} {currency} less, but not every VM can restart after a failure.", **amount)
     if missed := unexplained_deviations(design) - unexplained_deviations(_design_of(first)):
         labels = join_labels(STANDARD_RULE_LABELS, *(rule for rule in STANDARD_RULES if rule in missed))
         return Text(

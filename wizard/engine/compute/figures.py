@@ -110,7 +110,12 @@ def _after_failure_titles(*, planned: bool) -> _AfterFailureTitles:
 def _describe_placement(unplaced_guest: UnplacedGuest | None, shape: Shape, demand: Demand) -> Text:
     if unplaced_guest is None:
         return HA_PLACED if shape.failures and demand.non_ha_guests else ALL_PLACED
-    return Text("no capacity for {guest}", guest=VmNames((unplaced_guest.name,)))
+    return describe_unplaced(unplaced_guest.name)
+
+
+def describe_unplaced(name: str) -> Text:
+    """Return the state of a placement in which a guest has no room."""
+    return Text("no capacity for {guest}", guest=VmNames((name,)))
 
 
 def _record_node_capacities(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> list[Resources]:

@@ -8,12 +8,16 @@ from typing import NamedTuple
 
 from wizard.engine.cluster import ResolvedCluster, Resources
 from wizard.engine.compute.placement import GuestSet, NodeSize, PlacementCache, UnplacedGuest, place_on_unequal_nodes
+from wizard.engine.compute.restart.cluster import Node, Replication
+from wizard.engine.compute.restart.planning import FailedRestart
+from wizard.engine.compute.restart.sizing import RestartChecks, plan_failures
 from wizard.engine.demand.context import Context
 from wizard.engine.gpu.figures import planned_quotas
 from wizard.engine.gpu.installed import InstalledCards, gpu_violations, installed_cards
 from wizard.engine.gpu.quotas import GpuQuota
 from wizard.engine.gpu.sizing import CardPlan
-from wizard.engine.topologies.spec import Shape
+from wizard.engine.topologies.spec import Shape, StorageKind
+from wizard.model.parts.node_group import STORAGE_MEDIA, NodeGroup, StorageMedium
 
 
 class PlacementFailure(NamedTuple):
@@ -32,6 +36,7 @@ class GuestPlacements:
         self._steps = context.rules.whole("placement.steps")
         self._caches: dict[tuple[bool, tuple[GpuQuota, ...]], PlacementCache] = {}
         self._quotas: dict[tuple[str, int, int], tuple[GpuQuota, ...]] = {}
+        self._restarts = RestartChecks(context)
 
     @cached_property
     def _all_have_ha(self) -> bool:
@@ -56,16 +61,58 @@ class GuestPlacements:
             return ()
         return planned_quotas(cards, cluster.shape, self._context)
 
-    def _size(self, node: Resources) -> NodeSize:
+    def node_size(self, node: Resources) -> NodeSize:
+        """Return the memory and vCPUs that a node provides to these guests."""
         return NodeSize(node.memory_bytes, node.cores * self._demand.vcpus_per_core)
 
     def on_equal_nodes(self, shape: Shape, node: Resources, cards: CardPlan | None) -> UnplacedGuest | None:
         """Place all guests on all nodes and HA guests on the surviving nodes; return a guest that does not fit."""
-        size = self._size(node)
+        size = self.node_size(node)
         quotas = self._planned_quotas(cards, shape) if cards else ()
         ha_guests = self._guests(quotas, only_ha=True) if shape.failures else None
         after_failure = ha_guests.find_unplaced(shape.survivors, *size) if ha_guests else None
         return self._guests(quotas, only_ha=False).find_unplaced(shape.nodes, *size) or after_failure
+
+    def restart_on_equal_nodes(
+        self, shape: Shape, node: Node, usable_bytes: int | None, cards: CardPlan | None
+    ) -> UnplacedGuest | None:
+        """Return a guest whose restart after a planned failure no placement on these nodes allows."""
+        quotas = self._planned_quotas(cards, shape) if cards else ()
+        if (failure := self._find_failed_restart(shape, [node] * shape.nodes, usable_bytes, quotas)) is None:
+            return None
+        vm = failure.vm
+        kind = next(guest for guest in self._demand.classes if guest.required_memory_bytes == vm.memory_bytes)
+        return UnplacedGuest(kind.name, vm.memory_bytes, kind.weighted_vcpus, vm.name)
+
+    def find_failed_restart(self, cluster: ResolvedCluster, usable_bytes: int | None) -> FailedRestart | None:
+        """Return a planned failure that a cluster's guests do not survive.
+
+        ``usable_bytes`` is the capacity of replicated storage, and None for any other.
+        """
+        quotas = self._installed_quotas(cluster)
+        if self._demand.gpus and not quotas:
+            return None
+        nodes = [
+            Node(self.node_size(capacity), group.threads, group.memory_bytes, media=_reachable_media(group, cluster))
+            for group, capacity in cluster.groups
+            for _ in range(group.count)
+        ]
+        return self._find_failed_restart(cluster.shape, nodes, usable_bytes, quotas)
+
+    def _find_failed_restart(
+        self, shape: Shape, nodes: Sequence[Node], usable_bytes: int | None, quotas: Sequence[GpuQuota]
+    ) -> FailedRestart | None:
+        if not shape.failures:
+            return None
+        answers = self._context.answers
+        if shape.sites > 1:
+            names = [site.name for site in answers.sites]
+            names += map(str, range(len(names), shape.sites))  # given hardware may have more rooms than the project
+            nodes = [node._replace(site=names[n * shape.sites // shape.nodes]) for n, node in enumerate(nodes)]
+        replication = None if usable_bytes is None else Replication(shape.copies, usable_bytes)
+        return self._restarts.find_failure(
+            plan_failures(nodes, shape.failures, shape.racks, answers, replication, quotas)
+        )
 
     def find_failure(self, cluster: ResolvedCluster) -> PlacementFailure | None:
         """Return a guest that does not fit on a cluster's nodes, before or after the planned failure."""
@@ -75,12 +122,20 @@ class GuestPlacements:
             keeps_order = quotas and not failures  # dedicated cards are in certain nodes
             for capacities in [cluster.node_capacities] if keeps_order else _survivor_sets(cluster, failures):
                 if len(set(capacities)) == 1:
-                    guest = cache.find_unplaced(len(capacities), *self._size(capacities[0]))
+                    guest = cache.find_unplaced(len(capacities), *self.node_size(capacities[0]))
                 else:
-                    guest = place_on_unequal_nodes(cache.guest_set, tuple(map(self._size, capacities)), self._steps)
+                    guest = place_on_unequal_nodes(cache.guest_set, tuple(map(self.node_size, capacities)), self._steps)
                 if guest is not None:
                     return PlacementFailure(guest, len(capacities))
         return None
+
+
+def _reachable_media(group: NodeGroup, cluster: ResolvedCluster) -> tuple[StorageMedium, ...]:
+    """Return the kinds of data whose guests a node can run. An only pool holds all data."""
+    pools = [pool.medium for pool in cluster.node_pools]
+    if cluster.shape.storage is not StorageKind.ZFS or not pools or not cluster.hardware.storage_specified:
+        return STORAGE_MEDIA
+    return tuple(medium for medium in STORAGE_MEDIA if group.pool(medium if medium in pools else pools[0]))
 
 
 def _survivor_sets(cluster: ResolvedCluster, failures: int) -> Iterator[tuple[Resources, ...]]:

@@ -38,6 +38,8 @@ class UnplacedGuest:
     memory_bytes: int
     """Includes the overhead."""
     vcpus: Fraction
+    only_on_restart: str | None = None
+    """The name of the single VM, if all guests fit but this one cannot be restarted after a failure."""
 
     def guest_class(self, classes: Iterable[GuestClass]) -> GuestClass:
         """Return the class that the guest belongs to; names need not be unique."""
@@ -131,9 +133,8 @@ def place(guest_set: GuestSet, nodes: Sequence[NodeSize], steps: int) -> Placeme
 
     Notes
     -----
-    Placing the HA guests on ``nodes - failures`` identical nodes covers the failure of any ``failures`` nodes. Run the
-    guests as placed here and keep the other nodes free of them. Each failed node then has a free node of the same size
-    that takes all its guests, which preserves anti-affinity, and no other guest has to move.
+    Placing the HA guests on ``nodes - failures`` nodes proves that there is room after a failure. Whether HA finds that
+    room is a matter of :mod:`~wizard.engine.compute.restart`.
 
     References
     ----------

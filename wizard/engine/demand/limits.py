@@ -68,6 +68,8 @@ class Limits:
     """Whether a node has as many cores as the widest guest has vCPUs. Missing this is a warning, not a deviation."""
     assumed_iops: bool = True
     """Whether the storage delivers the assumed IOPS as well as the specified ones; also only a warning."""
+    restarts: bool = True
+    """Whether today's guests must be able to restart after each planned failure; also only a warning."""
 
     def with_rule(self, rule: StandardRule, source: Limits) -> Limits:
         """Return these limits with those of one rule taken from ``source``."""

@@ -21,7 +21,7 @@ from wizard.model.values.units import SECONDS_PER_MINUTE, ceil_exact, percent_to
 _DOWN_TEXTS: dict[DownReason, Text] = {
     "planned": Text("{n:VM without HA stays|VMs without HA stay} down: {names}."),
     "gives-way": Text("To make room, {n:VM|VMs} without HA must be shut down manually: {names}."),
-    "no-room": Text("No node has capacity for {n:VM|VMs}: {names}."),
+    "no-room": Text("{n:VM gets|VMs get} no node with enough capacity: {names}."),
     "no-replica": Text("No surviving node has a replica of {n:VM|VMs}: {names}."),
     "stuck": Text("{n:VM is|VMs are} out of service: {names}."),
 }
@@ -133,11 +133,6 @@ class FailureExplainer:
                 for name in batch.names
             ]:
                 details.append(text.filled(n=len(names), names=abbreviate_vm_names(names)))
-        if names := [
-            name for outcome in outcomes for batch in outcome.failover.needs_migration for name in batch.names
-        ]:
-            text = Text("Reserve capacity on one node for {names}: with all VMs spread evenly, no node has enough.")
-            details.append(text.filled(names=abbreviate_vm_names(names)))
         return Answer(summary, join_sentences([*details, *self._describe_causes(), *self._describe_assumptions()]))
 
     def _describe_causes(self) -> Iterator[Text]:
@@ -370,8 +365,6 @@ class FailureExplainer:
             yield Text("Make sure that the failed node is off, then start its VMs on another node")
         if affected := outcome.failover.count_down("gives-way"):
             yield Text("Manually shut down {n:VM|VMs} without HA to free memory", n=affected)
-        if affected := sum(len(batch.names) for batch in outcome.failover.needs_migration):
-            yield Text("Migrate VMs manually to make room for {n:VM|VMs}", n=affected)
         if affected := sum(len(batch.names) for _, batch in outcome.failover.down if not batch.home):
             yield Text("Add capacity for {n:VM|VMs}", n=affected)
 

@@ -246,4 +246,4 @@ def _classify_state(
     as_planned = failover.moved and all(reason in ("planned", "gives-way") for reason, _ in failover.down)
     if not awaits_recovery and not as_planned:
         return "stops"
-    return "manual" if may_split or failover.needs_migration or failover.count_down("gives-way") else "returns"
+    return "manual" if may_split or failover.count_down("gives-way") else "returns"

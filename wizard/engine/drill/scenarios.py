@@ -43,7 +43,9 @@ def worst_case_scenarios(simulator: ClusterSimulator) -> Iterator[FailureScenari
     model = simulator.model
     nodes = simulator.representative_nodes(simulator.simulate(frozenset()))
     keys_by_title: dict[Text, list[tuple[str, ...]]] = {}
-    machines = _machine_scenarios(model, nodes if model.has_equal_nodes else list(model.nodes))
+    # With small VMs on equal nodes, the loss of any node ends alike.
+    are_alike = model.has_equal_nodes and simulator.placement.plan.cluster.has_only_small_vms
+    machines = _machine_scenarios(model, nodes if model.has_equal_nodes else list(model.nodes), are_alike=are_alike)
     for title, keys in (*_drive_scenarios(model), *_network_scenarios(model, nodes), *machines):
         keys_by_title.setdefault(title, []).append(keys)
     for title, cases in keys_by_title.items():
@@ -105,12 +107,15 @@ def _network_scenarios(model: ClusterModel, nodes: list[str]) -> Iterator[Failur
         yield Text("Inter-site link"), ("site-link",)
 
 
-def _machine_scenarios(model: ClusterModel, nodes: list[str]) -> Iterator[FailureScenario]:
+def _machine_scenarios(model: ClusterModel, nodes: list[str], *, are_alike: bool) -> Iterator[FailureScenario]:
     for feed in pair_keys("feed-") if model.known_switches else ():  # a feed takes a switch down with it
         yield Text("One power feed"), (feed,)
-    for node in nodes:
+    for node in nodes if are_alike else model.nodes:
         yield Text("One node"), (node,)
-    for node_pair in combinations(dict.fromkeys([*list(model.nodes)[:2], *nodes]), 2):
+    paired = [*list(model.nodes)[:2], *nodes]
+    if not are_alike and model.design.compute.failures_tolerated > 1:
+        paired += model.nodes
+    for node_pair in combinations(dict.fromkeys(paired), 2):
         yield Text("Another node during the repair"), node_pair
     if model.witness:
         yield ROLE_LABELS[model.witness], (model.witness,)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import chain
 from typing import NamedTuple
 
 from wizard.engine.availability.recovery import compute_recovery, rto_violation
@@ -23,9 +24,10 @@ from wizard.engine.bill_item import BillItem
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.anti_affinity import record_anti_affinity_nodes
 from wizard.engine.compute.chassis import group_power_draw
-from wizard.engine.compute.figures import build_compute_figures
+from wizard.engine.compute.figures import build_compute_figures, describe_unplaced
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.compute.migration import check_migration_obstacles
+from wizard.engine.compute.restart.planning import Harm
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.findings import check_size_units, check_workload_age
 from wizard.engine.demand.ledger import Ledger
@@ -34,6 +36,7 @@ from wizard.engine.evaluation.deviations import cluster_deviations, in_rule_orde
 from wizard.engine.evaluation.locations import ClusterSite, LocationPlanner
 from wizard.engine.evaluation.node_sets import auxiliary_node_sets, cluster_node_sets
 from wizard.engine.evaluation.resolve import resolve_cluster
+from wizard.engine.evaluation.restart import find_restart_failure, restart_warning
 from wizard.engine.evaluation.runway import backup_runway, resource_runways
 from wizard.engine.gpu.figures import build_gpu_figures
 from wizard.engine.gpu.installed import fullest_nodes
@@ -96,7 +99,9 @@ def build_design(
     backup_design = (
         build_backup_design(own_backup, context, ledger, gbps, target_rate=restore_rate) if own_backup else None
     )
-    compute = build_compute_figures(cluster, placements.find_failure(cluster), context, ledger)
+    unplaced = placements.find_failure(cluster)
+    failed_restart = None if unplaced else find_restart_failure(cluster, context, placements)
+    compute = build_compute_figures(cluster, unplaced, context, ledger)
     gpu, gpu_runway = build_gpu_figures(cluster, context, ledger)
     runway = tuple(resource_runways(compute, storage, context, ledger, gpu_runway))
     _record_node_figures(cluster, context, ledger)
@@ -104,10 +109,14 @@ def build_design(
     contention = calculate_contention(cluster, traffic, source, backup_design, ledger)
     quorum = calculate_quorum(shape, ledger)
     recovery = compute_recovery(shape, source, context, ledger)
+    if failed_restart is not None and failed_restart.harm is Harm.NO_ROOM:
+        recovery = replace(recovery, text=failed_restart.text, shortfall=failed_restart.text)
+        compute = replace(compute, placement_after_failure=describe_unplaced(failed_restart.vm.name))
     runs = cluster_cable_runs(cluster, configuration.backup or shared_backup, context)
     findings = (
         *as_blockers((*violations(cluster, context, placements), *collect_reasons(rto_violation(recovery, context)))),
         *check_design(cluster, context),
+        *([restart_warning(failed_restart, context)] if failed_restart else ()),
         *layout_findings,
         *check_traffic(cluster, traffic, context),
         *check_bandwidth_contention(contention, context),
@@ -277,7 +286,7 @@ def _locate_equipment(
     if context.answers.ups in ("wanted", "firm"):
         ups = plan_ups(configuration, planner.items_by_place(), context, ledger)
         planner.add_ups(ups)
-        items += ups.items
+        items += chain.from_iterable(ups.items.values())
     power = estimate_power(items, ledger)
     locations = planner.locations(power, ledger)
     names = planner.names

@@ -259,12 +259,15 @@ def _sum_compute(designs: Mapping[int, Design], totals: _SiteTotals) -> Compute:
         memory_needed_after_failure_bytes=record_total_after_failure(
             "memory_needed_after_failure_bytes", Text("Memory required by the surviving VMs")
         ),
-        placement_after_failure=(
-            HA_PLACED
-            if any(design.compute.placement_after_failure == HA_PLACED for design in designs.values())
-            else ALL_PLACED
+        placement_after_failure=_worst_placement(
+            [design.compute.placement_after_failure for design in designs.values()]
         ),
     )
+
+
+def _worst_placement(placements: Sequence[Text]) -> Text:
+    unplaced = (text for text in placements if text not in (HA_PLACED, ALL_PLACED))
+    return next(unplaced, HA_PLACED if HA_PLACED in placements else ALL_PLACED)
 
 
 def _sum_storage(designs: Mapping[int, Design], totals: _SiteTotals) -> Storage:
@@ -327,6 +330,7 @@ def _worst_recovery(designs: Mapping[int, Design], context: Context) -> Recovery
         False,
         sites[0].text if len(sites) == 1 else Text("Each site recovers independently; the worst case is shown."),
         manual_restart=any(site.manual_restart for site in sites),
+        shortfall=next((site.shortfall for site in sites if site.shortfall is not None), None),
     )
     if (spanning := next((site for site in sites if site.site_loss_survived), None)) is None:
         return recovery

@@ -15,7 +15,7 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.network.port_findings import uncabled_bmc_count
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location
 from wizard.model.labels.names import short_part_name
-from wizard.model.parts.catalogue import Array, Platform, QuorumHost, Switch, Ups
+from wizard.model.parts.catalogue import Array, BatteryPack, Platform, QuorumHost, Switch, Ups
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.standby import Standby
 from wizard.model.parts.topology import ClusterRole
@@ -168,9 +168,9 @@ class LocationPlanner:
 
     def add_ups(self, plan: UpsPlan) -> None:
         """Add the UPS of each location, with its height and its own power draw."""
-        for (key, ups), item in zip(plan.by_place.items(), plan.items, strict=True):
+        for key, ups in plan.by_place.items():
             place = self._places[key]
-            place.items.append(item)
+            place.items += plan.items[key]
             place.ups = ups
             place.power = None
 
@@ -256,7 +256,7 @@ def _device_kind(item: BillItem) -> DeviceKind:
             return "switch"
         case Array():
             return "array"
-        case Ups():
+        case Ups() | BatteryPack():
             return "ups"
     return "other"
 

@@ -105,4 +105,5 @@ def _node_set(
             PortSet(ports.network, ports.count, ports.gbps, ports.connector or "") for ports in group.connections
         ),
         owned=group.owned,
+        threads=group.threads,
     )

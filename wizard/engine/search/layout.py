@@ -68,7 +68,8 @@ class SizedLayout(NamedTuple):
         """Return the verdict on the layout; a blocker excludes it."""
         if self.design is None:
             return JudgedTopology(topology, Verdict.EXCLUDED, self.reasons, None, candidates=self.candidates)
-        return judge_topology(topology, self.design, self.candidates)
+        note = next((proposal.restart_note for _, proposal in self.clusters if proposal.restart_note), None)
+        return replace(judge_topology(topology, self.design, self.candidates), restart_note=note)
 
 
 def size_clusters(

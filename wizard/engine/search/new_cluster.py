@@ -35,6 +35,7 @@ from wizard.engine.topologies.replicated import assumed_rpo_reason
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
 from wizard.model.parts.catalogue import Array
 from wizard.model.results.findings import Reason
+from wizard.model.values.text import Text, VmNames
 from wizard.model.values.units import floor_exact
 
 
@@ -57,11 +58,15 @@ def search_new_cluster(
         return ClusterProposal(None, (slow_restart_reason(allowed, context),))
     witness = cheapest_tie_breaker(cache) if shapes[0].tie_breaker else None
     search = _ShapeSearch(shapes, cache, backup, witness.cents if witness else 0)
-    limits = topology_limits(shapes, cache)
+    wanted = limits = topology_limits(shapes, cache)
     if limit is None:
-        result, limits = search_closest_to_standard(search.run, limits, context)
+        result, limits = search_closest_to_standard(search.run, wanted, context)
     else:
         result = search.run(limits, limit)
+    if limit is None and result.candidate is None and result.unplaced is not None:
+        # Pins or the catalogue may allow only nodes that hold all guests, but cannot restart each.
+        search = replace(search, needs_restart=False)
+        result, limits = search_closest_to_standard(search.run, wanted, context)
     result = search.without_warning(result, limits)
     if result.candidate is None and limit is not None:
         return ClusterProposal(None, (), result.evaluated)
@@ -72,7 +77,19 @@ def search_new_cluster(
     cluster = result.candidate.as_configuration([site.name for site in context.answers.sites], context.catalogue)
     if witness is not None:
         cluster = cluster.changed(tie_breaker=witness.machine)
-    return ClusterProposal(cluster, (), result.evaluated)
+    return ClusterProposal(cluster, (), result.evaluated, restart_note=_describe_restart_cost(result, context))
+
+
+def _describe_restart_cost(result: SearchResult, context: Context) -> Text | None:
+    """Name the VM for which a cluster is larger than the totals require, if there is one."""
+    if result.restart_cost is None:
+        return None
+    vm = result.restart_cost.vm
+    return Text(
+        "Cheaper nodes would hold all VMs in total, but could not restart {vm} ({size:size}) after a failure.",
+        vm=VmNames((vm.only_on_restart or vm.name,)),
+        size=vm.guest_class(context.demand.classes).memory_bytes,
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,9 +100,10 @@ class _ShapeSearch:
     cache: SearchCache
     backup: BackupPlan | None
     fixed_cents: int
+    needs_restart: bool = True
 
     def run(self, limits: Limits, max_cents: int | None = None, *, avoid_warnings: bool = False) -> SearchResult:
-        cache = self.cache.with_limits(limits)
+        cache = self.cache.with_limits(limits if self.needs_restart else replace(limits, restarts=False))
         context = cache.context
         shapes = (
             shape

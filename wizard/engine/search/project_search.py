@@ -20,6 +20,7 @@ from wizard.model.inputs.project import ExtensionKind
 from wizard.model.parts.configuration import NO_HARDWARE, ClusterConfiguration, Configuration
 from wizard.model.results.design import Design
 from wizard.model.results.findings import Reason
+from wizard.model.values.text import Text
 
 
 class ClusterProposal(NamedTuple):
@@ -32,6 +33,8 @@ class ClusterProposal(NamedTuple):
     """How the owned servers are extended, if the cluster keeps them."""
     ways: tuple[ExtensionKind, ...] = ()
     """All ways in which they could be extended."""
+    restart_note: Text | None = None
+    """Names the VM whose restart rules out cheaper nodes."""
 
     @property
     def needs_quorum_host(self) -> bool:

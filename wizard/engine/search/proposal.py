@@ -189,6 +189,8 @@ class Proposer:
         recommended, recommendation = recommend_topology(judged, answers)
         _, choice = recommend_topology(ranked, replace(answers, budget_net=None))
         unused = explain_unused_storage(ranked, recommended, answers)
-        reasons = (join_texts((text, unused), " ") if unused else text for text in (recommendation, choice))
+        restart = next((topology.restart_note for topology in ranked if topology.id is recommended), None)
+        notes = [note for note in (unused, restart) if note is not None]
+        reasons = (join_texts((text, *notes), " ") if notes else text for text in (recommendation, choice))
         texts = (append_witness_hint(text, sized.with_witness, prices) for text in reasons)
         return Proposal(answers, sized, judged, recommended, *texts)

@@ -152,7 +152,8 @@ def _best_new_cluster(
             cut_off[kind] = limit
     candidates = sum(topology.candidates for topology in judged.values())
     if best is not None:
-        return ClusterProposal(best.configuration.clusters[0], (), candidates)
+        note = next(topology.restart_note for topology in judged.values() if topology.design is best)
+        return ClusterProposal(best.configuration.clusters[0], (), candidates, restart_note=note)
     reasons = [one.reasons[:1] if len(kinds) > 1 else one.reasons for one in reversed(judged.values())]
     return ClusterProposal(None, tuple(dict.fromkeys(chain.from_iterable(reasons))), candidates)
 
@@ -163,10 +164,11 @@ def _near_tie_cents(design: Design, near_tie: Fraction, search: _ClusterSearch) 
 
 
 def _judge(kind: TopologySpec, search: _ClusterSearch, limit: int | None) -> JudgedTopology:
-    cluster, reasons, candidates, *_ = search_new_cluster(kind, search.cache, search.backup, limit)
-    if cluster is None:
-        return JudgedTopology(kind.id, Verdict.EXCLUDED, reasons, None, candidates=candidates)
-    return judge_topology(kind.id, search.evaluate(cluster), candidates)
+    found = search_new_cluster(kind, search.cache, search.backup, limit)
+    if found.cluster is None:
+        return JudgedTopology(kind.id, Verdict.EXCLUDED, found.reasons, None, candidates=found.candidates)
+    judged = judge_topology(kind.id, search.evaluate(found.cluster), found.candidates)
+    return replace(judged, restart_note=found.restart_note)
 
 
 def _first_ranked(judged: Iterable[JudgedTopology], near_tie: Fraction) -> Design | None:

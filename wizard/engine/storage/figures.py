@@ -17,6 +17,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.erasure import CodedShare
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.storage.ceph_figures import record_capacity_calculations, replicated_figures, shared_figures
+from wizard.engine.storage.ceph_settings import with_ceph_settings
 from wizard.engine.storage.hard_disks import check_hard_disk_pool
 from wizard.engine.storage.performance import planned_iops
 from wizard.engine.storage.pool_capacity import coded_share_on, pool_contexts
@@ -92,7 +93,11 @@ def _with_pools(total: Storage, pools: list[Storage], cluster: ResolvedCluster, 
         replicas = cluster.shape.copies
         min_size = ledger.rules.whole("ceph.min_size")
         total = replace(total, kind=least.kind, erasure=least.erasure, copies=replicas, min_size=min_size)
-    return replace(total, pools=tuple(pools), shares_drives=False)
+    total = replace(total, pools=tuple(pools), shares_drives=False)
+    if not total.is_ceph:
+        return total
+    osds: dict[str, int] = {pool.medium: pool.drive_count for pool in cluster.pools}
+    return with_ceph_settings(total, osds, ledger, is_uniform=all(pool.is_uniform for pool in cluster.pools))
 
 
 def _describe_layout(pools: Sequence[Storage], cluster: ResolvedCluster) -> str:

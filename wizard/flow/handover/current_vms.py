@@ -141,15 +141,16 @@ def check_fit(
     today = evaluated(answers[1].without_growth()) if grown.blockers and answers[1].grows else grown
     unplaced = list(unplaced_warnings(clusters))
     fit: Fit = "fits-today" if grown.blockers else "fits"
-    if today.blockers or unplaced or current.problems:
+    if today.blockers or any(cluster.unplaced for cluster in clusters) or current.problems:
         fit = "does-not-fit"
     warnings = _new_warnings(grown, {cause.key for finding in sold.findings for cause in finding.causes})
     problems = (*current.problems, *(finding.text for finding in grown.blockers), *unplaced, *warnings)
-    return WorkloadChanges(tuple(changes), fit, capacity, problems)
+    return WorkloadChanges(tuple(changes), fit, capacity, tuple(dict.fromkeys(problems)))
 
 
 def unplaced_warnings(clusters: Sequence[Installation]) -> Iterator[Text]:
-    """Warn of the guests for which no node has room."""
+    """Warn of the guests for which no node has room, in normal operation or after a planned failure."""
+    yield from filter(None, (cluster.restart_warning for cluster in clusters))
     if names := [guest.name for cluster in clusters for guest in cluster.unplaced]:
         yield Text("No node has capacity for {n:VM|VMs}: {names}.", n=len(names), names=abbreviate_names(names))
 

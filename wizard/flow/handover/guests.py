@@ -6,15 +6,34 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
+from itertools import chain
 
+from wizard.engine.compute.restart.planning import find_failed_restart
 from wizard.engine.demand.erasure import is_coded
+from wizard.engine.demand.ledger import Ledger
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.guests import GuestPlacement, pool_index_lookup
+from wizard.engine.storage.ceph_settings import with_ceph_settings
 from wizard.model.delivery.handover import ERASURE_SUFFIX, Guest, Installation, Machine, Pool, Target
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.results.backup import BackupDesign
+from wizard.model.values.rulebook import Rulebook
 
 _INSTALLER_STORAGES = {"single-disk": "local-zfs", "single-lvm": "local-lvm"}
+
+
+def with_storage_settings(cluster: Installation, rules: Rulebook) -> Installation:
+    """Return the cluster with Ceph's settings, which a revision from an earlier version did not store."""
+    storage = cluster.design.storage
+    if not storage.is_ceph or storage.nearfull_ratio is not None:
+        return cluster
+    osds = Counter[str]()
+    layouts = [node.group.pools for node in cluster.nodes if node.group]
+    for layout in chain.from_iterable(layouts):
+        osds[layout.medium] += layout.drive_count
+    is_uniform = len({tuple(layout.sizes for layout in pools) for pools in layouts}) == 1
+    storage = with_ceph_settings(storage, osds, Ledger(rules), is_uniform=is_uniform)
+    return replace(cluster, design=replace(cluster.design, storage=storage))
 
 
 def plan_pools(cluster: Installation) -> Iterator[Pool]:
@@ -54,30 +73,36 @@ def plan_backup_targets(
 
 def place_guests(cluster: Installation, model: ClusterModel, guests: Sequence[Guest]) -> Installation:
     """Return the cluster with these guests, placed as in the failure drill."""
-    # The drill numbers guests by group, so give each a group of its own, named after its ID.
-    by_id = {str(guest.id): guest for guest in guests}
-    singles = tuple(
-        guest.group.model_copy(update={"name": key, "count": 1, "members": ()}) for key, guest in by_id.items()
-    )
-    model = replace(model, groups=singles)
-    placement = GuestPlacement(model)
+    singles = [guest.group.model_copy(update={"name": guest.name, "count": 1, "members": ()}) for guest in guests]
+    model = replace(model, groups=tuple(singles))
+    running = [(guest, group) for guest, group in zip(guests, singles, strict=True) if not group.disks_only]
+    plan = GuestPlacement(model, [guest.id for guest, _ in running]).plan
+    by_device = {node.device: node for node in cluster.nodes}
+    machines = [by_device[device] for device in model.nodes]
+    pool_index = pool_index_lookup(model)
     assigner = _StorageAssigner(cluster, model)
     placed = list[Guest]()
-    for node in cluster.nodes:
-        moved = placement.failover_nodes(node.device) if cluster.design.storage.kind == "zfs" else []
-        failover = {key: device for device, batch in moved for key in batch.names}
-        for batch in placement.batches_by_node[node.device]:
-            placed += (
-                assigner.assign(by_id[key], node, batch.pool, failover.get(key), ha=batch.ha and model.has_ha)
-                for key in batch.names
+    for home, indices in enumerate(plan.by_node):
+        for index in indices:
+            guest, group = running[index]
+            nodes = [machines[node] for node in (home, *plan.replicas.get(index, ()))]
+            guest = assigner.assign(
+                guest, nodes, pool_index(group), ha=plan.cluster.vms[index].restarts and model.has_ha
             )
-    pool_index = pool_index_lookup(model)
-    for group in sorted((group for group in singles if group.disks_only), key=lambda group: -group.disk):
-        guest = by_id[group.name]
+            tiers = (tuple(machines[node] for node in tier) for tier in plan.priorities.get(index, ()))
+            placed.append(replace(guest, priorities=tuple(tiers)))
+    stopped = ((guest, group) for guest, group in zip(guests, singles, strict=True) if group.disks_only)
+    for guest, group in sorted(stopped, key=lambda pair: -pair[1].disk):
         pool = pool_index(group)
-        placed.append(assigner.assign(guest, assigner.emptiest_node(guest, pool), pool, None, ha=False))
-    unplaced = tuple(replace(by_id[key], wave=0) for batch in placement.unplaced for key in batch.names)
-    return replace(cluster, guests=tuple(sorted(placed, key=lambda guest: guest.id)), unplaced=unplaced)
+        placed.append(assigner.assign(guest, assigner.emptiest_nodes(guest, pool), pool, ha=False))
+    failure = None if plan.unplaced or plan.cluster.has_only_small_vms else find_failed_restart(plan)
+    return replace(
+        cluster,
+        guests=tuple(sorted(placed, key=lambda guest: guest.id)),
+        unplaced=tuple(replace(running[index][0], wave=0) for index in plan.unplaced),
+        relies_on_placement=bool(plan.priorities) or not plan.is_even,
+        restart_warning=failure and failure.text,
+    )
 
 
 def place_manager(cluster: Installation, model: ClusterModel, name: str, guest_id: int) -> Installation:
@@ -89,7 +114,9 @@ def place_manager(cluster: Installation, model: ClusterModel, name: str, guest_i
         disk=rules.whole("fleet.manager_disk"),
     )
     manager = Guest(guest_id, name, group, (), "", False, "", proxmox_name=name)
-    placed = _StorageAssigner(cluster, model).assign(manager, cluster.nodes[0], 0, None, ha=model.has_ha)
+    assigner = _StorageAssigner(cluster, model)
+    nodes = assigner.emptiest_nodes(manager, 0)  # nothing is counted yet, so these are the first
+    placed = assigner.assign(manager, nodes, 0, ha=model.has_ha)
     return replace(cluster, manager=placed)
 
 
@@ -103,15 +130,19 @@ class _StorageAssigner:
         self._stored = Counter[str]()
         """The bytes of guest disks, replicas and backups, by machine name."""
 
-    def emptiest_node(self, guest: Guest, pool: int) -> Machine:
-        """Return the node with the least data among those with this pool, at the guest's site if possible."""
+    def emptiest_nodes(self, guest: Guest, pool: int) -> list[Machine]:
+        """Return the nodes with the least data for a guest and any replicas, the first at its site if possible."""
         site = guest.group.site
-        return min(self._hosts[pool], key=lambda node: (site not in (None, node.site), self._stored[node.name]))
+        by_data = sorted(self._hosts[pool], key=lambda node: self._stored[node.name])
+        home = min(by_data, key=lambda node: site not in (None, node.site))
+        storage = self._cluster.design.storage
+        replicas = storage.copies - 1 if storage.kind == "zfs" and storage.specified else 0
+        return [home, *[node for node in by_data if node is not home][:replicas]]
 
-    def assign(self, guest: Guest, node: Machine, pool: int, failover: str | None, *, ha: bool) -> Guest:
-        """Return the guest on a node; ``failover`` is the device on which it would restart."""
+    def assign(self, guest: Guest, nodes: Sequence[Machine], pool: int, *, ha: bool) -> Guest:
+        """Return the guest on the first of some nodes, with replicas on the others."""
         cluster = self._cluster
-        nodes = (node, *self._replica_nodes(node, pool, failover))
+        node = nodes[0]
         target = min(
             cluster.targets,
             key=lambda target: (target.server.site != node.site, self._stored[target.server.name]),
@@ -121,7 +152,7 @@ class _StorageAssigner:
             self._stored[holder.name] += guest.group.disk
         return replace(
             guest,
-            nodes=nodes,
+            nodes=tuple(nodes),
             pool=self._storage_name(guest, pool),
             ha=ha and not guest.stays_off,
             target=target.name if target else "",
@@ -133,12 +164,3 @@ class _StorageAssigner:
             return ""
         shared = (one for one in pools if one.held.shares_drives and one.held.medium == pools[pool].held.medium)
         return next(shared, pools[pool]).name if self._is_coded(guest.group) else pools[pool].name
-
-    def _replica_nodes(self, node: Machine, pool: int, failover: str | None) -> list[Machine]:
-        """Return the nodes for a guest's ZFS replicas, starting with the one where it restarts."""
-        storage = self._cluster.design.storage
-        if storage.kind != "zfs" or not storage.specified:
-            return []
-        others = (other for other in self._hosts[pool] if other is not node)
-        ranked = sorted(others, key=lambda other: (other.device != failover, self._stored[other.name]))
-        return ranked[: storage.copies - 1]

@@ -18,7 +18,13 @@ from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator, vali
 from wizard.flow.handover.current_vms import check_fit, find_current_vms, unplaced_warnings
 from wizard.flow.handover.failover import plan_failovers, plan_mirror_routes, with_mirror_names
 from wizard.flow.handover.guest_list import GuestLists, list_guests
-from wizard.flow.handover.guests import place_guests, place_manager, plan_backup_targets, plan_pools
+from wizard.flow.handover.guests import (
+    place_guests,
+    place_manager,
+    plan_backup_targets,
+    plan_pools,
+    with_storage_settings,
+)
 from wizard.flow.handover.machines import MachinePlanner
 from wizard.flow.handover.waves import assign_waves
 from wizard.flow.offers import usual_country
@@ -70,12 +76,12 @@ def build_handover_plan(
     planner = MachinePlanner(design, answers, overrides)
     running = list(find_running_clusters(design.configuration, offer.project, rules))
     allocator = planner.allocator
-    installations = planner.plan_installations(running)
+    installations = [with_storage_settings(cluster, rules) for cluster in planner.plan_installations(running)]
     if not _has_work(design, installations):
         raise InputFault(Text("There is nothing to install: the offer adds nothing to the existing servers."))
     if gateway := next((machine.gateway for machine in planner.machines if not machine.running), None):
         _add_general_entries(allocator, offer.project, gateway)
-    _add_cluster_entries(allocator, installations)
+    _add_cluster_entries(allocator, installations, rules)
     clusters, failovers, changes = _plan_guests(installations, planner, offer, sizer, sold, current)
     standby = design.standby
     routes = tuple(plan_mirror_routes(failovers, allocator)) if standby and standby.mirrors_rbd else ()
@@ -168,9 +174,11 @@ def _fill_clusters(
         yield cluster
 
 
-def _add_cluster_entries(allocator: AddressAllocator, clusters: Sequence[Installation]) -> None:
+def _add_cluster_entries(allocator: AddressAllocator, clusters: Sequence[Installation], rules: Rulebook) -> None:
     if any(cluster.running is None for cluster in clusters):
-        allocator.resolve_value("first-id", GENERAL_GROUP, Text("First VM ID"), "id", "100")
+        allocator.resolve_value(
+            "first-id", GENERAL_GROUP, Text("First VM ID"), "id", str(rules.whole("placement.first_id"))
+        )
     if any(cluster.design.storage.is_ceph and not cluster.keeps_storage for cluster in clusters):
         allocator.resolve_value("ceph-release", GENERAL_GROUP, Text("Ceph release"), "release", "tentacle")
 

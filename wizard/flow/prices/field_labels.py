@@ -99,6 +99,9 @@ FIELD_LABELS: Final[Mapping[str, Text]] = {
     "va": Text("Rating in VA"),
     "half_load_minutes": Text("Minutes at half load"),
     "full_load_minutes": Text("Minutes at full load"),
+    "ups_ids": Text("IDs of its UPS models"),
+    "watt_hours": Text("Added energy in Wh"),
+    "most_per_ups": Text("Most packs per UPS"),
 }
 _ASSUMED_LABELS: Final[Mapping[str, Text]] = {
     "mts": Text("speed"),

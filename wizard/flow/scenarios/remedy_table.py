@@ -15,11 +15,13 @@ from wizard.engine.changes.additions import (
     with_one_more_node,
     with_requested_backup,
     with_requested_networks,
+    with_room_to_restart,
     with_topology,
 )
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.media import groups_with_open_medium
+from wizard.engine.evaluation.restart import RESTART_RULE
 from wizard.model.inputs.answers import AnswerChanges, validated_copy
 from wizard.model.inputs.project import Project
 from wizard.model.parts.node_group import StorageMedium
@@ -138,6 +140,11 @@ def _add_spare_node(offer: Offer) -> Iterator[AnswerChanges]:
     yield _lift_node_limit(offer)
 
 
+def _add_restart_room(offer: Offer) -> Iterator[AnswerChanges]:
+    pins = ("memory_per_node", "nodes_per_site")
+    yield {**{f"{path}.{pin}": None for path in offer.project.pins_by_path for pin in pins}, **_lift_node_limit(offer)}
+
+
 def _add_switches(offer: Offer) -> Iterator[AnswerChanges]:
     yield {"preferences.topology": Topology.HCI_CEPH}
 
@@ -196,6 +203,15 @@ REMEDY_RULES = (
         _add_failover,
         with_failover_nodes,
         may_redesign=True,
+        max_sites=_FEW_SITES,
+    ),
+    RemedyRule(
+        "memory",
+        Text("Room to restart every VM"),
+        Text("If a server fails, even your largest application finds room on another one."),
+        (RESTART_RULE,),
+        _add_restart_room,
+        with_room_to_restart,
         max_sites=_FEW_SITES,
     ),
     RemedyRule(

@@ -239,6 +239,8 @@ class Guest:
     """Whether its copy alone takes longer than a wave may, and keeps a running guest off for that time."""
     change: Text | None = None
     """How it differs from the sold revision."""
+    priorities: tuple[tuple[Machine, ...], ...] = ()
+    """The nodes of its HA rule by descending priority, if its restart is not left to the scheduler."""
 
     @property
     def is_mail_gateway(self) -> bool:
@@ -307,6 +309,10 @@ class Installation:
     """In a fleet, the label of its :class:`ClusterInstance`."""
     branch: int = 1
     """Its number among identical branches, which all have the same ``site``."""
+    relies_on_placement: bool = False
+    """Whether its guests restart only as they are placed, because HA rules or reserves make room for large ones."""
+    restart_warning: Text | None = None
+    """The planned failure that its guests do not survive, if there is one."""
 
     @property
     def has_guest_list(self) -> bool:

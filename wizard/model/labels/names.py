@@ -207,6 +207,7 @@ PART_GROUP_LABELS: Mapping[str, Text] = {
     "mirror_hosts": Text("Offline Mirror machines"),
     "portable_drives": Text("Portable drives"),
     "ups": Text("UPS"),
+    "battery_packs": Text("UPS battery packs"),
     "accessories": Text("Server accessories"),
 }
 """Display names of the catalogue's part groups."""

@@ -523,6 +523,26 @@ class Controller(Part):
     width: ClassVar[int] = 1
 
 
+class BatteryPack(Part):
+    """An external battery for a UPS, with its mounting kit and cable."""
+
+    ups_ids: Annotated[tuple[str, ...], Field(min_length=1)]
+    """IDs of the UPS models that take it."""
+    watt_hours: Annotated[int, Field(gt=0)]
+    """Energy that it adds at the output of the UPS, in watt-hours."""
+    most_per_ups: Annotated[int, Field(ge=1, le=100)] = 4
+    """Most packs on one UPS."""
+
+    @property
+    def needs(self) -> tuple[Accessory, ...]:
+        """Nothing: it is powered by its UPS."""
+        return ()
+
+    def fits(self, ups: Ups) -> bool:
+        """Return whether a UPS, or the class that it is a product of, takes this pack."""
+        return ups.id in self.ups_ids or ups.class_id in self.ups_ids
+
+
 class Gpu(Part):
     """A graphics card. ``maximum_watts`` decides which servers take it."""
 
@@ -624,7 +644,7 @@ class PortableDrive(Part):
 
 
 class Ups(Part):
-    """An uninterruptible power supply, with its network card and any battery packs. Its power draw is its own loss."""
+    """An uninterruptible power supply, with its network card and built-in batteries. Its power draw is its own loss."""
 
     va: Annotated[int, Field(gt=0)]
     """Rating in VA."""
@@ -742,6 +762,8 @@ class Catalogue(_FrozenModel):
     """Transfer media for Proxmox Offline Mirror."""
     ups: tuple[Ups, ...] = Field(default=(), exclude_if=not_)
     """Uninterruptible power supplies."""
+    battery_packs: tuple[BatteryPack, ...] = Field(default=(), exclude_if=not_)
+    """External batteries that extend the runtime of a UPS."""
     gpus: tuple[Gpu, ...] = Field(default=(), exclude_if=not_)
     """Graphics cards."""
     accessories: tuple[ServerAccessory, ...] = Field(default=(), exclude_if=not_)

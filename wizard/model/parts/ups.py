@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from operator import not_
 from typing import Annotated, Final
 
 from pydantic import Field
 
-from wizard.model.parts.catalogue import Ups
+from wizard.model.parts.catalogue import BatteryPack, Ups
 from wizard.model.values.input_model import InputModel, Name
 
 UPS_HEADING: Final = "ups"
@@ -17,7 +18,7 @@ UPS_ON_REQUEST: Final = "ups-on-request"
 
 
 class UpsUnits(InputModel):
-    """The UPS units of one location. Each carries the whole load."""
+    """The UPS units of one location."""
 
     location: Name
     """Name of the site or room."""
@@ -27,6 +28,12 @@ class UpsUnits(InputModel):
     """The model's specification, in the form of a catalogue entry."""
     count: Annotated[int, Field(ge=1, le=100)] = 1
     """Number of units."""
+    sharing: Annotated[int, Field(ge=1, le=100)] = Field(default=1, exclude_if=lambda units: units == 1)
+    """Number of units among which the load is divided. Any further ones are a second set for the same load."""
+    battery: BatteryPack | None = Field(default=None, exclude_if=not_)
+    """The specification of their external battery packs."""
+    batteries: Annotated[int, Field(ge=0, le=100)] = Field(default=0, exclude_if=not_)
+    """Number of battery packs on each unit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,5 +51,5 @@ class LocationUps:
     minutes_needed: int
     """Runtime for the wait and an orderly shutdown."""
     runtime_minutes: int
-    """Runtime of one unit with new batteries at the typical load."""
+    """Runtime with new batteries at the typical load."""
     needs_fixed_wiring: bool

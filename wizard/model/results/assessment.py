@@ -88,6 +88,8 @@ class JudgedTopology:
     """Amount by which the price exceeds the budget."""
     candidates: int = 0
     """Number of candidates that the search evaluated."""
+    restart_note: Text | None = None
+    """Names the VM whose restart after a failure rules out cheaper nodes, if there is one."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -67,6 +67,8 @@ class NodeSet:
     """Whether the customer already has these machines."""
     reserved_memory_bytes: int = 0
     """Memory of one node that is reserved for the host's services and its ZFS cache or OSDs."""
+    threads: int = 0
+    """Hardware threads of one node; 0 in a revision that was sent without them."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -135,6 +135,8 @@ class Recovery:
     """What happens if a site is lost."""
     manual_restart: bool = False
     """Whether an administrator starts a failed node's VMs on the others, which have room for them; HA is off."""
+    shortfall: Text | None = None
+    """The planned failure after which a VM cannot restart. If there is one, the times are no promise."""
 
 
 @dataclass(frozen=True, slots=True)

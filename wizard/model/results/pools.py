@@ -9,7 +9,7 @@ from typing import Final, Literal
 from wizard.model.labels.names import POOL_LABELS, join_texts
 from wizard.model.parts.erasure import describe_profile
 from wizard.model.values.text import Text
-from wizard.model.values.units import IntOrUnknown
+from wizard.model.values.units import Exact, IntOrUnknown
 
 PoolMedium = Literal["", "flash", "disk", "bulk", "existing", "flash-erasure", "disk-erasure", "bulk-erasure"]
 ERASURE_KIND: Final = "ceph-erasure"
@@ -59,6 +59,14 @@ class Storage:
     """
     shares_drives: bool = False
     """Whether this pool is on the drives of an earlier one of its medium. Such pools come last."""
+    placement_groups: int | None = None
+    """The placement groups of a Ceph pool; null for other storage and for totals."""
+    drive_share: Exact | None = None
+    """A Ceph pool's share of the planned data on its drives, which is its ``target_size_ratio``."""
+    upmap_max_deviation: int | None = None
+    """In a cluster's totals: the setting of Ceph's balancer that the usable capacity assumes."""
+    nearfull_ratio: Exact | None = None
+    """In a cluster's totals: the fill level at which Ceph is to warn that the usable capacity is reached."""
 
     @property
     def is_ceph(self) -> bool:
@@ -174,4 +182,22 @@ def pool_changes(before: Sequence[PoolSize], after: Sequence[PoolSize]) -> tuple
             new.get(medium, absent).needed_bytes - old.get(medium, absent).needed_bytes,
         )
         for medium in sorted(old | new, key=list(POOL_LABELS).index)
+    )
+
+
+def describe_ceph_settings(storage: Storage) -> Text | None:
+    """Return the settings that a cluster's usable capacity assumes; None for other storage."""
+    if storage.nearfull_ratio is None:
+        return None
+    pools = []
+    for pool in storage.pools:
+        text = Text("{n:number} placement groups", n=pool.placement_groups)
+        if pool.drive_share != 1:
+            text = Text("{groups} for {share:percent} of the data on its drives", groups=text, share=pool.drive_share)
+        pools.append(with_pool_name(stated_medium(pool) if len(storage.pools) > 1 else "", text))
+    return Text(
+        "The capacity assumes these Ceph settings: {pools}; balancer deviation {deviation}; warning at {fill:percent}.",
+        pools=join_texts(pools, "; "),
+        deviation=storage.upmap_max_deviation,
+        fill=storage.nearfull_ratio,
     )

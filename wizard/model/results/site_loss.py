@@ -28,7 +28,7 @@ def site_failovers(design: Design) -> list[SiteFailover]:
     """Return the automatic failover between rooms, then the manual one to a standby site, as far as there are any."""
     failovers = []
     total = design.recovery
-    if design.blockers:
+    if design.blockers or total.shortfall is not None:
         return []
     for number, cluster in enumerate(design.clusters, start=1):
         if (own := cluster.design.recovery).site_loss_survived and own.site_rto_minutes is not None:
@@ -47,7 +47,7 @@ def site_failovers(design: Design) -> list[SiteFailover]:
 
 def survives_loss_of_any_site(design: Design) -> bool:
     """Return whether the VMs of every active site restart automatically at another one."""
-    return design.recovery.site_loss_survived and not design.is_fleet
+    return design.recovery.site_loss_survived and design.recovery.shortfall is None and not design.is_fleet
 
 
 def describe_either_room(rooms: tuple[str, ...]) -> Text:

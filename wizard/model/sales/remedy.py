@@ -13,6 +13,7 @@ RemedyKey = Literal[
     "backup",
     "drives",
     "failover",
+    "memory",
     "offsite",
     "offline",
     "history",

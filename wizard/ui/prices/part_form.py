@@ -40,6 +40,7 @@ _WITHOUT_POWER_FIELDS: Final = (
     "subscriptions",
     "tape_media",
     "hosted_backups",
+    "battery_packs",
     "accessories",
 )
 _ACCESSORY_FIELDS: Final = {
@@ -49,7 +50,16 @@ _ACCESSORY_FIELDS: Final = {
     "drive-cage": ("bays", "form", "interfaces"),
     "warranty": ("warranty",),
 }
-_WITH_HEIGHT: Final = ("platforms", "switches", "arrays", "tape_drives", "quorum_hosts", "mirror_hosts", "ups")
+_WITH_HEIGHT: Final = (
+    "platforms",
+    "switches",
+    "arrays",
+    "tape_drives",
+    "quorum_hosts",
+    "mirror_hosts",
+    "ups",
+    "battery_packs",
+)
 
 
 def form_fields(draft: PartDraft) -> list[str]:

@@ -1,0 +1,133 @@
+"""Choose the simplest placement and HA rules with which every VM restarts after each planned failure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from enum import IntEnum
+from itertools import chain, tee
+from typing import NamedTuple
+
+from wizard.engine.compute.restart.cluster import LostNodes, RestartCluster
+from wizard.engine.compute.restart.layouts import Layout, uneven_layouts
+from wizard.engine.compute.restart.replay import VmPlacement, restart_vms
+from wizard.engine.compute.restart.vms import Vm
+from wizard.model.values.text import Text, VmNames
+
+
+class Harm(IntEnum):
+    """How badly a restart fails."""
+
+    OTHERS_MUST_STOP = 1
+    NO_ROOM = 2
+
+
+class FailedRestart(NamedTuple):
+    """A planned failure that a placement does not survive, and the largest VM that it displaces."""
+
+    harm: Harm
+    lost: LostNodes
+    vm: Vm
+
+    @property
+    def text(self) -> Text:
+        """What cannot be promised, and why."""
+        text = Text(
+            "If {n:server fails|servers fail}, not every VM can restart: there is no room for {vm} ({size:size})."
+        )
+        if self.harm is Harm.OTHERS_MUST_STOP:
+            text = Text(
+                "If {n:server fails|servers fail}, VMs without HA must be stopped to make room for {vm} ({size:size})."
+            )
+        return text.filled(n=len(self.lost), vm=VmNames((self.vm.name,)), size=self.vm.configured_bytes)
+
+
+def plan_placement(cluster: RestartCluster) -> VmPlacement:
+    """Return the placement that the drill simulates and the handover sets up.
+
+    The VMs are spread evenly and left to HA's scheduler if that works. Otherwise, node priorities steer the VMs of
+    some nodes, and if need be some nodes run less. If nothing works, the placement with the least harm is returned.
+    """
+    even = Layout(cluster)
+    plain = even.placement()
+    if even.is_complete and (not cluster.planned.failures or _is_robust(plain)):
+        return plain
+    least: tuple[Harm, VmPlacement] | None = None
+    for placement in _placements(cluster, even, with_fewest_rules=True):
+        if (failure := find_failed_restart(placement)) is None:
+            return placement
+        if least is None or failure.harm < least[0]:
+            least = failure.harm, placement
+    return plain if least is None else least[1]
+
+
+def find_unavoidable_failure(cluster: RestartCluster) -> FailedRestart | None:
+    """Return the failure of :func:`plan_placement`, if it has one, without looking for the simplest placement."""
+    least = None
+    for placement in _placements(cluster, Layout(cluster), with_fewest_rules=False):
+        if (failure := find_failed_restart(placement)) is None:
+            return None
+        if least is None or failure.harm < least.harm:
+            least = failure
+    return least
+
+
+def _placements(cluster: RestartCluster, even: Layout, *, with_fewest_rules: bool) -> Iterator[VmPlacement]:
+    """Yield the placements with rules, then those that depend on the scheduler and on the order of the IDs."""
+    uneven = (layout for layout in uneven_layouts(cluster) if not (layout.overfills_disks and even.is_complete))
+    to_steer, to_leave = tee(layout for layout in chain([even], uneven) if layout.is_complete)
+    # An administrator follows no rules, and rules for a sample of the failures would not cover the others.
+    if cluster.demand.restarts_manually or cluster.has_too_many_failures:
+        yield from (layout.placement() for layout in to_leave)
+        return
+    for layout in to_steer:
+        if with_fewest_rules:
+            yield layout.placement(_nodes_to_steer(layout.placement()))
+        yield layout.placement(range(len(cluster.nodes)))
+    yield from (layout.placement() for layout in to_leave)
+
+
+def _is_robust(placement: VmPlacement) -> bool:
+    """Return whether the scheduler alone restarts all VMs, even if they get other IDs."""
+    if find_failed_restart(placement) is not None:
+        return False
+    return placement.cluster.has_only_small_vms or find_failed_restart(placement, largest_last=True) is None
+
+
+def _nodes_to_steer(placement: VmPlacement) -> set[int]:
+    """Return the nodes that run a large VM, or whose loss the scheduler alone may not survive."""
+    cluster = placement.cluster
+    nodes = set[int]()
+    for lost in cluster.planned_failures:
+        if lost <= nodes:
+            continue
+        has_large_vm = len(lost) == 1 and any(
+            cluster.vms[vm].memory_bytes > cluster.headroom for vm in placement.displaced_by(lost)
+        )
+        if has_large_vm or any(_replay(placement, lost, largest_last=worst) for worst in (True, False)):
+            nodes |= lost
+    return nodes
+
+
+def find_failed_restart(placement: VmPlacement, *, largest_last: bool = False) -> FailedRestart | None:
+    """Return the first of the most harmful planned failures; None if the placement survives them all."""
+    worst = None
+    for lost in placement.cluster.planned_failures:
+        failure = _replay(placement, lost, largest_last=largest_last)
+        if failure is not None and failure.harm is Harm.NO_ROOM:
+            return failure
+        worst = worst or failure
+    return worst
+
+
+def _replay(placement: VmPlacement, lost: LostNodes, *, largest_last: bool) -> FailedRestart | None:
+    """Return the harm of one failure. Too few replicas are not counted: no memory would mend that."""
+    cluster = placement.cluster
+    restart = restart_vms(placement, lost, largest_last=largest_last)
+    if restart.overloading or restart.without_node:
+        harm = Harm.NO_ROOM
+    elif restart.giving_way and not cluster.stops_other_vms:
+        harm = Harm.OTHERS_MUST_STOP
+    else:
+        return None
+    displaced = (cluster.vms[vm] for vm in restart.without_node or placement.displaced_by(lost))
+    return FailedRestart(harm, lost, max(displaced, key=lambda vm: vm.memory_bytes))
