@@ -142,6 +142,8 @@ def _data_file_strings() -> Iterator[tuple[str, Iterable[str]]]:
     yield "sources", (title for source in _nested_strings(rules, "source") for title in source.split("; "))
     questions = tomllib.loads((resources / "questions.toml").read_text(encoding="utf-8"))
     yield "questions", _nested_strings(questions, "text", "why", "name")
+    statements = tomllib.loads((resources / "statements.toml").read_text(encoding="utf-8"))
+    yield "statements", _nested_strings(statements, "text")
     catalogue = bundled_catalogue()
     yield "catalogue", (catalogue.title, catalogue.label)
     yield "catalogue", (name for part in catalogue.parts.values() for name in (part.name, part.full_name))

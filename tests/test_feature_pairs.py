@@ -96,11 +96,17 @@ def test_each_location_with_machines_has_a_sufficient_ups(names):
     assert design.configuration == without.configuration or "budget" in names
     sites = {nodes.site for nodes in design.nodes}
     places = [place for place in design.locations if place.name in sites or not design.has_several_locations]
-    assert sum(line.quantity for line in design.bill if line.group == "ups") == sum(place.count for place in places)
+    models = {place.ups.units.part.id for place in places}
+    billed = sum(line.quantity for line in design.bill if line.part in models)
+    assert billed == sum(place.count * place.ups.units.count for place in places)
     for place in places:
         ups = place.ups
         model = place.ups.units.part
-        assert model.watts >= ups.maximum_watts >= place.power.maximum_watts - 2 * model.maximum_watts - 1
+        assert (
+            ups.units.count * model.watts
+            >= ups.maximum_watts
+            >= place.power.maximum_watts - 2 * model.maximum_watts - 1
+        )
         assert ups.runtime_minutes >= ups.minutes_needed
         kept = sum(nodes.count for nodes in design.nodes if nodes.owned and nodes.site in (None, place.name))
         assert ups.typical_watts > 100 * kept

@@ -28,7 +28,6 @@ from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import write_project
-from wizard.ui.offer.bill import BillTab
 from wizard.ui.pages.offer import OFFER_TABS, OfferPage
 from wizard.ui.pages.page import Page
 from wizard.ui.pages.recommendation import RecommendationPage
@@ -210,16 +209,14 @@ def measure_navigation(timer: ActionTimer) -> None:
 
 def measure_offer_page(timer: ActionTimer) -> None:
     page = timer.page_at(StepId.OFFER, OfferPage)
-    timer.do("offer: the vendor's view", lambda: page._on_view_selected(1))
+    timer.do("offer: hide the costs", page.costs_switch.click)
     for visit in ("first time", "again"):
-        for key, _ in OFFER_TABS:
+        for key in (*OFFER_TABS, "review"):
             timer.do(f"offer, {key}: {visit}", lambda key=key: page.show_tab(key))
-    timer.do("offer, bill: back again", lambda: page.show_tab("bill"))
-    bill = page.tabs["bill"]
-    assert isinstance(bill, BillTab)
-    timer.do("offer, bill: a position more", lambda: bill.bill._on_add(bill.bill.add_button.menu().actions()[1]))
-    timer.do("offer, bill: undo", timer.window.session.undo)
-    timer.do("offer: the customer's view", lambda: page._on_view_selected(0))
+    timer.do("offer, items: back again", lambda: page.show_tab("items"))
+    timer.do("offer, items: one more", page.tabs["items"].add_menu.actions()[2].trigger)
+    timer.do("offer, items: undo", timer.window.session.undo)
+    timer.do("offer: show the costs", page.costs_switch.click)
 
 
 def measure_recommendation_page(timer: ActionTimer) -> None:

@@ -17,6 +17,7 @@ from wizard.persistence.languages import language
 
 UNITLESS_INPUTS = {
     *("bits", "gb", "giga", "kilo", "mega", "tb", "tib"),  # unit conversion factors
+    *("fewest_groups", "groups_per_osd"),  # placement groups
     *("compression", "dedup", "factor", "peak", "pue", "rise"),  # multipliers
     *(
         "deviation",

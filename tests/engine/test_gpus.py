@@ -8,6 +8,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.features import SIZER
 from tests.support.handover.migration import plan_for
+from tests.support.prices.configured_servers import with_quoted_nodes
 from tests.support.prices.server_quotes import CONTENTS, quote
 from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.offer.document import offer_document
@@ -18,8 +19,9 @@ from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.configured_server import ConfiguredServer, draft_chassis, draft_content, with_configured_server
-from wizard.flow.prices.part_drafts import draft_of, draft_part
+from wizard.flow.prices.configured_server import ConfiguredServer, draft_chassis, draft_content
+from wizard.flow.prices.described_parts import draft_part
+from wizard.flow.prices.part_drafts import draft_of
 from wizard.flow.project.desktops import DESKTOP_LABELS, desktop_group
 from wizard.flow.results.drill import build_drill
 from wizard.model.inputs.project import Project
@@ -186,7 +188,7 @@ def test_the_cards_in_a_makers_quote_are_not_bought_again():
     server_quote = quote(count=3, contents=rows)
     parts = {row.text: draft_content(row.text, server_quote.name, SIZER.catalogue) for row in server_quote.contents}
     server = ConfiguredServer(server_quote, draft_chassis(server_quote, parts, SIZER.catalogue), parts)
-    design = SIZER.size(with_configured_server(project_of(CAD, pins={}), server, SIZER, DAY), DAY).chosen
+    design = SIZER.size(with_quoted_nodes(project_of(CAD, pins={}), server, SIZER, DAY), DAY).chosen
     assert (design.blockers, design.gpu.cards) == ((), 6)
     assert [line[0] for line in gpu_lines(design)] == ["nvidia-vgpu-vws"]
 

@@ -154,7 +154,7 @@ def test_pinned_memory_gets_a_warning_with_a_priced_fix_instead_of_the_promise()
     handover = Handover(project)
     design = handover.offer.design
     warning = str(design.recovery.shortfall)
-    assert " ".join(warning.split()).endswith("fail, not every VM can restart: there is no room for db 1 (256 GiB).")
+    assert " ".join(warning.split()).endswith("fails, not every VM can restart: there is no room for db 1 (256 GiB).")
     assert not design.blockers
     assert warning in [str(finding.text) for finding in design.warnings]
     assert handover.problems() != {}

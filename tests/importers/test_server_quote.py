@@ -6,9 +6,13 @@ import pytest
 
 from tests.support.prices.server_quotes import CONTENTS, NAME, PRICE, quote_rows, write_csv, write_workbook
 from wizard.flow.prices.lists import import_price_list
-from wizard.importers.server_quote import format_contents, parse_contents, read_server_quote
+from wizard.importers.server_quote import format_contents, parse_contents, read_quote
 from wizard.model.values.faults import FileFault, InputFault
 from wizard.persistence.catalogues import bundled_catalogue
+
+
+def read_server_quote(path):
+    return read_quote(path)[0]
 
 
 def assert_is_the_quote(quote):

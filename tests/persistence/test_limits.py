@@ -9,8 +9,9 @@ from typing import Any
 
 import pytest
 
-from wizard.model.imported.column_mappings import PriceMapping, RequirementMapping
+from wizard.model.imported.column_mappings import RequirementMapping
 from wizard.model.inputs.project import PROJECT_FORMAT
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.faults import FileFault, sanitise_line
 from wizard.persistence import files
 from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, write_catalogue

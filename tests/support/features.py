@@ -6,8 +6,9 @@ from itertools import combinations
 
 from tests.support.days import DAY
 from tests.support.engine.sites import servers
+from tests.support.prices.configured_servers import with_quoted_nodes
 from tests.support.prices.server_quotes import quote
-from wizard.flow.prices.configured_server import ConfiguredServer, draft_chassis, draft_content, with_configured_server
+from wizard.flow.prices.configured_server import ConfiguredServer, draft_chassis, draft_content
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 
@@ -269,4 +270,4 @@ def project_with(*names):
     server_quote = quote(count=4)
     parts = {row.text: draft_content(row.text, server_quote.name, SIZER.catalogue) for row in server_quote.contents}
     server = ConfiguredServer(server_quote, draft_chassis(server_quote, parts, SIZER.catalogue), parts)
-    return with_configured_server(project, server, SIZER, DAY)
+    return with_quoted_nodes(project, server, SIZER, DAY)

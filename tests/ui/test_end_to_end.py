@@ -17,6 +17,7 @@ from PySide6.QtWidgets import QPushButton, QTableView
 from tests.support.days import DAY
 from tests.support.ui import fakes
 from tests.support.ui.at_configurator import configurator, open_detail
+from tests.support.ui.at_offer import open_review
 from tests.support.ui.inventory_file import inventory  # noqa: F401 - a fixture
 from tests.support.ui.person import Person
 from wizard.app import build_services
@@ -41,7 +42,7 @@ def complete_wizard(person: Person) -> None:
     person.fill("title", "VMware replacement")
     person.fill("customer.name", "Müller & Söhne <GmbH>")
     person.fill("customer.country", "AT")
-    person.click(person.found(QPushButton, "tab-bill"))
+    person.click(person.found(QPushButton, "tab-items"))
     person.go(StepId.WORKLOAD)
     person.click(person.found(QPushButton, "import"))
     person.wait()
@@ -90,7 +91,7 @@ def test_inventory_to_pdf_and_workbook_matches_the_cli(
     person.click(person.window.view.next_button)
     person.wait()
     check_bill(person, design)
-    person.click(person.found(QPushButton, "tab-files"))
+    open_review(person)
     person.click(person.found(QPushButton, "export"))
     person.wait()
     assert not person.answers.reports, person.answers.reports

@@ -191,6 +191,7 @@ def _run_quote(options: argparse.Namespace) -> int:
         from wizard.flow.guided.self_assessment import with_self_assessment
 
         offer = with_self_assessment(offer, project, assessment, sizer.size)
+    print_warnings(text.render(locale) for text in _open_questions(project, offer, sizer.size, options))
     if options.send:
         _check_sending(project, offer, options)
         internal = with_additions_of(build(view="internal", bill_only=True), offer)
@@ -220,6 +221,17 @@ def _keep_fitted_hardware(project: Project, options: argparse.Namespace, version
 
     if options.fit_budget and not is_from_list and options.project.suffix.casefold() != ".pdf":
         write_project(project, options.project, version)
+
+
+def _open_questions(project: Project, offer: Offer, size: SizeFunction, options: argparse.Namespace) -> Iterator[Text]:
+    """Yield what the vendor should decide before sending: missing prices, and the tax for a customer abroad."""
+    from wizard.flow.offer.tax_question import check_tax
+    from wizard.flow.scenarios.price_gaps import find_price_gap
+
+    if offer.draft and options.topology is None and not options.no_prices:
+        gap = find_price_gap(project, offer, size)
+        yield from filter(None, (offer.assessment.missing_prices, gap and gap.text))
+        yield from (remark.text for remark in check_tax(offer))
 
 
 def _misses(project: Project, assessment: Assessment, size: SizeFunction) -> Iterator[Text]:

@@ -21,8 +21,8 @@ from wizard.cli.terminal import (
 )
 
 if TYPE_CHECKING:
-    from wizard.model.imported.column_mappings import PriceMapping
     from wizard.model.parts.catalogue import Catalogue
+    from wizard.model.parts.price_mapping import PriceMapping
     from wizard.model.values.text import Language
 
 _ARTICLE_FIELDS = ("sold_as", "number", "ean", "warranty", "includes")
@@ -35,6 +35,15 @@ def parse_name_value(argument: str) -> tuple[str, str]:
     return name, value
 
 
+def _parse_percent(argument: str) -> Decimal:
+    try:
+        if (percent := Decimal(argument)).is_finite():
+            return percent
+    except InvalidOperation:
+        pass
+    raise argparse.ArgumentTypeError(f"{argument} is not a number")
+
+
 def _parse_column_mapping(argument: str) -> tuple[str, str]:
     """Parse ``FIELD=HEADING``; an empty heading marks the column as absent."""
     field, separator, heading = argument.partition("=")
@@ -42,13 +51,13 @@ def _parse_column_mapping(argument: str) -> tuple[str, str]:
 
 
 def _add_prices_parser(commands: Any, add_common: AddCommonArguments) -> None:
-    from wizard.model.imported.column_mappings import PriceField
+    from wizard.model.parts.price_mapping import PriceField
 
     prices = commands.add_parser(
         "prices",
         help="import a supplier's price list into a catalogue",
         description="Read a price list (CSV or xlsx), check it row by row, and write a catalogue with its prices. "
-        "The column mapping is saved and reused for lists with the same headings.",
+        "The column mapping, markup and aliases are saved in it, and reused for lists with the same headings.",
     )
     fields = ", ".join(get_args(PriceField))
     prices.add_argument(
@@ -56,7 +65,7 @@ def _add_prices_parser(commands: Any, add_common: AddCommonArguments) -> None:
         type=Path,
         nargs="?",
         metavar="LIST",
-        help="price list file; optional with --rate, --extend or --confirm-subscriptions",
+        help="price list file; optional with --rate, --extend and the options for subscriptions",
     )
     prices.add_argument(
         "--out",
@@ -77,6 +86,12 @@ def _add_prices_parser(commands: Any, add_common: AddCommonArguments) -> None:
         "--confirm-subscriptions",
         action="store_true",
         help="confirm Proxmox's published subscription prices, so that binding offers can use them",
+    )
+    prices.add_argument(
+        "--subscription-discount",
+        type=_parse_percent,
+        metavar="PERCENT",
+        help="your reseller discount on all subscriptions, which then sell at their list price",
     )
     prices.add_argument(
         "--extend", action="store_true", help="keep your prices valid for another --valid-days, counted from --on"
@@ -136,6 +151,14 @@ def _add_matching_arguments(prices: argparse.ArgumentParser) -> None:
         "--accept", action="store_true", help="import each proposed row as a part of its own, and remember it"
     )
     prices.add_argument(
+        "--data",
+        type=parse_name_value,
+        action="append",
+        default=[],
+        metavar="THEIRS.FIELD=VALUE",
+        help="state what the row of a new part lacks, such as B-100.pcie_slots=2; the report names the fields",
+    )
+    prices.add_argument(
         "--confirm",
         action="append",
         default=[],
@@ -145,8 +168,9 @@ def _add_matching_arguments(prices: argparse.ArgumentParser) -> None:
 
 
 def _run_prices(options: argparse.Namespace) -> int:
+    from wizard.flow.prices.articles import row_key
     from wizard.flow.prices.currencies import describe_rate, other_currencies
-    from wizard.flow.prices.edits import confirm_subscription_prices, extend_prices
+    from wizard.flow.prices.edits import confirm_subscription_prices, extend_prices, with_reseller_discount
     from wizard.flow.prices.lists import import_price_list
     from wizard.flow.prices.report import price_report_lines
     from wizard.persistence.catalogues import catalogue_of, write_catalogue
@@ -168,9 +192,13 @@ def _run_prices(options: argparse.Namespace) -> int:
     updated = _apply_set_options(updated, options, locale)
     if options.confirm_subscriptions:
         updated = confirm_subscription_prices(updated, options.on, locale)
+    if options.subscription_discount is not None:
+        updated = with_reseller_discount(updated, options.subscription_discount, options.on, locale)
     if options.extend:
         updated = extend_prices(updated, options.on, options.valid_days)
     print_lines(price_report_lines(report, locale) if report else ())
+    if report and (unused := specified.part_data.keys() - {row_key(one.row) for one in report.questions}):
+        print(f"--data: no new part asks for data: {', '.join(sorted(unused))}", file=sys.stderr)
     if report and not report.taken:
         print(f"{options.list}: no prices were imported", file=sys.stderr)
         return 2
@@ -189,11 +217,15 @@ def _run_prices(options: argparse.Namespace) -> int:
 def _specified_mapping(options: argparse.Namespace) -> PriceMapping:
     from pydantic import ValidationError
 
-    from wizard.model.imported.column_mappings import PriceMapping
+    from wizard.model.parts.price_mapping import PriceMapping
     from wizard.model.values.faults import InputFault
     from wizard.model.values.text import Text
     from wizard.persistence.faults import describe_validation_errors
 
+    part_data: dict[str, dict[str, str]] = {}
+    for target, value in options.data:
+        number, _, field = target.rpartition(".")
+        part_data.setdefault(number, {})[field] = value
     try:
         mapping = PriceMapping(
             columns=dict(options.map),
@@ -202,13 +234,17 @@ def _specified_mapping(options: argparse.Namespace) -> PriceMapping:
             markup_percent=options.markup,
             aliases=dict(options.alias),
             confirmed=tuple(options.confirm),
+            part_data=part_data,
         )
     except ValidationError as error:
         raise InputFault(*describe_validation_errors(error, PriceMapping)) from None
     list_options = {name for name, value in mapping if value} - ({"valid_days"} if options.extend else set())
     changes_catalogue = options.rate or options.extend or options.confirm_subscriptions
+    changes_catalogue = changes_catalogue or options.subscription_discount is not None
     if options.list is None and (list_options or options.accept or not changes_catalogue):
-        raise InputFault(Text("name a price list; only --rate, --extend and --confirm-subscriptions work without one"))
+        raise InputFault(
+            Text("name a price list; only --rate, --extend and the options for subscriptions work without one")
+        )
     return mapping
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from dataclasses import replace
 from datetime import date
 from functools import cache, partial
@@ -49,6 +50,7 @@ def assess(
     allow_unpriced: bool = False,
     design_only: bool = False,
     fit_budget: bool = False,
+    admitted: Container[str] = (),
 ) -> Assessment:
     """Size, price and rank every topology for a project.
 
@@ -67,13 +69,15 @@ def assess(
     hardware
         Reference data on older servers, looked up by model name.
     allow_unpriced
-        If a binding offer cannot be designed from priced parts, complete it with others instead of proposing nothing.
+        Has no effect: a design that the vendor's parts cannot complete always gets example parts.
     design_only
         Skip what cannot change the chosen design: saving hints, the verdict on servers that are not kept, and the
         topologies if all servers are given.
     fit_budget
         Search all parts that are not fixed, and lower the standard until ``total`` meets the budget. Otherwise the
         design's own price steers the search.
+    admitted
+        The example parts to search as if they were the vendor's own.
 
     Returns
     -------
@@ -96,6 +100,7 @@ def assess(
     digest = catalogue_digest(catalogue, rulebook.with_changes(project.rules))
     catalogue = in_one_currency(catalogue, project.offer)
     proposer = proposer_for(project, catalogue, rulebook, on, total)
+    proposer = replace(proposer, unpriced=frozenset(part for part in proposer.unpriced if part not in admitted))
     validate_project(project)
     given = given_parts(project, digest)
     if fit_budget:
@@ -105,7 +110,7 @@ def assess(
     @cache
     def search() -> NewHardware:
         fitted = partial(designer.fitted, given) if fit_budget else None
-        return propose_new_hardware(project, proposer, hardware, allow_unpriced=allow_unpriced, fitted=fitted)
+        return propose_new_hardware(project, proposer, hardware, fitted=fitted)
 
     designer = PartsDesigner(project, proposer, hardware, lambda: search().proposal)
     stored = designer.stored_design(given, fits_budget=fit_budget)

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import tomllib
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
-from functools import cache
 
 from wizard import __version__
-from wizard.assets import AssetKind, asset_folder
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.revisions.positions import sized_positions
 from wizard.flow.offer.accepted_warnings import accepted_warnings
@@ -23,6 +20,8 @@ from wizard.flow.offer.customer_view import (
     customer_project,
     without_seller_waivers,
 )
+from wizard.flow.offer.defaults import offer_defaults, running_defaults, standard_tax_rate, usual_country
+from wizard.flow.offer.defaults import vat_countries as vat_countries
 from wizard.flow.offer.lines import PricedLine, PricingContext, price_lines
 from wizard.flow.offer.missing_glyphs import check_glyphs
 from wizard.flow.offer.offer_number import automatic_offer_number
@@ -51,6 +50,7 @@ from wizard.flow.offer.sums import (
     total_vat,
 )
 from wizard.flow.offer.survey_remarks import check_survey_answers
+from wizard.flow.offer.tax_question import check_tax
 from wizard.flow.offer.yearly_costs import calculate_yearly_costs
 from wizard.flow.project.stored_hardware import offered_hardware
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, OfferTerms, Particulars
@@ -77,14 +77,6 @@ from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.text import Text
 
 _MISTAKEN_COUNTRY_CODES = {"UK": "GB", "EN": "GB", "EL": "GR"}
-
-
-@cache
-def offer_defaults() -> Mapping[str, object]:
-    """Return the default offer terms and VAT rates."""
-    terms = tomllib.loads((asset_folder(AssetKind.TEMPLATES) / "offer" / "terms.toml").read_text(encoding="utf-8"))
-    rates = tomllib.loads((asset_folder(AssetKind.RESOURCES) / "vat.toml").read_text(encoding="utf-8"))
-    return {**terms, "vat_percent": rates}
 
 
 def make_offer(
@@ -235,14 +227,16 @@ def _build_offer(
         *check_omitted_comparisons(assessment, skeleton.sized),
     )
     at_cost = any(priced.at_cost and priced.line.priced for priced in lines)
+    missing_prices = assessment.missing_prices if offer.indicative else None
     public_remarks = (
         *(Remark("blocker", finding.text) for finding in skeleton.sized.blockers),
         *check_vendor_and_terms(terms, lines, brand_texts),
         *check_customer_prices(offer, lines, valid),
         *check_edits_against_sizing(terms, skeleton.sized.bill, lines),
+        *check_tax(offer),
         *check_remedy_options(offer),
         *check_glyphs(offer),
-        *(Remark("note", text) for text in (conversion, describe_damaged_result(project)) if text),
+        *(Remark("note", text) for text in (conversion, describe_damaged_result(project), missing_prices) if text),
         *check_survey_answers(project, skeleton.licensable_cores, lines),
     )
     offer = replace(
@@ -275,25 +269,6 @@ def offered_total(project: Project, on: date, design: Design) -> Decimal:
     sums = sums_by_rate(build_bill_groups(lines, project.offer))
     sums = subtract_discounts(sums, calculate_discounts(sums, project.offer.discount_percent))
     return sum(sums.values(), NetSums()).total(design.price.years)
-
-
-def vat_countries() -> tuple[str, ...]:
-    """Return the countries whose standard VAT rate is known."""
-    rates = offer_defaults()["vat_percent"]
-    assert isinstance(rates, dict)
-    return tuple(rates)
-
-
-def usual_country() -> str:
-    """Return the default country, used when the project specifies none."""
-    return str(offer_defaults()["default_country"])
-
-
-def running_defaults() -> Mapping[str, object]:
-    """Return the default parameters for running costs."""
-    running = offer_defaults()["running"]
-    assert isinstance(running, dict)
-    return running
 
 
 def _select_solution(assessment: Assessment, topology: Topology | None) -> tuple[Solution, Design]:
@@ -410,12 +385,10 @@ def _country_and_vat(project: Project, *, require_rate: bool = True) -> tuple[st
 
     Net sums need no rate; pass ``require_rate=False`` to accept an unknown one.
     """
-    rates = offer_defaults()["vat_percent"]
     terms = project.offer
     country = project.customer.country or usual_country()
-    assert isinstance(rates, dict)
-    if country in rates:
-        return country, Decimal(str(rates[country]))
+    if (rate := standard_tax_rate(country)) is not None:
+        return country, rate
     if require_rate and terms.vat_percent is None and not terms.reverse_charge and not has_local_tax_rates(country):
         if country in _MISTAKEN_COUNTRY_CODES:
             text = Text("customer.country: {country} is not a country code; did you mean {code}?")

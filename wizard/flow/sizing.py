@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -14,6 +14,7 @@ from wizard.engine.assess import assess
 from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.changes.additions import Addition
 from wizard.engine.choice.pin_validation import PART_PINS, pinnable_parts, server_makers
+from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.kept.requirements import catalogue_digest
 from wizard.engine.pipeline.configured_server import design_around
@@ -68,6 +69,7 @@ class Sizer:
         design_only: bool = False,
         fit_budget: bool = False,
         adding: Addition | None = None,
+        admitted: Container[str] = (),
     ) -> Assessment:
         """Assess every topology for a project; see :func:`assess` for the options.
 
@@ -92,10 +94,11 @@ class Sizer:
             allow_unpriced=allow_unpriced,
             design_only=design_only,
             fit_budget=fit_budget,
+            admitted=admitted,
         )
 
     def _size_with_addition(self, project: Project, on: date, adding: Addition) -> Assessment:
-        context = change_context(project, self.catalogue, self.rulebook, on)
+        context = self.change_context(project, on)
         for hardware in adding(project.configuration or NO_HARDWARE, context):
             # A blocked design would be searched again, and so be another one than that with the addition.
             if not evaluate(hardware, context).blockers:
@@ -124,6 +127,10 @@ class Sizer:
         """Return the design in which the main cluster has these configured servers; see :func:`design_around`."""
         proposer = proposer_for(project, self.catalogue, self.rulebook, on, partial(offered_total, project, on))
         return design_around(project, servers, topology, proposer, _hardware_for(project))
+
+    def change_context(self, project: Project, on: date) -> Context:
+        """Return the context in which the project's hardware is changed."""
+        return change_context(project, self.catalogue, self.rulebook, on)
 
     def preview(
         self, project: Project, on: date, last: tuple[Project, Assessment]

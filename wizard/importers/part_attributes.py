@@ -51,8 +51,11 @@ _CONNECTOR_GBPS = {"SFP+": 10, "SFP28": 25, "QSFP28": 100}
 _GBPS_CONNECTOR = {1: "RJ45", 25: "SFP28", 100: "QSFP28"}
 _LENGTH = re.compile(r"(?<![\w.])(?<!\d,)(\d{1,5}(?:[.,]\d{1,2})?)[ -]?(m|meters?|metres?|cm)\b")
 _RACK_UNITS = re.compile(r"\b(\d) ?(?:u|he)\b")
-_SOCKETS = re.compile(r"\b(\d) ?x ?(?:sp\d|am\d|lga)|\b(single|dual)[- ]so(?:cket|ckel)")
+_SOCKETS = re.compile(
+    r"\b(\d) ?x ?(?:sp\d|am\d|lga)|\b(single|dual)[- ](?:so(?:cket|ckel)|sp\d|am\d|lga|cpu|processor)"
+)
 _BAYS = re.compile(r"\b(\d{1,2}) ?(?:x ?([23])[.,]5|x? ?([sl])ff)")
+_EDSFF_BAYS = re.compile(r"\b(\d{1,2}) ?x? ?(?:nvme |edsff |hot-?swap )*(e[13])\.?s\b")
 _CAGE_BAYS = re.compile(r"\b(\d{1,2})[- ]?(?:bays?|ports?|slots?)\b")
 _BUILT_TO_ORDER = re.compile(r"\bcto\b|cto\dww|configure[- ]to[- ]order")
 _INSTALLED = re.compile(
@@ -250,7 +253,7 @@ def _read_boot_mirror(text: str) -> Fields:
 
 
 def _read_switch(text: str) -> Fields:
-    """Return the largest group of ports."""
+    """Return the largest group of ports, and the first faster one."""
     groups = [
         (
             int(count or by_connector or gigabit),
@@ -262,7 +265,11 @@ def _read_switch(text: str) -> Fields:
     if not groups or re.search(r"fibre channel|\bfc\b", text):
         return {}
     ports, gbps, connector = max(groups, key=lambda group: group[0])
-    return {"ports": ports, "gbps": gbps, "connector": connector or _GBPS_CONNECTOR.get(gbps)}
+    faster = (
+        (count, speed, _GBPS_CONNECTOR.get(speed)) for count, speed, _ in groups if speed > gbps and count < ports
+    )
+    fields = {"ports": ports, "gbps": gbps, "connector": connector or _GBPS_CONNECTOR.get(gbps)}
+    return fields | {"uplinks": next(faster, None)}
 
 
 def _read_cable(text: str) -> Fields:
@@ -289,6 +296,8 @@ def _read_server(text: str) -> Fields:
 
 def _read_bays(text: str) -> Fields:
     """Return the largest group of drive bays, or only their form factor."""
+    if not _BAYS.search(text) and (edsff := _EDSFF_BAYS.search(text)):
+        return {"bays": int(edsff[1]), "form": f"{edsff[2]}.s"}
     bays = max(_BAYS.findall(text), key=lambda group: int(group[0]), default=None)
     if bays is not None:
         return {"bays": int(bays[0]), "form": "3.5in" if bays[1] == "3" or bays[2] == "l" else "2.5in"}

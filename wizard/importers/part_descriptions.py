@@ -43,7 +43,9 @@ def may_be_server_part(text: str) -> bool:
     """Return whether a description names any server part or accessory; this is much faster than describing it."""
     vocabulary = part_vocabulary()
     text = text[:MAX_LENGTH].casefold()
-    return not vocabulary.unsuitable["device"].search(text) and vocabulary.any_part.search(text) is not None
+    if vocabulary.any_part.search(text) is None:
+        return False
+    return not vocabulary.unsuitable["device"].search(text) or vocabulary.named_products.search(text) is not None
 
 
 def is_discontinued(text: str) -> bool:
@@ -102,6 +104,8 @@ def _describe(description: str, maker: str) -> PartDescription:
         return PartDescription(words=model_words(own), **fields, **_read_servers(text, maker, None))
     if kind is None:
         may_be_gpu = unsuitable == "device" or "nvidia" in text  # a catalogue's graphics cards are matched by name
+        if vocabulary.named_products.search(own):
+            return PartDescription(unsuitable=unsuitable, words=model_words(text))
         return PartDescription(unsuitable=unsuitable, words=model_words(own) if may_be_gpu else ())
     aliases = [name for name, words in vocabulary.models.items() if words.search(own)] if kind == "nic" else []
     fields = {"kind": kind, "unsuitable": unsuitable, "words": (*model_words(own), *aliases)}

@@ -27,6 +27,7 @@ class Vocabulary(NamedTuple):
     features: Words
     discontinued: Words
     other_equipment: Words
+    named_products: Words
     whole_server: Words
     server_nouns: Words
     server_filler: Words
@@ -67,6 +68,7 @@ def part_vocabulary() -> Vocabulary:
         name: [pattern for table in tables for words in data[table].values() for pattern in words]
         for name, tables in _UNIONS.items()
     }
+    unions["any_part"] += data["named_products"]
     return Vocabulary(**_compiled(data | unions))
 
 

@@ -28,9 +28,9 @@ from wizard.importers.columns.headings import (
 from wizard.importers.columns.rows import is_total_row, locate_header, repeats_header
 from wizard.importers.files import tables
 from wizard.importers.files.tables import Cell, RawTable
-from wizard.model.imported.column_mappings import PART_ID_FIELDS, PriceField, PriceMapping
 from wizard.model.imported.price_list import PriceList, PriceRow, PriceTable
 from wizard.model.parts.article import EAN_PATTERN, is_valid_ean
+from wizard.model.parts.price_mapping import PART_ID_FIELDS, PriceField, PriceMapping
 from wizard.model.values.exchange import CURRENCY_SIGNS, OTHER_DOLLARS
 from wizard.model.values.faults import FileFault
 from wizard.model.values.money import to_cents
@@ -48,6 +48,7 @@ _SAMPLE_ROWS = 200
 _CENT = Decimal("0.01")
 _DATE_FORMATS = ("%Y-%m-%d", "%d.%m.%Y", "%d.%m.%y", "%d/%m/%Y", "%Y/%m/%d", "%d-%m-%Y")
 _SLASH_DATE = re.compile(r"(\d\d?)/(\d\d?)/")
+_PART_NUMBER = re.compile(r"part ?(?:number|no\.?|#)|p/n", re.IGNORECASE)
 _MONTH_FIRST = "%m/%d/%Y"
 
 
@@ -281,6 +282,8 @@ def _propose_mapping(
         ):
             if meaning is not None:
                 columns[meaning.field] = heading
+        if "maker" in columns and "number" not in columns and _PART_NUMBER.fullmatch(columns.get("part", "").strip()):
+            columns["number"] = columns["part"]  # beside a manufacturer, it is that one's number
     return PriceMapping(
         headings=headings,
         columns=columns,
@@ -290,6 +293,7 @@ def _propose_mapping(
         aliases={**base.aliases, **overrides.aliases},
         accepted={**base.accepted, **overrides.accepted},
         confirmed=overrides.confirmed,
+        part_data=overrides.part_data,
     )
 
 

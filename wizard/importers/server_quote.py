@@ -1,4 +1,4 @@
-"""Read a vendor's quote for a configured server: the server's row, followed by its contents with or without prices."""
+"""Read a supplier's quote: each server's row, followed by its contents with or without prices, and the other items."""
 
 from __future__ import annotations
 
@@ -15,18 +15,17 @@ from wizard.importers.columns.headings import PRICE_HEADINGS, QUOTE_WORDS, match
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.part_descriptions import describe_part
 from wizard.importers.price_list import currency_from_headings, open_price_list, read_prices
-from wizard.model.imported.column_mappings import PriceField
 from wizard.model.imported.price_list import PriceRow, PriceTable
 from wizard.model.parts.article import ACCESSORIES, Accessory
 from wizard.model.parts.catalogue import MAX_CONTENT_COUNT, MAX_CONTENTS, ServerContent
 from wizard.model.parts.part_description import PartDescription
+from wizard.model.parts.price_mapping import PriceField
 from wizard.model.parts.server_quote import ServerQuote
 from wizard.model.values.faults import FileFault, InputFault
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 
 _MAX_ROWS = 2 * MAX_CONTENTS
-_MAX_NOTES = 3
 _SOCKETS = (1, 2, 4)
 _MAX_MODULE_TYPES = 2
 _PRICE_FIELDS: tuple[PriceField, ...] = ("list", "discount", "purchase", "selling", "price_unit")
@@ -45,6 +44,12 @@ class _QuoteRow(NamedTuple):
     part: PartDescription
 
 
+class _Server(NamedTuple):
+    quote: ServerQuote
+    rows: Sequence[_QuoteRow]
+    """The rows whose prices it includes."""
+
+
 class _QuoteTable(NamedTuple):
     rows: Sequence[_QuoteRow]
     totals: Sequence[Decimal]
@@ -52,59 +57,62 @@ class _QuoteTable(NamedTuple):
     notes: tuple[Text, ...] = ()
 
 
-def read_server_quote(path: Path) -> ServerQuote:
-    """Read the first configured server of a workbook or CSV file.
+class QuoteFault(FileFault):
+    """A supposed price list is a quote for configured servers."""
+
+
+def read_quote(path: Path) -> tuple[ServerQuote, ...]:
+    """Read the servers and then the other priced items of a workbook or CSV file.
 
     Raises
     ------
     FileFault
-        If the file cannot be read or has no such server.
+        If the file cannot be read, is too long or has no configured server.
     """
-    if (quote := find_server_quote(open_price_list(path))) is None:
+    table = open_price_list(path)
+    if len(table.cells) > _MAX_ROWS:
+        raise FileFault(path.name, [Text("a quote can have at most {n:row|rows}", n=_MAX_ROWS)])
+    read = _read_table(table)
+    if not (servers := list(_at_one_price(read)) or list(_added_up(read))):
         text = Text(
             "no configured server was found: this needs columns for part number, description, quantity and price, and "
             "a priced row with its processor and memory in the rows below"
         )
         raise FileFault(path.name, [text])
-    return quote
+    first, *others = (*(server.quote for server in servers), *_other_items(read, servers))
+    first = replace(first, notes=(*read.notes, *_notes_on_sum(read, servers)))
+    currency = first.currency or _currency_below_headings(table)
+    return tuple(replace(one, currency=one.currency or currency, source=table.file) for one in (first, *others))
 
 
 def refuse_server_quote(table: PriceTable) -> None:
-    """Raise a ``FileFault`` if a supposed price list is a quote, whose price would become that of an empty chassis.
+    """Raise a :class:`QuoteFault` if a supposed price list is a quote, whose price would go to an empty chassis.
 
     A quote with a price on each row is a valid price list too.
     """
-    if len(table.cells) <= _MAX_ROWS and (quote := _at_one_price(_read_table(table))) is not None:
+    if len(table.cells) <= _MAX_ROWS and (server := next(_at_one_price(_read_table(table)), None)) is not None:
         text = Text(
             "this is a quote for a configured server ({name}), not a price list. In the window, open it with "
-            "“Configured server” in the Tools menu.",
-            name=quote.name[:80],
+            "“Supplier’s quote” in the Tools menu.",
+            name=server.quote.name[:80],
         )
-        raise FileFault(table.file, [text])
+        raise QuoteFault(table.file, [text])
 
 
-def find_server_quote(table: PriceTable) -> ServerQuote | None:
-    """Return the first server that is followed by its processor and memory, at one price or with one on each row."""
-    read = _read_table(table)
-    if (quote := _at_one_price(read) or _added_up(read)) is None:
-        return None
-    currency = quote.currency or _currency_below_headings(table)
-    return replace(quote, currency=currency, source=table.file, notes=(*read.notes, *quote.notes))
-
-
-def _at_one_price(table: _QuoteTable) -> ServerQuote | None:
-    """Return the first priced row that is followed by a processor and memory without prices."""
+def _at_one_price(table: _QuoteTable) -> Iterator[_Server]:
+    """Yield each priced row that is followed by a processor and memory without prices."""
     for index, server in enumerate(table.rows):
         below = takewhile(lambda other: other.price is None, table.rows[index + 1 :]) if server.price else ()
-        contents = _contents_among(list(below))
-        if {"cpu", "memory"} <= {content.part.kind for content in contents}:
-            quote = _build_quote(server, contents, _divisor(server, contents))
-            return replace(quote, notes=tuple(_notes_on_others(table, (server,))))
-    return None
+        listed = _contents_among(list(below))
+        if {"cpu", "memory"} <= {content.part.kind for content in listed}:
+            # An item whose price cannot be read ends the server too.
+            contents = list(takewhile(lambda other: other.part.kind != "switch" and not other.row.problem, listed))
+            contents = contents if {"cpu", "memory"} <= {content.part.kind for content in contents} else listed
+            yield _Server(_build_quote(server, contents, _divisor(server, contents)), (server, *contents))
 
 
-def _added_up(table: _QuoteTable) -> ServerQuote | None:
-    """Return the first server whose rows below make up one configuration, at the sum of their prices."""
+def _added_up(table: _QuoteTable) -> Iterator[_Server]:
+    """Yield each server whose rows below make up one configuration, at the sum of their prices."""
     for index, server in enumerate(table.rows):
         if not (server.quantity and server.price and _names_a_server(server)):
             continue
@@ -116,9 +124,7 @@ def _added_up(table: _QuoteTable) -> ServerQuote | None:
         if options and _is_one_configuration(server, contents, divisor, has_total=bool(table.totals)):
             # Some configurators state the sum of the options in the server's row.
             price = to_cents(options if server.price == to_cents(options) else options + server.price)
-            notes = (*_notes_on_others(table, (server, *contents)), *_notes_on_sum(table, price * server.quantity))
-            return replace(_build_quote(server, contents, divisor), unit_net=price, notes=notes)
-    return None
+            yield _Server(replace(_build_quote(server, contents, divisor), unit_net=price), (server, *contents))
 
 
 def _is_server(row: _QuoteRow) -> bool:
@@ -236,6 +242,7 @@ def _build_quote(server: _QuoteRow, contents: Sequence[_QuoteRow], divisor: int)
     """Return a quote with counts per server."""
     row = server.row
     warranties = (_WARRANTY.search(other.row.text) for other in (server, *contents))
+    services = (" ".join(other.row.text.split()) for other in contents if other.part.accessory == "warranty")
     return ServerQuote(
         name=" ".join(_WARRANTY.sub("", row.text).rpartition(" : ")[2].split()).strip(" -–,") or row.part,
         number=row.part[:100],
@@ -247,30 +254,31 @@ def _build_quote(server: _QuoteRow, contents: Sequence[_QuoteRow], divisor: int)
         unit_net=server.price and to_cents(server.price),
         currency=row.currency,
         valid_until=row.valid_until,
-        warranty=next((match[1].strip() for match in warranties if match), ""),
+        warranty=next((match[1].strip() for match in warranties if match), "") or next(services, ""),
     )
 
 
-def _notes_on_others(table: _QuoteTable, included: Sequence[_QuoteRow]) -> Iterator[Text]:
-    """Name the rows with a price, readable or not, that is no part of the server's."""
-    numbers = {row.row.number for row in included}
-    others = [
-        row
-        for row, quantity, price, _ in table.rows
-        if row.number not in numbers and (price or row.problem) and (quantity or (row.part and row.text))
-    ]
-    if others:
-        yield Text(
-            "Not included in the server’s price: {n:row|rows} ({names}). Add what you need as items in the bill of "
-            "materials.",
-            n=len(others),
-            names="; ".join((row.text or row.part)[:60] for row in others[:_MAX_NOTES]),
-        )
+def _other_items(table: _QuoteTable, servers: Sequence[_Server]) -> Iterator[ServerQuote]:
+    """Yield the rows with a price, readable or not, that is no part of a server's."""
+    numbers = {row.row.number for server in servers for row in server.rows}
+    for row, quantity, price, part in table.rows:
+        is_priced = price or row.problem or part.kind == "switch"
+        if row.number not in numbers and is_priced and (quantity or (row.part and row.text)):
+            yield ServerQuote(
+                name=" ".join(row.text.split()) or row.part,
+                number=row.part[:100],
+                count=quantity or 1,
+                unit_net=price and to_cents(price),
+                currency=row.currency,
+                valid_until=row.valid_until,
+            )
 
 
-def _notes_on_sum(table: _QuoteTable, of_servers: Decimal) -> Iterator[Text]:
+def _notes_on_sum(table: _QuoteTable, servers: Sequence[_Server]) -> Iterator[Text]:
     of_rows = to_cents(sum(((row.price or 0) * (row.quantity or 0) for row in table.rows), Decimal(0)))
-    if table.totals and {of_rows, of_servers}.isdisjoint(table.totals):
+    blocks = (*(server.quote for server in servers), *_other_items(table, servers))
+    amounts = [(block.unit_net or 0) * block.count for block in blocks]
+    if table.totals and {of_rows, sum(amounts), sum(amounts[: len(servers)])}.isdisjoint(table.totals):
         text = Text("The rows add up to {sum:number}, but the quote states a total of {total:number}. Check the price.")
         yield text.filled(sum=of_rows, total=min(table.totals, key=lambda total: abs(total - of_rows)))
 

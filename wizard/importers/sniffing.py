@@ -23,7 +23,7 @@ from wizard.importers.inventory import preview
 from wizard.importers.inventory.format_declaration import FormatMatch
 from wizard.importers.price_list import count_price_fields
 from wizard.importers.tender.columns import split_header
-from wizard.model.imported.column_mappings import PART_ID_FIELDS, PriceField
+from wizard.model.parts.price_mapping import PART_ID_FIELDS, PriceField
 from wizard.model.values.faults import FileFault
 
 DroppedFileKind = Literal["inventory", "prices", "requirements", "project", "offer", "unreadable"]

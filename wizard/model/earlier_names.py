@@ -141,6 +141,8 @@ CLASSES = {
     "handover.Leg": "delivery.handover.SubnetInterface",
     "handover.Plan": "delivery.handover.HandoverPlan",
     "layout.Lost": "results.layout.FailedDevices",
+    "mappings.PriceMapping": "parts.price_mapping.PriceMapping",
+    "price_list.PriceMapping": "parts.price_mapping.PriceMapping",
     "project.Count": "inputs.workload.Count",
     "project.GuestGroup": "inputs.workload.GuestGroup",
     "project.Measured": "inputs.workload.Measured",

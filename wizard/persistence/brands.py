@@ -18,7 +18,7 @@ from wizard.model.inputs.brand import (
     BrandTextKind,
     CommercialTermKind,
 )
-from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, Particulars, VendorContact
+from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, NumberPrefix, Particulars, VendorContact
 from wizard.model.values.country import PaperSize
 from wizard.model.values.faults import FileFault, sanitise_line
 from wizard.model.values.text import Text
@@ -61,6 +61,7 @@ class _BrandConfig(_FrozenModel):
     tax_number: _LongText = ""
     tax_name: Annotated[str, Field(max_length=40)] = ""
     paper_size: PaperSize | None = None
+    number_prefix: NumberPrefix = ""
     contact: VendorContact = VendorContact()
     conditions: dict[str, dict[CommercialTermKind, _LongText]] = Field(default_factory=dict)
 
@@ -113,6 +114,7 @@ def _company_details(config: _BrandConfig) -> Brand:
         tax_number=config.tax_number,
         tax_name=config.tax_name,
         paper_size=config.paper_size,
+        number_prefix=config.number_prefix,
         contact=config.contact,
         conditions={
             (code, name): text for code, conditions in config.conditions.items() for name, text in conditions.items()
@@ -255,7 +257,9 @@ def _plan_files(brand: Brand, folder: Path) -> tuple[dict[str, str], dict[Path, 
 
 def _render_toml(brand: Brand, names: dict[str, str]) -> str:
     lines = [f"name = {_toml_string(brand.name)}"]
-    lines += _toml_entries({"address": brand.address, "tax_number": brand.tax_number})
+    lines += _toml_entries(
+        {"address": brand.address, "tax_number": brand.tax_number, "number_prefix": brand.number_prefix}
+    )
     lines += _toml_entries({"tax_name": brand.tax_name, "paper_size": brand.paper_size or ""})
     colours = {key: getattr(brand, key) for key in ("accent", "ink", "quiet")}
     lines += [f"{key} = {_toml_string(colour)}" for key, colour in colours.items() if colour is not None]

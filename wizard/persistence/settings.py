@@ -11,8 +11,9 @@ from typing import Annotated, Any, Final, Literal
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError
 
-from wizard.model.imported.column_mappings import MachineMapping, PriceMapping, RequirementMapping
+from wizard.model.imported.column_mappings import MachineMapping, RequirementMapping
 from wizard.model.inputs.offer_terms import DAY_RATE_PATTERN
+from wizard.model.parts.price_mapping import MAX_SAVED_MAPPINGS, PriceMapping
 from wizard.model.values.faults import FileFault
 from wizard.persistence.files import read_json, write_file
 from wizard.persistence.home import FOLDER_VARIABLE as FOLDER_VARIABLE
@@ -20,8 +21,6 @@ from wizard.persistence.home import RECENT_FILES, create_private_folder
 from wizard.persistence.home import missing_catalogue_path as missing_catalogue_path
 from wizard.persistence.home import settings_path as settings_path
 from wizard.persistence.languages import LANGUAGES
-
-MAX_SAVED_MAPPINGS = 50
 
 _SETTINGS_LOCK: Final = Lock()
 
@@ -45,6 +44,8 @@ class Settings(BaseModel):
     """The folder whose projects the start page lists."""
     export_folder: str = ""
     """The folder of the last export, in which the next one's folder dialog starts."""
+    costs: str = ""
+    """``hidden`` if the Offer step hides costs and margins."""
     language: Annotated[str, AfterValidator(_validate_language)] | None = None
     """If unset, the operating system's language is used."""
     theme: Theme = "system"

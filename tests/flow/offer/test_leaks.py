@@ -25,7 +25,7 @@ from tests.support.flow.secrets import (
     send,
     sizer_with_secrets,
 )
-from tests.support.prices.configured_servers import recognise
+from tests.support.prices.configured_servers import recognise, with_quoted_nodes
 from tests.support.prices.distributor_list import SERVER_PARTS, write_distributor_list
 from tests.support.prices.server_quotes import quote
 from wizard import cli
@@ -36,7 +36,6 @@ from wizard.flow.offer import positions
 from wizard.flow.offer.customer_view import requirements_only
 from wizard.flow.offers import make_offer
 from wizard.flow.ordering import FILE_KINDS, REQUEST_KINDS, Order
-from wizard.flow.prices.configured_server import with_configured_server
 from wizard.flow.prices.edits import apply_markup, confirm_subscription_prices
 from wizard.flow.prices.lists import import_price_list, with_prices
 from wizard.flow.project.pseudonyms import pseudonymise_project
@@ -257,7 +256,7 @@ def test_cost_of_a_configured_server_stays_with_the_vendor(tmp_path, state):
     sizer = sizer_with_secrets()
     server = recognise(quote(unit_net=PURCHASE, markup_percent=MARKUP, source="GeheimList.xlsx"), sizer.catalogue)
     project = positions.change_terms(read_project(Path("templates/examples/small-company-ha.json")), vendor="Haus & Co")
-    project = with_configured_server(project, server, sizer, DAY)
+    project = with_quoted_nodes(project, server, sizer, DAY)
     if state == "sent":
         project, _ = send(project, sizer, tmp_path / "sent", ("csv",))
     elif state == "without markup":

@@ -1,5 +1,6 @@
-"""A binding offer is designed only from parts with the vendor's own valid prices."""
+"""Every type of offer is designed from the vendor's own parts, and from examples only where those do not suffice."""
 
+import re
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache
@@ -17,11 +18,9 @@ from wizard.flow.offer.positions import change_position, change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.edits import confirm_subscription_prices
 from wizard.flow.prices.lists import with_prices
-from wizard.flow.prices.readiness import check_readiness
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import with_answer, with_answers
-from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS
 from wizard.model.parts.catalogue import Price
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
@@ -60,13 +59,12 @@ def cheapest_server():
     return parts_of(QUOTE, sizer_without())[0]
 
 
-@pytest.mark.parametrize("mode", ["binding", "tender"])
-def test_a_part_with_an_example_price_is_used_only_in_a_budgetary_quote(mode):
+@pytest.mark.parametrize("mode", ["indication", "binding", "tender"])
+def test_own_parts_come_first_in_every_type_of_offer(mode):
     sizer = sizer_without(cheapest_server())
-    assert cheapest_server() in parts_of(QUOTE, sizer)
     assessment = sizer.size(change_terms(QUOTE, mode=mode), DAY)
     lines = [line for topology in assessment.topologies if topology.design for line in topology.design.bill]
-    assert {line.group for line in lines if line.price_indicative} == {"subscriptions"}
+    assert {line.group for line in lines if line.price_indicative and not line.is_estimate} == {"subscriptions"}
 
 
 def test_an_expired_price_is_avoided_only_if_its_class_has_a_newer_one():
@@ -93,17 +91,16 @@ def test_the_bundled_catalogue_gives_the_same_design_in_every_mode():
         (("memory", "boot_devices"), r"\d+ GB DDR5 .DIMM module;.*M\.2"),
     ],
 )
-def test_missing_kinds_are_named_instead_of_a_design(kinds, names):
+def test_missing_kinds_are_named_beside_a_design_with_example_parts(kinds, names):
     sizer = sizer_without(*kinds, "tape_drives", "arrays")
     assessment = sizer.size(BINDING, DAY)
-    assert (assessment.chosen, assessment.unpriced_kinds) == (None, kinds)
-    with pytest.raises(InputFault, match=f"equivalent parts: {names}"):
-        make_offer(BINDING, assessment, on=DAY)
-    lacking = check_readiness(BINDING, sizer, DAY, EMPTY_PARTICULARS).parts_lacking("price")
+    assert assessment.unpriced_kinds == kinds
+    assert re.search(f"equivalent parts: {names}", str(assessment.missing_prices))
+    offer = make_offer(BINDING, assessment, on=DAY)
+    lacking = {line.part for line in offer.lines if offer.has_example_price(line)}
     groups = {name for name, parts in BUNDLED.groups.items() if any(part.id in lacking for part in parts)}
     assert groups == {*kinds, "subscriptions"}
-    draft = sizer.size(BINDING, DAY, allow_unpriced=True).chosen
-    assert all(line.unit_net == BUNDLED.parts[line.part].price.net for line in draft.bill)
+    assert not offer.sendable
 
 
 def test_a_bid_with_missing_prices_is_drafted_but_cannot_be_sent():
@@ -126,7 +123,8 @@ def test_hard_disks_alone_are_not_enough_for_fast_storage():
 def test_the_backup_server_is_not_dropped_for_lack_of_a_price():
     sizer = sizer_without(*(part.id for part in BUNDLED.platforms if "backup" in part.roles))
     assessment = sizer.size(BINDING, DAY)
-    assert (assessment.chosen, assessment.unpriced_kinds) == (None, ("platforms",))
+    assert assessment.chosen.backup is not None
+    assert assessment.unpriced_kinds == ("platforms",)
 
 
 def sizer_pricing_only(design):
@@ -142,14 +140,13 @@ def test_pricing_exactly_the_items_of_a_quote_keeps_its_hardware(layout, seed):
     binding = sizer_pricing_only(quoted).size(change_terms(project, mode="binding"), DAY).chosen
     assert quoted.backup is not None
     parts = [(line.part, line.quantity) for line in quoted.bill if not line.is_estimate]
-    assert [(line.part, line.quantity) for line in binding.bill] == parts
+    assert [(line.part, line.quantity) for line in binding.bill if not line.is_estimate] == parts
     assert not binding.blockers
 
 
 def test_removable_disks_without_a_price_are_named():
     sizer = sizer_without(*(part.id for part in BUNDLED.drives if part.kind == "hdd"))
     assessment = sizer.size(with_answer(BINDING, "backup.removable", True), DAY)
-    assert assessment.chosen is None
     assert any("HDD" in name or "hard disk" in name for name in assessment.unpriced_parts["drives"])
 
 
@@ -178,7 +175,7 @@ def test_a_request_that_the_catalogue_cannot_build_blocks_sending(changes, is_re
 def test_a_pinned_part_and_a_price_entered_in_the_offer_are_kept():
     sizer = sizer_without(cheapest_server())
     assert cheapest_server() in parts_of(with_answer(BINDING, "preferences.platform", cheapest_server()), sizer)
-    line = make_offer(QUOTE, sizer.size(QUOTE, DAY), on=DAY).lines[0]
+    line = make_offer(QUOTE, sizer_without().size(QUOTE, DAY), on=DAY).lines[0]
     assert cheapest_server() in parts_of(change_position(BINDING, line, unit_net=Decimal(1999)), sizer)
 
 
@@ -197,7 +194,7 @@ def test_the_remedies_of_a_budgetary_quote_may_use_example_prices():
         solution = sizer.size(QUOTE, DAY).recommended
         return [(trial.remedy.key, trial.remedy.once_net) for trial in find_remedies(QUOTE, solution, sizer.size, DAY)]
 
-    assert remedies(sizer_without(cheapest_server(), "tape_drives")) == remedies(sizer_without()) != []
+    assert remedies(sizer_without("tape_drives")) == remedies(sizer_without()) != []
 
 
 def test_one_confirmation_covers_all_subscriptions_and_renews_expired_prices():

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.days import DAY
-from tests.support.prices.configured_servers import SIZER, configured, offer_of, recognise
+from tests.support.prices.configured_servers import SIZER, configured, offer_of, recognise, with_quoted_nodes
 from tests.support.prices.server_quotes import CONTENTS, NAME, PRICE, quote
 from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.proofs.collect import collect_proofs
@@ -18,12 +18,8 @@ from wizard.flow.configurator.hardware_edits import change_quantity
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.offer.positions import change_terms
-from wizard.flow.prices.configured_server import (
-    draft_content,
-    node_group,
-    stored_server,
-    with_configured_server,
-)
+from wizard.flow.prices.configured_server import draft_content, node_group
+from wizard.flow.prices.supplier_quote import stored_blocks
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Platform
 from wizard.model.parts.node_group import with_added
@@ -100,7 +96,7 @@ def link_speeds(cards, topology, **existing):
     server = recognise(quote(count=3, contents=contents), SIZER.catalogue)
     base = read_project(Path("templates/examples/small-company-ha.json"))
     base = Project.model_validate(base.model_dump(mode="json", exclude_unset=True) | {"existing": existing})
-    project = with_configured_server(base, server, SIZER, DAY, topology)
+    project = with_quoted_nodes(base, server, SIZER, DAY, topology)
     return {link.network: link.gbps for link in project.configuration.clusters[0].groups[-1].connections}
 
 
@@ -154,10 +150,10 @@ def test_stored_and_sent_project_keeps_the_server():
 
 
 def test_stored_server_can_be_used_again_and_replaced():
-    stored = stored_server(project())
-    assert with_configured_server(project(), stored, SIZER, DAY) == project()
+    stored = stored_blocks(project())[0].server
+    assert with_quoted_nodes(project(), stored, SIZER, DAY) == project()
     other = replace(stored, quote=replace(stored.quote, name="Other", is_selling_price=True))
-    (edit,) = with_configured_server(project(), other, SIZER, DAY).offer.edits
+    (edit,) = with_quoted_nodes(project(), other, SIZER, DAY).offer.edits
     assert (edit.key, edit.unit_net, edit.purchase_net) == ("nodes/quoted-other", PRICE, None)
 
 
@@ -168,7 +164,6 @@ def test_stored_server_can_be_used_again_and_replaced():
         ({"unit_net": None}, "Enter the price"),
         ({"count": 0}, "number of servers"),
         ({"contents": CONTENTS[1:]}, "processor and memory"),
-        ({"name": "Example X1"}, "Technical data is missing for: Example X1"),
         ({"topology": Topology.HCI_CEPH}, "not possible with 2 servers"),
     ],
 )
@@ -177,7 +172,7 @@ def test_incomplete_input_is_refused(changes, message):
         configured(**changes)
 
 
-def test_unknown_server_asks_only_for_its_slots():
+def test_unknown_server_asks_for_no_slots_or_lanes():
     contents = (
         (1, '2.5" Chassis with up to 10 SAS/SATA Drives, 1U'),
         (1, "AMD EPYC 9254 2.90GHz, 24C/48T, 128M Cache (200W) DDR5-4800"),
@@ -188,9 +183,8 @@ def test_unknown_server_asks_only_for_its_slots():
         (4, "3.84TB SSD SATA Read Intensive 6Gbps 2.5in Hot-plug"),
     )
     server = recognise(quote(name="PowerEdge R6625", contents=contents), SIZER.catalogue)
-    assert set(server.chassis.missing) <= {"dimm_slots", "pcie_slots", "ocp_slots"}
-    chassis = server.chassis.with_values({"dimm_slots": 24, "pcie_slots": 3, "ocp_slots": 1})
-    group = node_group(replace(server, chassis=chassis))
+    assert server.chassis.errors() == {}
+    group = node_group(server)
     assert (group.cpus.count, group.cores, group.memory_bytes) == (2, 48, 256 * GIB)
     assert (group.boot.count, group.pools[0].drive_count, group.controller) == (2, 4, None)
 
@@ -207,7 +201,7 @@ def test_bid_judges_drives_by_their_type_and_not_by_their_name():
     server = recognise(quote(), SIZER.catalogue)
     text = CONTENTS[2][1]
     server = replace(server, parts={**server.parts, text: server.parts[text].with_values({"kind": "sata-ssd"})})
-    offer = offer_of(with_configured_server(project(), server, SIZER, DAY))
+    offer = offer_of(with_quoted_nodes(project(), server, SIZER, DAY))
     assert not any("nvme" in proof.kinds for proof in collect_proofs(offer))
 
 

@@ -18,11 +18,9 @@ from wizard.flow.offers import make_offer
 from wizard.flow.prices.currencies import with_rate
 from wizard.flow.prices.edits import confirm_subscription_prices, edit_part
 from wizard.flow.prices.lists import import_price_list
-from wizard.flow.prices.readiness import check_readiness
 from wizard.flow.sizing import Sizer
-from wizard.model.imported.column_mappings import PriceMapping
 from wizard.model.inputs.answers import with_answer
-from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.exchange import MissingRateFault
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
@@ -111,9 +109,9 @@ def test_a_rate_that_cannot_be_right_is_refused(code, rate):
 def test_exactly_the_missing_rate_is_asked_for_and_then_shown():
     with pytest.raises(MissingRateFault, match=r"1 EUR = … USD\) is needed for the Proxmox subscriptions\."):
         offer_for(BINDING, dollars())
-    readiness = check_readiness(BINDING, Sizer(dollars(), RULES), DAY, EMPTY_PARTICULARS)
-    assert readiness.missing
-    assert [rate.source for rate in readiness.missing_rates] == ["EUR"]
+    with pytest.raises(MissingRateFault) as fault:
+        Sizer(dollars(), RULES).size(BINDING, DAY)
+    assert [rate.source for rate in fault.value.rates] == ["EUR"]
     offer = offer_for(BINDING, rated(dollars()))
     for line in (line for line in offer.lines if line.part in BUNDLED.parts and line.group == "subscriptions"):
         assert line.unit_net == 2 * BUNDLED.parts[line.part].price.net

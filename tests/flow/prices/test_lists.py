@@ -14,7 +14,7 @@ from wizard.flow.prices.currencies import with_rate
 from wizard.flow.prices.lists import apply_price_list, import_price_list
 from wizard.flow.prices.report import price_report_lines, price_report_rows
 from wizard.flow.sizing import Sizer, own_sizer
-from wizard.model.imported.column_mappings import PriceMapping
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, write_catalogue
 from wizard.persistence.faults import FileFault

@@ -4,8 +4,9 @@ import json
 
 import pytest
 
+from wizard.flow.prices.described_parts import draft_part
 from wizard.flow.prices.field_labels import FIELD_LABELS
-from wizard.flow.prices.part_drafts import PART_MODELS, draft_of, draft_part
+from wizard.flow.prices.part_drafts import PART_MODELS, draft_of
 from wizard.flow.schemas import schema_text
 from wizard.model.parts.catalogue import Part
 from wizard.persistence.catalogues import bundled_catalogue

@@ -17,8 +17,8 @@ from wizard.flow.offers import make_offer
 from wizard.flow.prices.edits import copy_part, edit_part
 from wizard.flow.prices.lists import import_price_list
 from wizard.flow.sizing import Sizer
-from wizard.model.imported.column_mappings import PriceMapping
 from wizard.model.parts.article import is_valid_ean
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.projects import project_text, read_project

@@ -12,7 +12,7 @@ from wizard.flow.prices.matching import PartMatcher, contradictions
 from wizard.flow.prices.report import price_report_lines
 from wizard.importers.part_descriptions import describe_part, may_be_server_part
 from wizard.importers.price_list import open_price_list, read_prices
-from wizard.model.imported.column_mappings import PriceMapping
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue
 

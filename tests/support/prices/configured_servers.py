@@ -5,7 +5,8 @@ from pathlib import Path
 from tests.support.days import DAY
 from tests.support.prices.server_quotes import quote
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.configured_server import ConfiguredServer, draft_chassis, draft_content, with_configured_server
+from wizard.flow.prices.configured_server import ConfiguredServer, draft_chassis, draft_content
+from wizard.flow.prices.supplier_quote import QuoteBlock, with_quote
 from wizard.flow.sizing import bundled_sizer
 from wizard.persistence.projects import read_project
 
@@ -18,9 +19,13 @@ def recognise(server_quote, catalogue):
     return ConfiguredServer(server_quote, draft_chassis(server_quote, parts, catalogue), parts)
 
 
+def with_quoted_nodes(project, server, sizer, on, topology=None):
+    return with_quote(project, [QuoteBlock("nodes", server)], sizer, on, topology)
+
+
 def configured(example="small-company-ha", topology=None, **changes):
     project = read_project(Path(f"templates/examples/{example}.json"))
-    return with_configured_server(project, recognise(quote(**changes), SIZER.catalogue), SIZER, DAY, topology)
+    return with_quoted_nodes(project, recognise(quote(**changes), SIZER.catalogue), SIZER, DAY, topology)
 
 
 def offer_of(project):

@@ -10,7 +10,7 @@ from tests.support.days import DAY
 from wizard.flow.prices.edits import confirm_subscription_prices
 from wizard.flow.prices.lists import import_price_list
 from wizard.flow.sizing import Sizer
-from wizard.model.imported.column_mappings import PriceMapping
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook

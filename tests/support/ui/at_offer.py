@@ -6,7 +6,8 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.support.ui.person import Person
 from wizard.assets import AssetKind, asset_folder
-from wizard.ui.pages.offer import OfferPage
+from wizard.ui.offer.review import ReviewTab
+from wizard.ui.pages.offer import REVIEW, OfferPage
 
 EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "branch-shop.json"
 
@@ -20,3 +21,11 @@ def current_offer_page(person: Person) -> OfferPage:
 def click_tab(person: Person, key: str) -> None:
     person.click(person.found(QPushButton, f"tab-{key}"))
     person.wait()
+
+
+def open_review(person: Person) -> ReviewTab:
+    """Open Review and send, and wait for its search for a cheaper design."""
+    if person.session.offer_tab != REVIEW:
+        person.click(person.found(QPushButton, "review"))
+    person.wait()
+    return current_offer_page(person).tabs[REVIEW]

@@ -18,8 +18,8 @@ from wizard.flow.export.branding import BrandingService
 from wizard.flow.export.conflicts import SaveConflict
 from wizard.flow.export.copies import CopyChoice
 from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.offer.yearly_costs import calculate_yearly_costs
-from wizard.flow.offers import running_defaults
 from wizard.flow.ordering import Order
 from wizard.flow.prices.service import CatalogueService
 from wizard.flow.project.opening import open_project
@@ -40,7 +40,6 @@ from wizard.persistence.rulebook import bundled_rulebook
 from wizard.persistence.sent_files import restore_sent_files
 from wizard.process import run_in_process
 from wizard.ui.files.dialogs import ConflictChoice, Dialogs, UnsavedChoice
-from wizard.ui.offer.send_dialog import ExportChoice, SendSummary
 from wizard.ui.state.services import Services
 
 
@@ -67,7 +66,7 @@ class InMemoryPreferences:
         self.chosen[name] = value
 
 
-def size(project: Project, on: date, *, design_only: bool = False) -> Assessment:
+def size(project: Project, on: date, *, design_only: bool = False, admitted: Any = ()) -> Assessment:
     """Mimic the engine: reject a project without guests, and take the demand from the project."""
     if not project.workload.groups:
         raise InputFault(Text("workload.groups: no guests"))
@@ -218,8 +217,6 @@ class Answers(Dialogs):
     phrase: str | None = None
     figures: list[str] = field(default_factory=list)
     agrees: bool = True
-    names: dict[str, str] = field(default_factory=dict)
-    export_summary: SendSummary | None = None
     confirmed: list[tuple[str, tuple[str, ...]]] = field(default_factory=list)
     unreadable: tuple[str, ...] = ()
     told: tuple[str, ...] = ()
@@ -251,17 +248,6 @@ class Answers(Dialogs):
     def confirm(self, parent: Any, title: str, lines: Sequence[str], action: str) -> bool:
         self.confirmed.append((title, tuple(lines)))
         return self.agrees
-
-    def ask_export(self, parent: Any, summary: SendSummary) -> ExportChoice | None:
-        """Save a draft, or send if that was the intention and nothing blocks it."""
-        self.export_summary = summary
-        names = {path: name for path, name in self.names.items() if path in summary.missing_names}
-        if not summary.is_send_intended:
-            folder = self.ask_folder(parent, "", summary.browse_from)
-            return folder and ExportChoice(folder, False, names)
-        folder = self.directory or summary.folder
-        is_possible = not summary.blockers and ("offer.vendor" in names or "offer.vendor" not in summary.missing_names)
-        return ExportChoice(folder, True, names) if folder and self.agrees and is_possible else None
 
     def show_about(self, parent: Any, lines: Sequence[str]) -> None:
         self.told = tuple(lines)

@@ -8,10 +8,10 @@ from typing import Any
 
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QLabel, QLineEdit, QTableView
+from PySide6.QtWidgets import QLabel, QLineEdit, QPushButton, QTableView
 
 from tests.support.days import DAY
-from tests.support.ui.at_offer import click_tab, current_offer_page
+from tests.support.ui.at_offer import click_tab
 from tests.support.ui.person import Person
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.quoting import file_content
@@ -21,11 +21,10 @@ from wizard.model.sales.offer import OfferView
 from wizard.persistence.languages import language
 
 
-def switch_to_internal_view(person: Person) -> None:
-    combo = current_offer_page(person).view_selector
-    combo.setFocus()
-    QTest.keyClick(combo, Qt.Key.Key_Down)
-    person.wait()
+def open_totals(person: Person) -> None:
+    click_tab(person, "items")
+    if not (button := person.found(QPushButton, "offer-totals")).isChecked():
+        person.click(button)
 
 
 def label_text(person: Person, name: str) -> str:
@@ -57,7 +56,7 @@ def edit_cell(person: Person, view: QTableView, row: int, column: int, text: str
 
 def assert_totals_match_json(person: Person) -> dict[str, Any]:
     """Assert that the totals below the bill match the JSON export to the cent, and return the JSON."""
-    click_tab(person, "bill")
+    open_totals(person)
     document = offer_json(person.session.project)
     for key, name in (("0", "once_net"), ("1", "per_year_net"), ("2", "total_net"), ("4", "total_gross")):
         assert parse_amount(label_text(person, f"offer-total-{key}")) == Decimal(document[name]), name

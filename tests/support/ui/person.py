@@ -155,6 +155,9 @@ class Person:
         """Wait until sizing has finished and no file is being read or written."""
         assert wait_while(lambda: self.session.busy or self.window.files.busy)
         self.rest()
+        if self.session.gap_worker.busy:  # Sending waits for it.
+            assert wait_while(lambda: self.session.gap_worker.busy)
+            self.wait()
 
     def open_tool(self, kind: type[_Tool], keys: str) -> _Tool:
         """Open a tool by its shortcut and wait until it has loaded."""
@@ -195,7 +198,7 @@ class Person:
     def open_customer(self) -> None:
         """Go to the customer's details in the Offer step."""
         self.go(StepId.OFFER)
-        self.click(self.found(QAbstractButton, "tab-customer"))
+        self.click(self.found(QAbstractButton, "tab-terms"))
 
     def field(self, path: str) -> FormField:
         """Return the form field for a project path; for the customer's details, first go to where they are."""

@@ -34,7 +34,8 @@ from wizard.ui.theme import Theme, ThemeMode, load_fonts
 
 def _is_busy(window: MainWindow) -> bool:
     offer = window.view.pages.get(StepId.OFFER)
-    preview = isinstance(offer, OfferPage) and offer.isVisible() and offer.preview.busy
+    review = offer.tabs.get("review") if isinstance(offer, OfferPage) else None
+    preview = review is not None and review.isVisible() and review.preview.busy
     pricing = any(pricer.busy for pricer in window.findChildren(BackgroundPricer))
     session = window.session
     return (

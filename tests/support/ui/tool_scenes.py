@@ -9,6 +9,7 @@ from typing import cast
 
 from PySide6.QtWidgets import QApplication, QScrollArea
 
+from tests.support.prices.partner_files import write_whole_quote
 from tests.support.ui.waiting import wait_while
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.prices.tool import PricesTool
@@ -26,6 +27,7 @@ epyc-4245p;CPU;"1.234,50";20;;EUR;31.12.2026
 boot-m2-480gb;M.2;"99,90 XYZ";;;;31.12.2026
 ssd-sata-ri-0.96tb;SSD;abc;;;EUR;31.12.2026
 raid-9560-8i;RAID;"620,00";;;EUR;01.01.2026
+EX-1;Barebone X1 1U, single SP5, 12x DDR5, 10x 2.5in NVMe;"2.900,00";;;EUR;31.12.2026
 """
 
 
@@ -48,6 +50,7 @@ def wait_for_tool(tool: ToolDialog) -> None:
 def show_tool_states(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
     """Yield each tool in each state, then close it without a prompt."""
     yield from _prices_states(window)
+    yield from _quote_states(window)
     yield from _branding_states(window)
     yield from _tender_states(window)
 
@@ -75,14 +78,22 @@ def _prices_states(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
         tool.price_list.verticalScrollBar().setValue(tool.price_list.verticalScrollBar().maximum())
         wait_for_tool(tool)
         yield "price-list-report", tool
-        tool.show_page(2)
-        wait_for_tool(tool)
-        yield "order-details", tool
-        tool.show_page(1)
-        wait_for_tool(tool)
         tool.price_list.form.columns.assign_column(tool.price_list.form.mapping.columns["part"], "")
         wait_for_tool(tool)
         yield "price-list-unnamed", tool
+    tool.done(0)
+    QApplication.processEvents()
+
+
+def _quote_states(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
+    with tempfile.TemporaryDirectory() as folder:
+        window.tools.open_quote(write_whole_quote(Path(folder) / "quote.csv"))
+        tool = window.tools.current
+        wait_for_tool(tool)
+    yield "quote", tool
+    tool.rows[0].details.setChecked(True)
+    wait_for_tool(tool)
+    yield "quote-details", tool
     tool.done(0)
     QApplication.processEvents()
 

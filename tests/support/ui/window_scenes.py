@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 from unittest.mock import patch
 
 from PySide6.QtCore import QLockFile
-from PySide6.QtWidgets import QApplication, QMessageBox, QWidget
+from PySide6.QtWidgets import QApplication, QMessageBox, QPushButton, QWidget
 
 from tests.support.documents import sample
 from tests.support.ui.person import has_pending_steps
@@ -27,8 +26,7 @@ from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.list_dialog import ImportReviewDialog
 from wizard.ui.guided.refinements import RefinementSection
 from wizard.ui.help.bug_report import BugReportDialog
-from wizard.ui.offer.send_dialog import SendDialog, SendSummary
-from wizard.ui.pages.offer import OfferPage
+from wizard.ui.pages.offer import OFFER_TABS, REVIEW, OfferPage
 from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.state.services import error_lines
@@ -65,17 +63,22 @@ def show_step_views(window: MainWindow) -> Iterator[str]:
         for section in sections:
             section.button.setChecked(False)
         return
-    for view in ("customer", "internal"):
-        window.session.view = view
-        page.refresh()
-        for key in [key for key, button in page.tab_buttons.items() if not button.isHidden()]:
+    for shows_costs in (False, True):
+        window.session.set_shows_costs(shows_costs)
+        for key in (*OFFER_TABS, REVIEW):
             page.show_tab(key)
+            page.scheduler.run_remaining()
             for section in page.findChildren(CollapsibleSection):
                 if section.isVisible():
                     section.button.setChecked(True)
-            yield f"{key} {view}"
-    window.session.view = "customer"
-    page.show_tab("bill")
+            yield f"{key} {'internal' if shows_costs else 'customer'}"
+    page.show_tab("items")
+    page.scheduler.run_remaining()
+    for name in ("position-details", "offer-totals"):
+        if (button := page.findChild(QPushButton, name)).isVisible():
+            button.setChecked(True)
+            yield name
+            button.setChecked(False)
 
 
 def _configurator_views(window: MainWindow, page: RecommendationPage) -> Iterator[str]:
@@ -195,23 +198,6 @@ def _fault_lines() -> tuple[str, ...]:
     raise AssertionError
 
 
-def _export_dialogs(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
-    """Show the choice between a draft and sending: ready, with missing names, and blocked."""
-    warning = tr("The offer’s content, number and date are then final. This cannot be undone.")
-    actions = tr("Save as draft"), tr("Send as revision {label}", label="A")
-    ready = SendSummary(tr("Export the offer"), [], [], {}, *actions, Path("/offers/2026"), lambda _: [warning])
-    names = {"customer.name": tr("Customer"), "offer.vendor": tr("Your company")}
-    for name, summary in (
-        ("export", ready),
-        ("export-names", replace(ready, folder=None, missing_names=names)),
-        ("export-blocked", replace(ready, blockers=[tr("No topology meets every requirement.")])),
-    ):
-        box = SendDialog(summary, lambda _: None, window)
-        box.show()
-        yield f"box-{name}", box
-        box.close()
-
-
 def _message_boxes(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     """Show the message boxes without waiting for an answer."""
     dialogs = Dialogs()
@@ -229,7 +215,6 @@ def _message_boxes(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     for name, box in zip(("unsaved", "faults"), opened, strict=True):
         yield f"box-{name}", box
         box.close()
-    yield from _export_dialogs(window)
     report = BugReportDialog(_TRACEBACK, window)
     report.show()
     yield "box-report", report

@@ -3,27 +3,15 @@
 from __future__ import annotations
 
 import pytest
-from PySide6.QtCore import Qt
-from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMessageBox, QPushButton
 
 from tests.support.ui.at_configurator import configurator
-from tests.support.ui.offer_page import bill_editor, cell_text, edit_cell, total_text
+from tests.support.ui.offer_page import cell_text, choose_action, edit_cell, items_tab, total_text
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
 
 pytestmark = pytest.mark.slow
 SERVERS, PROCESSORS, MEMORY = range(3)
-
-
-def choose_action(person: Person, row: int, text: str) -> None:
-    editor = bill_editor(person)
-    editor.view.setCurrentIndex(editor.model.index(row, 0))
-    menu = editor.hardware_menu
-    menu.popup(editor.hardware_button.pos())
-    action = next(action for action in menu.actions() if action.text().startswith(text))
-    QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(action).center())
-    person.wait()
 
 
 def memory_bytes(person: Person) -> int:
@@ -34,7 +22,7 @@ def test_quantity_fixes_the_hardware_in_one_undo_step_until_it_is_sized_again(pe
     original = person.session.project
     total = total_text(person)
     memory = memory_bytes(person)
-    notice = bill_editor(person).fixed_notice
+    notice = items_tab(person).fixed_notice
     assert not notice.isVisible()
     edit_cell(person, MEMORY, "quantity", str(2 * int(cell_text(person, MEMORY, "quantity"))))
     assert (memory_bytes(person), notice.isVisible()) == (2 * memory, True)

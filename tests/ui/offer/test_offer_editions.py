@@ -3,18 +3,18 @@
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from tests.support.ui.at_offer import click_tab
+from tests.support.ui.at_offer import open_review
 from tests.support.ui.person import Person
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
 from wizard.flow.ordering import DEFAULT_ORDER
-from wizard.ui.offer.files import FilesTab
+from wizard.ui.offer.files import FilesCard
 
 
 @pytest.mark.slow
 def test_chapters_are_saved_per_document_and_a_bid_has_none_of_them(person: Person) -> None:
-    click_tab(person, "files")
-    files = person.window.findChild(FilesTab)
+    open_review(person)
+    files = person.window.findChild(FilesCard)
     assert files is not None
     person.click(person.found(QPushButton, "files-chapters"))
     files.chapter_checkboxes["cabling"].setFocus()
@@ -36,8 +36,8 @@ def test_chapters_are_saved_per_document_and_a_bid_has_none_of_them(person: Pers
 
 @pytest.mark.slow
 def test_the_bill_without_prices_offers_only_its_formats(person: Person) -> None:
-    click_tab(person, "files")
-    files = person.window.findChild(FilesTab)
+    open_review(person)
+    files = person.window.findChild(FilesCard)
     assert not files.no_prices_checkbox.isVisible()
     files.kind_checkboxes["json"].click()
     files.edition_combo.setFocus()

@@ -1,12 +1,11 @@
 """The offer page for an extension of existing servers."""
 
 import pytest
-from PySide6.QtWidgets import QTableView
 
 from tests.support.flow.extensions import CASES, SERVER, extension_project
 from tests.support.ui.at_offer import click_tab, current_offer_page
-from tests.support.ui.offer_page import show_offer_page
-from tests.support.ui.offer_totals import assert_totals_match_json, edit_cell, switch_to_internal_view
+from tests.support.ui.offer_page import edit_cell, show_offer_page
+from tests.support.ui.offer_totals import assert_totals_match_json, open_totals
 from tests.support.ui.person import Person
 
 pytestmark = pytest.mark.slow
@@ -14,8 +13,9 @@ pytestmark = pytest.mark.slow
 
 def test_a_price_on_request_and_retained_support_costs_are_entered(person: Person) -> None:
     show_offer_page(person, extension_project(servers=[SERVER | {"memory_type": "DDR2"}], way="parts"))
+    open_totals(person)
     assert "1 item priced on request" in person.words()
-    edit_cell(person, current_offer_page(person).tabs["bill"].findChildren(QTableView)[0], 0, 3, "100")
+    edit_cell(person, 0, "unit_net", "100")
     # 494 GiB on two surviving servers take four more modules in each of the three.
     assert assert_totals_match_json(person)["total_net"] == "1200.00"
     assert "on request" not in person.words(current_offer_page(person))
@@ -26,7 +26,6 @@ def test_a_price_on_request_and_retained_support_costs_are_entered(person: Perso
 
 def test_a_server_check_has_every_tab(person: Person) -> None:
     show_offer_page(person, CASES["check"])
-    switch_to_internal_view(person)
     for key in current_offer_page(person).tab_buttons:
         click_tab(person, key)
         assert "nothing to order" in person.words()

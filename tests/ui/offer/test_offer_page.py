@@ -18,8 +18,18 @@ from tests.support.days import DAY
 from tests.support.documents import sample
 from tests.support.features import SIZER, project_with
 from tests.support.ui import fakes
-from tests.support.ui.at_offer import click_tab, current_offer_page
-from tests.support.ui.offer_page import COLUMN_KEYS, bill_editor, cell_text, edit_cell, total_text
+from tests.support.ui.at_offer import click_tab, current_offer_page, open_review
+from tests.support.ui.offer_page import (
+    add_item,
+    cell_text,
+    choose_action,
+    edit_cell,
+    item_cells,
+    items_tab,
+    select_item,
+    total_text,
+)
+from tests.support.ui.offer_totals import open_totals
 from tests.support.ui.person import Person
 from wizard.checkpoint import checkpoint
 from wizard.documents.formatting import Formatter
@@ -30,9 +40,8 @@ from wizard.flow.offers import make_offer
 from wizard.flow.ordering import Order
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH, Language, Text
-from wizard.ui.offer.items_model import offer_item_columns
+from wizard.ui.offer.grid_model import COLUMN_NUMBERS, GRID_COLUMNS
 from wizard.ui.offer.remarks import RemarkList
-from wizard.ui.widgets.base import ComboBox
 
 OpenWindow = Callable[..., Person]
 
@@ -51,7 +60,7 @@ def test_quantity_text_price_and_discount_are_edited_in_their_cells(person: Pers
     assert cell_text(person, 0, "quantity") == str(quantity + 1)
     assert parse_amount(total_text(person)) > before + unit_price  # the server's parts follow
     edit_cell(person, 0, "selling_discount_percent", "10 %")
-    assert cell_text(person, 0, "selling_discount_percent") == "10"
+    assert cell_text(person, 0, "selling_discount_percent") == "10\xa0%"
     edit_cell(person, 0, "text", "Server <b>& =cmd</b> 😀")
     assert cell_text(person, 0, "text").startswith("Server <b>& =cmd</b> 😀")
     # The recommendation is unchanged.
@@ -70,10 +79,11 @@ def test_quantity_text_price_and_discount_are_edited_in_their_cells(person: Pers
 
 @pytest.mark.slow
 def test_the_headline_total_and_section_subtotals_match_the_bill(person: Person) -> None:
-    before = person.found(QLabel, "offer-chief").text()
+    open_totals(person)
+    before = person.found(QLabel, "offer-total-2").text()
     assert before == total_text(person)
     edit_cell(person, 0, "selling_discount_percent", "10")
-    assert person.found(QLabel, "offer-chief").text() == total_text(person) != before
+    assert person.found(QLabel, "offer-total-2").text() == total_text(person) != before
     labels = [label for label in person.window.findChildren(QLabel) if label.objectName().startswith("offer-group-")]
     one_off_amounts = [
         parse_amount(label.text()) for label in labels if label.isVisible() and not label.text().endswith("per year")
@@ -86,12 +96,12 @@ def test_a_new_item_is_scrolled_into_view_and_focused(person: Person) -> None:
     person.window.resize(1366, 768)
     person.rest()
     assert current_offer_page(person).verticalScrollBar().value() == 0
-    person.found(QPushButton, "position-add").menu().actions()[2].trigger()
-    person.wait()
-    view = bill_editor(person).view
+    select_item(person, 0)
+    add_item(person, "installation")
+    view = items_tab(person).grid
     person.qtbot.waitUntil(lambda: not view.visibleRegion().isEmpty())
     rect = view.visualRect(view.currentIndex())
-    assert cell_text(person, view.currentIndex().row(), "text") == "Installation und Inbetriebnahme"
+    assert view.currentIndex().data() == "Installation und Inbetriebnahme"
     assert view.viewport().visibleRegion().contains(rect.center())
     assert person.focus() is view
 
@@ -99,20 +109,15 @@ def test_a_new_item_is_scrolled_into_view_and_focused(person: Person) -> None:
 @pytest.mark.slow
 def test_an_optional_item_is_excluded_from_the_total(person: Person) -> None:
     before = parse_amount(total_text(person))
-    net = parse_amount(cell_text(person, 0, "net"))
+    net = parse_amount(cell_text(person, 0, "total"))
     net += next(line.net for line in person.session.make_offer().lines if line.is_estimate)  # It goes with its server.
-    view = bill_editor(person).view
-    view.setCurrentIndex(view.model().index(0, COLUMN_KEYS.index("kind")))
-    view.setFocus()
-    QTest.keyClick(view, Qt.Key.Key_F2)
-    combo = view.findChild(ComboBox)
-    assert combo is not None
-    QTest.keyClick(combo, Qt.Key.Key_Down)
+    select_item(person, 0)
+    person.click(person.found(QPushButton, "position-details"))
+    person.choose(f"offer.position.{items_tab(person).current_row().key}.kind", "optional")
     person.wait()
-    assert cell_text(person, 0, "kind") == "optional"
+    assert cell_text(person, 0, "text").startswith("Optional")
     assert parse_amount(total_text(person)) == before - net
-    person.click(person.found(QPushButton, "position-reset"))
-    person.wait()
+    choose_action(person, 0, "Reset")
     assert parse_amount(total_text(person)) == before
 
 
@@ -131,7 +136,7 @@ def test_a_rejected_value_stays_in_its_cell_with_the_reason(person: Person) -> N
     assert cell_text(person, 0, "quantity") == "7"
     person.click(person.found(QPushButton, "give-up"))
     assert not notice.isVisible()
-    assert cell_text(person, 0, "selling_discount_percent") == ""
+    assert cell_text(person, 0, "selling_discount_percent") == "–"
     edit_cell(person, 0, "quantity", "1e9")
     assert cell_text(person, 0, "quantity") == "1e9"
     person.press("Ctrl+Z")
@@ -143,27 +148,23 @@ def test_a_rejected_value_stays_in_its_cell_with_the_reason(person: Person) -> N
 
 @pytest.mark.slow
 def test_services_are_added_and_items_removed(person: Person) -> None:
-    editor = bill_editor(person)
-    rows = editor.view.model().rowCount()
-    editor.add_button.menu().actions()[2].trigger()
-    person.wait()
-    assert editor.view.model().rowCount() == rows + 1
+    rows = len(item_cells(person, "text"))
+    add_item(person, "installation")
+    assert len(item_cells(person, "text")) == rows + 1
     row = next(n for n in range(rows + 1) if "Installation" in cell_text(person, n, "text"))
     edit_cell(person, row, "quantity", "2")
     edit_cell(person, row, "unit_net", "1,200.00")
-    assert cell_text(person, row, "net") == "2,400.00"
-    editor.view.setCurrentIndex(editor.view.model().index(row, 1))
-    person.click(person.found(QPushButton, "position-remove"))
+    assert cell_text(person, row, "total") == "2,400.00"
+    choose_action(person, row, "Remove")
+    assert len(item_cells(person, "text")) == rows
+    person.session.undo()
     person.wait()
-    assert editor.view.model().rowCount() == rows
-    person.press("Ctrl+Z")
-    person.wait()
-    assert cell_text(person, row, "net") == "2,400.00"
+    assert cell_text(person, row, "total") == "2,400.00"
 
 
 def wait_for_preview_pages(person: Person) -> list[QLabel]:
     """Wait until the preview pages are rendered and visible, and return them."""
-    preview = current_offer_page(person).preview
+    preview = current_offer_page(person).tabs["review"].preview
 
     def visible_pages() -> list[QLabel]:
         return [label for label in preview.findChildren(QLabel, "preview-page") if label.isVisible()]
@@ -174,8 +175,8 @@ def wait_for_preview_pages(person: Person) -> list[QLabel]:
 
 @pytest.mark.slow
 def test_the_preview_matches_the_pdf_and_follows_edits(person: Person) -> None:
+    open_review(person)
     pages = wait_for_preview_pages(person)
-    click_tab(person, "files")
     person.click(person.found(QPushButton, "export"))
     person.wait()
     document = pypdfium2.PdfDocument(next((person.answers.directory or Path()).glob("*.pdf")))
@@ -183,30 +184,18 @@ def test_the_preview_matches_the_pdf_and_follows_edits(person: Person) -> None:
     document.close()
     assert len(pages) == count
     # The export stored the offer number, so the pages are drawn again.
-    person.qtbot.waitUntil(lambda: current_offer_page(person).preview.status.text() == f"{count} pages", timeout=30_000)
+    preview = open_review(person).preview
+    person.qtbot.waitUntil(lambda: preview.status.text() == f"{count} pages", timeout=30_000)
     pages = wait_for_preview_pages(person)
     before = pages[0].pixmap().toImage()
     width = pages[0].width()
     # An edit renders the preview again.
     click_tab(person, "terms")
     person.fill("offer.vendor", "Muster Systemhaus GmbH")
-    person.wait()
+    open_review(person)
     person.qtbot.waitUntil(lambda: wait_for_preview_pages(person)[0].pixmap().toImage() != before, timeout=30_000)
     person.click(person.found(QPushButton, "preview-larger"))
     person.qtbot.waitUntil(lambda: wait_for_preview_pages(person)[0].width() > width, timeout=30_000)
-
-
-@pytest.mark.slow
-def test_the_preview_replaces_the_panel_in_a_wide_window(person: Person) -> None:
-    assert current_offer_page(person).preview.isVisible()
-    assert not person.window.view.panel.isVisible()
-    person.window.resize(1200, 800)
-    QApplication.processEvents()
-    assert not current_offer_page(person).preview.isVisible()
-    assert person.window.view.panel.isVisible()
-    person.window.resize(1440, 900)
-    person.go(StepId.BUDGET)
-    assert person.window.view.panel.isVisible()
 
 
 @pytest.mark.slow
@@ -228,7 +217,7 @@ def test_an_export_shows_its_progress_and_can_be_cancelled(open_window: OpenWind
     person.session.open(fakes.sample.project(), None)
     person.go(StepId.OFFER)
     person.wait()
-    click_tab(person, "files")
+    open_review(person)
     person.click(person.found(QPushButton, "export"))
     progress = person.found(QProgressBar, "export-progress")
     person.qtbot.waitUntil(lambda: progress.value() >= 4, timeout=10_000)
@@ -257,26 +246,21 @@ def test_blocking_step_errors_are_listed_before_sending(qapp: QApplication) -> N
 @pytest.mark.slow
 def test_a_long_amount_widens_its_column(person: Person) -> None:
     edit_cell(person, 0, "unit_net", "98765432.10")
-    view = current_offer_page(person).tabs["bill"].bill.view
-    for number, column in enumerate(offer_item_columns()):
-        if column.key in ("unit_net", "net"):
-            needed = view.fontMetrics().horizontalAdvance(cell_text(person, 0, column.key)) + 16
-            assert column.width < needed <= view.columnWidth(number)
+    grid = items_tab(person).grid
+    for key in ("unit_net", "total"):
+        needed = grid.fontMetrics().horizontalAdvance(cell_text(person, 0, key)) + 16
+        assert GRID_COLUMNS[COLUMN_NUMBERS[key]].width - 8 < needed <= grid.columnWidth(COLUMN_NUMBERS[key])
 
 
 @pytest.mark.slow
-def test_the_bill_has_the_sections_and_blocks_of_the_documents(person: Person) -> None:
+def test_the_grid_has_the_locations_and_the_order_of_the_documents(person: Person) -> None:
     project = project_with("branch")
-    offer = make_offer(project, SIZER.size(project, DAY), on=DAY)
-    editor = bill_editor(person)
-    editor.show_offer(offer, Formatter(ENGLISH, "EUR"))
+    offer = make_offer(project, SIZER.size(project, DAY), on=DAY, view="internal")
+    grid = items_tab(person).grid
+    grid.show_offer(offer, Formatter(ENGLISH, "EUR"))
     table = bill_table(offer_source(offer, ENGLISH))
-    printed = [(row.cells[0], row.note) if row.is_heading else row.cells[0] for row in table.rows if row.cells[0]]
-    shown: list[object] = []
-    for row in range(editor.model.rowCount()):
-        shown += (
-            *((one.title, one.detail) for one in editor.view.row_headings.get(row, ())),
-            cell_text(person, row, "position"),
-        )
-    assert shown == printed
-    assert shown[0] == ("01  Works", "")
+    printed = [row.cells[0] for row in table.rows if row.cells[0] and not row.is_heading]
+    assert [index.data() for index in item_cells(person, "position")] == printed
+    titles = [heading.title for _, (heading,) in sorted(grid.row_headings.items())]
+    assert titles[0] == "01  Works"
+    assert set(titles) <= {row.cells[0] for row in table.rows if row.is_heading}

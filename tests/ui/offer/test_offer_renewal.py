@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
 from tests.support.flow.sent_examples import dearer_memory, sent_project
-from tests.support.ui.at_offer import EXAMPLE, click_tab
+from tests.support.ui.at_offer import EXAMPLE, open_review
 from tests.support.ui.fakes import Answers
 from wizard.app import build_services
 from wizard.flow.export.revisions import freeze_revision
@@ -31,8 +31,8 @@ def test_expired_revision_is_exported_as_sent_and_renewed_as_the_next(open_windo
     person.session.set_order(kinds=("json",))
     person.go(StepId.OFFER)
     person.wait()
-    click_tab(person, "files")
-    assert "revision A (expired)" in person.words()
+    open_review(person)
+    assert "Revision A was valid until" in person.words()
     person.click(person.found(QPushButton, "export"))
     person.wait()
     (exported,) = tmp_path.glob("*.json")
@@ -40,7 +40,7 @@ def test_expired_revision_is_exported_as_sent_and_renewed_as_the_next(open_windo
     assert "Validity · renewed" in person.words()
 
     button = person.found(QPushButton, "send")
-    assert button.text() == "Renew as revision B …"
+    assert button.text() == "Renew as revision B"
     person.click(button)
     person.wait()
     assert [(sent.label, sent.date) for sent in person.session.project.revisions] == [("A", DAY), ("B", TODAY)]
@@ -56,7 +56,7 @@ def test_sent_hardware_changes_only_when_the_user_asks(open_window):
     person.session.open(project, None)
     person.go(StepId.OFFER)
     person.wait()
-    click_tab(person, "files")
+    open_review(person)
     assert "Revision A has been sent; nothing has changed since." in person.words()
     assert person.session.make_offer().total_net == sent.total_net
 

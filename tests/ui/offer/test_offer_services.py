@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 
-from tests.support.ui.offer_page import bill_editor
+from tests.support.ui.offer_page import items_tab
 from tests.support.ui.person import Person
 
 pytestmark = pytest.mark.slow
@@ -18,10 +18,10 @@ def rates(person: Person) -> set[int]:
 
 def test_services_are_one_undo_step_and_the_rate_is_remembered(person: Person) -> None:
     original = person.session.project
-    panel = bill_editor(person).services
+    panel = items_tab(person).services
     assert not panel.rate.isVisible()
     for _ in range(2):
-        person.click(panel.button)
+        items_tab(person).add_menu.propose_action.trigger()
         person.wait()
     assert (len(person.session.project.offer.positions), rates(person)) == (5, {1250})
     panel.rate.edit.setFocus()
@@ -34,6 +34,6 @@ def test_services_are_one_undo_step_and_the_rate_is_remembered(person: Person) -
     person.session.undo()
     person.wait()
     assert (person.session.project, panel.rate.isVisible()) == (original, False)
-    person.click(panel.button)
+    items_tab(person).add_menu.propose_action.trigger()
     person.wait()
     assert rates(person) == {990}

@@ -7,7 +7,7 @@ from tests.support.ui.at_offer import EXAMPLE, current_offer_page
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.persistence.projects import read_project
-from wizard.ui.offer.files import FilesTab
+from wizard.ui.offer.review import ReviewTab
 
 pytestmark = pytest.mark.slow
 
@@ -18,9 +18,9 @@ def test_two_overlapping_refreshes_leave_one_tab(open_window):
     person.wait()
     person.go(StepId.OFFER)
     page = current_offer_page(person)
-    person.session.offer_tab = "files"
+    person.session.offer_tab = "review"
     slower = page.refresh_in_steps()
-    while not page.findChildren(FilesTab):
+    while not page.findChildren(ReviewTab):
         next(slower)
     list(page.refresh_in_steps())
     list(slower)

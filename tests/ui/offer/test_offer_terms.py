@@ -14,14 +14,15 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QCheckBox, QComboBox, QLabel, QLineEdit, QPushButton, QTableView, QWidget
 
 from tests.support.documents.certificates import PASSPHRASE, certificate  # noqa: F401 - a fixture
-from tests.support.ui.at_offer import click_tab, current_offer_page
+from tests.support.ui import offer_page
+from tests.support.ui.at_offer import click_tab, current_offer_page, open_review
 from tests.support.ui.offer_totals import (
     assert_totals_match_json,
     edit_cell,
     label_text,
     offer_json,
+    open_totals,
     parse_amount,
-    switch_to_internal_view,
 )
 from tests.support.ui.person import Person, wait_while
 from wizard.documents.signing import SigningCertificate
@@ -31,7 +32,7 @@ from wizard.flow.project.answers import validated_copy
 from wizard.model.sales.running_costs import YearlyCosts
 from wizard.model.values.text import Text
 from wizard.persistence.projects import read_project
-from wizard.ui.offer.bill import BillTab
+from wizard.ui.offer.grid_model import COLUMN_NUMBERS
 from wizard.ui.widgets.tables.sums import TotalsList
 
 pytestmark = pytest.mark.slow
@@ -128,76 +129,52 @@ def test_labels_of_totals_are_not_clipped(person: Person, width: int) -> None:
     person.window.resize(width, 768)
     person.session.set_language("de")
     person.rest()
-    switch_to_internal_view(person)
-    for key in ("bill", "calculation"):
-        click_tab(person, key)
-        person.rest()
-        for totals in current_offer_page(person).findChildren(TotalsList):
-            for label in totals.findChildren(QLabel):
-                clipped = label.isVisible() and label.heightForWidth(label.width()) > label.height()
-                assert not clipped, label.text()
+    open_totals(person)
+    for totals in current_offer_page(person).findChildren(TotalsList):
+        for label in totals.findChildren(QLabel):
+            clipped = label.isVisible() and label.heightForWidth(label.width()) > label.height()
+            assert not clipped, label.text()
 
 
-def test_the_calculation_tab_is_shown_only_in_the_internal_view(person: Person) -> None:
-    assert current_offer_page(person).tab_buttons["calculation"].isHidden()
-    switch_to_internal_view(person)
-    click_tab(person, "bill")
-    person.click(person.found(QPushButton, "position-details"))
-    bill = current_offer_page(person).tabs["bill"]
-    assert isinstance(bill, BillTab)
-    key = bill.bill.view.current_record().key
-    person.fill(f"offer.position.{key}.purchase_net", "100")
-    person.wait()
-    click_tab(person, "calculation")
+def test_a_cost_is_sold_with_the_markup_or_the_margin(person: Person) -> None:
+    offer_page.edit_cell(person, 0, "purchase_net", "100")
+    quantity = int(offer_page.cell_text(person, 0, "quantity"))
+    click_tab(person, "terms")
     person.fill("offer.markup_percent", "25")
-    person.wait()
-    quantity = bill.bill.view.current_record().quantity
+    open_totals(person)
     assert parse_amount(label_text(person, "costing-cost")) == 100 * quantity
     assert parse_amount(label_text(person, "costing-margin")) == 25 * quantity
-    assert label_text(person, "costing-share") == "20 %"
+    assert label_text(person, "offer-margin").endswith("20\xa0%")
     person.fill("offer.margin_percent", "50")
     person.wait()
-    # Setting a margin clears the markup.
     assert person.session.project.offer.markup_percent is None
-    assert label_text(person, "costing-share") == "50 %"
+    assert [offer_page.cell_text(person, 0, key) for key in ("margin_percent", "unit_net")] == ["50\xa0%", "200.00"]
+    click_tab(person, "terms")
     person.fill("offer.margin_floor_percent", "60")
-    person.wait()
-    assert bill.bill.view.current_record().position in person.found(QWidget, "below-floor").accessibleName()
-    person.fill("offer.margin_floor_percent", "100")
-    assert "less than 100" in person.words()
-    current_offer_page(person).view_selector.setFocus()
-    QTest.keyClick(current_offer_page(person).view_selector, Qt.Key.Key_Up)
-    person.wait()
-    assert person.session.offer_tab == "bill"
-    assert "Purchase" not in person.words()
-    assert "Cost, net" not in person.words()
+    click_tab(person, "items")
+    assert "below minimum" in offer_page.item_cells(person, "margin_percent")[0].data(Qt.ItemDataRole.ToolTipRole)
 
 
 def test_items_of_every_kind_are_added_after_the_selected_one(person: Person) -> None:
-    bill = current_offer_page(person).tabs["bill"]
-    assert isinstance(bill, BillTab)
+    tab = offer_page.items_tab(person)
     before = offer_json(person.session.project)
     kinds = {"optional", "alternative", "on-demand", "lump-sum", "text", "subtotal", "normal"}
     for kind in sorted(kinds):
-        bill.bill.view.setCurrentIndex(bill.bill.model.index(0, 1))
-        action = next(
-            menu_action for menu_action in bill.bill.add_button.menu().actions() if menu_action.data() == kind
-        )
-        action.trigger()
-        person.wait()
-        line = bill.bill.view.current_record()
+        offer_page.select_item(person, 0)
+        offer_page.add_item(person, kind)
+        line = tab.current_row().line
         assert (line.kind, line.own) == (kind, True)
         if kind in ("lump-sum", "normal", "optional"):
-            edit_cell(person, bill.bill.view, bill.bill.view.currentIndex().row(), 3, "500.00")
+            edit_cell(person, tab.grid, tab.grid.currentIndex().row(), COLUMN_NUMBERS["unit_net"], "500.00")
     added = {position.kind: position for position in person.session.project.offer.positions}
     assert added.keys() == kinds
     assert added["alternative"].base == added["text"].after
     after = assert_totals_match_json(person)
     assert Decimal(after["total_net"]) - Decimal(before["total_net"]) == 1000
     assert parse_amount(label_text(person, "offer-total-options")) == Decimal(after["total_net"]) + 500
-    # An item's details are shown below its row; each edit is one undo step.
-    service = next(record for record in bill.bill.model._records if record.kind == "normal" and record.own)
-    bill.bill.view.setCurrentIndex(bill.bill.model.index(bill.bill.model._records.index(service), 1))
+    # An item's details are shown below the grid; each edit is one undo step.
+    service = next(row for row in tab.model.shown_rows() if row.line.kind == "normal" and row.line.own)
+    tab.grid.reveal(service.key)
     person.click(person.found(QPushButton, "position-details"))
     person.choose(f"offer.position.{service.key}.unit", "day")
     person.fill(f"offer.position.{service.key}.support", "5 × 9, next business day")
@@ -211,22 +188,17 @@ def test_items_of_every_kind_are_added_after_the_selected_one(person: Person) ->
 
 
 def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person) -> None:
-    click_tab(person, "files")
+    open_review(person)
     assert label_text(person, "revision-state") == "Revision A is in progress."
     person.click(person.found(QPushButton, "send"))
     person.wait()
     assert not person.answers.shown_faults
-    summary = person.answers.export_summary
     directory = person.answers.directory or Path()
-    assert (summary.send_action, summary.blockers) == ("Send as revision A", [])
-    assert any("net over" in line for line in summary.lines)
-    lines = summary.describe_effects(directory)
     sent_files = {path.name: path.read_bytes() for path in directory.glob("*_RevA_*")}
     assert {name.partition(".")[2] for name in sent_files} == {"pdf", "xlsx"}
-    assert any(str(directory) in line for line in lines), "where the files go is said before"
-    # A project without a file is saved next to the exported files, as the confirmation stated.
-    assert person.session.path is not None
-    assert any(str(person.session.path) in line for line in lines)
+    assert f"Folder: {directory}" in person.words()
+    # A project without a file is saved next to the exported files.
+    assert person.session.path.parent == directory
     saved = read_project(person.session.path)
     assert saved == person.session.project
     (sent,) = saved.revisions
@@ -246,10 +218,10 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     # Changing an input starts the next revision, which lists its changes.
     workload = validated_copy(person.session.project.workload, growth_percent_per_year=60)
     person.session.apply_change(validated_copy(person.session.project, workload=workload), Text("Growth"))
-    click_tab(person, "bill")
+    click_tab(person, "items")
     person.fill("offer.discount_percent", "5")
     person.wait()
-    click_tab(person, "files")
+    open_review(person)
     person.wait()
     assert label_text(person, "revision-state") == "Revision B is in progress."
     assert "The files have been created." not in person.words(), "they are those of revision A"
@@ -277,7 +249,7 @@ def test_blockers_are_listed_and_disable_sending(person: Person) -> None:
     click_tab(person, "terms")
     person.choose("offer.mode", "Binding offer")
     person.wait()
-    click_tab(person, "files")
+    open_review(person)
     text = person.words()
     assert "Blocks sending:" in text
     assert "✕ A binding offer needs your own prices" in text
@@ -293,7 +265,7 @@ def test_the_window_exports_the_same_formats_as_the_quote_command(
     certificate_path.write_bytes(certificate.content)
     person.answers.picking = certificate_path
     person.answers.phrase = PASSPHRASE
-    click_tab(person, "files")
+    open_review(person)
     for kind in ("csv", "json"):
         person.click(person.found(QCheckBox, f"kind-{kind}"))
     person.click(person.found(QPushButton, "files-more"))

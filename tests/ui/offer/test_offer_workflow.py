@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from tests.support.ui.at_offer import click_tab
+from tests.support.ui.at_offer import click_tab, open_review
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.flow.export.revisions import freeze_revision
@@ -27,7 +27,8 @@ def click_button(person: Person, name: str) -> None:
 
 def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person) -> None:
     session = person.session
-    click_button(person, "tab-warnings")
+    open_review(person)
+    click_button(person, "offer-warnings")
     total = session.offer_total()
     click_button(person, "option-offsite")
     offer = session.make_offer()
@@ -44,7 +45,8 @@ def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person
 
 
 def test_a_reason_dismisses_a_warning_until_it_is_undone(person: Person) -> None:
-    click_button(person, "tab-warnings")
+    open_review(person)
+    click_button(person, "offer-warnings")
     click_button(person, "aside-default.node_failures")
     path = next(
         field_path for field_path in person.paths() if field_path.startswith("offer.set_aside.default.node_failures")
@@ -94,11 +96,12 @@ def test_vendor_details_are_defaults_that_an_offer_can_override(person: Person) 
 def test_a_declined_offer_is_copied_as_a_variant(person: Person) -> None:
     session = person.session
     session.freeze_revision(freeze_revision(session.project, session.make_offer(), ENGLISH))
-    click_tab(person, "files")
-    assert "revision A (sent)" in person.words()
+    open_review(person)
+    status = open_review(person).revisions.revisions.model().index(0, 2)
+    assert status.data().startswith("sent")
     person.choose("revisions.outcome", "declined")
     person.wait()
-    assert "revision A (declined)" in person.words()
+    assert open_review(person).revisions.revisions.model().index(0, 2).data().startswith("declined")
     person.press("Ctrl+S")
     number = session.project.offer.number
     person.window.actions_["copy_variant"].trigger()

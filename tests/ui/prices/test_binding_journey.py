@@ -12,8 +12,12 @@ from PySide6.QtWidgets import QAbstractButton, QLineEdit, QPushButton
 from tests.support.days import DAY
 from tests.support.prices.distributor_list import part_number, write_distributor_list
 from tests.support.prices.makers import mixed_rows, write_list
+from tests.support.prices.partner_files import OWN_PARTS, SLOTS, partner_project, write_own_parts, write_whole_quote
+from tests.support.ui.at_offer import open_review
 from tests.support.ui.fakes import Answers
-from tests.support.ui.prices_tool import choose_by_data, open_prices_tool, part_cell_text, report_rows
+from tests.support.ui.offer_page import items_tab, show_offer_page
+from tests.support.ui.prices_tool import choose_by_data, open_prices_tool, report_rows
+from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.positions import add_position, change_terms
@@ -49,9 +53,9 @@ class CountingUser:
 
     def wait(self):
         self.person.wait()
-        if (tool := self.person.window.tools.current) is not None:
-            self.person.settle(tool)
-            self.person.wait()
+        tools = self.person.window.tools  # A tool may close itself, or open another.
+        assert wait_while(lambda: tools.current and (tools.current.busy or getattr(tools.current, "waiting", False)))
+        self.person.wait()
 
     def click(self, name, *, dialog_inputs=0):
         self.inputs += 1 + dialog_inputs
@@ -69,36 +73,37 @@ class CountingUser:
         self.wait()
 
 
-def send_binding_offer(person, price_list, rate=None):
-    """Return the number of inputs from the open example to its sent binding offer."""
-    person.answers.listing = price_list
-    person.session.open(EXAMPLE, None)
+def load_prices(person, project, path):
+    person.answers.listing = path
+    person.session.open(project, None)
     user = CountingUser(person)
     user.wait()
     user.click(f"step-{StepId.OFFER}")
-    user.click("tab-terms")
+    user.click("load-prices", dialog_inputs=1)
+    return user
+
+
+def review_and_send(user):
+    """Type the remaining prices, answer what the review asks, and return the number of inputs until it is sent."""
+    person = user.person
+    hardware = [row for row in items_tab(person).model.top_rows if row.line.group != "subscriptions"]
+    if examples := [row for row in hardware if row.is_example]:
+        user.click("example-prices")
+    for row in examples:
+        user.inputs += 1
+        person.write(f"{row.price + 1}")
+        person.press("Return")
+    user.click("review")
     user.choose("offer.mode", "Binding offer")
-    user.click("tab-files")
     assert not person.found(QPushButton, "send").isEnabled()
-    user.click("resolve-order-details")
-    user.click("offer-choose-list", dialog_inputs=1)
-    user.type("map-markup_percent", "12")
-    user.click("use-prices")
-    assert ("exchange rate" in person.words(person.window.tools.current)) == (rate is not None)
-    if rate is not None:
-        user.type("rate-EUR-value", rate)
-        user.click("rate-EUR")
-    user.click("bulk-subscriptions")
-    actions = person.window.tools.current.offer_parts.bulk_actions
-    if actions.accessories.button.isVisible():
-        user.click("bulk-accessories")
-    if actions.warranty.button.isVisible():
-        user.type("bulk-warranty-value", "5 years, next business day")
-        user.click("bulk-warranty")
-    assert "All parts are ready" in person.words(person.window.tools.current)
-    user.click("save-catalogue")
-    user.click("close-tool")
-    user.click("send", dialog_inputs=4)  # choosing a folder (2), confirming, and naming the project file
+    for name in ("include-accessories", "confirm-subscriptions"):
+        if any(button.isVisible() for button in person.window.findChildren(QPushButton, name)):
+            user.click(name)
+    if "the warranty and its response time are missing" in person.words():
+        user.inputs += 2
+        person.fill("offer.warranty", "5 years, next business day")
+        user.wait()
+    user.click("send", dialog_inputs=1)
     (revision,) = person.session.project.revisions
     assert revision.mode == "binding"
     assert not person.session.make_offer().indicative
@@ -107,14 +112,81 @@ def send_binding_offer(person, price_list, rate=None):
     return user.inputs
 
 
+def send_binding_offer(person, price_list, rate=None):
+    """Return the number of inputs from the open example to its sent binding offer."""
+    user = load_prices(person, EXAMPLE, price_list)
+    user.type("map-markup_percent", "12")
+    user.click("use-prices")
+    if rate is not None:
+        user.click("missing-rate")
+        user.type("rate-EUR-value", rate)
+        for name in ("rate-EUR", "save-catalogue", "close-tool"):
+            user.click(name)
+    return review_and_send(user)
+
+
+def test_typed_prices_are_sent_in_at_most_25_inputs(person):
+    person.session.open(partner_project(), None)
+    user = CountingUser(person)
+    user.click(f"step-{StepId.OFFER}")
+    assert review_and_send(user) <= 25
+
+
+def test_own_barebones_are_sent_in_at_most_25_inputs(person, tmp_path):
+    user = load_prices(person, partner_project(), write_own_parts(tmp_path / "list.csv"))
+    user.type("map-markup_percent", "18")
+    forms = person.window.tools.current.price_list.questions.forms
+    assert forms.keys() == SLOTS.keys()
+    for number, slots in SLOTS.items():
+        for name, count in slots.items():
+            user.inputs += 2
+            QTest.keyClicks(forms[number].controls[name].edit, str(count))
+    user.wait()
+    user.click("use-prices")
+    assert person.window.tools.current is None
+    assert review_and_send(user) <= 25
+    numbers = {(line.group, line.article.number) for line in person.session.make_offer().lines}
+    assert {("nodes", "X-1"), ("backup", "X-2"), ("backup", "H-18"), ("network", "L-25")} <= numbers
+
+
+def test_a_whole_quote_is_sent_in_at_most_15_inputs(person, tmp_path):
+    user = load_prices(person, partner_project(), write_whole_quote(tmp_path / "quote.csv"))
+    user.wait()
+    tool = person.window.tools.current
+    assert [row.block.role for row in tool.rows] == ["nodes", "backup", "switches", "cables"]
+    assert person.focus() is tool.markup
+    user.inputs += 1
+    person.write("18")
+    user.click("use-quote")
+    assert review_and_send(user) <= 15
+    assert person.session.make_offer().design.configuration.backup.servers.chassis.part.name == "Exempla B2 Server"
+
+
+def test_a_cheaper_design_is_named_before_sending_and_can_be_taken(person, tmp_path):
+    tool = open_list(person, write_own_parts(tmp_path / "list.csv", [row for row in OWN_PARTS if row[0] != "S-4"]))
+    for number, slots in SLOTS.items():
+        tool.price_list.form.set_part_data(number, slots)
+    QTest.keyClicks(person.found(QLineEdit, "map-markup_percent"), "18")
+    person.settle(tool)
+    person.click(tool.price_list.use_button)
+    person.settle(tool)
+    person.click(tool.close_button)
+    show_offer_page(person, partner_project())
+    total = person.session.offer_total()
+    saving = open_review(person).sending.gap_notice.gap.saving_net
+    assert f"Price these parts to save about {round(saving):,} EUR" in person.words()
+    CountingUser(person).click("use-cheaper-parts")
+    assert person.session.offer_total() == total - saving
+
+
 def test_a_binding_offer_is_sent_in_at_most_25_inputs(person, tmp_path):
     assert send_binding_offer(person, write_distributor_list(tmp_path / "list.csv")) <= 25
 
 
 @pytest.mark.parametrize(("currency", "rate"), [("EUR", None), ("USD", "1.17")])
-def test_a_list_of_three_makers_is_sent_in_23_inputs_and_three_for_a_rate(person, tmp_path, currency, rate):
+def test_a_list_of_three_makers_is_sent_in_19_inputs_and_six_for_a_rate(person, tmp_path, currency, rate):
     inputs = send_binding_offer(person, write_list(tmp_path / "list.csv", mixed_rows(), currency), rate)
-    assert inputs <= 23 + 3 * bool(rate)
+    assert inputs <= 19 + 6 * bool(rate)
     assert person.session.project.revisions[0].currency == currency
     assert [str(used.rate) for used in person.session.make_offer().exchange_rates] == [rate] * bool(rate)
 
@@ -130,7 +202,7 @@ def test_the_rate_is_asked_for_where_the_result_would_be_and_a_new_budget_is_in_
     user.click(f"step-{StepId.OFFER}")
     assert "An exchange rate (1 EUR = … USD) is needed for" in person.words()
     assert first_blocked_step(person.session) is None
-    user.click("missing-order-details")
+    user.click("missing-rate")
     user.type("rate-EUR-value", "117")
     user.click("rate-EUR")
     assert "1 EUR = 117 USD is implausible" in person.words(person.window.tools.current)
@@ -138,6 +210,7 @@ def test_the_rate_is_asked_for_where_the_result_would_be_and_a_new_budget_is_in_
     user.click("rate-EUR")
     user.click("save-catalogue")
     user.click("close-tool")
+    user.click("offer-totals")
     assert "converted at 1 EUR = 1.17 USD" in person.words()
     project = budget_accessor(person.session).setter(person.session.project, Decimal(200_000))
     assert project.budget.currency == "USD"
@@ -153,7 +226,7 @@ def test_amounts_entered_before_the_first_list_in_dollars_are_converted(person, 
     assert person.session.project.offer.positions[-1].unit_net == 100
     user.click("close-tool")
     user.click(f"step-{StepId.OFFER}")
-    user.click("missing-order-details")
+    user.click("missing-rate")
     user.type("rate-EUR-value", "1.17")
     user.click("rate-EUR")
     user.click("save-catalogue")
@@ -217,32 +290,3 @@ def test_a_contradiction_is_named_and_a_queried_row_can_be_confirmed(person, tmp
     person.settle(tool)
     assert report_rows(tool) == [("epyc-8224p", "Imported"), ("X-1", "Proposed")]
     assert own_sizer().catalogue.parts["epyc-8224p"].price.net == Decimal("0.01")
-
-
-def test_a_missing_kind_is_named_and_supplied_from_its_best_rows(person, tmp_path):
-    extra = (("Exempla", "Exempla BootPro 480GB M.2 NVMe SSD", "201,00"),)
-    tool = open_list(person, write_distributor_list(tmp_path / "list.csv", without="7450", extra=extra))
-    person.click(tool.price_list.use_button)
-    person.settle(tool)
-    person.click(tool.close_button)
-    person.session.open(change_terms(EXAMPLE, mode="binding"), None)
-    user = CountingUser(person)
-    user.click(f"step-{StepId.OFFER}")
-    assert "Price these or equivalent parts: Micron/Samsung M.2 480GB" in person.words()
-    user.click("missing-order-details")
-    tool = person.window.tools.current
-    tool.handle_files([tmp_path / "list.csv"])
-    user.wait()
-    user.click("tab-offer")
-    page = tool.offer_parts
-    assert part_cell_text(tool, "boot-m2-480gb", "missing") == "price, product"
-    page.view.selectRow(page.model.row_of("boot-m2-480gb"))
-    assert "BootPro" in page.best_rows.current_row().row.text
-    user.click("use-row")
-    assert part_cell_text(tool, "boot-m2-480gb", "missing") == "selling price"
-    user.type("bulk-markup-value", "10")
-    user.click("bulk-markup")
-    assert part_cell_text(tool, "boot-m2-480gb", "missing") == "✓"
-    user.click("save-catalogue")
-    assert person.session.assessment.chosen is not None
-    assert own_sizer().catalogue.parts["boot-m2-480gb"].price.net == Decimal("221.10")

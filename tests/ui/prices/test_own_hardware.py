@@ -16,9 +16,9 @@ from wizard.flow.project.answers import with_answer
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 from wizard.persistence.projects import read_project
-from wizard.ui.prices.configured_server import ConfiguredServerTool
 from wizard.ui.prices.part_dialog import NewPartDialog, TechnicalDataDialog
 from wizard.ui.prices.part_form import PartForm, form_fields
+from wizard.ui.prices.quote_tool import QuoteTool
 from wizard.ui.prices.tool import PricesTool
 
 pytestmark = pytest.mark.slow
@@ -45,12 +45,12 @@ def use_server(person, tool):
 
 
 def test_from_a_quote_to_an_evaluated_offer(person, tmp_path):
-    tool = person.open_tool(ConfiguredServerTool, "Ctrl+Shift+Q")
+    tool = person.open_tool(QuoteTool, "Ctrl+Shift+Q")
     tool.handle_files([write_workbook(tmp_path / "quote.xlsx")])
     person.settle(tool)
     use_server(person, tool)
     assert "Enter a markup" in tool.message.text()
-    tool.edits["markup_percent"].insert("10")
+    tool.markup.insert("10")
     use_server(person, tool)
     offer = person.session.make_offer()
     assert [(str(line.text), line.net) for line in offer.lines if line.group == "nodes"] == [
@@ -63,22 +63,18 @@ def test_from_a_quote_to_an_evaluated_offer(person, tmp_path):
     assert person.field("preferences.cpu").combo.currentText() == "AMD EPYC 9335"
     assert person.field("preferences.platform").combo.currentText() == f"Lenovo {NAME}"
     project = person.session.project
-    use_server(person, person.open_tool(ConfiguredServerTool, "Ctrl+Shift+Q"))
+    use_server(person, person.open_tool(QuoteTool, "Ctrl+Shift+Q"))
     assert person.window.tools.current is None
     assert person.session.project == project
 
 
-def test_typed_server_asks_for_what_is_missing(person):
+def test_a_typed_server_needs_no_slots(person):
     person.session.open(new_project("en"), None)
-    tool = person.open_tool(ConfiguredServerTool, "Ctrl+Shift+Q")
+    tool = person.open_tool(QuoteTool, "Ctrl+Shift+Q")
     for name, text in {"name": "Example X1 2U 1x SP5 8x 2.5in NVMe", "unit_net": "9000"}.items():
-        tool.edits[name].insert(text)
+        tool.editor.edits[name].insert(text)
     tool.price_kind.setCurrentIndex(1)
-    tool.contents.setPlainText("\n".join(f"{count} x {text}" for count, text in CONTENTS[:-1]))
-    use_server(person, tool)
-    assert set(tool.form.fields) == {"dimm_slots", "pcie_slots", "ocp_slots", "includes"}
-    assert tool.form.fields["dimm_slots"].message == "a value is required"
-    enter(tool.form, dimm_slots="12", pcie_slots="3", ocp_slots="1")
+    tool.editor.contents.setPlainText("\n".join(f"{count} x {text}" for count, text in CONTENTS[:-1]))
     use_server(person, tool)
     assert [line.net for line in person.session.make_offer().lines if line.group == "nodes" and line.goods] == [9000]
 
@@ -86,24 +82,23 @@ def test_typed_server_asks_for_what_is_missing(person):
 def test_row_of_a_price_list_becomes_a_server_that_the_search_uses(person, tmp_path):
     rows = [
         ["MPN", "Manufacturer", "Description", "Your Price"],
-        ["EX-1", "Example", "X1 Barebone 1U 1x SP5 10x 2.5in", 310],
+        ["EX-1", "Example", "X1 Barebone 1U 1x SP5 10x 2.5in", 2100],
     ]
     tool = person.open_tool(PricesTool, "Ctrl+Shift+P")
     tool.handle_files([write_csv(tmp_path / "list.csv", rows)])
     person.settle(tool)
-    person.click(tool.from_list_button)
-    person.settle(tool)
-    dialog = tool.findChild(NewPartDialog)
-    enter(dialog.form, dimm_slots="twelve", pcie_slots="3", ocp_slots="1")
-    dialog.save_button.click()
-    assert "is not a number" in dialog.form.fields["dimm_slots"].message
-    enter(dialog.form, dimm_slots="12")
-    for box in dialog.form.controls["bays"].rows[0]["interfaces"].boxes.values():
+    assert not tool.price_list.use_button.isEnabled()
+    form = tool.price_list.questions.forms["EX-1"]
+    enter(form, dimm_slots="twelve", pcie_slots="3", ocp_slots="1")
+    assert "is not a number" in form.fields["dimm_slots"].message
+    enter(form, dimm_slots="12")
+    for box in form.controls["bays"].rows[0]["interfaces"].boxes.values():
         box.setChecked(True)
-    dialog.save_button.click()
+    person.settle(tool)
+    person.click(tool.price_list.use_button)
     person.settle(tool)
     part = person.session.services.sizer().catalogue.platforms[-1]
-    assert (part.vendor, part.number, part.price.purchase_net, part.dimm_slots) == ("Example", "EX-1", 310, 12)
+    assert (part.vendor, part.number, part.price.purchase_net, part.dimm_slots) == ("Example", "EX-1", 2100, 12)
     person.session.apply_change(
         with_answer(person.session.project, "preferences.vendor", "Example"), Text("Manufacturer")
     )
@@ -130,3 +125,26 @@ def test_form_of_every_kind_returns_what_it_shows(person):
             continue
         draft = draft_of(parts[-1], group)
         assert PartForm(draft, form_fields(draft), catalogue).read() == (draft, {})
+
+
+def test_a_pasted_description_becomes_a_part(person):
+    tool = person.open_tool(PricesTool, "Ctrl+Shift+P")
+    person.click(tool.parts.new_button)
+    dialog = tool.findChild(NewPartDialog)
+    dialog.description.insert("Seagate 26TB SAS 3.5in 7.2k Enterprise HDD")
+    dialog.net.control.insert("700")
+    dialog.save_button.click()
+    person.settle(tool)
+    drive = person.session.services.sizer().catalogue.drives[-1]
+    assert (drive.bytes, drive.sas, drive.price.net) == (26 * 10**12, True, 700)
+
+
+def test_one_reseller_discount_covers_all_subscriptions(person):
+    tool = person.open_tool(PricesTool, "Ctrl+Shift+P")
+    tool.parts.terms.discount.setFocus()
+    person.write("20")
+    person.press("Tab")
+    assert {part.price.purchase_net / part.price.net for part in tool.editor.catalogue.subscriptions} == {
+        Decimal("0.8")
+    }
+    tool.editor.undo()

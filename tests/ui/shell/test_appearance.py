@@ -26,7 +26,9 @@ from pytestqt.qtbot import QtBot
 from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.at_configurator import configurator
+from tests.support.ui.at_offer import click_tab, current_offer_page, open_review
 from tests.support.ui.contrast import contrast_ratio
+from tests.support.ui.offer_page import items_tab, show_offer_page
 from tests.support.ui.person import Person
 from tests.support.ui.screenshots import render_screenshots
 from tests.support.ui.window_scenes import show_step_views
@@ -36,14 +38,11 @@ from wizard.model.values.text import Text
 from wizard.ui import theme as themes
 from wizard.ui.inventory.guest_columns import guest_columns
 from wizard.ui.models.rows import RowsModel
-from wizard.ui.pages.offer import OfferPage
 from wizard.ui.pages.page import Page
 from wizard.ui.shell.rail import wrap_note
 from wizard.ui.theme import Theme, ThemeMode, load_colours
 from wizard.ui.widgets.base import Card
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
-from wizard.ui.widgets.tables.editable_records import EditableRecordsView
-from wizard.ui.widgets.tables.table_view import HEADING_HEIGHT
 
 OpenWindow = Callable[..., Person]
 _TEXT_BACKGROUND_PAIRS = [
@@ -208,26 +207,21 @@ def test_the_configurator_stacks_its_columns_in_a_narrow_window(open_window: Ope
 
 
 @pytest.mark.slow
-def test_bill_rows_have_at_most_two_lines_beside_the_preview(open_window: OpenWindow) -> None:
+def test_the_grid_has_room_for_twelve_rows_and_the_preview_is_readable(open_window: OpenWindow) -> None:
     person = open_window()
-    person.session.open(sample.project(), None)
+    show_offer_page(person, sample.project())
     widths = {}
     for width in (1366, 1920):
-        person.window.resize(width, 768)
-        person.go(StepId.OFFER)
-        person.wait()
-        page = person.window.view.stack.currentWidget()
-        assert isinstance(page, OfferPage)
-        assert page.preview.isVisible()
-        widths[width] = page.preview.width()
-        table = page.findChild(EditableRecordsView)
-        assert table is not None
-        headings = table.itemDelegate().row_headings
-        rows = range(table.records_model.rowCount())
-        heights = [table.rowHeight(row) - HEADING_HEIGHT * len(headings.get(row, ())) for row in rows]
-        assert heights
-        assert max(heights) < 3 * table.fontMetrics().lineSpacing()
-    assert widths[1366] < widths[1920]
+        person.window.resize(width, 768 - 32)  # less a title bar
+        click_tab(person, "items")
+        grid = items_tab(person).grid
+        assert grid.viewport().height() >= 12 * grid.rowHeight(grid.model().rowCount() - 1)
+        assert (grid.horizontalScrollBar().maximum(), current_offer_page(person).verticalScrollBar().maximum()) == (
+            0,
+            0,
+        )
+        widths[width] = open_review(person).preview.width()
+    assert 560 <= widths[1366] < widths[1920]
 
 
 def test_hidden_widgets_take_no_column(qtbot: QtBot) -> None:

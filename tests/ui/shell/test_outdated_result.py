@@ -139,7 +139,8 @@ def test_a_page_that_is_opened_during_the_sizing_is_dimmed(sizing):
         sizing.person.go(StepId.OFFER)
         total = sizing.person.found(QLabel, "offer-chief")
         assert is_dimmed(total)
-        preview = sizing.person.window.view.pages[StepId.OFFER].preview
+        sizing.person.click(sizing.person.window.view.review_button)
+        preview = sizing.person.window.view.pages[StepId.OFFER].tabs["review"].preview
         assert (preview.status.text(), preview.busy) == ("Updating …", False)
         sizing.person.go(StepId.WORKLOAD)
     sizing.person.go(StepId.OFFER)

@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 from PySide6.QtWidgets import QLabel, QPushButton
 
-from tests.support.ui.at_offer import click_tab
+from tests.support.ui.at_offer import open_review
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer import positions
@@ -54,7 +54,7 @@ def test_services_and_discounts_are_in_every_total(person: Person) -> None:
 
 
 def test_invalid_input_blocks_sending(person: Person) -> None:
-    click_tab(person, "files")
+    open_review(person)
     send = person.found(QPushButton, "send")
     assert send.isEnabled()
     person.go(StepId.BUDGET)
@@ -64,9 +64,6 @@ def test_invalid_input_blocks_sending(person: Person) -> None:
     remarks = " ".join(label.text() for label in person.found(RemarkList, "standing").findChildren(QLabel))
     assert "Budget: Budget, net" in remarks
     assert not send.isEnabled()
-    person.window.exports.send()
-    assert any("Budget" in blocker for blocker in person.answers.export_summary.blockers)
-    assert not person.session.project.revisions
     person.go(StepId.BUDGET)
     person.fill("budget.net", "250000")
     person.go(StepId.OFFER)

@@ -59,7 +59,7 @@ def test_the_list_is_answered_and_the_buyers_text_is_unchanged(person: Person) -
     assert cell_text(tool, 4, "status") == "not answered"
     assert cell_text(tool, 3, "status") == "not met"
     tool.view.setCurrentIndex(tool.model.index(3, 0))
-    assert "The design provides: Usable storage" in tool.requirement_label.text()
+    assert "The design provides: Usable storage" in tool.quick_answers.label.text()
     assert "p. " in cell_text(tool, 0, "evidence") or "S. " in cell_text(tool, 0, "evidence")
     assert "open exclusion criteria: 1" in cast("QLabel", tool.findChild(QLabel, "tender-counts")).text()
     assert not tool.write_button.isEnabled()
@@ -227,3 +227,33 @@ def test_answer_and_requirement_columns_share_the_spare_width(person: Person) ->
     assert extra_width["evidence"] == extra_width["comment"] > 50
     assert 0 <= extra_width["text"] - extra_width["evidence"] < 3
     assert {extra_width[key] for key in ("id", "klass", "status", "value")} == {0}
+
+
+def test_one_key_answers_an_open_row_with_its_evidence_and_moves_on(person: Person, tmp_path: Path) -> None:  # noqa: F811
+    rows = (
+        "Ample memory in each server",
+        "At least 3 servers",
+        "Firewall for each VM",
+        "ISO 27001",
+        "A firewall appliance",
+    )
+    person.answers.picking = tmp_path / "open.csv"
+    lines = (f"{number};A;{text};" for number, text in enumerate(rows, start=1))
+    person.answers.picking.write_text("\n".join(("Nr;Art;Anforderung;Erfüllt", *lines)), encoding="utf-8")
+    tool = open_requirement_list(person)
+    assert [cell_text(tool, row, "status") for row in range(5)].count("not answered") == 4
+    assert person.session.project.tender == ()
+    shown = tool.quick_answers.label.text()
+    tool.view.setFocus()
+    QTest.keyClicks(tool.view, "yjnn")
+    wait_until_idle(person)
+    assert [cell_text(tool, row, "status") for row in range(5)] == [*["fulfilled"] * 3, *["not fulfilled"] * 2]
+    assert cell_text(tool, 0, "comment") in shown
+    assert "GiB" in cell_text(tool, 0, "value")
+    assert ".pdf, " in cell_text(tool, 0, "evidence")
+    assert "distributed firewall" in cell_text(tool, 2, "comment")
+    assert "https://pve.proxmox.com/pve-docs/chapter-pve-firewall.html" in cell_text(tool, 2, "evidence")
+    assert [cell_text(tool, 4, key) for key in ("comment", "evidence")] == ["", ""]
+    tool.view.setCurrentIndex(tool.model.index(3, COLUMN_KEYS.index("comment")))
+    QTest.keyClick(tool.view, "y")
+    assert isinstance(person.focus(), QLineEdit), "in a text cell, the key starts a text"

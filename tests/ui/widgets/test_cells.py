@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QTableView, QVBoxLayout, 
 from tests.support.documents import sample
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
+from wizard.flow.offer.grid import all_rows, grid_rows
 from wizard.flow.offer.positions import change_position
 from wizard.flow.project.answers import with_answer
 from wizard.model.inputs.project import Project
@@ -19,7 +20,7 @@ from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
 from wizard.ui.models.records import RecordColumn
-from wizard.ui.offer.items_model import OfferItemsModel
+from wizard.ui.offer.grid_model import OfferGridModel
 from wizard.ui.state.services import Services
 from wizard.ui.state.session import Session
 from wizard.ui.theme import Theme
@@ -174,15 +175,17 @@ def test_no_hidden_row_has_the_focus(guests: Person) -> None:
 # --- editing during a recalculation -----------------------------------------------------------------------------------
 
 
+def sample_rows():
+    return [row for row in all_rows(grid_rows(sample.offer())) if not row.parts]
+
+
 @pytest.fixture
 def bill(theme: Theme, quiet: Services) -> EditableRecordsView:
     session = Session(quiet)
     session.open(sample.project(), None)
-    model = OfferItemsModel(
-        session, lambda line, quantity, _: change_position(session.project, line, quantity=quantity)
-    )
+    model = OfferGridModel(session, lambda line, quantity, _: change_position(session.project, line, quantity=quantity))
     view = EditableRecordsView(session, "Bill", model, stretch=1)
-    view.show_records(sample.offer().lines)
+    view.show_records(sample_rows())
     view.resize(900, 400)
     view.show()
     view.activateWindow()

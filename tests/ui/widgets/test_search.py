@@ -13,7 +13,7 @@ from tests.support.documents import sample
 from tests.support.ui.at_offer import click_tab
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
-from wizard.flow.offers import vat_countries
+from wizard.flow.offer.defaults import vat_countries
 from wizard.flow.project.answers import with_answer
 from wizard.persistence.languages import language
 from wizard.ui.text import i18n
@@ -140,7 +140,7 @@ def test_a_country_without_a_known_vat_rate_needs_an_explicit_one(person: Person
     assert "Customer, Country: no tax rate is known for NO" in person.words()
     person.fill("offer.vat_percent", "25")
     person.wait()
-    click_tab(person, "bill")
+    click_tab(person, "items")
     assert "VAT 25 % (NO)" in person.words()
 
 

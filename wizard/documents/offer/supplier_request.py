@@ -45,7 +45,7 @@ def _requested_group(group: BillGroup, names: Mapping[str, str]) -> BillGroup:
 
 def _is_ordered(line: OfferLine) -> bool:
     """Return whether a line is a part to buy. Services, texts and estimates are the vendor's own business."""
-    is_part = not (line.own or line.is_estimate or line.group == KEPT_HEADING)
+    is_part = not (line.own or line.completes_server or line.group == KEPT_HEADING)
     return line.counted and line.priced and (is_part or line.goods)
 
 

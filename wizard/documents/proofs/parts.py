@@ -49,7 +49,7 @@ def cpu_kinds(cpu: Cpu) -> frozenset[str]:
 
 def drive_kinds(drive: Drive) -> frozenset[str]:
     """Return the attributes by which a buyer names a drive in a node."""
-    kinds = {"nvme": "flash ssd nvme", "sata-ssd": "flash ssd sata", "hdd": ""}[drive.kind].split()
+    kinds = {"nvme": "flash ssd nvme", "sata-ssd": f"flash ssd {drive.interface}", "hdd": ""}[drive.kind].split()
     return frozenset(("local", *kinds, *["protected"] * drive.power_loss_protection))
 
 

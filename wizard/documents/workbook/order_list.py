@@ -57,7 +57,7 @@ def _write_item(sheet: Worksheet, book: WorkbookWriter, item: OrderItem, bill_re
     texts = {
         _PART_NUMBER: line.article.number,
         _EAN: next((other.article.ean for other in item.lines if other.article.ean), ""),
-        _PART: "" if line.is_estimate else line.part,
+        _PART: "" if line.completes_server else line.part,
         _DESCRIPTION: " · ".join((source.format_sentence(line.text), *article_texts(source, line))),
         _UNIT: unit_label(source, line),
         _POSITIONS: book.render(abbreviate_names([other.position for other in item.lines])),

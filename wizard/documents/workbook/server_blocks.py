@@ -38,7 +38,7 @@ def _is_editable(line: OfferLine) -> bool:
 
 def _is_installed(line: OfferLine) -> bool:
     """Return whether the design's figures depend on a line's quantity."""
-    return _is_editable(line) and line.counted and not (line.is_spare or line.own or line.is_estimate)
+    return _is_editable(line) and line.counted and not (line.is_spare or line.own or line.completes_server)
 
 
 def has_editable_count(book: WorkbookWriter, block: BillBlock) -> bool:

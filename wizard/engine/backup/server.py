@@ -28,7 +28,7 @@ from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.limits import NO_LIMITS, Limits
 from wizard.engine.network.cabling import CablingPlanner
 from wizard.engine.network.switching import PortClass, cheapest_cable
-from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller, needs_controller
+from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller, fits_onboard_ports
 from wizard.engine.storage.pools import zfs_data_drives
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, PortPin, Shape, StorageKind
 from wizard.model.parts.catalogue import Cpu, Drive
@@ -260,8 +260,7 @@ def build_backup_server(
     """Build the server for a datastore; None if it lacks memory or slots, or costs ``max_cents`` or more."""
     needed = backup_server_memory(store.pool_bytes).value(context.rules)
     memory = next((memory_set for memory_set in variant.memories if memory_set.bytes >= needed), None)
-    sata_drives = sum(number for drive, number in store.drive_quantities if needs_controller(StorageKind.ZFS, drive))
-    controller_needed = sata_drives > variant.platform.sata_ports
+    controller_needed = not fits_onboard_ports(StorageKind.ZFS, store.drive_quantities, variant.platform.sata_ports)
     controller = (
         cheapest_controller(StorageKind.ZFS, store.drive_quantities, context.catalogue) if controller_needed else None
     )

@@ -1,22 +1,22 @@
 """Estimates for what a new server's price does not state: power supplies, rails, remote management and warranty.
 
-Only a budgetary quote bills them. A binding offer must state these things, so it never has such a line.
+A price that is typed for the line makes it an ordinary item, which stays in every kind of offer.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import replace
 from datetime import date
 from typing import Literal
 
 from wizard.model.inputs.offer_terms import OfferTerms, SizedEdit
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.article import ACCESSORY_LABELS, NO_ARTICLE, Accessory
+from wizard.model.parts.article import ACCESSORY_LABELS, NO_ARTICLE, Accessory, Article
 from wizard.model.parts.catalogue import Catalogue, Part, Platform, Price
 from wizard.model.results.bill import ESTIMATE_PREFIX, BillLine, ServerEstimate
 from wizard.model.results.conversion import rule_price
-from wizard.model.results.line_keys import base_key, line_keys, without_server_number
+from wizard.model.results.line_keys import covering_keys, line_keys
 from wizard.model.sales.selling_price import NO_EDIT
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.rulebook import Rulebook
@@ -62,15 +62,31 @@ def with_estimate_lines(bill: Sequence[BillLine], terms: OfferTerms, edits: Mapp
             billed = (other for other in bill if other.article.provides and other.server == line.server)
             stated: set[str | None] = {other.article.provides for other in billed if other.location == line.location}
             stated |= set(_stated_subjects(key, line, terms, edit))
-            if unstated := [estimate for estimate in line.estimates if estimate.subject not in stated]:
-                index = last[line.group, line.location, line.server]
-                estimates.setdefault(index, []).append(_estimate_line(key, line, unstated))
+            if (estimate := _line_for_unstated(key, line, stated, terms, edits)) is not None:
+                estimates.setdefault(last[line.group, line.location, line.server], []).append(estimate)
     return [one for index, line in enumerate(bill) for one in (line, *estimates.get(index, ()))]
 
 
+def _line_for_unstated(
+    key: str, server: BillLine, stated: Set[str | None], terms: OfferTerms, edits: Mapping[str, SizedEdit]
+) -> BillLine | None:
+    """Return the line for what a server still lacks. Without a price, a binding offer keeps it as an open question."""
+    if not (unstated := [estimate for estimate in server.estimates if estimate.subject not in stated]):
+        return None
+    line = _estimate_line(key, server, unstated)
+    subjects = [estimate.subject for estimate in unstated]
+    if any(edits.get(name, NO_EDIT).has_price for name in covering_keys(line.key)):
+        lacks = tuple(name for name in server.article.lacks if name not in stated)
+        text = Text("Accessories and warranty") if "warranty" in subjects else Text("Accessories")
+        return replace(line, text=text, because=Text("Completes the server"), article=Article(includes=lacks))
+    is_open = terms.mode == "indication" or (terms.mode == "binding" and subjects != ["warranty"])
+    return line if is_open else None
+
+
 def _stated_subjects(key: str, server: BillLine, terms: OfferTerms, edit: SizedEdit) -> Iterator[str]:
+    yield from edit.includes
     for own in terms.positions:
-        if own.accessory and own.after in (key, without_server_number(key), base_key(key)):
+        if own.accessory and own.after in covering_keys(key):
             yield own.accessory
     if edit.support.strip() or any(one.group == server.group and one.support.strip() for one in terms.groups):
         yield "warranty"

@@ -245,8 +245,7 @@ class OfferPrices:
         lines = [line for line in bill if not line.is_estimate]
         if not self.apply_edits:
             return renumber_lines(with_estimate_lines(lines, _NO_TERMS, {}))
-        is_budgetary = self.terms.mode == "indication"
-        return renumber_lines(with_estimate_lines(lines, self.terms, edits) if is_budgetary else lines)
+        return renumber_lines(with_estimate_lines(lines, self.terms, edits))
 
     def _reprice(self, design: Design, bill: Sequence[BillLine], edits: Sequence[SizedEdit]) -> Design:
         """Return a design with a bill at these prices, given the edit of each line."""

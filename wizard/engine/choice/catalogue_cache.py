@@ -10,6 +10,7 @@ from typing import Any
 
 from wizard.engine.choice.dominance import drop_dominated_parts
 from wizard.engine.choice.platforms import PlatformFilter, PlatformVariant, platform_variants
+from wizard.engine.compute.chassis import bay_kind_of
 from wizard.engine.network.cabling import CablingPlanner, CardSetCache
 from wizard.engine.network.switching import SwitchPlanner
 from wizard.engine.topologies.spec import Shape
@@ -69,7 +70,9 @@ class CatalogueCache:
         """The cheapest drive of each kind and size, cheapest first; other properties do not matter for backups."""
         cheapest_by_type: dict[tuple[object, ...], Drive] = {}
         for drive in sorted(self.catalogue.drives, key=lambda drive: (drive.cents, drive.id)):
-            cheapest_by_type.setdefault((drive.kind, drive.form, drive.bytes, drive.power_loss_protection), drive)
+            cheapest_by_type.setdefault(
+                (drive.kind, bay_kind_of(drive), drive.bytes, drive.power_loss_protection), drive
+            )
         return tuple(cheapest_by_type.values())
 
     @cached_property
@@ -77,6 +80,15 @@ class CatalogueCache:
         """The flash drives with power-loss protection, cheapest first."""
         drives = (drive for drive in self.catalogue.drives if drive.kind != "hdd" and drive.power_loss_protection)
         return tuple(sorted(drives, key=lambda drive: (drive.cents, drive.id)))
+
+    @cached_property
+    def without_short_cables(self) -> Catalogue:
+        """The catalogue without the cables that do not reach across a rack, unless a connector has no others."""
+        cables = self.catalogue.cables
+        long = [cable for cable in cables if cable.metres >= self.rules("network.cable_metres_minimum")]
+        connectors = {cable.connector for cable in long}
+        kept = tuple(cable for cable in cables if cable in long or cable.connector not in connectors)
+        return self.catalogue if kept == cables else self.catalogue.model_copy(update={"cables": kept})
 
     def _reprice_catalogue(self, nets: tuple[Decimal, ...]) -> Catalogue:
         if all(net == part.price.net for net, part in zip(nets, self.catalogue.parts.values(), strict=True)):
@@ -122,7 +134,7 @@ class CatalogueCache:
 
 def _redact_catalogue(catalogue: Catalogue) -> dict[str, Any]:
     """Return the catalogue data that customers may know, since a fingerprint lets them test guesses."""
-    redacted = catalogue.model_dump(mode="json")
+    redacted = catalogue.model_dump(mode="json", exclude={"price_lists"})
     if not catalogue.indicative:
         redacted["label"] = ""  # a price list is often named after its supplier
         for name, parts in catalogue.groups.items():

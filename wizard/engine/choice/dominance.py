@@ -41,7 +41,7 @@ def _drive_key(drive: Drive) -> tuple[tuple[object, ...], tuple[float, ...]]:
     # An unknown rate imposes no limit, so it is not comparable with a known one.
     unknown = tuple(rate is None for rate in rates)
     scores = drive.power_loss_protection, *(0 if rate is None else rate for rate in rates)
-    return (drive.kind, drive.form, drive.bytes, unknown), tuple(map(float, scores))
+    return (drive.kind, drive.form, drive.sas, drive.bytes, unknown), tuple(map(float, scores))
 
 
 def _platform_key(part: Platform) -> tuple[tuple[object, ...], tuple[float, ...]]:

@@ -54,7 +54,7 @@ def connect_cluster(
             groups = tuple(_with_links(group, need, links, kind) for group, links in zip(groups, lacking, strict=True))
         if need in further:
             groups = tuple(_with_own_ports(group, need) for group in groups)
-    hardware = hardware.changed(groups=tuple(_with_cards(group, context.catalogue) for group in groups))
+    hardware = hardware.changed(groups=tuple(with_missing_cards(group, context.catalogue) for group in groups))
     hardware = hardware.changed(switch_sets=tuple(_switch_sets(resolve_cluster(hardware, context, backup), context)))
     return with_cables(hardware, context, backup)
 
@@ -142,7 +142,7 @@ def _needs_switches(cluster: ResolvedCluster, need: NetworkNeed, context: Contex
     return lacks_fast_switches(cluster, need, context.rules)
 
 
-def _with_cards(group: NodeGroup, catalogue: Catalogue) -> NodeGroup:
+def with_missing_cards(group: NodeGroup, catalogue: Catalogue) -> NodeGroup:
     """Return a group with the cheapest cards for the ports that its connections lack."""
     lacking: Counter[PortClass] = Counter()
     for connection in group.connections:

@@ -57,7 +57,7 @@ def requirement_digests(project: Project) -> dict[DesignPart, str]:
 def search_digest(project: Project, catalogue_digest: str) -> str:
     """Return the digest of what steers the search for every part, without being a requirement."""
     budget = None if project.budget.net is None else f"{project.budget.net:.2f} {project.budget.currency}"
-    return _digest(catalogue_digest, budget, project.offer.mode == "indication")
+    return _digest(catalogue_digest, budget)
 
 
 def catalogue_digest(catalogue: Catalogue, rules: Rulebook) -> str:

@@ -43,7 +43,7 @@ def design_around(
         If the servers cannot form the wanted topology.
     """
     project = project.model_copy(update={"configuration": None, "revisions": (), "next_revision": None})
-    proposal = propose_new_hardware(project, proposer, hardware, allow_unpriced=True).proposal
+    proposal = propose_new_hardware(project, proposer, hardware).proposal
     sized = proposal.sized
     existing = assess_existing_servers(project, hardware, proposer, proposal)
     search = ProjectSearch(

@@ -43,7 +43,7 @@ def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Ruleboo
 
 
 def change_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date) -> Context:
-    """Return the context in which hardware is changed. For a binding offer, parts without a price follow last."""
+    """Return the context in which hardware is changed. Parts without a price of the vendor's follow last."""
     proposer = proposer_for(project, catalogue, rulebook, on)
     relaxed = NOTHING_LOWERED if project.kept_for is None or project.budget.net is None else project.kept_for.relaxed
     searched = with_possible_pins(project, catalogue) if project.configuration else project
@@ -67,4 +67,5 @@ def needs_licences(project: Project) -> bool:
 
 def _at_selling_prices(project: Project, catalogue: Catalogue, rules: Rulebook) -> Catalogue:
     cache = catalogue_cache_for(in_one_currency(catalogue, project.offer), rules)
+    cache = catalogue_cache_for(cache.without_short_cables, rules)
     return catalogue_at_selling_prices(cache, project.offer, has_licences=needs_licences(project))

@@ -18,11 +18,10 @@ from wizard.engine.pipeline.existing_servers import (
 from wizard.engine.pipeline.inputs import needs_licences
 from wizard.engine.pipeline.validation import with_possible_pins
 from wizard.engine.search.budget import propose_within_budget
-from wizard.engine.search.missing_parts import MissingParts, describe_missing_prices
+from wizard.engine.search.missing_parts import MissingParts
 from wizard.engine.search.priced_parts import restrict_to_priced_parts
 from wizard.engine.search.proposal import Proposal, Proposer, SizingResult
 from wizard.model.inputs.project import Budget, Project
-from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.results.assessment import BudgetRelaxation
 from wizard.model.results.design import Design
@@ -39,7 +38,7 @@ class NewHardware(NamedTuple):
     proposal: Proposal
     relaxation: BudgetRelaxation | None
     unpriced_parts: MissingParts
-    """The parts that a complete design needs, and for which a binding offer has no price."""
+    """The parts that a complete design needs, and for which the vendor has no price."""
 
     @classmethod
     def without_search(cls, context: Context, prices: OfferPrices, budget: Budget) -> NewHardware:
@@ -54,7 +53,6 @@ def propose_new_hardware(
     proposer: Proposer,
     hardware: Hardware | None,
     *,
-    allow_unpriced: bool,
     fitted: Callable[[Proposal], Design | None] | None = None,
 ) -> NewHardware:
     """Size and rank all topologies. If the project keeps its servers, the budget applies to their extension.
@@ -69,9 +67,7 @@ def propose_new_hardware(
     if proposer.unpriced:
         answers = resolve_answers(searched, proposer.rules)
         narrowed, kinds = restrict_to_priced_parts(narrowed, answers, search)
-    has_hardware = project.has_fixed_servers or revision_with_kept_hardware(searched) is not None
-    # A bid can be drafted before all prices are known; the missing ones block its submission.
-    if allow_unpriced or has_hardware or project.offer.mode == "tender":
+        # The design is shown with the example prices that it needs; they block a binding offer until they are typed.
         narrowed = narrowed.allowing(kinds)
 
     def offered_instead(proposal: Proposal) -> Design | None:
@@ -79,9 +75,6 @@ def propose_new_hardware(
         return with_fixed_parts or chosen_extension(project, hardware, proposer, proposal)
 
     proposal, relaxation = propose_within_budget(searched, narrowed, offered_instead, fits_total=fitted is not None)
-    if kinds and proposal.best is None:
-        text = describe_missing_prices(kinds)
-        proposal = proposal._replace(recommendation=text, choice=text)
     return NewHardware(proposal, relaxation, kinds)
 
 

@@ -1,4 +1,4 @@
-"""Name the parts that a binding offer needs and the price list lacks, exactly enough to ask a supplier for them."""
+"""Name the parts that a design needs and the price list lacks, exactly enough to ask a supplier for them."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from wizard.engine.compute.chassis import chassis_limits, find_slot_shortage
-from wizard.model.labels.names import join_texts, short_part_name
-from wizard.model.parts.catalogue import OPTION_TYPES, Adapter, Cable, Drive, MemoryModule, Part, Slot
+from wizard.model.labels.names import INTERFACE_NAMES, join_texts, short_part_name
+from wizard.model.parts.catalogue import OPTION_TYPES, Adapter, Cable, Drive, MemoryModule, Part, QuorumHost, Slot
 from wizard.model.parts.configuration import Configuration, components_of
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.values.text import Text
@@ -60,10 +60,10 @@ def _machines(configuration: Configuration) -> Iterator[NodeGroup]:
 def _specification(part: Part) -> Text:
     match part:
         case Cable() if part.connector in ("SFP+", "SFP28", "QSFP28"):
-            text = Text("{gbps} Gbit/s {kind} cable, {metres} m")
+            text = Text("{gbps} Gbit/s {kind} cable, {metres:number} m")
             return text.filled(gbps=part.gbps, kind="AOC" if "AOC" in part.name else "DAC", metres=part.metres)
         case Cable() if part.connector == "RJ45":
-            return Text("Cat6A patch cable, {metres} m", metres=part.metres)
+            return Text("Cat6A patch cable, {metres:number} m", metres=part.metres)
         case MemoryModule():
             return Text("{size} GB {type} module", size=part.size // GIB, type=part.type)
         case Adapter():
@@ -71,6 +71,8 @@ def _specification(part: Part) -> Text:
             slots = "/".join("PCIe" if slot == "pcie" else "OCP" for slot in part.slots)
             text = Text("{slots} card with {n} × {gbps} Gbit/s {connector}")
             return text.filled(slots=slots, n=ports.count, gbps=ports.gbps, connector=ports.connector)
+        case QuorumHost():
+            return Text("QDevice host")
         case Drive() if type(part) is Drive:
             return _drive_specification(part)
     return Text("{name:part}", name=part.full_name)
@@ -82,13 +84,13 @@ def _drive_specification(drive: Drive) -> Text:
         size = Text("{n:number} GB", n=drive.bytes // GB)
     if drive.kind == "hdd":
         return Text("{size} enterprise hard disk", size=size)
-    text = Text("{size} {interface} SSD", size=size, interface="NVMe" if drive.kind == "nvme" else "SATA")
+    text = Text("{size} {interface} SSD", size=size, interface=INTERFACE_NAMES[drive.interface])
     return text if drive.dwpd is None else Text("{drive} with {dwpd:number} DWPD", drive=text, dwpd=drive.dwpd)
 
 
 def describe_missing_prices(missing: MissingParts) -> Text:
-    """Name the parts for which a binding offer needs a price."""
+    """Name the parts that the vendor has no price for."""
     return Text(
-        "A binding offer uses only parts with a valid price of your own. Price these or equivalent parts: {parts}.",
+        "The price list lacks these or equivalent parts: {parts}.",
         parts=join_texts(dict.fromkeys(text for parts in missing.values() for text in parts.values()), "; "),
     )

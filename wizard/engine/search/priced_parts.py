@@ -1,10 +1,11 @@
-"""Design a binding offer or a bid only from parts that have a price of the vendor's own."""
+"""Design every kind of offer from the vendor's own parts, and use example parts only where these do not suffice."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Set
 from dataclasses import replace
 from datetime import date
+from typing import Final
 
 from wizard.engine.choice.pin_validation import PART_PINS
 from wizard.engine.demand.answers import Answers
@@ -14,26 +15,46 @@ from wizard.engine.search.missing_parts import MissingParts
 from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_with_kept_hardware
-from wizard.model.parts.catalogue import Catalogue, Subscription
+from wizard.model.parts.catalogue import Catalogue
+
+_SERVER_LISTS: Final = ("platforms", "cpus", "memory", "drives")
+"""A vendor with own parts in each of these lists has a range from which whole servers are built."""
 
 
 def unpriced_part_ids(project: Project, catalogue: Catalogue, on: date) -> frozenset[str]:
-    """Return the hardware that the project's proposals must not contain.
+    """Return the hardware that the project's proposals contain only as a last resort.
 
-    Pinned parts and parts with a price entered in the offer are always allowed. Nothing is excluded from a budgetary
-    quote, from a catalogue of example prices only, or while a revision's hardware has to be found by sizing again.
+    Pinned parts and parts with a price entered in the offer count as the vendor's. Until the vendor has a range of
+    whole servers, only the lists with an own part are restricted. Nothing is restricted while a revision's hardware has
+    to be found by sizing again.
     """
-    if project.offer.mode == "indication" or catalogue.indicative:
-        return frozenset()
-    hardware = [part for part in catalogue.parts.values() if not isinstance(part, Subscription)]
     sent = revision_with_kept_hardware(project)
-    if all(part.price.indicative for part in hardware) or (sent is not None and sent.configuration is None):
+    if sent is not None and sent.configuration is None:
         return frozenset()
-    allowed = {getattr(pins, field) for pins in project.pins_by_path.values() for field in pins.pinned(PART_PINS)}
-    allowed -= catalogue.products.keys()
-    allowed |= {split_key(edit.key)[1] for edit in project.offer.edits if edit.has_price}
-    unpriced = {part.id for part in hardware if not part.price.is_own} | superseded_part_ids(catalogue, on)
-    return frozenset(unpriced - allowed)
+    typed = {split_key(edit.key) for edit in project.offer.edits if edit.has_price}
+    if catalogue.indicative and not typed:
+        return frozenset()
+    lists = {name: parts for name, parts in catalogue.groups.items() if name != "subscriptions"}
+    own = {part.id for parts in lists.values() for part in parts if part.price.is_own and not catalogue.indicative}
+    if not own and not _prices_every_server(project, typed, catalogue):
+        return frozenset()
+    own = own - superseded_part_ids(catalogue, on) | {part for _, part in typed}
+    stocked = {name for name, parts in lists.items() if any(part.id in own for part in parts)}
+    restricted = lists.keys() if stocked.issuperset(_SERVER_LISTS) else stocked
+    pinned = {getattr(pins, field) for pins in project.pins_by_path.values() for field in pins.pinned(PART_PINS)}
+    allowed = own | (pinned - catalogue.products.keys())
+    return frozenset(part.id for name in restricted for part in lists[name] if part.id not in allowed)
+
+
+def _prices_every_server(project: Project, typed: Set[tuple[str, str]], catalogue: Catalogue) -> bool:
+    """Return whether prices were entered for whole nodes and backup servers; a few prices do not steer the search."""
+    has_backup = (project.backup is None or project.backup.wanted is not False) and not project.backup_product
+    headings = ("nodes", "backup") if has_backup else ("nodes",)
+    return all(
+        any((heading, part.id) in typed for part in catalogue.groups[name])
+        for heading in headings
+        for name in ("platforms", "cpus", "memory")
+    )
 
 
 def superseded_part_ids(catalogue: Catalogue, on: date) -> set[str]:

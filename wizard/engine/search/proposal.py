@@ -134,7 +134,7 @@ class Proposer:
     prices: OfferPrices
     total: TotalPriceFunction
     unpriced: frozenset[str] = frozenset()
-    """The parts that exclude a topology, because a binding offer cannot use their prices."""
+    """The parts that exclude a topology, because the vendor has no price for them."""
 
     def unedited_price(self, design: Design) -> Decimal:
         """Return a design's selling price without what was typed in the offer's items."""

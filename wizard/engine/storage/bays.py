@@ -20,8 +20,18 @@ def needs_controller(storage: StorageKind, drive: Drive) -> bool:
 
 def count_sata_drives(storage: StorageKind, group: NodeGroup) -> int:
     """Return the number of a machine's drives that need a port on a controller or the mainboard."""
-    all_drives = (drives for pool in group.pools for drives in pool.components)
-    return sum(drives.count for drives in all_drives if needs_controller(storage, drives.part))
+    return sum(number for drive, number in drive_counts(group) if needs_controller(storage, drive))
+
+
+def fits_onboard_ports(storage: StorageKind, drives: Iterable[tuple[Drive, int]], ports: int) -> bool:
+    """Return whether a mainboard's SATA ports connect all drives that need a port; they take no SAS drive."""
+    connected = [(drive, number) for drive, number in drives if needs_controller(storage, drive)]
+    return sum(number for _, number in connected) <= ports and not any(drive.sas for drive, _ in connected)
+
+
+def drive_counts(group: NodeGroup) -> list[tuple[Drive, int]]:
+    """Return each drive model in a machine's bays with its number."""
+    return [(drives.part, drives.count) for pool in group.pools for drives in pool.components]
 
 
 def cheapest_controller(
@@ -43,9 +53,9 @@ def cheapest_controller(
 
 def with_controller(group: NodeGroup, storage: StorageKind, catalogue: Catalogue) -> NodeGroup:
     """Return a machine with the cheapest controller if it has none and its mainboard has too few ports."""
-    if group.controller or group.chassis is None or count_sata_drives(storage, group) <= group.chassis.part.sata_ports:
+    drives = drive_counts(group)
+    if group.controller or group.chassis is None or fits_onboard_ports(storage, drives, group.chassis.part.sata_ports):
         return group
-    drives = ((drives.part, drives.count) for pool in group.pools for drives in pool.components)
     controller = cheapest_controller(storage, drives, options_for(catalogue, group.model))
     return group.changed(controller=controller and Controllers(part=controller))
 

@@ -12,7 +12,9 @@ from wizard.model.results.pools import Storage, stated_medium, with_pool_name
 from wizard.model.values.text import Text
 from wizard.model.values.units import percent_to_share
 
-_PLACEMENT_GROUPS = Formula("2 ** ceil(ln(max(fewest, osds, osds * per_osd * share * tolerance / copies)) / ln(2))")
+_PLACEMENT_GROUPS = Formula(
+    "2 ** ceil(ln(max(fewest_groups, osds, osds * groups_per_osd * share * tolerance / copies)) / ln(2))"
+)
 _ALERT = Formula("min(nearfull, ceil(raw_used / raw / balance / percent) * percent)")
 
 
@@ -86,8 +88,8 @@ def _with_placement_groups(
         _PLACEMENT_GROUPS,
         "",
         {"osds": (osds, "drives"), "share": (share, "share"), "copies": (pool.copies, "copies")},
-        fewest="ceph.crush.placement_groups_fewest",
-        per_osd="ceph.crush.placement_groups_per_osd",
+        fewest_groups="ceph.crush.placement_groups_fewest",
+        groups_per_osd="ceph.crush.placement_groups_per_osd",
         tolerance="ceph.crush.placement_groups_tolerance",
     )
     return replace(pool, placement_groups=groups, drive_share=share)

@@ -17,7 +17,13 @@ from wizard.engine.compute.memory import HostMemoryReserve, guest_memory, host_m
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.cpu_load import CoreSpeed
 from wizard.engine.demand.horizon import StorageDemand
-from wizard.engine.storage.bays import BootMirror, cheapest_controller, choose_boot_device, needs_controller
+from wizard.engine.storage.bays import (
+    BootMirror,
+    cheapest_controller,
+    choose_boot_device,
+    fits_onboard_ports,
+    needs_controller,
+)
 from wizard.engine.storage.pools import DrivePool, PoolRequest, smallest_pools
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.catalogue import BootDevice, Controller, Cpu, Drive
@@ -178,12 +184,11 @@ def find_storage_options(
     for node_pools in _pool_combinations(shape, context, max_drives, budget):
         if sum(pool.cents for pool in node_pools) > budget:
             continue
-        controller = cheapest_controller(
-            shape.storage, [part for pool in node_pools for part in pool.drive_quantities], context.catalogue
-        )
+        drives = [part for pool in node_pools for part in pool.drive_quantities]
+        controller = cheapest_controller(shape.storage, drives, context.catalogue)
         if controller is not None:
             feasible.append(build_storage_option(shape, context, node_pools, controller, boot))
-        if _count_drives_needing_ports(shape, node_pools) <= max_ports:
+        if fits_onboard_ports(shape.storage, drives, max_ports):
             feasible.append(build_storage_option(shape, context, node_pools, None, boot))
     return _undominated_options(feasible)
 

@@ -17,10 +17,10 @@ from wizard.engine.compute.chassis import (
 )
 from wizard.engine.demand.context import Context
 from wizard.engine.gpu.servers import gpu_faults
-from wizard.engine.storage.bays import count_sata_drives
+from wizard.engine.storage.bays import count_sata_drives, drive_counts
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.labels.names import describe_servers_of, short_part_name
-from wizard.model.parts.catalogue import Part, Platform
+from wizard.model.parts.catalogue import ConfiguredPlatform, Part, Platform
 from wizard.model.parts.configuration import StorageArray
 from wizard.model.parts.node_group import Component, Cpus, NodeGroup, total_count
 from wizard.model.parts.server_options import is_option_for
@@ -105,15 +105,23 @@ def _chassis_faults(
     yield from _drive_faults(group, platform, storage)
     if group.boot and group.boot.count == 1 and not group.boot.part.mirrored and context.answers.disk_failures:
         yield Text("1 boot drive, although a drive failure must be tolerated")
+    # The maker has checked a configured server; its slots are not known, and the offer names any added card.
+    if not (isinstance(platform, ConfiguredPlatform) and "pcie_slots" in platform.assumed):
+        yield from _slot_faults(group, platform, cpus, context, extra_cards)
+    draw = group_power_draw(group) if platform.supply_watts else None
+    if draw is not None and (watts := draw.value(context.rules)) > max(platform.supply_watts):
+        yield Text("{watts} W for a power supply of {most} W", watts=watts, most=max(platform.supply_watts))
+
+
+def _slot_faults(
+    group: NodeGroup, platform: Platform, cpus: Cpus, context: Context, extra_cards: int
+) -> Iterator[Text]:
     limits = chassis_limits(platform, cpus.count)
     if (shortage := find_slot_shortage(limits, group.expansion_cards, extra_cards)) is not None:
         text = Text("{n:OCP card|OCP cards} for {slots:OCP slot|OCP slots}", n=shortage.cards, slots=shortage.slots)
         yield text if shortage.kind == "ocp" else _too_many_cards(shortage.cards, shortage.slots)
     if (lanes := used_lanes(group, context.rules.whole(NVME_LANES_RULE))) > limits.lanes:
         yield Text("drives and cards need {n} PCIe lanes, {there} are available", n=lanes, there=limits.lanes)
-    draw = group_power_draw(group) if platform.supply_watts else None
-    if draw is not None and (watts := draw.value(context.rules)) > max(platform.supply_watts):
-        yield Text("{watts} W for a power supply of {most} W", watts=watts, most=max(platform.supply_watts))
 
 
 def _processor_faults(platform: Platform, cpus: Cpus) -> Iterator[Text]:
@@ -154,6 +162,8 @@ def _drive_faults(group: NodeGroup, platform: Platform, storage: StorageKind) ->
     if drives and (controller is None or controller.part.mode != mode):
         if mode == "raid":
             yield Text("{n:drive|drives} without a RAID controller", n=drives)
+        elif sas := sum(number for drive, number in drive_counts(group) if drive.sas):
+            yield Text("{n:SAS drive|SAS drives} and no HBA", n=sas)
         elif drives > platform.sata_ports:
             yield Text(
                 "{n:SATA drive|SATA drives} for {ports:onboard port|onboard ports} and no HBA",

@@ -8,7 +8,7 @@ from typing import Any
 
 from wizard.flow.configurator.pin_scope import PinScope, with_pins
 from wizard.flow.project.stored_hardware import SearchBasis, offered_hardware, with_kept_hardware
-from wizard.flow.sizing import Sizer
+from wizard.flow.sizing import Sizer, search_basis
 from wizard.model.inputs.answers import validated_copy
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts
 from wizard.model.inputs.offer_terms import OfferTerms
@@ -17,6 +17,7 @@ from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.labels.pin_table import PINS, hardware_values, main_nodes
 from wizard.model.parts.configuration import Configuration
 from wizard.model.results.assessment import Assessment
+from wizard.model.results.design import Design
 from wizard.model.sales.selling_price import markup_ratio
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
@@ -27,6 +28,13 @@ def keeping_design(project: Project, assessment: Assessment) -> Project:
     if (design := assessment.chosen) is None:
         return project
     return with_kept_hardware(project, offered_hardware(design), SearchBasis.of(design, assessment.catalogue_digest))
+
+
+def keeping_with_catalogue(project: Project, design: Design, sizer: Sizer) -> Project:
+    """Return the project that keeps a design's hardware although the catalogue is now that of ``sizer``."""
+    if revision_with_kept_hardware(project) is not None:
+        return project
+    return with_kept_hardware(project, offered_hardware(design), search_basis(project, design, sizer))
 
 
 def after_commercial_edit(edited: Project, assessed: Project, assessment: Assessment) -> Project:
@@ -50,9 +58,9 @@ def after_commercial_edit(edited: Project, assessed: Project, assessment: Assess
 
 
 def _terms_of_search(terms: OfferTerms) -> object:
-    """Return the terms that set the prices at which parts are compared, or which parts a binding offer may use."""
+    """Return the terms that set the prices at which parts are compared, or which parts count as the vendor's."""
     markups = {group.group: ratio for group in terms.groups if (ratio := markup_ratio(group)) is not None}
-    priced = set() if terms.mode == "indication" else {edit.key for edit in terms.edits if edit.has_price}
+    priced = {edit.key for edit in terms.edits if edit.has_price}
     return markup_ratio(terms), markups, priced, terms.currency, terms.warranty
 
 

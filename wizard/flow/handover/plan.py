@@ -27,7 +27,7 @@ from wizard.flow.handover.guests import (
 )
 from wizard.flow.handover.machines import MachinePlanner
 from wizard.flow.handover.waves import assign_waves
-from wizard.flow.offers import usual_country
+from wizard.flow.offer.defaults import usual_country
 from wizard.flow.project.running_cluster import find_running_clusters
 from wizard.flow.sizing import Sizer
 from wizard.model.delivery.handover import Entry, Failover, HandoverPlan, Installation

@@ -1,29 +1,30 @@
-"""Check that an offer can be ordered: all hardware has a real part number and every machine is complete."""
+"""Check that an offer can be ordered: every machine is complete, and hardware names its product."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Literal
 
-from wizard.model.inputs.offer_terms import OfferTerms
+from wizard.model.inputs.offer_terms import OfferMode, OfferTerms
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.article import ACCESSORIES
+from wizard.model.parts.catalogue import OPTION_TYPES
 from wizard.model.parts.warranty import parse_warranty
 from wizard.model.sales.offer import Offer, OfferLine, Remark, RemarkLevel
 from wizard.model.values.text import Text
 
 OrderDetail = Literal["product", "number", "accessories", "warranty"]
 _MESSAGES: Mapping[OrderDetail, Text] = {
-    "product": Text(
-        "{position}: this is a generic product class. Specify the actual product under “Order details” in the "
-        "bill of materials."
-    ),
+    "product": Text("{position}: this is a generic product class. Type the actual product and its part number."),
     "number": Text("{position}: the manufacturer part number or EAN is missing."),
-    "accessories": Text(
-        "{position}: not specified: {things}. Tick what is included under “{place}”, and add the rest as items."
-    ),
+    "accessories": Text("{position}: not specified: {things}. Confirm that they are included, or price them."),
     "warranty": Text("{position}: the warranty and its response time are missing."),
 }
+_BLOCKING: Mapping[OfferMode, tuple[OrderDetail, ...]] = {
+    "binding": ("accessories", "warranty"),
+    "tender": ("product",),
+}
+"""What must be stated before sending: the scope of a binding offer, and the products of a bid."""
 
 
 def check_orderability(offer: Offer) -> Iterator[Remark]:
@@ -32,11 +33,8 @@ def check_orderability(offer: Offer) -> Iterator[Remark]:
         for detail in missing_order_details(line, offer) if line.priced and line.quantity else ():
             text = _MESSAGES[detail]
             if detail == "accessories":
-                text = text.filled(
-                    things=join_texts([ACCESSORIES[accessory] for accessory in line.article.lacks]),
-                    place=Text("Configured server") if line.article.contents else Text("Order details"),
-                )
-            level: RemarkLevel = "blocker" if offer.mode == "binding" or detail == "product" else "note"
+                text = text.filled(things=join_texts([ACCESSORIES[accessory] for accessory in line.article.lacks]))
+            level: RemarkLevel = "blocker" if detail in _BLOCKING[offer.mode] else "note"
             yield Remark(level, text.filled(position=line.position), line.key)
 
 
@@ -62,6 +60,17 @@ def check_warranties(offer: Offer) -> Iterator[Remark]:
                 level = "blocker"
         text = text.filled(position=line.position, stated=line.article.warranty, promised=offer.particulars.warranty)
         yield Remark(level, text, line.key)
+
+
+def check_configured_servers(offer: Offer) -> Iterator[Remark]:
+    """Yield a note for each part that is added to a server which its maker has configured."""
+    lines = [line for line in offer.lines if line.counted and line.server is not None]
+    configured = {(line.group, line.location, line.server) for line in lines if line.article.contents}
+    parts = offer.design.configuration.parts() if configured else {}
+    for line in (line for line in lines if (line.group, line.location, line.server) in configured):
+        if isinstance(parts.get(line.part), OPTION_TYPES):
+            text = Text("{position}: this is added to the quoted server. Ask the supplier whether it fits.")
+            yield Remark("note", text.filled(position=line.position), line.key)
 
 
 def check_repeated_accessories(terms: OfferTerms, lines: Sequence[OfferLine]) -> Iterator[Remark]:

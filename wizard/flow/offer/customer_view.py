@@ -32,6 +32,7 @@ _VENDOR_PRICE_FIELDS = {
     "margin_percent": None,
     "price_source": "",
     "proposed": None,
+    "divided": (),
 }
 _VENDOR_POLICY_FIELDS: dict[str, object] = {"margin_floor_percent": None, "margin_reason": "", "validity_reason": ""}
 VENDOR_FIELDS = frozenset((*_VENDOR_PRICE_FIELDS, *_VENDOR_POLICY_FIELDS, "show_discounts", "show_budget"))

@@ -23,11 +23,12 @@ from wizard.model.inputs.offer_terms import (
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.parts.article import Article
 from wizard.model.results.bill import BillLine
-from wizard.model.results.line_keys import SPARES_SUFFIX, base_key, line_keys, without_server_number
+from wizard.model.results.line_keys import SPARES_SUFFIX, base_key, covering_keys, line_keys, without_server_number
 from wizard.model.sales.offer import OfferLine
 from wizard.model.sales.selling_price import (
     NO_EDIT,
     InheritedAmounts,
+    SellingPrice,
     inherited_amounts,
     line_edits,
     overlay_edit,
@@ -54,6 +55,7 @@ class PricedLine:
     from_purchase: bool = False
     at_cost: bool = False
     """Whether no selling price is set, so the line is priced at the vendor's cost."""
+    price: SellingPrice | None = None
 
     @property
     def is_free(self) -> bool:
@@ -107,7 +109,8 @@ def _build_lines(revisions: Sequence[Revision], bill: Sequence[BillLine], pricin
         lines += _insert_custom_lines(members, custom, pricing.terms, group)
     by_key = {priced.line.key: priced for priced in lines}
     numbered = (_at_position(one, by_key) for one in number_positions([priced.line for priced in lines], revisions))
-    return _resolve_accessories(_with_listed_accessories(_link_alternatives(list(_fill_subtotals(numbered)))))
+    linked = _link_alternatives(list(_fill_subtotals(numbered)))
+    return _resolve_accessories(_with_priced_accessories(_with_listed_accessories(linked)))
 
 
 def _part_keys(bill: Sequence[BillLine]) -> dict[tuple[str, str], tuple[str, ...]]:
@@ -148,6 +151,23 @@ def _with_listed_accessories(lines: list[PricedLine]) -> list[PricedLine]:
     return list(map(completed, lines)) if listed else lines
 
 
+def _with_priced_accessories(lines: list[PricedLine]) -> list[PricedLine]:
+    """Complete each server whose block has one price for its accessories."""
+    sold = {
+        (line.group, line.location, line.server): line.article.includes
+        for line in (priced.line for priced in lines)
+        if line.completes_server and line.counted and line.article.includes
+    }
+
+    def completed(priced: PricedLine) -> PricedLine:
+        line = priced.line
+        included = sold.get((line.group, line.location, line.server), ())
+        lacks = tuple(accessory for accessory in line.article.lacks if accessory not in included)
+        return replace(priced, line=replace(line, article=replace(line.article, lacks=lacks)))
+
+    return list(map(completed, lines)) if sold else lines
+
+
 def _resolve_accessories(lines: list[PricedLine]) -> list[PricedLine]:
     """Stop reporting an accessory as missing if it is offered as a position for each machine."""
     sold = {
@@ -157,11 +177,11 @@ def _resolve_accessories(lines: list[PricedLine]) -> list[PricedLine]:
     }
     totals: defaultdict[str, Decimal] = defaultdict(Decimal)
     for priced in lines:
-        for key in _covering_keys(priced.line.key):
+        for key in covering_keys(priced.line.key):
             totals[key] += priced.line.quantity
 
     def without_sold_accessories(line: OfferLine) -> OfferLine:
-        needed = {key: totals[key] for key in _covering_keys(line.key)}
+        needed = {key: totals[key] for key in covering_keys(line.key)}
         lacks = tuple(
             accessory
             for accessory in line.article.lacks
@@ -172,12 +192,11 @@ def _resolve_accessories(lines: list[PricedLine]) -> list[PricedLine]:
     return [replace(priced, line=without_sold_accessories(priced.line)) for priced in lines] if sold else lines
 
 
-def _covering_keys(key: str) -> set[str]:
-    return {key, without_server_number(key), base_key(key)}
-
-
 def _effective_article(listed: Article, edit: SizedEdit) -> Article:
-    """Return the catalogue article, overridden by the part number and text entered for this offer."""
+    """Return the catalogue article, overridden by the accessories, part number and text entered for this offer."""
+    if included := tuple(accessory for accessory in listed.lacks if accessory in edit.includes):
+        lacks = tuple(accessory for accessory in listed.lacks if accessory not in included)
+        listed = replace(listed, includes=(*listed.includes, *included), lacks=lacks)
     number = edit.number.strip()
     if not number:
         return listed
@@ -348,7 +367,7 @@ def _price_sized_line(key: str, line: BillLine, edit: SizedEdit, pricing: Pricin
     else:
         offer_line = _with_catalogue_price_data(offer_line, line, edit, pricing.on)
     priced = PricedLine(
-        offer_line, list_net, purchase, sized, edit, price.unit_net or ZERO, price.from_purchase, line.at_cost
+        offer_line, list_net, purchase, sized, edit, price.unit_net or ZERO, price.from_purchase, line.at_cost, price
     )
     has_price = edit.unit_net is not None or unit_net
     return _finalise_line(_mark_on_request(priced) if line.on_request and not has_price else priced, pricing)
@@ -435,7 +454,9 @@ def _price_custom_line(position: OwnPosition, pricing: PricingContext) -> Priced
         price_stale=position.valid_until is not None and pricing.on > position.valid_until,
     )
     base_prices = position.list_net, position.purchase_net
-    priced = PricedLine(offer_line, *base_prices, None, position, price.unit_net or ZERO, price.from_purchase)
+    priced = PricedLine(
+        offer_line, *base_prices, None, position, price.unit_net or ZERO, price.from_purchase, price=price
+    )
     return _finalise_line(priced, pricing)
 
 

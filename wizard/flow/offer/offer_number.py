@@ -8,9 +8,11 @@ from datetime import date
 from typing import Final
 
 from wizard.flow.offer.customer_view import VENDOR_FIELDS
+from wizard.model.inputs.offer_terms import Particulars
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Offer
 
+DEFAULT_NUMBER_PREFIX: Final = "AN"
 _DIGITS: Final = 8
 
 
@@ -31,12 +33,12 @@ def automatic_offer_number(offer: Offer) -> str:
     ]
     content = (offer.assessment.fingerprint, offer.topology, terms, offer.vendor, *offer.contact.said, offer.vat.gross)
     text = "\0".join(map(str, (*content, *texts, *(value for line in lines for value in line))))
-    return _format_number(offer.date, hashlib.sha256(text.encode(errors="replace")).hexdigest())
+    return _format_number(offer.particulars, offer.date, hashlib.sha256(text.encode(errors="replace")).hexdigest())
 
 
-def random_offer_number(on: date) -> str:
+def random_offer_number(vendor: Particulars, on: date) -> str:
     """Return a number for a copy, whose content does not yet differ from that of other copies."""
-    return _format_number(on, secrets.token_hex(_DIGITS))
+    return _format_number(vendor, on, secrets.token_hex(_DIGITS))
 
 
 def with_offer_number(project: Project, number: str) -> Project:
@@ -46,5 +48,5 @@ def with_offer_number(project: Project, number: str) -> Project:
     return project.model_copy(update={"offer": project.offer.model_copy(update={"number": number})})
 
 
-def _format_number(on: date, digits: str) -> str:
-    return f"AN-{on:%Y}-{digits[:_DIGITS].upper()}"
+def _format_number(vendor: Particulars, on: date, digits: str) -> str:
+    return f"{vendor.number_prefix.strip(' -') or DEFAULT_NUMBER_PREFIX}-{on:%Y}-{digits[:_DIGITS].upper()}"

@@ -39,7 +39,7 @@ from wizard.model.values.units import floor_exact
 from wizard.persistence.faults import describe_validation_errors
 
 _AMOUNT_FIELDS = ("unit_net", "list_net", "purchase_net")
-_PRICE_FIELDS = (*_AMOUNT_FIELDS, *EXCLUSIVE_TERMS, "price_date")
+_PRICE_FIELDS = (*_AMOUNT_FIELDS, *EXCLUSIVE_TERMS, "price_date", "divided")
 STANDARD_SERVICES: Mapping[str, tuple[OfferGroup, SalesUnit, Text]] = {
     "design": ("services", "day", Text("Design and project management")),
     "installation": ("services", "day", Text("Installation and commissioning")),
@@ -99,6 +99,8 @@ def change_position(project: Project, line: OfferLine, **changes: Any) -> Projec
         quantity = changes["quantity"]
         changes["sized_quantity"] = None if quantity is None else _sized_quantity(line, _stored_edit(project, line.key))
     local = _stored_edit(project, share_key(line.key, line.location))
+    if is_server_share(line.key) and (own := _stored_edit(project, line.key)).sets_price_terms:
+        local = own
     by_key = dict[str, dict[str, Any]]()
     for name, value in changes.items():
         for key in _keys_to_change(line, name, local):
@@ -123,6 +125,8 @@ def enter_value(project: Project, line: OfferLine, field: str, value: Any, on: d
         changes["discount_percent"] = None  # the table shows either discount in one cell
     if field in _AMOUNT_FIELDS:
         terms = position_terms(project, line).model_copy(update=changes)
+        if isinstance(terms, SizedEdit) and field in terms.divided:
+            changes["divided"] = tuple(name for name in terms.divided if name != field) or None
         has_amount = any(getattr(terms, name) is not None for name in _AMOUNT_FIELDS)
         changes["price_date"] = on if has_amount else None
         if terms.valid_until is not None and terms.valid_until < on:

@@ -8,14 +8,21 @@ from datetime import date
 from functools import cache
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.flow.offer.articles import check_orderability, check_repeated_accessories, check_warranties
+from wizard.flow.offer.articles import (
+    check_configured_servers,
+    check_orderability,
+    check_repeated_accessories,
+    check_warranties,
+)
 from wizard.flow.offer.lines import PricedLine
 from wizard.model.inputs.offer_terms import OfferTerms
+from wizard.model.labels.names import abbreviate_names
 from wizard.model.results.bill import BillLine
 from wizard.model.results.line_keys import SPARES_SUFFIX, base_key, line_keys, share_key, without_server_number
 from wizard.model.sales.offer import Costing, Offer, Remark, RemarkLevel
 from wizard.model.values.text import Text
 
+_MAX_LISTED_POSITIONS = 8
 VENDOR_MISSING = Text("Your company name is missing: enter it in the offer terms or in the branding.")
 
 
@@ -59,8 +66,7 @@ def describe_expired_prices(offer: Offer) -> Text | None:
     if not offer.expired_lines:
         return None
     return Text(
-        "{n:price has|prices have} expired. Import a new price list, or extend this one under “Order details” "
-        "(prices --extend).",
+        "{n:price has|prices have} expired. Import a new price list, or extend this one (prices --extend).",
         n=len(offer.expired_lines),
     )
 
@@ -119,7 +125,7 @@ def _check_price(priced: PricedLine, offer: Offer) -> Iterator[tuple[RemarkLevel
     is_binding = offer.mode != "indication"
     level: RemarkLevel = "blocker" if is_binding else "note"
     if line.priced and line.on_request:
-        yield level, Text("{position}: price on request. Enter the price in the bill of materials.")
+        yield level, Text("{position}: price on request. Enter the price under Items.")
     if not line.quoted:
         return
     if not line.unit_net and not priced.is_free:
@@ -135,10 +141,7 @@ def _check_price(priced: PricedLine, offer: Offer) -> Iterator[tuple[RemarkLevel
     elif line.price_stale:
         yield (
             level,
-            Text(
-                "{position}: the price has expired. Import a new price list, or extend this one under “Order details” "
-                "(prices --extend)."
-            ),
+            Text("{position}: the price has expired. Import a new price list, or extend this one (prices --extend)."),
         )
 
 
@@ -154,6 +157,7 @@ def check_customer_prices(offer: Offer, lines: Sequence[PricedLine], validity: O
         yield Remark("note", expired)
     yield from check_orderability(offer)
     yield from check_warranties(offer)
+    yield from check_configured_servers(offer)
     yield from check_repeated_accessories(terms, [priced.line for priced in lines])
     shortened = validity.first_expiring is not None and validity.until < validity.requested
     if shortened and validity.first_expiring is not None and terms.mode == "tender" and terms.binding_until is not None:
@@ -289,14 +293,14 @@ def redact_cost_blockers(remarks: Iterable[Remark], *, at_cost: bool) -> Iterato
     if at_cost:
         yield Remark(
             "blocker",
-            Text("Selling prices are missing: enter a markup or a margin under Costing (internal view)."),
+            Text("Selling prices are missing: enter a markup or a margin (offer.margin_percent)."),
         )
     elif any(remark.level == "blocker" for remark in remarks):
         yield Remark(
             "blocker",
             Text(
-                "The costing blocks sending; the internal view (--view internal) shows why. Change the prices, or "
-                "enter a reason under Costing (offer.margin_reason)."
+                "The costing blocks sending; “Show costs” (--view internal) shows why. Change the prices, or enter a "
+                "reason (offer.margin_reason)."
             ),
         )
 
@@ -309,14 +313,10 @@ def group_remarks_by_reason(remarks: Iterable[Remark]) -> tuple[Text, ...]:
         position = str(values.pop("position", ""))
         positions.setdefault(Text.of(remark.text.template, **values), []).append(position)
     return tuple(
-        text if numbers == [""] else text.filled(position=", ".join(numbers)) for text, numbers in positions.items()
+        text if numbers == [""] else text.filled(position=_list_positions(numbers))
+        for text, numbers in positions.items()
     )
 
 
-def needs_part_details(offer: Offer) -> bool:
-    """Return whether sending is blocked by a price or an order detail of a sized part."""
-    if offer.sendable:
-        return False
-    sized_keys = {line.key for line in offer.lines if not line.own}
-    has_blocked_part = any(remark.level == "blocker" and remark.key in sized_keys for remark in offer.remarks)
-    return has_blocked_part or offer.at_cost or (offer.mode != "indication" and offer.indicative)
+def _list_positions(numbers: Sequence[str]) -> str | Text:
+    return ", ".join(numbers) if len(numbers) <= _MAX_LISTED_POSITIONS else abbreviate_names(numbers)

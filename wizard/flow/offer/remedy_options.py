@@ -139,7 +139,9 @@ def _bill_digest(offer: Offer) -> str:
     Estimates are left out, so that an option is still valid when the quote becomes a binding offer.
     """
     project = offer.project
-    amounts = _amounts_by_base_key(line for line in offer.lines if line.counted and not (line.own or line.is_estimate))
+    amounts = _amounts_by_base_key(
+        line for line in offer.lines if line.counted and not (line.own or line.completes_server)
+    )
     lines = [f"{key} {net:.2f}" for key, net in amounts.items()]
     discounts = [
         f"{group.group} {group.discount_percent:.2f}" for group in project.offer.groups if group.discount_percent

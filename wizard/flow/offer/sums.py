@@ -179,6 +179,7 @@ def _line_cost(priced: PricedLine, floor: Decimal | None, paid_share: Decimal) -
         per=line.per,
         below_floor=below,
         paid_net=to_cents(line.net * paid_share / HUNDRED**2),
+        price=priced.price,
     )
 
 

@@ -1,27 +1,25 @@
-"""Offer servers that a vendor has configured and quoted at one price."""
+"""The technical data of a server that a vendor has configured, from the rows of its quote."""
 
 from __future__ import annotations
 
 import hashlib
 import re
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
 from typing import Any, Final
 
 from pydantic import ValidationError
 
-from wizard.flow.offer.positions import change_edit, replace_offer_lists
+from wizard.flow.prices.described_parts import draft_part, with_cpu_families
 from wizard.flow.prices.matching import named_gpu
-from wizard.flow.prices.part_drafts import PART_MODELS, PartDraft, draft_of, draft_part, with_cpu_families
+from wizard.flow.prices.new_parts import DEFINING_ATTRIBUTES
+from wizard.flow.prices.part_drafts import PART_MODELS, PartDraft, Values, draft_of
 from wizard.flow.prices.products import part_id_from
-from wizard.flow.project.stored_hardware import with_kept_hardware
-from wizard.flow.sizing import Sizer, search_basis
 from wizard.importers.part_attributes import read_accessory
 from wizard.importers.part_descriptions import describe_part
 from wizard.importers.part_vocabulary import normalise_description
 from wizard.importers.server_quote import listed_accessories
-from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import (
     Adapter,
@@ -36,27 +34,18 @@ from wizard.model.parts.catalogue import (
     Part,
     ServerContent,
 )
-from wizard.model.parts.configuration import MAX_NODES, NO_HARDWARE
+from wizard.model.parts.configuration import MAX_NODES
 from wizard.model.parts.node_group import MAX_POOL_DRIVES, STORAGE_MEDIA, Drives, NodeGroup, PoolLayout
 from wizard.model.parts.server_quote import ServerQuote
-from wizard.model.parts.topology import Topology
-from wizard.model.sales.selling_price import NO_EDIT, selling_price
+from wizard.model.sales.selling_price import NO_EDIT
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.model.values.units import ceil_div
 
-_ID_PREFIX: Final = "quoted-"
-_DEFINING_ATTRIBUTES: Final = {
-    "cpu": "model",
-    "memory": "gigabytes",
-    "ssd": "gigabytes",
-    "hdd": "gigabytes",
-    "boot-mirror": "kind",
-    "nic": "gbps",
-    "host-adapter": "connector",
-    "controller": "mode",
-}
-"""What a row must state to be a part. Configurators also list settings, such as “No RAID for SSDs”."""
+ID_PREFIX: Final = "quoted-"
 _NOT_A_CONTROLLER: Final = re.compile(r"\bm\.2|\bno raid|\braid ?-?\d{1,2}\b(?!-)|unconfigured|on-?board|software")
+_ONBOARD: Final = re.compile(r"\b(?:on-?board|lom)\b", re.IGNORECASE)
+_MAINBOARD: Final = re.compile(r"^.*(?:mother|main)board (?:with|mit) ", re.IGNORECASE)
 _CHASSIS: Final = re.compile(r"chassis|gehäuse", re.IGNORECASE)
 _CONTENT_GROUPS: Final = ("cpus", "memory", "drives", "boot_devices", "adapters", "controllers", "gpus")
 
@@ -76,11 +65,14 @@ def draft_content(text: str, server_name: str, catalogue: Catalogue) -> PartDraf
     own_text = text
     if _CHASSIS.search(text):
         return None
-    if describe_part(text).kind == "server":  # rows often begin with the server's model
+    if _ONBOARD.search(text) and describe_part(own_text := f"{_MAINBOARD.sub('', text)} NIC").gbps is None:
+        own_text = text
+    if own_text == text and describe_part(text).kind == "server":  # rows often begin with the server's model
         shared = set(server_name.casefold().split())
         own_text = " ".join(word for word in text.split() if word.casefold() not in shared)
     described = describe_part(own_text)
-    is_defined = getattr(described, _DEFINING_ATTRIBUTES.get(described.kind or "", ""), None) is not None
+    is_defined = getattr(described, DEFINING_ATTRIBUTES.get(described.kind or "", ""), None) is not None
+    is_defined = is_defined and described.kind not in ("server", "switch", "cable")
     if not is_defined and named_gpu(described, catalogue) is None:
         return None
     if described.kind == "controller" and described.ports is None and _NOT_A_CONTROLLER.search(text.casefold()):
@@ -109,7 +101,53 @@ def draft_chassis(quote: ServerQuote, parts: Mapping[str, PartDraft | None], cat
         "includes": listed_accessories(quote.contents),
     }
     stated_values = {name: value for name, value in values.items() if value}
-    return draft.with_values({"vendor": "generic", **draft.values, **stated_values, "name": quote.name or "-"})
+    draft = draft.with_values({"vendor": "generic", **draft.values, **stated_values, "name": quote.name or "-"})
+    counted = [
+        (part, row.count * describe_part(row.text).pieces) for row in quote.contents if (part := parts.get(row.text))
+    ]
+    return _with_room_for(draft.with_values({"needs_drive_cage": None}), counted, catalogue)
+
+
+def _with_room_for(chassis: PartDraft, contents: Sequence[tuple[PartDraft, int]], catalogue: Catalogue) -> PartDraft:
+    """Return a chassis whose limits hold its contents, which its maker has checked. Nothing about them is asked."""
+
+    def installed(*groups: str) -> list[tuple[Values, int]]:
+        return [(part.values, count) for part, count in contents if part.group in groups]
+
+    if not installed("cpus") or not installed("memory"):
+        return chassis
+    known = chassis.values
+    processors = sum(count for _, count in installed("cpus"))
+    sockets = max(known.get("sockets", 1), processors)
+    modules = sum(count for _, count in installed("memory"))
+    needed = {
+        "sockets": sockets,
+        "dimm_slots": ceil_div(modules, processors) * sockets,
+        "channels_per_socket": installed("cpus")[0][0].get("memory_channels", 1),
+        "maximum_memory": sum(module.get("size", 0) * count for module, count in installed("memory"))
+        * sockets
+        // processors,
+        "pcie_slots": sum(count for _, count in installed("adapters", "controllers", "gpus")),
+        "ocp_slots": 0,
+        "nvme_lanes": 1,
+        "board_watts": max((server.board_watts for server in catalogue.platforms), default=None),
+    }
+    values = {name: value for name, value in needed.items() if value is not None and known.get(name, -1) < value}
+    values = {name: value for name, value in values.items() if name != "board_watts" or name not in known}
+    drives = Counter[tuple[str, str]]()
+    for drive, count in installed("drives"):
+        drives[
+            drive.get("form", "2.5in"), "nvme" if drive.get("kind") == "nvme" else "sas" if drive.get("sas") else "sata"
+        ] += count
+    bays = [bay for bay in known.get("bays", ()) if bay["interfaces"]]
+    taken = {interface for bay in bays for interface in bay["interfaces"]}
+    if not bays or drives.total() > sum(bay["count"] for bay in bays) or {name for _, name in drives} - taken:
+        exact = tuple({"form": form, "count": count, "interfaces": (name,)} for (form, name), count in drives.items())
+        values["bays"] = exact or ({"form": "2.5in", "count": 1, "interfaces": ("sata",)},)
+    if not installed("controllers"):
+        values["sata_ports"] = sum(count for (_, name), count in drives.items() if name == "sata")
+    assumed = dict.fromkeys((*known.get("assumed", ()), "pcie_slots", *values))
+    return chassis.with_values({**values, "assumed": tuple(assumed)})
 
 
 def _chassis_words(text: str) -> str:
@@ -120,39 +158,6 @@ def _chassis_words(text: str) -> str:
     elif bays := re.search(r"([23][.,]5).{0,30}(?:up to|bis zu) (\d{1,2})", text):
         words.append(f"{bays[2]}x {bays[1]}in")
     return " ".join(words)
-
-
-def stored_server(project: Project) -> ConfiguredServer | None:
-    """Return the configured server that a project offers, so that it can be changed."""
-    groups = _configured_groups(project)
-    if not groups or groups[0].chassis is None or not isinstance(chassis := groups[0].chassis.part, ConfiguredPlatform):
-        return None
-    edit = next((edit for edit in project.offer.edits if edit.key == f"nodes/{chassis.id}"), NO_EDIT)
-    drafts = {
-        component.part.id: draft_of(component.part, name)
-        for component in groups[0].components()
-        for name in _CONTENT_GROUPS
-        if isinstance(component.part, PART_MODELS[name])
-    }
-    quote = ServerQuote(
-        name=chassis.name,
-        number=chassis.number,
-        count=sum(group.count for group in groups),
-        contents=chassis.contents,
-        unit_net=edit.purchase_net if edit.unit_net is None else edit.unit_net,
-        is_selling_price=edit.unit_net is not None,
-        markup_percent=edit.markup_percent,
-        valid_until=edit.valid_until,
-        warranty=chassis.warranty,
-        source=edit.price_source,
-    )
-    parts = {row.text: drafts.get(row.part) for row in chassis.contents}
-    return ConfiguredServer(quote, draft_of(chassis, "platforms"), parts)
-
-
-def _configured_groups(project: Project) -> list[NodeGroup]:
-    groups = (group for cluster in (project.configuration or NO_HARDWARE).clusters for group in cluster.groups)
-    return [group for group in groups if group.chassis and isinstance(group.chassis.part, ConfiguredPlatform)]
 
 
 def node_group(server: ConfiguredServer) -> NodeGroup:
@@ -175,7 +180,7 @@ def node_group(server: ConfiguredServer) -> NodeGroup:
     identity = {"name": quote.name.strip(), "number": quote.number.strip(), "warranty": quote.warranty.strip()}
     values = {**server.chassis.values, **identity, "contents": contents}
     try:
-        chassis = ConfiguredPlatform.model_validate({**values, "id": _ID_PREFIX + part_id_from(quote.name)})
+        chassis = ConfiguredPlatform.model_validate({**values, "id": ID_PREFIX + part_id_from(quote.name)})
         return NodeGroup.model_validate({"count": quote.count, "chassis": {"part": chassis}, **fields})
     except ValidationError:
         raise InputFault(Text("These are too many parts for one server.")) from None
@@ -193,7 +198,7 @@ def _installed_parts(server: ConfiguredServer) -> tuple[tuple[ServerContent, ...
             raise InputFault(Text("Technical data is missing for: {name}", name=row.text))
         name = draft.values["name"]
         described = describe_part(row.text)
-        part = draft.build(f"{_ID_PREFIX}{part_id_from(name)}-{hashlib.sha256(name.encode()).hexdigest()[:4]}")
+        part = draft.build(f"{ID_PREFIX}{part_id_from(name)}-{hashlib.sha256(name.encode()).hexdigest()[:4]}")
         if isinstance(part, Cpu):  # the second processor often has its own row
             part = next((cpu for cpu in counts if describe_part(cpu.name).model == described.model), part)
         counts[part] = counts.get(part, 0) + row.count * described.pieces
@@ -234,42 +239,28 @@ def _pools(drives: Sequence[dict[str, Any]]) -> list[PoolLayout]:
     return [PoolLayout(medium=medium, layout="osd", drives=own) for medium, own in by_medium.items() if own]
 
 
-def with_configured_server(
-    project: Project, server: ConfiguredServer, sizer: Sizer, on: date, topology: Topology | None = None
-) -> Project:
-    """Return the project with these servers as its hardware, and with the quoted price on their position.
-
-    The price is stored with the offer's edits, from which customer files omit purchase prices.
-
-    Raises
-    ------
-    InputFault
-        If something is missing.
-    """
-    servers = node_group(server)
-    quote = server.quote
-    assert servers.chassis is not None
-    key = f"nodes/{servers.chassis.part.id}"
-    replaced = {f"nodes/{group.chassis.part.id}" for group in _configured_groups(project) if group.chassis} - {key}
-    project = replace_offer_lists(project, edits=tuple(e for e in project.offer.edits if e.key not in replaced))
-    project = _with_price(project, key, quote)
-    design = sizer.design_around(project, servers, topology, on)
-    main = next((cluster.site for cluster in design.per_site if cluster.role == "main"), None)
-    basis = search_basis(project, design, sizer)
-    return with_kept_hardware(project, design.configuration, basis, [DesignPart("servers", main)])
-
-
-def _with_price(project: Project, key: str, quote: ServerQuote) -> Project:
-    if not quote.unit_net or quote.unit_net < 0:
-        raise InputFault(Text("Enter the price of one server."))
-    price: dict[str, Any] = {"unit_net": quote.unit_net, "purchase_net": None, "markup_percent": None}
-    if not quote.is_selling_price:
-        price = {"unit_net": None, "purchase_net": quote.unit_net, "markup_percent": quote.markup_percent}
-    if price["markup_percent"] is not None:
-        price["margin_percent"] = None
-    terms = {"price_source": quote.source or None, "valid_until": quote.valid_until, "quantity": None}
-    project = change_edit(project, key, **price, **terms)
-    edit = next(edit for edit in project.offer.edits if edit.key == key)
-    if selling_price(edit, project.offer, "nodes", None, None, None).unit_net is None:
-        raise InputFault(Text("Enter a markup: the offer has none, and the customer must not see your cost."))
-    return project
+def stored_server(group: NodeGroup, heading: str, project: Project) -> ConfiguredServer | None:
+    """Return the quote of machines that a project offers under a heading; None unless a vendor configured them."""
+    if group.chassis is None or not isinstance(chassis := group.chassis.part, ConfiguredPlatform):
+        return None
+    edit = next((edit for edit in project.offer.edits if edit.key == f"{heading}/{chassis.id}"), NO_EDIT)
+    drafts = {
+        component.part.id: draft_of(component.part, name)
+        for component in group.components()
+        for name in _CONTENT_GROUPS
+        if isinstance(component.part, PART_MODELS[name])
+    }
+    quote = ServerQuote(
+        name=chassis.name,
+        number=chassis.number,
+        count=group.count,
+        contents=chassis.contents,
+        unit_net=edit.purchase_net if edit.unit_net is None else edit.unit_net,
+        is_selling_price=edit.unit_net is not None,
+        markup_percent=edit.markup_percent,
+        valid_until=edit.valid_until,
+        warranty=chassis.warranty,
+        source=edit.price_source,
+    )
+    parts = {row.text: drafts.get(row.part) for row in chassis.contents}
+    return ConfiguredServer(quote, draft_of(chassis, "platforms"), parts)

@@ -12,12 +12,10 @@ from typing import Any, Final
 from wizard.engine.search.priced_parts import superseded_part_ids
 from wizard.flow.prices.articles import with_part_fields
 from wizard.flow.prices.currencies import has_bundled_price
-from wizard.flow.prices.lists import apply_price_list, with_part_price
+from wizard.flow.prices.lists import with_part_price
 from wizard.flow.prices.part_drafts import PartDraft
 from wizard.flow.prices.products import part_id_from
 from wizard.flow.prices.row_prices import DEFAULT_PRICE_VALID_DAYS
-from wizard.importers.part_descriptions import describe_part
-from wizard.model.imported.price_list import PriceList, PriceRow
 from wizard.model.parts.article import EAN_PATTERN, is_valid_ean
 from wizard.model.parts.catalogue import Catalogue, Part, Price
 from wizard.model.values.faults import InputFault
@@ -183,17 +181,8 @@ def change_part(catalogue: Catalogue, part_id: str, draft: PartDraft, on: date, 
     return _replace_parts(catalogue, {part_id: with_part_fields(part, assumed=assumed)}, on, language)
 
 
-def new_price(
-    purchase_net: Decimal | None,
-    net: Decimal | None,
-    on: date,
-    language: Language,
-    row: PriceRow | None = None,
-    currency: str | None = None,
-) -> Price:
+def new_price(purchase_net: Decimal | None, net: Decimal | None, on: date, language: Language) -> Price:
     """Return the price of a new part; without a selling price, the offer's markup must provide one.
-
-    ``currency`` is that of the amounts, unless it is the catalogue's.
 
     Raises
     ------
@@ -205,32 +194,15 @@ def new_price(
         raise InputFault(Text("enter a cost or a selling price above 0"))
     if max(amounts) >= _AMOUNT_LIMIT:
         raise InputFault(Text("this amount is too high for a price"))
-    until = (row and row.valid_until) or on + timedelta(days=DEFAULT_PRICE_VALID_DAYS)
-    source = Text("entered manually").render(language)
     return Price(
         net=amounts[0],
         purchase_net=purchase_net,
-        source=source,
-        date=min(on, until),
-        valid_until=until,
-        end_assumed=row is None or row.valid_until is None,
+        source=Text("entered manually").render(language),
+        date=on,
+        valid_until=on + timedelta(days=DEFAULT_PRICE_VALID_DAYS),
+        end_assumed=True,
         confidence="A",
-        currency=currency,
     )
-
-
-def new_part_rows(prices: PriceList, catalogue: Catalogue, on: date) -> list[PriceRow]:
-    """Return the rows of a price list that describe a single server part which the catalogue lacks.
-
-    A server is also lacking if it only belongs to one of the catalogue's classes.
-    """
-    _, report = apply_price_list(catalogue, prices, on)
-    classes = {server.id for server in catalogue.platforms if server.generic and not server.class_id}
-    rows = (*report.unmatched, *(proposal.row for proposal in report.proposals if proposal.id in classes))
-    described = ((row, describe_part(row.text)) for row in sorted(rows, key=lambda row: row.number))
-    return [
-        row for row, part in described if part.kind and not (part.unsuitable or part.is_configured or part.pieces > 1)
-    ]
 
 
 def _copy_id(part_id: str, number: int) -> str:
@@ -269,6 +241,33 @@ def confirm_subscription_prices(catalogue: Catalogue, on: date, language: Langua
     return _replace_parts(catalogue, confirmed, on, language)
 
 
+def with_reseller_discount(catalogue: Catalogue, percent: Decimal, on: date, language: Language) -> Catalogue:
+    """Return a catalogue in which every subscription sells at its list price and costs that less a discount.
+
+    Raises
+    ------
+    InputFault
+        If the discount is not from 0 to 100 %.
+    """
+    if not 0 <= percent <= 100:
+        raise InputFault(Text("the reseller discount must be from 0 to 100 %"))
+    discounted = {}
+    for part in catalogue.subscriptions:
+        price = with_part_price(catalogue, part, None).price
+        listed = price.list_net or price.net
+        amounts = {"net": listed, "list_net": listed, "purchase_net": to_cents(listed * (100 - percent) / 100)}
+        changes = {"discount_percent": to_cents(percent), "indicative": False, "confidence": "A", "date": on}
+        price = _validated_price(price, amounts | changes | _renewed_validity(price, on))
+        discounted[part.id] = with_part_fields(part, price=price)
+    return _replace_parts(catalogue, discounted, on, language)
+
+
+def reseller_discount(catalogue: Catalogue) -> Decimal | None:
+    """Return the discount that all subscriptions have, if there is one."""
+    discounts = {part.price.discount_percent for part in catalogue.subscriptions}
+    return discounts.pop() if len(discounts) == 1 else None
+
+
 def extend_prices(catalogue: Catalogue, on: date, days: int | None = None) -> Catalogue:
     """Return a catalogue in which the vendor's prices are valid for a new period. They keep amount and date."""
     if catalogue.indicative:
@@ -281,14 +280,3 @@ def extend_prices(catalogue: Catalogue, on: date, days: int | None = None) -> Ca
         return with_part_fields(part, price=_validated_price(part.price, _renewed_validity(part.price, on, days)))
 
     return catalogue.replaced({name: tuple(map(extended, parts)) for name, parts in catalogue.groups.items()})
-
-
-def apply_markup(catalogue: Catalogue, percent: Decimal) -> Catalogue:
-    """Return a catalogue with a selling price for each part that has only a purchase price."""
-    groups = {
-        name: tuple(
-            part.at(to_cents(part.price.net * (100 + percent) / 100)) if part.price.at_cost else part for part in parts
-        )
-        for name, parts in catalogue.groups.items()
-    }
-    return catalogue.replaced(groups)

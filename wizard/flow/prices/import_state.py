@@ -7,7 +7,7 @@ from datetime import date
 from functools import cached_property
 
 from wizard.flow.prices.products import ClassMatcher
-from wizard.model.imported.price_list import PriceList, PriceRow, ProblemKind, RowProblem, TakenPrice
+from wizard.model.imported.price_list import PartQuestion, PriceList, PriceRow, ProblemKind, RowProblem, TakenPrice
 from wizard.model.parts.catalogue import Catalogue, Part, Price
 from wizard.model.values.text import Text
 
@@ -23,6 +23,9 @@ class ImportState:
     articles: dict[str, dict[str, object]] = field(default_factory=dict)
     products: dict[str, Part] = field(default_factory=dict)
     """The parts that rows became, by id."""
+    new_lists: dict[str, str] = field(default_factory=dict)
+    """The catalogue list of each of those parts that has no class."""
+    questions: list[PartQuestion] = field(default_factory=list)
     aliases: dict[str, str] = field(default_factory=dict)
     """The accepted rows that took the place of their class."""
     rows: list[TakenPrice] = field(default_factory=list)

@@ -18,7 +18,6 @@ from wizard.flow.prices.row_prices import (
     price_amounts,
 )
 from wizard.flow.prices.selection import RowSelection
-from wizard.model.imported.column_mappings import PriceMapping
 from wizard.model.imported.price_list import (
     PriceList,
     PriceReport,
@@ -26,6 +25,7 @@ from wizard.model.imported.price_list import (
     ProposedMatch,
 )
 from wizard.model.parts.catalogue import Catalogue, Part, Platform, Price, ServerAccessory
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.parts.server_options import is_option_for
 from wizard.model.values.progress import progress_stage
 from wizard.model.values.text import Text
@@ -59,7 +59,7 @@ def import_price_list(
     on
         Date of the import, used for prices that have no date in the list.
     saved_mappings, mapping
-        Saved column mappings, and the one the user specified for this import.
+        Saved column mappings, which yield to those of the catalogue, and the one specified for this import.
     accept
         Whether to import the proposals.
 
@@ -77,7 +77,7 @@ def import_price_list(
     from wizard.importers.server_quote import refuse_server_quote
 
     with progress_stage(0, 0.3):
-        table = open_price_list(path, saved_mappings, mapping)
+        table = open_price_list(path, (*catalogue.price_lists, *saved_mappings), mapping)
     refuse_server_quote(table)
     with progress_stage(0.3, 1):
         prices = read_relevant_prices(table, table.proposed, catalogue)
@@ -131,6 +131,9 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
         for part_id, price in state.new_prices.items()
     )
     accepted = {key: id for key, id in prices.mapping.accepted.items() if key not in state.aliases}
+    mapping = prices.mapping.model_copy(
+        update={"aliases": prices.mapping.aliases | state.aliases, "accepted": accepted}
+    )
     report = PriceReport(
         prices.file,
         len(prices.rows) + prices.skipped,
@@ -144,10 +147,11 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
         proposals,
         unmatched,
         prices.skipped,
-        prices.mapping.model_copy(update={"aliases": prices.mapping.aliases | state.aliases, "accepted": accepted}),
+        mapping,
         tuple(_currency_notes(state, catalogue.currency)),
+        tuple(state.questions),
     )
-    return _updated_catalogue(state) if state.new_prices else catalogue, report
+    return _updated_catalogue(state).with_price_list(mapping) if state.new_prices else catalogue, report
 
 
 def _currency_notes(state: ImportState, before: str) -> Iterator[Text]:
@@ -175,7 +179,7 @@ def _updated_catalogue(state: ImportState) -> Catalogue:
     groups = {name: [updated_parts.get(part.id, part) for part in parts] for name, parts in catalogue.groups.items()}
     lists = {part.id: name for name, parts in state.matcher.classes.groups.items() for part in parts}
     for product in state.products.values():
-        groups[lists[product.class_id]].append(product)
+        groups[state.new_lists.get(product.id) or lists[product.class_id]].append(product)
     groups["platforms"] = [_with_listed_cage(server, state) for server in groups["platforms"]]
     updated = catalogue.model_copy(update={name: tuple(parts) for name, parts in groups.items()})
     return with_prices(updated, state.new_prices, label)

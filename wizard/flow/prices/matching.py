@@ -98,6 +98,16 @@ _MIXED_USE_DWPD = 3
 _SPECIFICATION_WORD = re.compile(
     r"\d+(?:x|x\d+|[gt]b?|gbaset|u|k|in|[sl]ff)|\d+x\d+\w*|(?:q?sfp|ddr|gen|lga|sff|rj|om|cat)\d+a?"
 )
+_PROXMOX_PRODUCTS = {
+    "pbs": r"\b(?:backup|pbs)\b",
+    "pmg": r"\b(?:mail|pmg)\b",
+    "pve": r"\b(?:p?ve|virtual environment)\b",
+}
+_SUBSCRIBED_SOCKETS = re.compile(r"\b(\d) ?(?:cpus?|sockets?|sockel)")
+_OTHER_TERM = re.compile(r"\b(?:[2-9] ?(?:y|yrs?|years?|jahren?)|(?!12)\d+ ?mon\w*|monthly|upgrade|training)\b")
+_CARTRIDGE = re.compile(r"cartridge|kassette|datenband|\bmedi(?:a|um)\b")
+_NO_SINGLE_CARTRIDGE = re.compile(r"clean|reinig|worm|pack|\d+ ?(?:x|pk|pcs|stück)\b|drive|laufwerk|library|label")
+_UPS_RATING = re.compile(r"\d ?k?va\b")
 _CABLE_TYPES = {"RJ45": "cat6a", "FC": "om4", "SAS": "sas"}
 
 
@@ -144,6 +154,40 @@ def named_gpu(described: PartDescription, catalogue: Catalogue) -> Gpu | None:
     return None
 
 
+def named_product(described: PartDescription, catalogue: Catalogue) -> Part | None:
+    """Return the subscription, tape cartridge, UPS or graphics card that a description names."""
+    if described.kind is not None or described.unsuitable == "used" or not described.words:
+        return None
+    text = " ".join(described.words)
+    if "proxmox" in described.words:
+        return _named_subscription(text, catalogue)
+    if _CARTRIDGE.search(text) and not _NO_SINGLE_CARTRIDGE.search(text):
+        named = {*described.words, *map("".join, pairwise(described.words))}
+        return next(
+            (tape for tape in catalogue.tape_media if tape.use == "data" and model_words(tape.generation)[0] in named),
+            None,
+        )
+    units = (
+        ups
+        for ups in catalogue.ups
+        if any(len(word) > 7 and word in model_words(ups.name) and re.search(r"\d", word) for word in described.words)
+    )
+    is_ups = described.unsuitable == "device" and _UPS_RATING.search(text)
+    return (next(units, None) if is_ups else None) or named_gpu(described, catalogue)
+
+
+def _named_subscription(text: str, catalogue: Catalogue) -> Part | None:
+    """Return the subscription for one year with the product, level and sockets of a description."""
+    product = next((name for name, words in _PROXMOX_PRODUCTS.items() if re.search(words, text)), None)
+    sockets = int(match[1]) if (match := _SUBSCRIBED_SOCKETS.search(text)) else None
+    fitting = (
+        part
+        for part in catalogue.subscriptions
+        if part.product == product and part.level in text.split() and (part.per != "socket" or part.sockets == sockets)
+    )
+    return None if _OTHER_TERM.search(text) else next(fitting, None)
+
+
 def specification_of(part: Part) -> PartDescription:
     """Return a catalogue part's kind and attributes in the terms of a description."""
     match part:
@@ -170,7 +214,7 @@ def specification_of(part: Part) -> PartDescription:
         case Switch() if part.role == "ethernet" and (ports := part.main_ports) is not None:
             return PartDescription("switch", ports=ports.count, gbps=ports.gbps, connector=ports.connector)
         case Cable():
-            cable = _CABLE_TYPES.get(part.connector) or describe_part(part.name).cable or "dac"
+            cable = describe_part(part.name).cable or _CABLE_TYPES.get(part.connector) or "dac"
             gbps = None if part.connector in _CABLE_TYPES else part.gbps
             return PartDescription("cable", cable=cable, metres=Fraction(part.metres), gbps=gbps)
         case Platform():

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import Any, Final, get_args
 
 from wizard.flow.prices.articles import normalise_name, product_name, repeats_name
-from wizard.flow.prices.matching import KIND_LABELS, PartMatcher, contradictions, named_gpu, names_model_of
+from wizard.flow.prices.matching import KIND_LABELS, PartMatcher, contradictions, named_product, names_model_of
 from wizard.importers.part_descriptions import describe_part, server_maker_of
 from wizard.model.imported.price_list import PriceRow
 from wizard.model.parts.article import ACCESSORY_LABELS, AccessoryKind
@@ -77,7 +77,7 @@ class ClassMatcher:
         """Return the class of a product, if the catalogue has it."""
         if described.accessory is not None and described.unsuitable in (None, "accessory", "service"):
             return ACCESSORY_CLASSES[f"server-{described.accessory}"]
-        return next(iter(self._matcher.matching_parts(described)), None) or named_gpu(described, self.classes)
+        return next(iter(self._matcher.matching_parts(described)), None) or named_product(described, self.classes)
 
 
 def class_contradictions(part: Part, row: PriceRow) -> tuple[Text, ...]:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import Literal
 
+from wizard.flow.prices.articles import row_key
 from wizard.flow.prices.field_labels import describe_assumed
 from wizard.importers.part_descriptions import describe_part
 from wizard.model.imported.price_list import PriceReport, ProblemKind, RowProblem, TakenPrice
@@ -44,6 +46,10 @@ def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]
         parts = sum(bool((found := describe_part(row.text)).kind and not found.unsuitable) for row in report.unmatched)
         text = Text("rows that match no part: {n}, of which at least {parts} describe other server parts")
         yield text.filled(n=len(unmatched) + report.unlisted, parts=parts).render(language)
+    incomplete = {problem.row for problem in report.problems if problem.kind == "incomplete"}
+    for question in [one for one in report.questions if one.row.number in incomplete][:_MAX_PRINTED_UNMATCHED]:
+        flags = " ".join(f"--data {shlex.quote(f'{row_key(question.row)}.{name}=')}…" for name in question.fields)
+        yield Text("row {row} needs: {flags}", row=str(question.row.number), flags=flags).render(language)
     if best := sum(proposal.is_best for proposal in report.proposals):
         yield Text("--accept imports {n:proposal|proposals}", n=best).render(language)
 

@@ -1,28 +1,24 @@
-"""The rows of a price list as the user reviews them: with their outcome, and the parts that they can stand for."""
+"""The rows of a price list as the user reviews them: with their outcome and its reason."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from itertools import islice
 
 from wizard.checkpoint import with_checkpoints
 from wizard.flow.prices.lists import with_accepted
-from wizard.flow.prices.matching import contradictions, specification_of
+from wizard.flow.prices.matching import specification_of
+from wizard.flow.prices.new_parts import NEW_PART
 from wizard.flow.prices.products import ACCESSORY_CLASSES, product_classes, stated_fields
 from wizard.flow.prices.report import PriceReportRow, PriceRowKind, price_report_rows, with_assumed
 from wizard.flow.prices.selection import query_price, unusual_price
 from wizard.importers.part_descriptions import describe_part
-from wizard.model.imported.column_mappings import PriceMapping
 from wizard.model.imported.price_list import PriceList, PriceReport, PriceRow, ProposedMatch
-from wizard.model.parts.catalogue import Catalogue, Part, Platform
+from wizard.model.parts.catalogue import Catalogue, Platform
 from wizard.model.parts.part_description import DescribedKind
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import Text
-
-_MAX_BEST_ROWS = 8
-_MAX_COMPARED_ROWS = 200
-"""Unmatched rows of a part's kind that are compared with it, cheapest first."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,14 +53,20 @@ def review_rows(prices: PriceList, report: PriceReport, catalogue: Catalogue) ->
     outcomes = {outcome.row: outcome for outcome in reversed(price_report_rows(report))}
     classes = product_classes(catalogue)
     return tuple(
-        _review_proposal(proposals[number], classes)
+        _review_proposal(proposals[number], outcomes[number], classes)
         if number in proposals
         else _review_outcome(rows[number], outcomes[number])
         for number in with_checkpoints(sorted(outcomes))
     )
 
 
-def _review_proposal(proposal: ProposedMatch, catalogue: Catalogue, default: Text | None = None) -> ReviewedRow:
+def _review_proposal(proposal: ProposedMatch, outcome: PriceReportRow, catalogue: Catalogue) -> ReviewedRow:
+    if proposal.id == NEW_PART:
+        # The reason shows the doubt about a price, so a tick answers it.
+        kind = describe_part(proposal.row.text).kind
+        return ReviewedRow(
+            proposal.row, "proposed", outcome.text, NEW_PART, proposal.is_best, not proposal.is_best, kind
+        )
     part = catalogue.parts[proposal.id]
     price = listed_price(proposal.row)
     query = query_price(part, proposal.row, price, catalogue) if price else None
@@ -72,18 +74,17 @@ def _review_proposal(proposal: ProposedMatch, catalogue: Catalogue, default: Tex
     fits = Text("the description fits")
     if fields.get("server_maker") and not isinstance(part, Platform):
         fits = Text("for {servers}", servers=Text("servers from {value}", value=fields["server_maker"]))
-    doubt = (
-        query or default or (price and unusual_price(part, proposal.row, price, catalogue)) or Text("no usable price")
-    )
+    doubt = query or (price and unusual_price(part, proposal.row, price, catalogue)) or Text("no usable price")
     reason = with_assumed(fits, fields.get("assumed", ())) if proposal.is_best else doubt
     return ReviewedRow(proposal.row, "proposed", reason, proposal.id, proposal.is_best, query is not None)
 
 
 def _review_outcome(row: PriceRow, outcome: PriceReportRow) -> ReviewedRow:
-    if outcome.kind == "unknown-part":
+    if outcome.kind in ("unknown-part", "incomplete"):
         described = describe_part(row.text)
         kind = None if described.unsuitable else described.kind
-        return ReviewedRow(row, outcome.kind, Text("no part of the catalogue matches"), described_kind=kind)
+        reason = outcome.text if outcome.kind == "incomplete" else Text("no part of the catalogue matches")
+        return ReviewedRow(row, outcome.kind, reason, described_kind=kind)
     return ReviewedRow(row, outcome.kind, outcome.text, outcome.id, is_queried=outcome.kind == "queried")
 
 
@@ -92,25 +93,6 @@ def with_confirmed_rows(mapping: PriceMapping, rows: Sequence[ReviewedRow]) -> P
     accepted = (ProposedMatch(row.row, row.part_id, row.is_best) for row in rows if row.kind == "proposed")
     confirmed = (*mapping.confirmed, *(row.row.part or row.row.text for row in rows if row.is_queried))
     return with_accepted(mapping, accepted).model_copy(update={"confirmed": confirmed})
-
-
-def best_rows(part: Part, rows: Sequence[ReviewedRow], catalogue: Catalogue) -> tuple[ReviewedRow, ...]:
-    """Return the proposals for a part, best first, then the unmatched rows of its kind that do not contradict it."""
-    kind = specification_of(part).kind
-    proposed = _cheapest_first(row for row in rows if row.kind == "proposed" and row.part_id == part.id)
-    unmatched = _cheapest_first(row for row in rows if kind and row.described_kind == kind)[:_MAX_COMPARED_ROWS]
-    reason = Text("not recognised as this part: check the data sheet")
-    others = (
-        _review_proposal(ProposedMatch(row.row, part.id, is_best=False), catalogue, reason)
-        for row in unmatched
-        if not contradictions(part, row.row.text, row.row.maker)
-    )
-    return (*proposed, *islice(others, _MAX_BEST_ROWS))[:_MAX_BEST_ROWS]
-
-
-def _cheapest_first(rows: Iterable[ReviewedRow]) -> list[ReviewedRow]:
-    priced = (row for row in rows if listed_price(row.row))
-    return sorted(priced, key=lambda row: (not row.is_best, listed_price(row.row)))
 
 
 def group_for_row(row: ReviewedRow, catalogue: Catalogue) -> str | None:

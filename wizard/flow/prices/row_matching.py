@@ -13,7 +13,10 @@ from typing import Literal, NamedTuple, cast
 from wizard.checkpoint import with_checkpoints
 from wizard.flow.prices.articles import article_fields, is_different_product, normalise_name, row_key, with_part_fields
 from wizard.flow.prices.currencies import comparison_factor, is_known_currency
+from wizard.flow.prices.field_labels import field_label
 from wizard.flow.prices.import_state import ImportState
+from wizard.flow.prices.new_parts import NEW_PART, NewParts
+from wizard.flow.prices.part_drafts import PartDraft
 from wizard.flow.prices.products import (
     can_stand_for_class,
     class_contradictions,
@@ -21,13 +24,14 @@ from wizard.flow.prices.products import (
     product_fields,
     stated_fields,
 )
+from wizard.flow.prices.report import with_assumed
 from wizard.flow.prices.row_prices import discounted_price, price_amounts, row_price, selling_price
 from wizard.flow.prices.selection import query_price, unusual_price
 from wizard.importers.part_descriptions import describe_part
-from wizard.model.imported.column_mappings import PriceMapping
-from wizard.model.imported.price_list import PriceRow, ProposedMatch, TakenPrice
+from wizard.model.imported.price_list import PartQuestion, PriceRow, ProposedMatch, TakenPrice
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.catalogue import Catalogue, Part, Price, Subscription
+from wizard.model.parts.catalogue import Catalogue, Drive, Part, Price, Subscription
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.text import Text
 
@@ -85,27 +89,86 @@ def match_rows(state: ImportState) -> list[RowMatch]:
 def propose_matches(
     state: ImportState, rows: Sequence[PriceRow]
 ) -> tuple[tuple[ProposedMatch, ...], tuple[PriceRow, ...]]:
-    """Report the rows that name no part; return the proposals, and the rows without one."""
-    unmatched = []
+    """Import the accepted new parts among the rows that name no part; return the proposals, and the other rows."""
     fitting: dict[str, list[PriceRow]] = {}
+    classless = []
     for row in with_checkpoints(rows):
         if row.problem is not None:
             state.add_problem(row, "unreadable", row.problem)
         elif (part := state.matcher.class_of(describe_part(row.text, row.maker))) is not None:
             fitting.setdefault(part.id, []).append(row)
         else:
+            classless.append(row)
+    proposals = [proposal for id, own in fitting.items() for proposal in _proposals_for(state, id, own)]
+    unmatched = []
+    new_parts = NewParts(state.catalogue, state.prices.mapping, with_checkpoints(classless))
+    accepted = {normalise_name(key) for key, id in state.prices.mapping.accepted.items() if id == NEW_PART}
+    for row in with_checkpoints(sorted(classless, key=lambda row: row.number)):
+        draft = new_parts.described(row)
+        if draft is None or (draft.errors() and not new_parts.could_be_used(row)):
             unmatched.append(row)
-            message = Text("the catalogue has no part “{part}”", part=row_key(row))
-            described = Text("{words} ({text})", words=message, text=row.text)
-            state.add_problem(row, "unknown-part", described if row.part and row.text else message)
-    proposals = (proposal for id, own in fitting.items() for proposal in _proposals_for(state, id, own))
+            state.add_problem(row, "unknown-part", _describe_unmatched(row, is_part=draft is not None))
+        elif _is_complete(state, row, draft, new_parts):
+            proposals += _add_new_part(state, row, new_parts, is_accepted=normalise_name(row_key(row)) in accepted)
     return tuple(sorted(proposals, key=lambda proposal: proposal.row.number)), tuple(unmatched)
+
+
+def _describe_unmatched(row: PriceRow, *, is_part: bool) -> Text:
+    message = Text("the catalogue has no part “{part}”", part=row_key(row))
+    if is_part:
+        message = Text("no server of the catalogue or the list takes “{part}”", part=row_key(row))
+    return Text("{words} ({text})", words=message, text=row.text) if row.part and row.text else message
+
+
+def _is_complete(state: ImportState, row: PriceRow, described: PartDraft, new_parts: NewParts) -> bool:
+    """Record the questions about a new part, and return whether the user's answers complete it."""
+    if not (asked := described.missing) and row_key(row) not in state.prices.mapping.part_data:
+        return True
+    errors = new_parts.completed(row).errors()
+    state.questions.append(PartQuestion(row, tuple(dict.fromkeys((*asked, *errors)))))
+    if errors:
+        names = join_texts(field_label(name, described.model) for name in errors)
+        state.add_problem(row, "incomplete", Text("a new part; to be entered: {fields}", fields=names))
+    return not errors
+
+
+def _add_new_part(
+    state: ImportState, row: PriceRow, new_parts: NewParts, *, is_accepted: bool
+) -> Iterator[ProposedMatch]:
+    """Import an accepted row as a part without a class, or else yield its proposal."""
+    part = new_parts.part(row, state.products)
+    if not is_accepted:
+        price = _usable_price(state, row, part)
+        doubt = _doubt_about(state, row, part, price)
+        state.add_problem(row, "proposed", doubt or with_assumed(Text("a new part"), part.assumed))
+        yield ProposedMatch(row, NEW_PART, doubt is None)
+        return
+    if (twin := state.aliases.get(row_key(row))) is not None:
+        import_row(state, row, state.products.get(twin) or part, "number")
+        return
+    state.products[part.id] = part
+    import_row(state, row, part, "number")
+    if part.id in state.new_prices:
+        state.new_lists[part.id] = new_parts.completed(row).group
+        state.aliases[row_key(row)] = part.id
+    else:
+        del state.products[part.id]
+
+
+def _doubt_about(state: ImportState, row: PriceRow, part: Part, price: Decimal | None) -> Text | None:
+    """Return why a new part is not accepted without a look."""
+    if price is None:
+        asked = row.purchase_net or row.selling_net or row.list_net
+        return (asked and query_price(part, row, asked, state.catalogue)) or Text("no usable price")
+    if isinstance(part, Drive) and part.kind == "hdd" and describe_part(row.text, row.maker).duty is None:
+        return Text("a new part; check that it is made for servers")
+    return unusual_price(part, row, price, state.catalogue)
 
 
 def _usable_price(state: ImportState, row: PriceRow, part: Part) -> Decimal | None:
     """Return a row's selling price if it can be imported without a question."""
     purchase = discounted_price(row) if row.purchase_net is None else row.purchase_net
-    price = selling_price(state.prices.mapping, row, purchase)
+    price = selling_price(state.prices.mapping, row, purchase, part)
     is_usable = price and is_known_currency(row, state.prices, state.catalogue)
     return price if price and is_usable and not query_price(part, row, price, state.catalogue) else None
 
@@ -182,7 +245,9 @@ def _take_price(state: ImportState, row: PriceRow, part: Part, price: Price) -> 
     is_new = part.id in state.products
     is_different = is_different_product(part, row)
     fields = {} if is_new else article_fields(part, row)
-    if is_different or not (part.class_id or part.server_maker or part.assumed):  # else the user may have corrected it
+    if is_different or not (
+        is_new or part.class_id or part.server_maker or part.assumed
+    ):  # else the user may have corrected it
         fields |= stated_fields(part, row, narrows_slots=False)
     state.new_prices[part.id] = price
     state.articles[part.id] = fields

@@ -7,11 +7,11 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 from wizard.flow.prices.import_state import ImportState
-from wizard.model.imported.column_mappings import PriceMapping
 from wizard.model.imported.price_list import (
     PriceRow,
 )
-from wizard.model.parts.catalogue import Part, Price
+from wizard.model.parts.catalogue import Part, Price, Subscription
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 
@@ -23,7 +23,7 @@ def row_price(state: ImportState, row: PriceRow, part: Part) -> Price | None:
     """Return a row's price, or record its problem and return None."""
     list_net = row.list_net or None
     purchase = _purchase_price(state, row)
-    selling = selling_price(state.prices.mapping, row, purchase)
+    selling = selling_price(state.prices.mapping, row, purchase, part)
     if selling is None:
         message = Text("the price is missing")
         if purchase:
@@ -82,15 +82,15 @@ def _purchase_price(state: ImportState, row: PriceRow) -> Decimal | None:
     return row.purchase_net
 
 
-def selling_price(mapping: PriceMapping, row: PriceRow, purchase: Decimal | None) -> Decimal | None:
+def selling_price(mapping: PriceMapping, row: PriceRow, purchase: Decimal | None, part: Part) -> Decimal | None:
     """Return a row's selling price, or None.
 
     If the list has only purchase prices, they are used unchanged and identified by :attr:`Price.at_cost`. If it has a
-    selling or list price column, a row without a value there has no price.
+    selling or list price column, a row without a value there has no price. A subscription sells at its list price.
     """
     if row.selling_net:
         return row.selling_net
-    if mapping.markup_percent is not None and purchase:
+    if mapping.markup_percent is not None and purchase and not (isinstance(part, Subscription) and row.list_net):
         return to_cents(purchase * (100 + mapping.markup_percent) / 100)
     if row.list_net:
         return row.list_net

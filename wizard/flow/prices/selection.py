@@ -9,6 +9,7 @@ from fractions import Fraction
 
 from wizard.flow.prices.articles import normalise_name
 from wizard.flow.prices.currencies import comparison_factor
+from wizard.flow.prices.new_parts import NEW_PART, is_single_part
 from wizard.flow.prices.products import ClassMatcher
 from wizard.importers.part_descriptions import describe_part, is_discontinued, may_be_server_part
 from wizard.model.imported.price_list import PriceRow
@@ -17,10 +18,12 @@ from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 
 MAX_UNMATCHED_ROWS = 2_000
-"""Rows that are kept for assignment by hand, both of other server parts and of anything else."""
+"""Rows that are kept for assignment by hand."""
+MAX_NEW_PARTS = 2_000
+"""Rows without a class that are proposed as new parts."""
 MAX_PROPOSALS = 10_000
 MIN_PROPOSALS_PER_CLASS = 20
-"""Rows of one class and server maker that are proposed even beyond :data:`MAX_PROPOSALS`."""
+"""Rows of one class or kind and one server maker that are proposed even beyond these limits."""
 _UNUSUAL_FACTOR = 10
 """A price this many times above or below the catalogue's is imported with a remark."""
 _IMPLAUSIBLE_FACTOR = 900
@@ -37,7 +40,7 @@ class RowSelection:
         self._counts = Counter[object]()
         self._proposals = 0
         self.skipped_proposals = 0
-        """Number of rows that match a class, but were beyond the limit."""
+        """Number of rows that describe a part, but were beyond the limit."""
 
     def is_wanted(self, numbers: tuple[str, ...], text: str) -> bool:
         """Return whether to parse a row with these part numbers and this description."""
@@ -51,9 +54,14 @@ class RowSelection:
             is_wanted = self._proposals <= MAX_PROPOSALS or self._counts[sort] <= MIN_PROPOSALS_PER_CLASS
             self.skipped_proposals += not is_wanted
             return is_wanted
-        is_server_part = bool(described and described.kind and not described.unsuitable)
-        self._counts[is_server_part] += 1
-        return self._counts[is_server_part] <= MAX_UNMATCHED_ROWS
+        if described is not None and is_single_part(described):
+            self._counts[NEW_PART] += 1
+            self._counts[sort := (str(described.kind), described.server_maker)] += 1
+            is_wanted = self._counts[NEW_PART] <= MAX_NEW_PARTS or self._counts[sort] <= MIN_PROPOSALS_PER_CLASS
+            self.skipped_proposals += not is_wanted
+            return is_wanted
+        self._counts[None] += 1
+        return self._counts[None] <= MAX_UNMATCHED_ROWS
 
 
 def query_price(part: Part, row: PriceRow, net: Decimal, catalogue: Catalogue) -> Text | None:

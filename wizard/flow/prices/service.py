@@ -10,9 +10,9 @@ from wizard.persistence.home import settings_path
 from wizard.persistence.settings import read_settings, update_settings
 
 if TYPE_CHECKING:
-    from wizard.model.imported.column_mappings import PriceMapping
     from wizard.model.imported.price_list import PriceList, PriceTable
     from wizard.model.parts.catalogue import Catalogue
+    from wizard.model.parts.price_mapping import PriceMapping
 
 CUSTOM_CATALOGUE_FILE = "catalogue.json"
 
@@ -53,8 +53,8 @@ class CatalogueService:
 
         return bundled_catalogue()
 
-    def open_list(self, path: Path) -> PriceTable:
-        """Open a price list with the mapping saved for its headings, or a guessed one.
+    def open_list(self, path: Path, catalogue: Catalogue) -> PriceTable:
+        """Open a price list with the mapping that the catalogue or the settings hold for it, or a guessed one.
 
         Raises
         ------
@@ -64,7 +64,7 @@ class CatalogueService:
         from wizard.importers.price_list import open_price_list  # slow to import and often not needed
         from wizard.importers.server_quote import refuse_server_quote
 
-        table = open_price_list(path, read_settings().price_lists)
+        table = open_price_list(path, (*catalogue.price_lists, *read_settings().price_lists))
         refuse_server_quote(table)
         return table
 

@@ -21,6 +21,7 @@ from wizard.flow.tender.links import answer_from_link
 from wizard.flow.tender.matching import misses_condition, proves_condition
 from wizard.flow.tender.rows import ParsedRow, parse_requirement_row
 from wizard.flow.tender.sections import chosen_machine
+from wizard.flow.tender.statements import bundled_statements, find_statement
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import (
     MET_STATUSES,
@@ -55,6 +56,7 @@ REQUIREMENT_CLASS_LABELS: Mapping[RequirementClass, Text] = {
     "information": Text("information"),
     "unknown": Text("class unknown"),
 }
+AnswerField = str | tuple[str, ...] | FigureLink | None
 _TEXT_FIELDS: tuple[RequirementField, ...] = ("comment", "value", "evidence")
 _MAX_ANSWER_LENGTH = 80
 """Number of characters of the bidder's answer shown in the checklist."""
@@ -96,7 +98,7 @@ def apply_bidder_answers(
         machine = chosen_machine(requirement, project)
         if (scope or machine) and proofs is not None:
             answer = propose_answer(requirement, proofs, scope, machine)
-        answer = answer_from_link(_merge_answer(answer, own), own, proofs)
+        answer = answer_from_link(_merge_answer(answer, own, proofs or ()), own, proofs)
         if hardware is None or not needs_hardware(requirement, own):
             return answer
         return replace(answer, is_unconfirmed=recorded_hardware(own, project) not in (None, hardware))
@@ -104,7 +106,7 @@ def apply_bidder_answers(
     return tuple(map(apply, proposed))
 
 
-def _merge_answer(proposed: Answer, stored: TenderAnswer | None) -> Answer:
+def _merge_answer(proposed: Answer, stored: TenderAnswer | None, proofs: Sequence[Proof]) -> Answer:
     """Merge an answer from the project, the list and the proposal, in that order of precedence."""
     written = proposed.requirement.written
     if not needs_hardware(proposed.requirement, stored):
@@ -115,9 +117,11 @@ def _merge_answer(proposed: Answer, stored: TenderAnswer | None) -> Answer:
     if status is None and written is not None:
         status = written.status
         if written.open:
-            proposed = Answer(proposed.requirement, None, hint=proposed.hint)
+            proposed = Answer(proposed.requirement, None, hint=proposed.hint, hinted=proposed.hinted)
     if status not in (None, *MET_STATUSES):  # drop the design's proofs if the answer is negative
-        proposed = Answer(proposed.requirement, None, hint=proposed.hint)
+        proposed = Answer(proposed.requirement, None, hint=proposed.hint, hinted=proposed.hinted)
+    if stored is not None:
+        proposed = _with_attachments(proposed, stored, proofs)
     texts = {**from_list, **from_project}
     status_changed = written is not None and written.status is not None and status not in (None, written.status)
     return replace(
@@ -125,11 +129,34 @@ def _merge_answer(proposed: Answer, stored: TenderAnswer | None) -> Answer:
         status=status or proposed.status,
         comment=Text("{text}", text=texts["comment"]) if "comment" in texts else proposed.comment,
         value=Text("{text}", text=texts["value"]) if "value" in texts else proposed.value,
-        evidence=texts.get("evidence", ""),
+        evidence=texts.get("evidence", proposed.evidence),
         own=True,
         asks_scope=proposed.asks_scope and status is None,
         asks_machine=proposed.asks_machine and status is None,
         kept=frozenset(from_list.keys() - from_project.keys() - ({"answer"} if status_changed else set())),
+    )
+
+
+def _with_attachments(answer: Answer, stored: TenderAnswer, proofs: Sequence[Proof]) -> Answer:
+    """Return an answer with the confirmed statement, or with the quoted figures as the design has them now."""
+    if (statement := bundled_statements().get(stored.statement or "")) is not None:
+        return replace(answer, comment=statement.text, evidence=statement.evidence)
+    if quoted := tuple({proof.key: proof for proof in proofs if proof.key in stored.figures}.values()):
+        return replace(answer, comment=_format_proofs(quoted), value=_format_values(quoted), proofs=quoted)
+    return answer
+
+
+def answer_as_shown(project: Project, answer: Answer, hardware: str, *, is_met: bool) -> Project:
+    """Answer an open requirement with met or not met, and attach the statement or the figures shown for it."""
+    statement = find_statement(answer.requirement)
+    figures = () if statement is not None else tuple(proof.key for proof in answer.hinted)
+    return change_bidder_answer(
+        project,
+        answer.requirement,
+        hardware=hardware,
+        status="fulfilled" if is_met else "not",
+        statement=statement.key if statement is not None and is_met else None,
+        figures=figures or None,
     )
 
 
@@ -149,7 +176,7 @@ def describe_answer_status(answer: Answer) -> Text:
     return Text("neither yes nor no")
 
 
-def set_bidder_answer(project: Project, requirement: Requirement, **fields: str | FigureLink | None) -> Project:
+def set_bidder_answer(project: Project, requirement: Requirement, **fields: AnswerField) -> Project:
     """Store the bidder's answer to a requirement; with no fields set, the proposal applies again.
 
     Raises
@@ -158,22 +185,24 @@ def set_bidder_answer(project: Project, requirement: Requirement, **fields: str 
         If the status is unknown or a text too long.
     """
     others = tuple(stored for stored in project.tender if not requirement.is_row_of(stored))
-    values = {name: value for name, value in fields.items() if value is not None}
+    values = {name: value for name, value in fields.items() if value not in (None, ())}
     if not values or (values.keys() == {"hardware"} and requirement.written is None):
         return project.model_copy(update={"tender": others})
     answer = TenderAnswer.model_validate(requirement.answer_key | values)
     return project.model_copy(update={"tender": (*others, answer)})
 
 
-def change_bidder_answer(project: Project, requirement: Requirement, **changes: str | FigureLink | None) -> Project:
+def change_bidder_answer(project: Project, requirement: Requirement, **changes: AnswerField) -> Project:
     """Change some fields of the bidder's answer; None resets a field. A link and a manual status exclude each other.
 
     Setting ``hardware`` to the current digest confirms the answer.
     """
     stored = requirement.own_answer(project.tender)
-    current: dict[str, str | FigureLink | None] = {}
+    current: dict[str, AnswerField] = {}
     if stored is not None:
         current = {name: getattr(stored, name) for name in TenderAnswer.model_fields.keys() - requirement.answer_key}
+    if "status" in changes or changes.get("link"):
+        current |= {"figures": None, "statement": None}
     if changes.get("link"):
         current |= {"status": None, "value": None}
     elif changes.get("status"):
@@ -203,18 +232,24 @@ def propose_answer(
     if None in matches or not matches:
         unproven = [condition for condition, proof in zip(row.conditions, matches, strict=True) if proof is None]
         allowed = [proof for proof in available if row.allows_proof(proof)]
+        closest = _closest_figures(row, unproven, available)
         return Answer(
             requirement,
             None,
-            hint=_closest_figures(row, unproven, available),
+            hint=_format_proofs(closest) if closest else None,
+            hinted=closest,
             is_missed=any(misses_condition(allowed, condition) for condition in unproven),
             asks_scope=any(condition.has_open_scope for condition in unproven),
             asks_machine=row.asks_machine,
             machine=machine,
         )
     proofs = tuple(dict.fromkeys(proof for proof in matches if proof is not None))
-    figures = (value for _, value in dict.fromkeys((proof.label, proof.value) for proof in proofs))
-    return Answer(requirement, "fulfilled", _format_proofs(proofs), join_texts(figures), proofs=proofs, machine=machine)
+    comment = _format_proofs(proofs)
+    return Answer(requirement, "fulfilled", comment, _format_values(proofs), proofs=proofs, machine=machine)
+
+
+def _format_values(proofs: Sequence[Proof]) -> Text:
+    return join_texts(value for _, value in dict.fromkeys((proof.label, proof.value) for proof in proofs))
 
 
 def _format_proofs(proofs: Sequence[Proof]) -> Text:
@@ -235,7 +270,7 @@ def find_proof(condition: RequirementCondition, proofs: Sequence[Proof], row: Pa
 
 def _closest_figures(
     row: ParsedRow, conditions: Sequence[RequirementCondition], proofs: Sequence[Proof]
-) -> Text | None:
+) -> tuple[Proof, ...]:
     """Return the figures closest to a requirement: same subject and, if possible, same scope."""
     unproven = [(condition.subject, condition.scope) for condition in conditions]
     unproven += [(condition.subject, "total") for condition in conditions if condition.has_open_scope]
@@ -248,7 +283,7 @@ def _closest_figures(
         for proof in same_subject
         if any(name == proof.subject and scope in proof.scopes for name, scope in unproven)
     ]
-    return _format_proofs((same_scope or same_subject)[:_MAX_HINTS]) if same_subject else None
+    return tuple((same_scope or same_subject)[:_MAX_HINTS])
 
 
 def check_answers(answers: tuple[Answer, ...]) -> Iterator[Text]:

@@ -74,6 +74,10 @@ class BidDraft:
         return with_answers_of(self.project, project).model_copy(update={"offer": terms}) == self.project
 
 
+_OF_ONE_BID = ("evidence", "scope", "hardware", "sheet", "statement")
+"""The fields of an answer that mean nothing in another tender."""
+
+
 class TenderService:
     """Connects the list reader, the answers and the documents. Slow modules are imported on first use."""
 
@@ -187,7 +191,7 @@ class TenderService:
         source = (project.customer.name or project.title or "–")[:200]
         answers = [
             EarlierAnswer(
-                answer=answer.model_copy(update=dict.fromkeys(("evidence", "scope", "hardware", "sheet"))),
+                answer=answer.model_copy(update={**dict.fromkeys(_OF_ONE_BID), "figures": ()}),
                 source=source,
             )
             for answer in project.tender

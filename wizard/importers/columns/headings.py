@@ -15,8 +15,8 @@ from typing import Any, Final, Generic, NamedTuple, TypeVar, get_args
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.importers.columns.cells import normalise_heading
-from wizard.model.imported.column_mappings import PriceField
 from wizard.model.inputs.tender import RequirementField
+from wizard.model.parts.price_mapping import PriceField
 from wizard.model.values.exchange import MAGNITUDES
 
 Field = TypeVar("Field", bound=str)

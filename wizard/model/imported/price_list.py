@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Literal
 
-from wizard.model.imported.column_mappings import PriceMapping
 from wizard.model.imported.column_meanings import (
     REASON_HEADING,
     REASON_SAVED_MAPPING,
@@ -16,6 +15,7 @@ from wizard.model.imported.column_meanings import (
     TableInterpretation,
     cells_as_text,
 )
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import Text
 
 _PREVIEW_ROWS = 4
@@ -96,8 +96,12 @@ ProblemKind = Literal[
     "proposed",
     "refused",
     "queried",
+    "incomplete",
 ]
-"""``refused`` is an assignment that contradicts the part; a ``queried`` price needs the user's confirmation."""
+"""``refused`` is an assignment that contradicts the part; a ``queried`` price needs the user's confirmation.
+
+An ``incomplete`` row describes a new part, but lacks data that the sizing needs.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,12 +134,20 @@ class TakenPrice:
 
 @dataclass(frozen=True, slots=True)
 class ProposedMatch:
-    """A row whose description fits a catalogue part. Its price is imported once the user has confirmed it."""
+    """A row that fits a catalogue part or describes a new one. It is imported once the user has confirmed it."""
 
     row: PriceRow
     id: str
     is_best: bool
     """Whether the row is accepted unless the user decides otherwise: it has a plausible price and raises no query."""
+
+
+@dataclass(frozen=True, slots=True)
+class PartQuestion:
+    """The fields that a row leaves open for its new part, or that were filled with a suggestion."""
+
+    row: PriceRow
+    fields: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -162,3 +174,5 @@ class PriceReport:
     """The mapping to save, in which an accepted row that took its class's place is an alias of it."""
     currency_notes: tuple[Text, ...] = ()
     """Whether the list sets the catalogue's currency, and how many of its prices are in another."""
+    questions: tuple[PartQuestion, ...] = ()
+    """The new parts that a design could use, and that the user has to complete."""

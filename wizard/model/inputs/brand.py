@@ -51,6 +51,7 @@ class Brand:
     """Delivery, payment and warranty terms by language and kind."""
     tax_name: str = ""
     paper_size: PaperSize | None = None
+    number_prefix: str = ""
 
     def particulars(self, language: str) -> Particulars:
         """Return the default offer details for a language; a project may override them."""
@@ -61,6 +62,7 @@ class Brand:
             "tax_number": self.tax_number,
             "tax_name": self.tax_name,
             "paper_size": self.paper_size,
+            "number_prefix": self.number_prefix,
         }
         # Fall back on terms in other languages; those in the requested language are applied last and win.
         for code, name in sorted(self.conditions, key=lambda key: (key[0] == language, key)):
@@ -79,6 +81,7 @@ class Brand:
             tax_number=merged.tax_number,
             tax_name=merged.tax_name,
             paper_size=merged.paper_size,
+            number_prefix=merged.number_prefix,
             conditions={**self.conditions, **terms},
         )
 

@@ -33,8 +33,9 @@ class Generation:
     threads_per_core: int | None = None
     most_cores: int | None = None
     family: str | None = None
-    """The catalogue's name of the generation, if it lists servers but no processors for it."""
+    """The catalogue's name of the generation, if it has no processors of it."""
     memory_channels: int | None = None
+    memory_gib: int | None = None
 
 
 @dataclass(frozen=True, slots=True)

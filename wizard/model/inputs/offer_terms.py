@@ -1,14 +1,15 @@
 """Commercial terms of an offer: custom positions, edits of sized positions, discounts and margins.
 
-Sizing compares parts at the prices that result from markup and margin; the terms of a single position never change the
-design. A sized position is identified by its key (``nodes/dimm-64``), so an edit still applies after resizing. Fields
-that an edit leaves unset keep their values from the sizing and the catalogue.
+Sizing compares parts at the prices that result from markup and margin, never at the amount entered for a single
+position. A sized position is identified by its key (``nodes/dimm-64``), so an edit still applies after resizing.
+Fields that an edit leaves unset keep their values from the sizing and the catalogue.
 """
 
 from __future__ import annotations
 
 import datetime
 from decimal import Decimal
+from operator import not_
 from typing import Annotated, Literal, get_args
 
 from pydantic import BaseModel, ConfigDict, Field, model_validator
@@ -16,19 +17,20 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 from wizard.model.parts.article import Accessory
 from wizard.model.values.country import PaperSize
 from wizard.model.values.exchange import CurrencyCode, ExchangeRate, ExchangeRates, Rate
-from wizard.model.values.money import Money, SalesQuantity, TaxRate, TwoPlaceDecimal
+from wizard.model.values.money import Markup, Money, SalesQuantity, TaxRate, TwoPlaceDecimal
 
 FreeText = Annotated[str, Field(max_length=10_000)]
 PositionKey = Annotated[str, Field(min_length=1, max_length=300)]
 Percent = Annotated[TwoPlaceDecimal, Field(ge=0, le=100)]
-Markup = Annotated[TwoPlaceDecimal, Field(ge=0, le=10_000)]
 Margin = Annotated[TwoPlaceDecimal, Field(ge=0, lt=100)]
 Quantity = Annotated[SalesQuantity, Field(ge=0, le=1_000_000)]
 BoundedMoney = Annotated[Money, Field(ge=-(10**9), le=10**9)]
 CostAmount = Annotated[Money, Field(ge=0, le=10**9)]
+NumberPrefix = Annotated[str, Field(max_length=20)]
 DAY_RATE_PATTERN = r"^[0-9]{1,9}(\.[0-9]{1,2})?$"
 """The form of the day rate in the settings."""
 
+ServerAmount = Literal["unit_net", "purchase_net"]
 PositionKind = Literal["normal", "optional", "alternative", "on-demand", "lump-sum", "text", "subtotal"]
 OfferMode = Literal["indication", "binding", "tender"]
 OfferOutcome = Literal["accepted", "declined"]
@@ -157,6 +159,10 @@ class SizedEdit(PositionTerms):
     """The sized quantity at the time the quantity was edited manually."""
     spares: Quantity | None = None
     """Spare parts, sold as a separate item at the same unit price. A ``quantity`` above the design's adds to them."""
+    includes: tuple[Accessory, ...] = Field(default=(), max_length=10, exclude_if=not_)
+    """Accessories that the price of a device includes, besides those that the catalogue states."""
+    divided: tuple[ServerAmount, ...] = Field(default=(), max_length=2, exclude_if=not_)
+    """Set by the program: the amounts that are this part's share of one entered for its whole server."""
 
     @property
     def is_counted(self) -> bool:
@@ -379,6 +385,8 @@ class Particulars(_FrozenModel):
     """What the documents call the tax. Default: the usual name in ``customer.country``, such as VAT or sales tax."""
     paper_size: PaperSize | None = None
     """Paper size of the documents. Default: the usual one in ``customer.country``."""
+    number_prefix: NumberPrefix = Field(default="", exclude_if=not_)
+    """What automatic offer numbers begin with. Default: ``AN``."""
 
     def over(self, usual: Particulars) -> Particulars:
         """Return these details with empty fields filled from ``usual``. The contact is taken as a whole."""

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from fractions import Fraction
+from operator import not_
 from typing import Annotated, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
@@ -137,6 +138,10 @@ class TenderAnswer(BaseModel):
     """
     sheet: Annotated[str, Field(min_length=1, max_length=200)] | None = None
     """The sheet of the row, if the buyer's workbook has several lists. Default: the longest list."""
+    figures: Annotated[tuple[Annotated[str, Field(max_length=500)], ...], Field(max_length=10, exclude_if=not_)] = ()
+    """Set by the program: the keys of the design's figures that the answer quotes, with their pages."""
+    statement: Annotated[str, Field(max_length=100)] | None = None
+    """Set by the program: the key of the statement on Proxmox that the bidder has confirmed."""
 
     @property
     def has_statement(self) -> bool:
@@ -362,6 +367,8 @@ class Answer:
     """Whether the bidder has to say which machine the requirement's section describes."""
     machine: SectionMachine | None = None
     """The bidder's choice for that section."""
+    hinted: tuple[Proof, ...] = ()
+    """The figures in ``hint``."""
 
     @property
     def blocks(self) -> bool:

@@ -213,6 +213,7 @@ PART_GROUP_LABELS: Mapping[str, Text] = {
 """Display names of the catalogue's part groups."""
 
 
+INTERFACE_NAMES = {"nvme": "NVMe", "sata": "SATA", "sas": "SAS"}
 DRIVE_INTERFACES = {"nvme": "NVMe", "sata-ssd": "SATA SSD", "hdd": "HDD"}
 
 

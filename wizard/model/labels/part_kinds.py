@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
+from collections.abc import Iterable
 from typing import Final, NamedTuple
 
+from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import (
     Adapter,
     Array,
@@ -78,8 +81,8 @@ def _server_part_kind(part: Part) -> _Kind | None:
         case MemoryModule():
             return _Kind(Text("Memory"), Text("{size:size}", size=part.size), str(part.size // GIB))
         case Drive():
-            is_array_ssd = isinstance(part, ArrayDrive) and part.kind != "hdd"
-            return _drive_kind(Text("SSD") if is_array_ssd else _DRIVE_KINDS[part.kind], part.bytes)
+            is_sas_ssd = (part.sas or isinstance(part, ArrayDrive)) and part.kind != "hdd"
+            return _drive_kind(Text("SSD") if is_sas_ssd else _DRIVE_KINDS[part.kind], part.bytes)
         case BootDevice():
             return _drive_kind(Text("Boot drive"), part.bytes)
         case Controller():
@@ -109,3 +112,31 @@ def _drive_kind(noun: Text, size: int) -> _Kind:
 
 def _kind_with_ports(noun: Text, ports: Ports) -> _Kind:
     return _Kind(noun, Text("{n} × {gbps} Gbit/s", n=ports.count, gbps=ports.gbps), f"{ports.gbps}G")
+
+
+def summarise_machine(parts: Iterable[tuple[Part, int]], *, with_ports: bool = False) -> Text:
+    """Return the cores, memory and data drives of a machine with these parts.
+
+    Examples
+    --------
+    >>> from wizard.persistence.catalogues import bundled_catalogue
+    >>> parts = bundled_catalogue().parts
+    >>> str(summarise_machine([(parts["epyc-9555p"], 1), (parts["ram-rdimm-64"], 10), (parts["hdd-20tb"], 4)]))
+    '64 cores, 640\\xa0GiB, 4 × 20\\xa0TB'
+    """
+    cores = memory = 0
+    drives, ports = Counter[int](), Counter[int]()
+    for part, count in parts:
+        match part:
+            case Cpu():
+                cores += count * part.cores
+            case MemoryModule():
+                memory += count * part.size
+            case Drive():
+                drives[part.bytes] += count
+            case Adapter() if with_ports and part.ports.medium == "ethernet":
+                ports[part.ports.gbps] += count * part.ports.count
+    texts = [Text("{n:core|cores}", n=cores)] * bool(cores) + [Text("{size:size}", size=memory)] * bool(memory)
+    texts += (Text("{n} × {size:label}", n=count, size=size) for size, count in drives.items())
+    texts += (Text("{n} × {gbps} Gbit/s", n=count, gbps=gbps) for gbps, count in sorted(ports.items(), reverse=True))
+    return join_texts(texts)

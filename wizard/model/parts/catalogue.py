@@ -20,6 +20,7 @@ from pydantic import BaseModel, ConfigDict, Field
 from pydantic.json_schema import SkipJsonSchema
 
 from wizard.model.parts.article import ACCESSORIES, EAN_PATTERN, Accessory, AccessoryKind, Article
+from wizard.model.parts.price_mapping import MAX_SAVED_MAPPINGS, PriceMapping
 from wizard.model.values.exchange import NO_RATES, CurrencyCode, ExchangeRates
 from wizard.model.values.money import Money, TwoPlaceDecimal, integer_cents
 from wizard.model.values.units import Exact, Size
@@ -32,7 +33,7 @@ PRODUCT_CLASS_PATTERN = re.compile(r"\bclass\b")
 Connector = Literal["RJ45", "SFP+", "SFP28", "QSFP28", "FC", "SAS"]
 Interface = Literal["nvme", "sata", "sas"]
 Medium = Literal["ethernet", "fc", "sas"]
-DriveForm = Literal["2.5in", "3.5in"]
+DriveForm = Literal["2.5in", "3.5in", "e3.s", "e1.s"]
 Grade = Literal["entry", "data-centre"]
 ArrayProtocol = Literal["iscsi", "fc", "sas", "nfs"]
 Slot = Literal["pcie", "ocp"]
@@ -148,7 +149,7 @@ class Part(_FrozenModel):
     class_id: str = Field(default="", exclude_if=not_)
     """ID of the class that this is a product of. The product takes the class's place in pins and stored hardware."""
     assumed: tuple[str, ...] = Field(default=(), exclude_if=not_)
-    """The fields that the price list does not state, and that were taken from the class."""
+    """The fields that the price list does not state, and that were taken from the class or from similar parts."""
 
     @property
     def restriction(self) -> Restriction | None:
@@ -446,11 +447,13 @@ class Drive(Part):
     """Sequential read rate in MB/s."""
     write_mb_s: int | None = None
     """Sequential write rate in MB/s."""
+    sas: bool = Field(default=False, exclude_if=not_)
+    """Whether an SSD of the kind ``sata-ssd`` or a hard disk has SAS instead of SATA, and so needs a controller."""
 
     @property
     def interface(self) -> Interface:
         """The bay interface that the drive needs."""
-        return "nvme" if self.kind == "nvme" else "sata"
+        return "nvme" if self.kind == "nvme" else "sas" if self.sas else "sata"
 
 
 class Array(Part):
@@ -619,7 +622,7 @@ class Cable(Part):
     """Connector type; ``FC`` for Fibre Channel cables."""
     gbps: int
     """Speed in Gbit/s."""
-    metres: int
+    metres: Exact
     """Length in metres."""
 
 
@@ -724,6 +727,8 @@ class Catalogue(_FrozenModel):
     """ISO 4217 code of the currency of offers, and of every price that names no other."""
     rates: ExchangeRates = Field(default=NO_RATES, exclude_if=not_)
     """Exchange rates between this currency and those of other prices."""
+    price_lists: list[PriceMapping] = Field(default_factory=list, max_length=MAX_SAVED_MAPPINGS, exclude_if=not_)
+    """The columns, markup and aliases of each supplier's list that was imported, most recent first."""
     platforms: tuple[Platform, ...]
     """Servers without processors, memory and drives."""
     cpus: tuple[Cpu, ...]
@@ -837,6 +842,11 @@ class Catalogue(_FrozenModel):
         """Return a revalidated catalogue with the given part lists and other fields replaced."""
         fields = {name: getattr(self, name) for name in type(self).model_fields}
         return type(self).model_validate({**fields, **groups, **words})
+
+    def with_price_list(self, mapping: PriceMapping) -> Catalogue:
+        """Return a catalogue that holds the settings of a list in place of any for the same headings."""
+        others = (other for other in self.price_lists if other.headings != mapping.headings)
+        return self.model_copy(update={"price_lists": [mapping.for_saving(), *others][:MAX_SAVED_MAPPINGS]})
 
     @cached_property
     def on_sale(self) -> Catalogue:

@@ -70,3 +70,5 @@ class PartDescription:
     """The server models or generations that an option is limited to, such as ``DL380 Gen12``."""
     inferred: frozenset[str] = frozenset()
     """The attributes that the description does not state, and that have their usual value."""
+    uplinks: tuple[int, int, str | None] | None = None
+    """Number, speed and connector of a switch's faster ports."""

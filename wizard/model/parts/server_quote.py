@@ -1,4 +1,4 @@
-"""A vendor's quote for a configured server: one price, and what each server contains."""
+"""A supplier's quote: its servers, each with one price and its contents, and its other items."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.model.values.text import Text
 
 @dataclass(frozen=True, slots=True)
 class ServerQuote:
-    """A quote as it was read or typed. The counts of ``contents`` are per server."""
+    """A block of a quote as it was read or typed: a server with ``contents`` per piece, or an item without any."""
 
     name: str = ""
     number: str = ""
@@ -28,4 +28,4 @@ class ServerQuote:
     warranty: str = ""
     source: str = ""
     notes: tuple[Text, ...] = ()
-    """What the file has besides this server."""
+    """What to check about the price."""

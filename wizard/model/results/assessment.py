@@ -187,7 +187,7 @@ class Assessment:
     reduced_topologies: Annotated[dict[Topology, Design], Field(exclude=True)] = field(default_factory=dict, hash=False)
     """The designs of those topologies whose hardware the offer's edits reduce, as they would be sold."""
     unpriced_kinds: Annotated[tuple[str, ...], Field(exclude=True)] = ()
-    """The catalogue lists in which a binding offer needs a further price before it can be designed as required."""
+    """The catalogue lists in which the vendor's own parts do not suffice for the design."""
     unpriced_parts: Annotated[PartsByKind, Field(exclude=True)] = field(default_factory=dict, hash=False)
     """For each of those lists, the parts that would complete the design."""
     missing_prices: Annotated[Text | None, Field(exclude=True)] = None

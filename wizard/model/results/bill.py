@@ -157,6 +157,11 @@ class ServerType:
         return Text("{n} × {part}", n=self.count, part=self.name)
 
     @property
+    def role_name(self) -> Text:
+        """What one of the machines is for."""
+        return _SERVER_ROLES[self.role]
+
+    @property
     def title(self) -> Text:
         """The title of the machines' block in a bill."""
         if self.is_existing:
@@ -164,7 +169,7 @@ class ServerType:
             one = Text("For the existing {servers}")
             return (several if self.count > 1 else one).filled(servers=self.label)
         text = Text("{n} × {role}, each with …") if self.count > 1 else Text("{n} × {role}, with …")
-        return text.filled(n=self.count, role=_SERVER_ROLES[self.role])
+        return text.filled(n=self.count, role=self.role_name)
 
 
 ESTIMATE_PREFIX = "estimate-for-"

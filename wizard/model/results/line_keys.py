@@ -162,3 +162,8 @@ def distribute_total(total: _Amount, needs: Sequence[int]) -> list[_Amount]:
         left -= amounts[-1]
     amounts[0] += left
     return amounts
+
+
+def covering_keys(key: str) -> set[str]:
+    """Return the keys of the edits that can apply to a line: its own, that of its location, and that of all."""
+    return {key, without_server_number(key), base_key(key)}

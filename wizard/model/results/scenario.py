@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Container
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -23,8 +23,20 @@ from wizard.model.values.text import Text
 class SizeFunction(Protocol):
     """Assesses a project as of a date."""
 
-    def __call__(self, project: Project, on: date, /, *, design_only: bool = False, adding: Any = None) -> Assessment:
-        """With ``design_only``, skip whatever cannot change the chosen design; ``adding`` changes its hardware."""
+    def __call__(
+        self,
+        project: Project,
+        on: date,
+        /,
+        *,
+        design_only: bool = False,
+        adding: Any = None,
+        admitted: Container[str] = (),
+    ) -> Assessment:
+        """With ``design_only``, skip whatever cannot change the chosen design; ``adding`` changes its hardware.
+
+        ``admitted`` are example parts to search as if they were the vendor's own.
+        """
 
 
 def design_sizer(size: SizeFunction, on: date) -> Callable[[Project], Assessment]:

@@ -41,7 +41,7 @@ from wizard.model.sales.remedy import AcceptedWarning, Remedy
 from wizard.model.sales.running_costs import Expansion, YearlyCosts
 from wizard.model.sales.schedule import Schedule
 from wizard.model.sales.self_assessment import SelfAssessment
-from wizard.model.sales.selling_price import InheritedAmounts, line_edits, missing_subscriptions
+from wizard.model.sales.selling_price import InheritedAmounts, SellingPrice, line_edits, missing_subscriptions
 from wizard.model.sales.survey_answers import cores_to_license
 from wizard.model.values.country import PaperSize, has_local_tax_rates, usual_paper_size, usual_tax_name
 from wizard.model.values.exchange import ExchangeRate
@@ -178,9 +178,14 @@ class OfferLine:
         return self.key.endswith(SPARES_SUFFIX)
 
     @property
-    def is_estimate(self) -> bool:
-        """Whether the position stands in for a server's accessories and warranty, and cannot be ordered."""
+    def completes_server(self) -> bool:
+        """Whether the position is one amount for a server's accessories and warranty, and no part of a catalogue."""
         return self.part.startswith(ESTIMATE_PREFIX)
+
+    @property
+    def is_estimate(self) -> bool:
+        """Whether the position stands in for a server's accessories and warranty, and has no price of the vendor's."""
+        return self.completes_server and not self.price_entered
 
     @property
     def per_server(self) -> Decimal | None:
@@ -197,7 +202,7 @@ class OfferLine:
     @property
     def goods(self) -> bool:
         """Whether the position is hardware that is ordered by the piece."""
-        hardware = self.group in ("nodes", "network", "quorum", "backup", "ups") and not self.is_estimate
+        hardware = self.group in ("nodes", "network", "quorum", "backup", "ups") and not self.completes_server
         return hardware and self.priced and self.per == "once" and (not self.own or self.unit == "piece")
 
     @property
@@ -280,6 +285,8 @@ class LineCost:
     below_floor: bool
     paid_net: Decimal = ZERO
     """Amount that the customer pays after the discounts on the heading and on the offer."""
+    price: Annotated[SellingPrice | None, Field(exclude=True)] = None
+    """How the unit price came about, also where the customer sees no discount."""
 
 
 @dataclass(frozen=True, slots=True)

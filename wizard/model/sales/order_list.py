@@ -39,7 +39,7 @@ def order_items(offer: Offer) -> tuple[OrderItem, ...]:
     """Return the articles to order, in the order in which the bill first lists them; estimates come last."""
     members: dict[tuple[str, ...], list[OfferLine]] = {}
     lines = (line for section in bill_sections(offer) for line in section.lines)
-    for line in sorted(lines, key=lambda line: line.is_estimate):
+    for line in sorted(lines, key=lambda line: line.completes_server):
         if line.counted and line.priced and line.group not in (KEPT_HEADING, PACKAGE_HEADING):
             members.setdefault((*_identify_article(line), line.unit, line.per), []).append(line)
     return tuple(OrderItem(number, tuple(same)) for number, same in enumerate(members.values(), start=1))
@@ -49,6 +49,6 @@ def _identify_article(line: OfferLine) -> tuple[str, str]:
     """Return what makes positions the same article. A lump sum has no count of pieces, so it stands alone."""
     if line.unit == "lump" or not (line.article.number or line.part):
         return "position", line.position
-    if line.is_estimate and not line.article.number:
+    if line.completes_server and not line.article.number:
         return "estimate", str(line.text)
     return ("number", line.article.number.casefold()) if line.article.number else ("part", line.part)

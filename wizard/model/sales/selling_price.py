@@ -217,7 +217,7 @@ def selling_price(
     """
     list_net = list_net if position.list_net is None else position.list_net
     purchase_net = purchase_net if position.purchase_net is None else position.purchase_net
-    price = _undiscounted_price(position, offer, group, purchase_net, net)
+    price = _undiscounted_price(position, offer, group, purchase_net, net, has_list_price=list_net is not None)
     if position.selling_discount_percent is not None:
         return price.less(position.selling_discount_percent)
     if position.discount_percent is None:
@@ -228,12 +228,20 @@ def selling_price(
 
 
 def _undiscounted_price(
-    position: PositionTerms, offer: OfferTerms, group: str, purchase: Decimal | None, net: Decimal | None
+    position: PositionTerms,
+    offer: OfferTerms,
+    group: str,
+    purchase: Decimal | None,
+    net: Decimal | None,
+    *,
+    has_list_price: bool,
 ) -> SellingPrice:
     if position.unit_net is not None:
         return SellingPrice(position.unit_net, is_entered=True)
     heading = next((terms for terms in offer.groups if terms.group == group), None)
-    for pricing in (position, heading, offer):
+    # A subscription has a public price, which the margin of the whole offer must not raise.
+    is_published = group == "subscriptions" and has_list_price
+    for pricing in (position, heading, None if is_published else offer):
         factor = None if pricing is None else markup_ratio(pricing)
         if purchase is not None and factor is not None:
             unit_net = to_cents(purchase * factor[0] / factor[1])

@@ -141,10 +141,7 @@ class MissingRate:
     @property
     def question(self) -> Text:
         """The statement with the ways to give the rate."""
-        text = Text(
-            "{need} Enter it in the tool “Prices and parts” under “Order details”, or run “rackwright prices "
-            "--rate {source}=RATE”."
-        )
+        text = Text("{need} Enter it in the tool “Prices and parts”, or run “rackwright prices --rate {source}=RATE”.")
         return text.filled(need=self.statement, source=self.source)
 
 

@@ -110,3 +110,6 @@ def round_to_digits(amount: Decimal, digits: int) -> Decimal:
     """Round an amount to significant digits, but at least to whole units."""
     step = Decimal(10) ** max(amount.adjusted() + 1 - digits, 0)
     return (amount / step).to_integral_value() * step
+
+
+Markup = Annotated[TwoPlaceDecimal, Field(ge=0, le=10_000)]

@@ -33,8 +33,6 @@ _WIDE_PAGE_WIDTH = 400
 _NARROW_PAGE_WIDTH = 300
 _WIDE_WINDOW_WIDTH = 1100
 """Preview page widths, and the window width needed for the wide one [px]."""
-_PREVIEW_TOP_MARGIN: Final = 8
-"""Margin that aligns the preview's heading with that of the first card [px]."""
 
 
 class BrandingTool(EditingTool):
@@ -76,7 +74,7 @@ class BrandingTool(EditingTool):
         yield
         # The session owns the worker, because rendering may still be running when the tool closes.
         worker = Worker(self.session.services.faults, self.session)
-        self.preview = PdfPreview(self.session, worker, self._page_width, _PREVIEW_TOP_MARGIN)
+        self.preview = PdfPreview(self.session, worker, self._page_width)
         row.addWidget(self.preview)
         self.add_section(self._build_buttons())
         yield

@@ -22,6 +22,7 @@ from wizard.ui.widgets.fields.labelled import LabelledControl
 from wizard.ui.widgets.text_edits import LineEdit
 
 _TAX_NAME = FIELDS["offer.tax_name"]
+_NUMBER_PREFIX = FIELDS["offer.number_prefix"]
 _PAPER_SIZE = FIELDS["offer.paper_size"]
 
 
@@ -47,6 +48,9 @@ class VendorDetailsCard(Card):
         for part, name in CONTACT_LABELS.items():
             self._add_line_field(f"contact.{part}", name, partial(self._with_contact, part))
         self._add_line_field("tax_name", _TAX_NAME.label, lambda text: replace(self._editor.brand, tax_name=text))
+        self._add_line_field(
+            "number_prefix", _NUMBER_PREFIX.label, lambda text: replace(self._editor.brand, number_prefix=text)
+        )
         self.paper_size.addItem(localise(_PAPER_SIZE.empty), None)
         for size, label in PAPER_SIZE_LABELS.items():
             self.paper_size.addItem(localise(label), size)

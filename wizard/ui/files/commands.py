@@ -127,8 +127,9 @@ class FileCommands(QObject):
         else:
             return
         self.about_to_open.emit()
-        session.open(with_offer_number(draft, random_offer_number(session.services.today())), None, saved=False)
-        session.offer_tab = "customer"
+        vendor = draft.offer.over(session.services.vendor_details(project.customer.language))
+        session.open(with_offer_number(draft, random_offer_number(vendor, session.services.today())), None, saved=False)
+        session.offer_tab = "terms"
         if not variant:
             session.set_plain(plain=False)
         # Another customer has other VMs, so the copied ones are the first thing to check.

@@ -14,7 +14,6 @@ from PySide6.QtWidgets import QColorDialog, QFileDialog, QInputDialog, QLineEdit
 from wizard.persistence.log import write_log
 from wizard.persistence.project_folders import PROJECT_SUFFIX as PROJECT_SUFFIX
 from wizard.ui.help.bug_report import BugReportDialog, format_bug_report
-from wizard.ui.offer.send_dialog import ExportChoice, SendDialog, SendSummary
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import apply_style_sheet
 
@@ -130,12 +129,6 @@ class Dialogs:
         box.setEscapeButton(no)
         box.exec()
         return box.clickedButton() is yes
-
-    def ask_export(self, parent: QWidget, summary: SendSummary) -> ExportChoice | None:
-        """Ask whether to save a draft or to send the offer, and where; None if cancelled."""
-        title = tr("Output folder")
-        box = SendDialog(summary, lambda dialog: self.ask_folder(dialog, title, summary.browse_from), parent)
-        return box.choice if box.exec() else None
 
     def ask_copy_choice(self, parent: QWidget) -> CopyChoice | None:
         """Ask what a new offer takes over; None if cancelled."""

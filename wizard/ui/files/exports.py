@@ -13,22 +13,16 @@ from PySide6.QtWidgets import QWidget
 
 from wizard.documents.files import offer_file_name, safe_file_stem
 from wizard.flow.guided.self_assessment import with_self_assessment
-from wizard.flow.offer.revision_labels import is_renewable
 from wizard.flow.ordering import SELF_ASSESSMENT_ORDER, Order
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.results.outcome import offered_solution
-from wizard.model.inputs.answers import with_answers
-from wizard.model.inputs.revisions import is_unchanged_since_sent
-from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.values.text import Text
 from wizard.persistence.projects import project_version
 from wizard.persistence.pseudonyms import write_pseudonym_key
 from wizard.persistence.reproducible import watch_kept_files
 from wizard.persistence.versions import back_up_version
 from wizard.ui.files.dialogs import PROJECT_SUFFIX, Dialogs
-from wizard.ui.offer.send_dialog import SendSummary
 from wizard.ui.runtime.worker import run_and_wait
-from wizard.ui.state import step_status
 from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
@@ -59,6 +53,7 @@ class ExportController(QObject):
     exported = Signal(object)
     """Carries the written files, or None once they no longer match the project."""
     progress_changed = Signal(int)
+    folder_changed = Signal(object)
     copy_saved = Signal(str)
     """Carries a message on a copy: a pseudonymised project and its key file, or files kept before an export."""
     answers_saved = Signal(object)
@@ -79,18 +74,16 @@ class ExportController(QObject):
         session.replaced.connect(self._on_replaced)
 
     def export(self) -> None:
-        """Write the offer as a draft or send it, as the user chooses; in plain mode, the self-assessment report."""
-        session = self._session
-        if not self._ensure_offer_possible():
-            return
-        project = session.project
-        is_sent = is_unchanged_since_sent(project) and not is_renewable(project, session.services.today())
-        if not (session.plain or is_sent or session.view == "internal" or session.order.is_bill):
-            self._ask_and_export(is_send_intended=False)
-        elif (folder := self._ask_folder(tr("Report folder") if session.plain else tr("Output folder"))) is not None:
-            self._start_export(
-                folder, *(("customer", SELF_ASSESSMENT_ORDER) if session.plain else (session.view, None))
-            )
+        """Write the customer's files without sending them; in plain mode, the self-assessment report."""
+        is_plain = self._session.plain
+        title = tr("Report folder") if is_plain else tr("Output folder")
+        if self._ensure_offer_possible() and (folder := self._ask_folder(title)) is not None:
+            self._start_export(folder, "customer", SELF_ASSESSMENT_ORDER if is_plain else None)
+
+    def export_costing(self) -> None:
+        """Write the vendor's own files, which show costs and margins."""
+        if self._ensure_offer_possible() and (folder := self._ask_folder(tr("Folder for internal files"))) is not None:
+            self._start_export(folder, "internal")
 
     def print_offer(self) -> None:
         """Write the selected PDF and open it in the system viewer for printing."""
@@ -116,31 +109,27 @@ class ExportController(QObject):
             )
             return path
 
-        self._write_in_background("customer" if plain else session.view, order, write, self._dialogs.show_file)
+        self._write_in_background("customer", order, write, self._dialogs.show_file)
+
+    @property
+    def send_folder(self) -> Path | None:
+        """The folder for the files of a sent offer: the one chosen last for this project, or else its own."""
+        return self._last_folder or (None if self._session.path is None else self._session.path.parent)
+
+    def choose_send_folder(self) -> None:
+        """Ask for the folder for the files of a sent offer."""
+        self._last_folder = self._ask_folder(tr("Output folder")) or self._last_folder
+        self.folder_changed.emit(self.send_folder)
 
     def send(self) -> None:
-        """Offer to send the offer as the next revision, or to renew an expired one."""
+        """Send the offer as the next revision, or renew an expired one."""
         if self._session.order.is_bill:  # A revision is always an offer.
             self._session.set_order(edition="offer", chapters=None)
-        if self._ensure_offer_possible():
-            self._ask_and_export(is_send_intended=True)
-
-    def _ask_and_export(self, *, is_send_intended: bool) -> None:
-        session = self._session
-        try:
-            summary = self._build_send_summary(is_send_intended=is_send_intended)
-        except session.services.faults as fault:
-            lines = error_lines(fault, i18n.current_language())
-            self._dialogs.show_errors(self._window, tr("An offer cannot be created yet."), lines)
+        if not self._ensure_offer_possible():
             return
-        if (choice := self._dialogs.ask_export(self._window, summary)) is None:
-            return
-        if choice.names:
-            session.apply_change(with_answers(session.project, choice.names), Text("Names for the offer"))
-        if not choice.send:
-            self._start_export(choice.folder, "customer")
-        elif self._files.resolve_conflict() and (order := self._order_with_passphrase()) is not None:
-            self._start_sending(choice.folder, order)
+        folder = self.send_folder or self._ask_folder(tr("Output folder"))
+        if folder is not None and self._files.resolve_conflict() and (order := self._order_with_passphrase()):
+            self._start_sending(folder, order)
 
     def _start_sending(self, folder: Path, order: Order) -> None:
         from wizard.flow.export.preparing import with_additions_of
@@ -173,57 +162,6 @@ class ExportController(QObject):
             self._files.run_in_background(
                 title, tr("Writing …"), lambda: export(path, revision, folder), self._on_exported, cancellable=False
             )
-
-    def _build_send_summary(self, *, is_send_intended: bool) -> SendSummary:
-        """Return the content of the export dialog, for the offer as it would be sent with its names entered."""
-        from wizard.flow.offer.remarks import VENDOR_MISSING, group_remarks_by_reason
-
-        session = self._session
-        order = self._session.order
-        project = session.project
-        language = i18n.current_language()
-        offer = self._build_offer_to_send(project)
-        names = {"customer.name": tr("Customer")} if not project.customer.name.strip() else {}
-        if not offer.vendor.strip() and not offer.self_assessment:
-            names["offer.vendor"] = tr("Your company")
-        remarks = [remark for remark in offer.remarks if remark.text != VENDOR_MISSING]
-        blockers, notes = (
-            group_remarks_by_reason(one for one in remarks if one.level == level) for level in ("blocker", "note")
-        )
-        total = tr(
-            "{money} net over {years:year|years}, valid until {day}.",
-            money=f"{language.money(offer.total_net)} {offer.currency}",
-            years=offer.years,
-            day=i18n.format_date(offer.valid_until),
-        )
-        licences = separate_licence_note(offer.sized, lambda amount: f"{language.money(amount)} {offer.currency}")
-        expired = project.revisions[-1].label if is_unchanged_since_sent(project) else None
-
-        def describe_effects(folder: Path) -> list[str]:
-            return [
-                tr("The offer’s content, number and date are then final. This cannot be undone."),
-                tr(
-                    "The project will be saved as {path}, with copies of the files next to it.",
-                    path=str(self._project_file(folder)),
-                )
-                if session.path is not None or not names
-                else tr("The project will be saved in this folder, with copies of the files next to it."),
-                tr("Nothing is emailed: you send the files to the customer yourself."),
-                *([tr("You will be asked for the signing passphrase first.")] if order.certificate else []),
-            ]
-
-        return SendSummary(
-            title=tr("Export the offer"),
-            lines=[total, *map(localise, (*filter(None, [licences]), *notes))],
-            blockers=[localise(text) for text in (*step_status.blocking_problems(session), *blockers)],
-            missing_names=names,
-            draft_action=tr("Export revision {label} as sent", label=expired) if expired else tr("Save as draft"),
-            send_action=tr("Send as revision {label}", label=offer.revision),
-            folder=self._last_folder or (None if session.path is None else session.path.parent),
-            describe_effects=describe_effects,
-            browse_from=self._remembered_folder(),
-            is_send_intended=is_send_intended,
-        )
 
     def _project_file(self, folder: Path) -> Path:
         """Return the project's path, or an unused one in ``folder`` if the project has none."""
@@ -328,13 +266,6 @@ class ExportController(QObject):
             return False
         return True
 
-    def _build_offer_to_send(self, project: Project) -> Offer:
-        services = self._session.services
-        assessment = self._session.assessment
-        if assessment is None or self._session.assessed_project is not project:
-            assessment = services.size(project, services.today())
-        return services.make_offer(project, assessment, on=services.today(), view="customer", renew=True)
-
     def _start_export(self, folder: Path, view: OfferView, fixed_order: Order | None = None) -> None:
         from wizard.flow.export.sending import with_sent_files
 
@@ -358,7 +289,10 @@ class ExportController(QObject):
                 )
             return paths, kept
 
-        self._write_in_background(view, order, write, lambda result: self._on_exported(*result))
+        def on_written(result: tuple[WrittenFiles, list[Path]]) -> None:
+            self._on_exported(*result, is_for_customer=view == "customer")
+
+        self._write_in_background(view, order, write, on_written)
 
     def _write_in_background(
         self,
@@ -413,15 +347,17 @@ class ExportController(QObject):
         passphrase = self._dialogs.ask_passphrase(self._window, order.certificate.name)
         return None if passphrase is None else replace(order, passphrase=passphrase)
 
-    def _on_exported(self, paths: WrittenFiles, kept: Sequence[Path] = ()) -> None:
+    def _on_exported(self, paths: WrittenFiles, kept: Sequence[Path] = (), *, is_for_customer: bool = True) -> None:
         if kept:
             names = ", ".join(path.name for path in kept)
             self.copy_saved.emit(
                 tr("Earlier files of the same name had other content and were kept: {names}", names=names)
             )
-        self._last_folder = paths[0].parent
-        self._session.services.preferences.set(_FOLDER_SETTING, str(self._last_folder.absolute()))
+        if is_for_customer:
+            self._last_folder = paths[0].parent
+            self._session.services.preferences.set(_FOLDER_SETTING, str(self._last_folder.absolute()))
         self.written_files = paths
+        self.folder_changed.emit(self.send_folder)
         self.exported.emit(paths)
 
     def _on_sent(self, path: Path, base: Project, frozen: Project, paths: WrittenFiles) -> None:
@@ -442,6 +378,7 @@ class ExportController(QObject):
     def _on_replaced(self) -> None:
         # Do not propose the previous customer's folder for the next offer.
         self._last_folder = None
+        self.folder_changed.emit(self.send_folder)
 
     def _on_changed(self) -> None:
         # Stop offering files that no longer match the project on screen.

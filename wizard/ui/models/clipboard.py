@@ -27,19 +27,35 @@ def parse_clipboard_table(text: str) -> list[tuple[str, ...]]:
         text = text.replace(";", "\t")
     if "\t" not in text and (records := parse_aligned_table(text)):
         lines = [[str(cell) for cell in record] for record in records]
-    elif '"' not in text:
-        lines = [line.split("\t") for line in text.split("\n")]
     else:
-        lines = [[]]
-        position = 0
-        while position <= len(text):
-            match = _CELL_PATTERN.match(text, position)
-            assert match is not None  # the pattern also matches an empty cell
-            lines[-1].append(match[2] if match[1] is None else match[1].replace('""', '"'))
-            position = match.end() + 1
-            if text[match.end() : position] == "\n":
-                lines.append([])
+        lines = _split_cells(text)
     return [tuple(cells) for cells in lines if any(cell.strip() for cell in cells)]
+
+
+def parse_clipboard_cells(text: str) -> list[list[str]]:
+    """Split copied cells into rows. An empty line stays, so that the cells below it keep their rows.
+
+    Examples
+    --------
+    >>> parse_clipboard_cells("1 200,50\\r\\n\\r\\n80\\r\\n")
+    [['1 200,50'], [''], ['80']]
+    """
+    return _split_cells(text.replace("\r\n", "\n").replace("\r", "\n").rstrip("\n"))
+
+
+def _split_cells(text: str) -> list[list[str]]:
+    if '"' not in text:
+        return [line.split("\t") for line in text.split("\n")]
+    lines: list[list[str]] = [[]]
+    position = 0
+    while position <= len(text):
+        match = _CELL_PATTERN.match(text, position)
+        assert match is not None  # the pattern also matches an empty cell
+        lines[-1].append(match[2] if match[1] is None else match[1].replace('""', '"'))
+        position = match.end() + 1
+        if text[match.end() : position] == "\n":
+            lines.append([])
+    return lines
 
 
 def format_clipboard_table(lines: Iterable[Sequence[str]]) -> str:

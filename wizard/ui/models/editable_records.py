@@ -71,6 +71,11 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
         """Return the record's value in a column that has options."""
         return column.cell_value(record)
 
+    def is_unchanged(self, record: _Record, column: EditableColumn, value: Any) -> bool:
+        """Return whether input is what the cell already has."""
+        old = self.edit_text(record, column) if column.options is None else self.option_value(record, column)
+        return bool(value == old)
+
     def tooltip_text(self, record: _Record, column: EditableColumn) -> str:
         """Return the cell's tooltip."""
         return self.display_text(record, column)
@@ -131,26 +136,30 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
 
     def setData(self, index: AnyModelIndex, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
         """Apply an edit. Empty input reverts the change, and re-entering the old value discards the draft."""
-        record = self.record(index.row()) if index.isValid() else None
-        if record is None or role != Qt.ItemDataRole.EditRole:
+        if not index.isValid() or role != Qt.ItemDataRole.EditRole:
             return False
+        self.enter(index, value)
+        return True
+
+    def enter(self, index: AnyModelIndex, value: Any, step: Text | None = None) -> None:
+        """Apply input to a cell. Consecutive inputs that name the same ``step`` are undone together."""
+        record = self._records[index.row()]
         column = self.columns[index.column()]
         key = self.draft_key(record, column)
         name = self.undo_label(record, column)
-        old = self.option_value(record, column) if column.options is not None else self.edit_text(record, column)
+        is_changed = not self.is_unchanged(record, column, value)
         codec = self.codec_for(record, column)
         try:
-            if value != old:
+            if is_changed:
                 parsed = codec.parse(value, i18n.current_language()) if column.options is None else value
                 project = self.apply_edit(record, column, fraction_to_decimal(parsed))
         except INPUT_ERRORS as error:
             self.session.store_draft(key, InputDraft(str(value), describe_input_error(error), name))
         else:
             self.session.drop_draft(key)
-            if value != old:
-                self.session.apply_change(project, name)
+            if is_changed:
+                self.session.apply_change(project, step or name, None if step is None else self.path)
         self.dataChanged.emit(index, index)
-        return True
 
 
 def fraction_to_decimal(value: Any) -> Any:

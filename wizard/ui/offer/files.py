@@ -1,14 +1,13 @@
-"""The export tab: file formats and document options, matching those of the ``quote`` command."""
+"""The export card: file formats and document options, matching those of the ``quote`` command."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.line_layouts import bundled_layouts
 from wizard.documents.offer.editions import (
@@ -24,21 +23,18 @@ from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
 from wizard.flow.ordering import FILE_KINDS, REQUEST_KINDS, FileKind
 from wizard.model.values.faults import Fault
 from wizard.model.values.text import Text
-from wizard.ui.offer.revisions import RevisionsCard
-from wizard.ui.offer.tab import DisplayedOffer, OfferTab
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, ComboBox, clear_layout, create_button, create_label, set_checked_silently
-from wizard.ui.widgets.busy import DeferredProgressBar
 from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.fields.form import FieldGrid
 from wizard.ui.widgets.fields.labelled import LabelledControl
-from wizard.ui.widgets.saved_files import SavedFilesNotice
 
 _ATTACH_OPTIONS: Final[tuple[tuple[bool, Text], ...]] = (
     (True, Text("With embedded project (PDF/A-3)")),
     (False, Text("Without project, for portals (PDF/A-2)")),
 )
+_KINDS_PER_ROW: Final = 3
 _FILE_KIND_LABELS: Final[dict[FileKind, Text]] = {
     "pdf": Text("PDF"),
     "xlsx": Text("Workbook"),
@@ -50,37 +46,22 @@ _FILE_KIND_LABELS: Final[dict[FileKind, Text]] = {
 }
 
 
-class FilesTab(OfferTab):
-    """Export options, freezing of the offer, and the revisions already sent."""
+class FilesCard(Card):
+    """The files that Export and Send write."""
 
-    title = Text("Files")
     export_requested = Signal()
-    cancel_requested = Signal()
-    folder_requested = Signal(object)
+    costing_requested = Signal()
     file_requested = Signal(str)
 
     def __init__(self, session: Session) -> None:
-        super().__init__(session)
-        self._displayed: DisplayedOffer | None = None
-
-    def create_cards(self) -> Iterator[QWidget]:
-        """Yield the export card and the revisions card."""
-        card = Card(tr("Files"), tr("Uses the figures on this page, in the language of the offer."))
-        card.add(self._build_document_choice())
-        card.add(self._build_kind_checkboxes())
-        card.add(self._build_chapters_section())
-        card.add(self._build_advanced_section())
-        self.export_button = create_button(tr("Export …"), "primary", name="export", hint=tr("Export (Ctrl+E)"))
-        self.export_button.clicked.connect(self.export_requested)
-        card.body.addWidget(self.export_button, 0, Qt.AlignmentFlag.AlignRight)
-        card.add(self._build_progress_row())
-        self.saved_files = SavedFilesNotice()
-        self.saved_files.open_requested.connect(self.folder_requested)
-        card.add(self.saved_files)
-        yield card
-        self.revisions_card = RevisionsCard(self.session)
-        yield self.revisions_card
-        self.session.order_changed.connect(self._show_export_options)
+        super().__init__(tr("Files"))
+        self.session = session
+        self.add(self._build_document_choice())
+        self.add(self._build_kind_checkboxes())
+        self.add(self._build_chapters_section())
+        self.add(self._build_advanced_section())
+        self.body.addLayout(self._build_buttons())
+        session.order_changed.connect(self.refresh)
 
     # --- building ---------------------------------------------------------------------------------------------------
 
@@ -94,10 +75,10 @@ class FilesTab(OfferTab):
         self.no_prices_checkbox.setAccessibleName(self.no_prices_checkbox.text())
         self.no_prices_checkbox.toggled.connect(self._on_document_selected)
         box = QWidget()
-        row = QHBoxLayout(box)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.addWidget(LabelledControl(tr("Document"), self.edition_combo), 1)
-        row.addWidget(self.no_prices_checkbox, 1, Qt.AlignmentFlag.AlignBottom)
+        column = QVBoxLayout(box)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addWidget(LabelledControl(tr("Document"), self.edition_combo))
+        column.addWidget(self.no_prices_checkbox)
         return box
 
     def _build_format_options(self) -> QWidget:
@@ -115,16 +96,15 @@ class FilesTab(OfferTab):
 
     def _build_kind_checkboxes(self) -> QWidget:
         box = QWidget()
-        row = QHBoxLayout(box)
-        row.setContentsMargins(0, 0, 0, 0)
+        grid = QGridLayout(box)
+        grid.setContentsMargins(0, 0, 0, 0)
         self.kind_checkboxes: dict[FileKind, QCheckBox] = {}
-        for kind, text in _FILE_KIND_LABELS.items():
+        for number, (kind, text) in enumerate(_FILE_KIND_LABELS.items()):
             checkbox = self.kind_checkboxes[kind] = QCheckBox(localise(text))
             checkbox.setObjectName(f"kind-{kind}")
             checkbox.setAccessibleName(tr("Create {kind}", kind=text))
             checkbox.toggled.connect(self._on_kind_toggled)
-            row.addWidget(checkbox)
-        row.addStretch(1)
+            grid.addWidget(checkbox, *divmod(number, _KINDS_PER_ROW))
         return box
 
     def _build_chapters_section(self) -> CollapsibleSection:
@@ -141,7 +121,7 @@ class FilesTab(OfferTab):
             checkbox.setObjectName(f"chapter-{name}")
             checkbox.setAccessibleName(checkbox.text())
             checkbox.toggled.connect(self._on_chapter_toggled)
-            grid.addWidget(checkbox, *divmod(number, 2))
+            grid.addWidget(checkbox, number, 0)
         section.body.addLayout(grid)
         self.reset_chapters_button = create_button(tr("Restore default chapters"), "link", name="chapters-usual")
         self.reset_chapters_button.clicked.connect(self._on_reset_chapters)
@@ -161,18 +141,17 @@ class FilesTab(OfferTab):
         section.body.addLayout(self._file_pickers)
         return section
 
-    def _build_progress_row(self) -> QWidget:
-        self.progress_box = QWidget()
-        row = QHBoxLayout(self.progress_box)
-        row.setContentsMargins(0, 0, 0, 0)
-        self.progress = DeferredProgressBar(tr("Export progress"))
-        self.progress.setObjectName("export-progress")
-        self.cancel_button = create_button(tr("Cancel"), "link", name="export-cancel")
-        self.cancel_button.clicked.connect(self.cancel_requested)
-        row.addWidget(self.progress, 1)
-        row.addWidget(self.cancel_button)
-        self.progress_box.hide()
-        return self.progress_box
+    def _build_buttons(self) -> QHBoxLayout:
+        hint = tr("Files with costs and margins, not for the customer")
+        self.costing_button = create_button(tr("Export the costing …"), name="export-costing", hint=hint)
+        self.costing_button.clicked.connect(self.costing_requested)
+        self.export_button = create_button(tr("Export …"), name="export", hint=tr("Export (Ctrl+E)"))
+        self.export_button.clicked.connect(self.export_requested)
+        row = QHBoxLayout()
+        row.addStretch(1)
+        row.addWidget(self.costing_button)
+        row.addWidget(self.export_button)
+        return row
 
     # --- export options -----------------------------------------------------------------------------------------------
 
@@ -224,7 +203,8 @@ class FilesTab(OfferTab):
     def _on_kind_toggled(self) -> None:
         self._set_export_options(kinds=tuple(kind for kind in FILE_KINDS if self.kind_checkboxes[kind].isChecked()))
 
-    def _show_export_options(self) -> None:
+    def refresh(self) -> None:
+        """Show the export options."""
         order = self.session.order
         mode = self.session.project.offer.mode
         edition, chapters = resolve_edition(order, mode)
@@ -242,7 +222,8 @@ class FilesTab(OfferTab):
             checkbox.setEnabled(kind in REQUEST_KINDS or not is_request)
         self._show_csv_layouts()
         set_checked_silently(self.explore_checkbox, order.explore)
-        self.export_button.setEnabled(bool(order.kinds))
+        self.show_busy(busy=False)
+        self.costing_button.setVisible(self.session.shows_costs)
         clear_layout(self._file_pickers)
         signing_note = "" if can_sign() else tr("requires the [sign] extra")
         self._add_file_picker(0, "certificate", tr("Signature"), order.certificate, signing_note)
@@ -266,37 +247,7 @@ class FilesTab(OfferTab):
             remove_button.clicked.connect(lambda: self._set_export_options(**{option: None}))
             self._file_pickers.addWidget(remove_button, row, 3)
 
-    # --- display ------------------------------------------------------------------------------------------------------
-
-    def show_offer(self, displayed: DisplayedOffer) -> None:
-        """Show the export options and whether the offer can be sent."""
-        self._displayed = displayed
-        self._show_export_options()
-        self.revisions_card.show_offer(displayed)
-
-    def show_progress(self, percent: int) -> None:
-        """Show the progress of the export."""
-        self.progress.setValue(percent)
-
-    def show_busy(self, status: str) -> None:
-        """Show the status of a running file operation; an empty status means that it has finished."""
-        # Ask the window, not the application: just after a dialog closes, the window is not yet active again.
-        if self.window().focusWidget() in (
-            self.export_button,
-            self.revisions_card.send_button,
-            self.revisions_card.reexport_button,
-            self.cancel_button,
-        ):
-            # A disabled or hidden button would pass the focus to the next widget, such as the top bar.
-            self.progress_box.show()
-            self.export_button.setEnabled(True)
-            (self.cancel_button if status else self.export_button).setFocus(Qt.FocusReason.OtherFocusReason)
-        self.progress.setValue(0)
-        self.progress_box.setVisible(bool(status))
-        self.export_button.setEnabled(not status and bool(self.session.order.kinds))
-        self.export_button.setText(status or tr("Export …"))
-        self.revisions_card.show_busy(busy=bool(status))
-
-    def show_saved_files(self, paths: tuple[Path, ...] | None) -> None:
-        """Show where the exported files were saved."""
-        self.saved_files.show_files(tr("The files have been created."), *(paths or ()))
+    def show_busy(self, *, busy: bool) -> None:
+        """Disable the export while a file operation is running."""
+        for button in (self.export_button, self.costing_button):
+            button.setEnabled(not busy and bool(self.session.order.kinds))

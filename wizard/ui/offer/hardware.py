@@ -1,8 +1,7 @@
-"""The hardware actions of the bill: spares, parts that the customer has, and the notice of fixed hardware."""
+"""The hardware actions of the grid: quantities, spares, and parts that the customer has."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from decimal import Decimal
 from functools import partial
 
@@ -27,29 +26,25 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 
 
-class HardwareMenu(QMenu):
+class HardwareActions:
     """The hardware actions for the current item, and the question about parts that cannot all be installed."""
 
-    def __init__(self, session: Session, current_line: Callable[[], OfferLine | None], parent: QWidget) -> None:
-        super().__init__(parent)
+    def __init__(self, session: Session, owner: QWidget) -> None:
         self._session = session
-        self._current_line = current_line
-        self._owner = parent
-        self.aboutToShow.connect(self._add_actions)
+        self._owner = owner
 
-    def _add_actions(self) -> None:
-        self.clear()
-        line = self._current_line()
+    def add_to(self, menu: QMenu, line: OfferLine | None) -> None:
+        """Add the actions for an item to a menu."""
         is_hardware, is_spares = (line is not None and test(line) for test in (is_hardware_line, is_spares_line))
         for text, is_enabled, run in (
             (tr("Add a spare"), is_hardware or is_spares, self._add_spare),
             (tr("These are installed"), is_spares, self._install_spares),
             (tr("Customer already has these"), is_hardware, self._mark_owned),
         ):
-            self.addAction(text, partial(run, line) if line else self.close).setEnabled(is_enabled)
+            menu.addAction(text, partial(run, line) if line else menu.close).setEnabled(is_enabled)
         for part in parts_marked_owned(self._session.project):
             text = tr("Buy after all: {name:part}", name=part.full_name).replace("&", "&&")
-            self.addAction(text, partial(self._buy_again, part.id))
+            menu.addAction(text, partial(self._buy_again, part.id))
 
     def _add_spare(self, line: OfferLine) -> None:
         self._session.apply_change(add_spare(self._session.project, line), Text("Spare added"))

@@ -1,4 +1,4 @@
-"""A collapsible form for the properties of an offer item that do not fit in its table row."""
+"""A form for the properties of an offer item that do not fit in its table row."""
 
 from __future__ import annotations
 
@@ -14,12 +14,21 @@ from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import DateCodec, DecimalCodec, FieldCodec, MoneyCodec, NumberCodec, TextCodec
-from wizard.ui.widgets.base import clear_layout
-from wizard.ui.widgets.collapsible import CollapsibleSection
+from wizard.ui.widgets.base import clear_layout, create_label
 from wizard.ui.widgets.fields.form import ChoiceField, FieldGrid, FieldOption, FormField, LineField, ValueAccessor
 
+_FORM_COLUMNS = 4
+_KIND_OPTIONS: tuple[FieldOption, ...] = (
+    ("normal", Text("yes")),
+    ("optional", Text("optional")),
+    ("alternative", Text("alternative")),
+    ("on-demand", Text("on demand")),
+    ("lump-sum", Text("lump sum")),
+    ("text", Text("text only")),
+    ("subtotal", Text("subtotal")),
+)
 _BILLING_OPTIONS: tuple[FieldOption, ...] = (("once", Text("one-off")), ("year", Text("per year")))
 
 
@@ -29,41 +38,33 @@ class OfferItemDetails(QWidget):
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
-        self._line: OfferLine | None = None
-        self._offer: Offer | None = None
         self._form_key: object = None
         self._fields: list[FormField] = []
-        self.section = CollapsibleSection("", name="position-details")
-        self.section.body.setContentsMargins(0, 0, 0, 10)
-        self.section.toggled.connect(self._refresh_fields)
+        self.title = create_label("", "label", wrap=True)
+        self._body = QVBoxLayout()
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
-        column.addWidget(self.section)
+        column.addWidget(self.title)
+        column.addLayout(self._body)
 
-    def show_line(self, line: OfferLine | None, offer: Offer | None = None) -> None:
+    def show_line(self, line: OfferLine | None, offer: Offer) -> None:
         """Show or refresh the details of ``line``."""
-        self._line, self._offer = line, offer or self._offer
-        self.setVisible(line is not None and not line.dropped)
-        if line is not None:
-            self.section.set_title(tr("Details of item {n}", n=line.position))
-        self._refresh_fields()
-
-    def _refresh_fields(self) -> None:
-        line = self._line
-        offer = self._offer
-        if line is None or line.dropped or offer is None or not self.section.is_open:
+        self.title.setText("" if line is None else f"{line.position}  {localise(line.text)[:200]}")
+        if line is None or line.dropped:
+            self._form_key = None
+            clear_layout(self._body)
             return
         # Only an alternative refers to other items; otherwise their changes must not rebuild the form and lose input.
         others = tuple((other.key, other.position) for other in offer.lines) if line.kind == "alternative" else ()
         form_key = (line.key, line.kind, line.location, line.part_keys, offer.view, others)
         if form_key != self._form_key:
             self._form_key = form_key
-            clear_layout(self.section.body)
-            grid = FieldGrid()
+            clear_layout(self._body)
+            grid = FieldGrid(_FORM_COLUMNS)
             self._fields = list(self._create_fields(line, offer))
             for field in self._fields:
                 grid.add(field)
-            self.section.body.addWidget(grid)
+            self._body.addWidget(grid)
         for field in self._fields:
             field.refresh()
 
@@ -72,6 +73,7 @@ class OfferItemDetails(QWidget):
     def _create_fields(self, line: OfferLine, offer: Offer) -> Iterator[FormField]:
         language = i18n.current_language()
         net_unit = tr("net")
+        yield self._create_kind_field(line)
         if line.kind == "alternative":
             bases: list[FieldOption] = [(None, Text("no other item"))]
             bases += [
@@ -84,15 +86,12 @@ class OfferItemDetails(QWidget):
             yield self._create_choice_field(line, "per", Text("Billing"), _BILLING_OPTIONS)
         if not line.priced:
             return
-        yield self._create_line_field(
-            line, "number", Text("Manufacturer’s number"), TextCodec(optional=True), "", line.article.number
-        )
         if line.part_keys:
             yield self._create_local_price_field(line, net_unit)
         yield self._create_line_field(line, "list_net", Text("List price"), MoneyCodec(), net_unit)
         yield self._create_line_field(line, "discount_percent", Text("Discount on the list price"), DecimalCodec(), "%")
         if offer.view == "internal":
-            yield from self._create_cost_fields(line, net_unit)
+            yield from self._create_cost_fields(line)
         vat = DecimalCodec().to_text(line.vat_percent, language)
         yield self._create_line_field(line, "vat_percent", Text("Tax rate"), DecimalCodec(), "%", vat)
         yield self._create_line_field(line, "support", Text("Support"), TextCodec(optional=True), "", line.support)
@@ -103,6 +102,12 @@ class OfferItemDetails(QWidget):
         yield self._create_line_field(line, "lead_weeks", Text("Lead time"), NumberCodec(whole=True), tr("weeks"))
         until = DateCodec().to_text(line.price_valid_until, language)
         yield self._create_line_field(line, "valid_until", Text("Price valid until"), DateCodec(), "", until)
+
+    def _create_kind_field(self, line: OfferLine) -> FormField:
+        entered = self._create_accessor(line, "kind")
+        accessor = ValueAccessor(lambda project: entered.getter(project) or line.kind, entered.setter)
+        path = f"offer.position.{line.key}.kind"
+        return ChoiceField(self._session, path, Text("Counted"), _KIND_OPTIONS, accessor=accessor)
 
     def _create_local_price_field(self, line: OfferLine, net_unit: str) -> FormField:
         return LineField(
@@ -117,11 +122,9 @@ class OfferItemDetails(QWidget):
             ),
         )
 
-    def _create_cost_fields(self, line: OfferLine, net_unit: str) -> Iterator[FormField]:
+    def _create_cost_fields(self, line: OfferLine) -> Iterator[FormField]:
         """Yield the fields that only the vendor may see."""
-        yield self._create_line_field(line, "purchase_net", Text("Purchase price"), MoneyCodec(), net_unit)
         yield self._create_line_field(line, "markup_percent", Text("Markup on the purchase price"), DecimalCodec(), "%")
-        yield self._create_line_field(line, "margin_percent", Text("Margin on the selling price"), DecimalCodec(), "%")
         yield self._create_line_field(line, "price_source", Text("Price source"), TextCodec(optional=True))
         yield self._create_line_field(line, "price_date", Text("Price date"), DateCodec())
 

@@ -1,187 +1,180 @@
-"""Editor for an offer's items: the table, the buttons to add and remove items, and the item details."""
+"""The Items tab: the grid, the actions below it, and the details that open on request."""
 
 from __future__ import annotations
 
-from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QHBoxLayout, QMenu, QVBoxLayout, QWidget
+from collections.abc import Iterator
+from functools import partial
+from typing import Final
 
-from wizard.documents.formatting import Formatter
-from wizard.documents.offer.bill_titles import BillTitles
-from wizard.flow.configurator.optional_items import without_optional_item
-from wizard.flow.offer.positions import (
-    STANDARD_SERVICES,
-    add_accessory,
-    add_position_after,
-    add_service,
-    edit_to_reset,
-    remove_position,
-    reset_position,
-)
-from wizard.model.inputs.offer_terms import PositionKind
-from wizard.model.labels.names import POSITION_KIND_LABELS
-from wizard.model.parts.article import ACCESSORIES
-from wizard.model.sales.bill_sections import bill_sections
-from wizard.model.sales.offer import Offer, OfferLine
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtWidgets import QHBoxLayout, QPushButton, QVBoxLayout, QWidget
+
+from wizard.flow.offer.grid import GridRow
+from wizard.flow.prices.typed_prices import typed_fields, with_typed_fields
 from wizard.model.values.text import Text
-from wizard.ui.offer.hardware import HardwareMenu
+from wizard.ui.offer.catalogue_change import save_catalogue_change
+from wizard.ui.offer.grid_model import OfferGridModel
+from wizard.ui.offer.grid_view import OfferGrid
 from wizard.ui.offer.item_details import OfferItemDetails
-from wizard.ui.offer.items_model import OfferItemsModel
+from wizard.ui.offer.item_menus import AddItemMenu, EditItemMenu
 from wizard.ui.offer.services import ServiceProposalPanel
+from wizard.ui.offer.tab import DisplayedOffer, OfferTab
+from wizard.ui.offer.totals import OfferTotals
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import create_button
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
 from wizard.ui.widgets.budget_gap import BudgetGap
 from wizard.ui.widgets.fixed_hardware import FixedHardwareNotice
-from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
-from wizard.ui.widgets.tables.table_view import RowHeading
+from wizard.ui.widgets.scroll import ScrollPage
+from wizard.ui.widgets.tables.editable_records import RejectedInputNotice
 
-_DESCRIPTION_COLUMN = 1
-
-
-def _rows_of(offer: Offer, formatter: Formatter) -> tuple[tuple[OfferLine, ...], dict[int, list[RowHeading]]]:
-    """Return the items in the order of the printed bill, and the titles of its sections and blocks by row."""
-    titles = BillTitles(offer, formatter)
-    lines = list[OfferLine]()
-    headings = dict[int, list[RowHeading]]()
-    for section in bill_sections(offer):
-        headings[len(lines)] = [RowHeading(titles.section(section), is_major=True)]
-        for block in section.blocks:
-            if not section.names(block):
-                heading = RowHeading(titles.block(block), titles.price_per_server(block))
-                headings.setdefault(len(lines), []).append(heading)
-            lines += block.lines
-    return tuple(lines), headings
+_DRAWER_HEIGHT: Final = 220
 
 
-class OfferItemsEditor(QWidget):
-    """The table of offer items, with actions to add, remove and reset them."""
+class ItemsTab(OfferTab):
+    """One grid that fills the page. At most one drawer is open below it."""
+
+    title = Text("Items")
+    fills_page = True
 
     def __init__(self, session: Session) -> None:
-        super().__init__()
-        self._session = session
-        self._pending_item_id: str | None = None
-        self._lines: tuple[OfferLine, ...] = ()
-        self.hardware_menu = HardwareMenu(session, self._current_line, self)
+        super().__init__(session)
+        self.column.setSpacing(6)
+        self._displayed: DisplayedOffer | None = None
+        self._added_key: str | None = None
+        self._open_drawer: QWidget | None = None
+
+    def create_cards(self) -> Iterator[QWidget]:
+        """Yield the notices, the grid, its actions and the drawers."""
+        session = self.session
         self.fixed_notice = FixedHardwareNotice(session)
-        self.model = OfferItemsModel(session, self.hardware_menu.edit_quantity)
-        self.view = EditableRecordsView(session, tr("Bill of materials"), self.model, stretch=_DESCRIPTION_COLUMN)
-        self.view.selectionModel().currentChanged.connect(self._on_current_changed)
+        self.budget_gap = BudgetGap(session)
+        for notice in (self.fixed_notice, self.budget_gap):
+            self.register_refreshable(notice)
+            yield notice
+        self.add_menu = AddItemMenu(session, self.current_row, self)
+        self.edit_menu = EditItemMenu(session, self.current_row, self)
+        self.model = OfferGridModel(session, self.edit_menu.hardware.edit_quantity)
+        yield RejectedInputNotice(session, self.model.path)
+        self.grid = OfferGrid(session, self.model)
+        self.grid.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
+        self.grid.customContextMenuRequested.connect(self._show_context_menu)
+        yield self.grid
+        self.column.setStretchFactor(self.grid, 1)
         self.details = OfferItemDetails(session)
         self.services = ServiceProposalPanel(session)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        self.budget_gap = BudgetGap(session)
-        column.addWidget(self.fixed_notice)
-        column.addWidget(self.budget_gap)
-        column.addLayout(self._build_button_row())
-        column.addWidget(self.services)
-        column.addWidget(self.details)
-        column.addWidget(RejectedInputNotice(session, self.model.path))
-        column.addWidget(self.view)
+        self.totals = OfferTotals()
+        yield self._build_actions()
+        self.error_label = create_label("", "error", wrap=True)
+        self.error_label.hide()
+        yield self.error_label
+        yield self._build_drawers()
+        self.grid.selectionModel().currentChanged.connect(self._refresh_drawer)
+        self.add_menu.added.connect(self._on_added)
+        self.add_menu.proposal_requested.connect(self._propose_services)
 
-    def _build_button_row(self) -> QHBoxLayout:
-        self.add_button = create_button(tr("Add"), "menu", name="position-add")
-        self.add_button.setMenu(self._build_add_menu())
-        self.remove_button = create_button(tr("Remove"), name="position-remove")
-        self.remove_button.clicked.connect(self._on_remove)
-        self.reset_button = create_button(tr("Reset"), name="position-reset", hint=tr("Undo all changes to this item"))
-        self.reset_button.clicked.connect(self._on_reset)
-        self.hardware_button = create_button(tr("Hardware"), "menu", name="position-hardware")
-        self.hardware_button.setMenu(self.hardware_menu)
-        row = QHBoxLayout()
-        for widget in (self.add_button, self.remove_button, self.reset_button, self.hardware_button):
-            row.addWidget(widget)
+    def _build_actions(self) -> QWidget:
+        self.add_button = create_button(tr("+ Add item"), "link", name="position-add")
+        self.add_button.setMenu(self.add_menu)
+        self.edit_button = create_button(tr("Change item"), "link", name="position-edit")
+        self.edit_button.setMenu(self.edit_menu)
+        hint = tr("A price list, or a supplier’s quote for configured servers (CSV or xlsx)")
+        load_button = create_button(tr("Load prices …"), "link", name="load-prices", hint=hint)
+        load_button.clicked.connect(self.session.price_list_requested)
+        self.examples_button = create_button("", "link", name="example-prices", hint=tr("Go to the next example price"))
+        self.examples_button.setProperty("level", "warning")
+        self.examples_button.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # A click leaves the grid at its cell.
+        self.examples_button.clicked.connect(self.grid.go_to_example_price)
+        hint = tr("Saves the typed prices and part numbers in your catalogue, for later offers")
+        self.keep_button = create_button(tr("Keep my prices"), "link", name="keep-prices", hint=hint)
+        self.keep_button.clicked.connect(self._keep_prices)
+        bar = QWidget()
+        row = QHBoxLayout(bar)
+        row.setContentsMargins(0, 0, 0, 0)
+        for button in (self.add_button, self.edit_button, load_button, self.examples_button, self.keep_button):
+            row.addWidget(button)
         row.addStretch(1)
-        hint = tr("Actual products, part numbers, accessories and warranty; saved for all future offers")
-        self.products_button = create_button(tr("Order details …"), name="order-details", hint=hint)
-        self.products_button.clicked.connect(self._session.offer_parts_requested)
-        row.addWidget(self.products_button)
-        return row
-
-    def _build_add_menu(self) -> QMenu:
-        menu = QMenu(self.add_button)
-        menu.addSection(tr("Services (days and rate)"))
-        for key, (_, _, text) in STANDARD_SERVICES.items():
-            menu.addAction(localise(text)).setData(key)
-        menu.addSection(tr("After the selected item"))
-        for kind, text in POSITION_KIND_LABELS.items():
-            menu.addAction(localise(text)).setData(kind)
-        self._accessory_actions = {
-            accessory: menu.addAction(tr("For this device: {thing}", thing=text))
-            for accessory, text in ACCESSORIES.items()
+        self._drawer_buttons: dict[QWidget, QPushButton] = {
+            self.services: create_button(tr("Day rate"), "link", name="offer-services"),
+            self.details: create_button(tr("Details"), "link", name="position-details"),
+            self.totals: create_button(tr("Totals"), "link", name="offer-totals"),
         }
-        for accessory, action in self._accessory_actions.items():
-            action.setData(accessory)
-        menu.triggered.connect(self._on_add)
-        return menu
+        for drawer, button in self._drawer_buttons.items():
+            button.setCheckable(True)
+            button.toggled.connect(partial(self._toggle_drawer, drawer))
+            row.addWidget(button)
+        return bar
 
-    def show_offer(self, offer: Offer, formatter: Formatter) -> None:
-        """Show an offer's items, and focus a newly added one for editing."""
-        lines, headings = _rows_of(offer, formatter)
-        self._lines = lines
-        self.fixed_notice.refresh()
-        self.budget_gap.refresh()
-        self.services.show_offer(offer)
-        self.model.show_lines(lines, formatter)
-        self.view.show_records(lines, headings)
-        added_row = self._take_added_row(lines)
-        if added_row is not None:
-            self.view.focus_row(added_row)
-        self.details.show_line(self.view.current_record(), offer)
-        self._on_current_changed()
+    def _build_drawers(self) -> QWidget:
+        content = QWidget()
+        column = QVBoxLayout(content)
+        column.setContentsMargins(0, 0, 8, 0)
+        for drawer in self._drawer_buttons:
+            column.addWidget(drawer)
+            drawer.hide()
+        column.addStretch(1)
+        self._drawers = ScrollPage()
+        self._drawers.setWidget(content)
+        self._drawers.setFixedHeight(_DRAWER_HEIGHT)
+        self._drawers.hide()
+        return self._drawers
 
-    def _take_added_row(self, lines: tuple[OfferLine, ...]) -> int | None:
-        """Return the row of the item just added and clear the pending id, once the offer contains that item."""
-        row = next((row for row, line in enumerate(lines) if line.own and line.key == self._pending_item_id), None)
-        if row is not None:
-            self._pending_item_id = None
-        return row
+    def current_row(self) -> GridRow | None:
+        """Return the row of the grid's current cell."""
+        return self.model.record(self.grid.currentIndex().row())
 
-    def _current_line(self) -> OfferLine | None:
-        line = self.view.current_record()
-        return line if isinstance(line, OfferLine) else None
+    def show_offer(self, displayed: DisplayedOffer) -> None:
+        """Show the items, and focus one that was just added."""
+        self._displayed = displayed
+        self.grid.show_offer(displayed.internal, displayed.formatter)
+        self.add_menu.lines = displayed.internal.lines
+        if self._added_key is not None and self.grid.reveal(self._added_key):
+            self._added_key = None
+            self.grid.focus_row(self.grid.currentIndex().row())
+        count = sum(row.is_example for row in self.model.top_rows)
+        self.examples_button.setText(tr("{n:example price|example prices}", n=count))
+        self.examples_button.setAccessibleName(self.examples_button.text())
+        self.examples_button.setVisible(count > 0)
+        self.keep_button.setVisible(bool(typed_fields(displayed.internal, self.session.services.sizer().catalogue)))
+        self.services.show_offer(displayed.offer)
+        self._drawer_buttons[self.services].setVisible(self.services.has_rate or self._open_drawer is self.services)
+        self._refresh_drawer()
 
-    def _on_current_changed(self) -> None:
-        line = self._current_line()
-        self.remove_button.setEnabled(line is not None and not line.dropped)
-        self.reset_button.setEnabled(line is not None and edit_to_reset(self._session.project, line) is not None)
-        self.details.show_line(line)
-        for accessory, action in self._accessory_actions.items():
-            action.setVisible(line is not None and accessory in line.article.lacks)
+    def _toggle_drawer(self, toggled: QWidget, is_open: bool) -> None:
+        self._open_drawer = toggled if is_open else None
+        for drawer, button in self._drawer_buttons.items():
+            drawer.setVisible(drawer is self._open_drawer)
+            set_checked_silently(button, drawer is self._open_drawer)
+        self._drawers.setVisible(is_open)
+        self._refresh_drawer()
 
-    def _on_add(self, action: QAction) -> None:
-        session = self._session
-        choice = action.data()
-        language = session.services.language(session.project.customer.language)
-        if choice in STANDARD_SERVICES:
-            project = add_service(session.project, choice, language)
-            name = Text("Service added")
-        elif choice in ACCESSORIES and (machine := self._current_line()) is not None:
-            project = add_accessory(session.project, machine, choice, language, self._lines)
-            name = Text("Item added")
-        else:
-            kind: PositionKind = choice
-            line = self._current_line()
-            insert_after = None if line is None or line.dropped else line
-            project = add_position_after(session.project, insert_after, kind, language)
-            name = Text("Item added")
-        self._pending_item_id = project.offer.positions[-1].id
-        session.apply_change(project, name)
-
-    def _on_remove(self) -> None:
-        line = self._current_line()
-        if line is None:
+    def _refresh_drawer(self) -> None:
+        if (displayed := self._displayed) is None:
             return
-        session = self._session
-        services = session.services
-        withdrawn = without_optional_item(session.project, line, services.sizer(), services.today())
-        if withdrawn is None:
-            session.apply_change(remove_position(session.project, line), Text("Item {n} removed", n=line.position))
-        else:
-            session.apply_change(withdrawn, Text("No longer requested: {item}", item=line.text))
+        if self._open_drawer is self.details:
+            row = self.current_row()
+            self.details.show_line(None if row is None else row.line, displayed.offer)
+        elif self._open_drawer is self.totals:
+            self.totals.show_offer(displayed)
 
-    def _on_reset(self) -> None:
-        line = self._current_line()
-        if line is not None and (key := edit_to_reset(self._session.project, line)) is not None:
-            project = reset_position(self._session.project, key)
-            self._session.apply_change(project, Text("Item {n} reset", n=line.position))
+    def _show_context_menu(self, position: QPoint) -> None:
+        self.edit_menu.popup(self.grid.viewport().mapToGlobal(position))
+
+    def _on_added(self, key: str) -> None:
+        self._added_key = key
+
+    def _propose_services(self) -> None:
+        self._toggle_drawer(self.services, is_open=True)
+        self._drawer_buttons[self.services].show()
+        self.services.propose()
+
+    def _keep_prices(self) -> None:
+        if self._displayed is None or self.session.busy:  # The shown offer would lack the last price.
+            return
+        offer = self._displayed.internal
+        today = self.session.services.today()
+        change = partial(with_typed_fields, offer=offer, on=today, language=i18n.current_language())
+        error = save_catalogue_change(self.session, change, Text("Keep my prices"), offer.design)
+        self.error_label.setText(error)
+        self.error_label.setVisible(bool(error))

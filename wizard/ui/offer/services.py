@@ -1,11 +1,11 @@
-"""The button that proposes services, and their day rate."""
+"""The proposal of services, and their day rate."""
 
 from __future__ import annotations
 
 import re
 from decimal import Decimal
 
-from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.flow.offer.services import (
     default_day_rate,
@@ -23,7 +23,7 @@ from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.text.parsers import MoneyCodec
-from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.base import create_label
 from wizard.ui.widgets.fields.form import FieldGrid, LineField, ValueAccessor
 
 _DAY_RATE_PREFERENCE = "day_rate"
@@ -31,7 +31,7 @@ _CURRENCY_PREFERENCE = "day_rate_currency"
 
 
 class ServiceProposalPanel(QWidget):
-    """The button, the result of the last proposal, and the day rate once services are proposed."""
+    """The result of the last proposal, and the day rate once services are proposed."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -39,8 +39,6 @@ class ServiceProposalPanel(QWidget):
         self._offer: Offer | None = None
         self._message_project: Project | None = None
         hint = tr("Days for installation, migration and training. They are our judgement: check them.")
-        self.button = create_button(tr("Propose services"), name="propose-services", hint=hint)
-        self.button.clicked.connect(self._on_propose)
         self.rate = LineField(
             session,
             "offer.day_rate",
@@ -55,21 +53,23 @@ class ServiceProposalPanel(QWidget):
         self._grid.add(self.rate)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
-        row = QHBoxLayout()
-        row.addWidget(self.button)
-        row.addWidget(self.message, 1)
-        column.addLayout(row)
+        column.addWidget(create_label(hint, "caption", wrap=True))
+        column.addWidget(self.message)
         column.addWidget(self._grid)
         self._grid.hide()
 
     def show_offer(self, offer: Offer) -> None:
         """Show the day rate if services were proposed, and the last result until the project changes."""
-        self._offer, project = offer, self._session.project
-        has_rate = proposed_day_rate(project) is not None or self.rate.path in self._session.drafts
+        self._offer = offer
         self.rate.refresh()
-        self._grid.setVisible(has_rate)
-        if project != self._message_project:
+        self._grid.setVisible(self.has_rate)
+        if self._session.project != self._message_project:
             self.message.clear()
+
+    @property
+    def has_rate(self) -> bool:
+        """Whether the offer has proposed services, whose rate can be changed."""
+        return proposed_day_rate(self._session.project) is not None or self.rate.path in self._session.drafts
 
     def _rules(self) -> Rulebook:
         return self._session.services.rulebook().with_changes(self._session.project.rules)
@@ -90,7 +90,8 @@ class ServiceProposalPanel(QWidget):
             self._session.services.preferences.set(_DAY_RATE_PREFERENCE, f"{rate:.2f}")
             self._session.services.preferences.set(_CURRENCY_PREFERENCE, self._session.services.currency())
 
-    def _on_propose(self) -> None:
+    def propose(self) -> None:
+        """Add the services that the design needs, or update their days."""
         session = self._session
         project = self._session.project
         if self._offer is None:

@@ -22,7 +22,9 @@ class DisplayedOffer:
     """The offer on screen and the formatter for its figures."""
 
     offer: Offer
+    """The internal view while costs are shown, else the customer's."""
     formatter: Formatter
+    internal: Offer
 
 
 class OfferTab(QWidget):
@@ -31,6 +33,8 @@ class OfferTab(QWidget):
     title: Text
     usable_without_offer = False
     """Whether the tab is shown before an offer exists."""
+    fills_page = False
+    """Whether the tab is as high as the page, and scrolls its own content."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()

@@ -1,4 +1,4 @@
-"""The offer's terms: its kind, validity, discounts, VAT and currency."""
+"""The tab for the customer and the offer's terms: its kind, validity, discounts, pricing, tax and currency."""
 
 from __future__ import annotations
 
@@ -7,10 +7,12 @@ from operator import attrgetter
 
 from PySide6.QtWidgets import QWidget
 
+from wizard.flow.offer.defaults import offer_defaults
 from wizard.flow.offer.remarks import describe_expired_prices
-from wizard.flow.offers import offer_defaults
 from wizard.model.values.text import Text
 from wizard.ui.offer.currency import CurrencyField
+from wizard.ui.offer.customer import CustomerCard
+from wizard.ui.offer.pricing import PricingCard
 from wizard.ui.offer.section_terms import SectionTermsPanel
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -23,24 +25,29 @@ from wizard.ui.text.screen_reader import announce
 from wizard.ui.text.vendor_labels import CONDITION_LABELS, CONTACT_LABELS
 from wizard.ui.widgets.base import Card, create_button, create_label, set_style_property
 from wizard.ui.widgets.fields.address import AddressField
-from wizard.ui.widgets.fields.form import FieldGrid, LineField, create_language_field
+from wizard.ui.widgets.fields.form import FieldGrid, LineField
 from wizard.ui.widgets.fields.project_fields import create_field, create_line_field
-from wizard.ui.widgets.fields.search import create_country_field
 
 
 class TermsTab(OfferTab):
-    """The terms that the customer may see. Internal pricing is on another tab."""
+    """A card for each subject."""
 
-    title = Text("Terms")
+    title = Text("Customer and terms")
     usable_without_offer = True
 
     def create_cards(self) -> Iterator[QWidget]:
-        """Yield the cards for the cover, conditions, validity, discounts and VAT."""
+        """Yield the cards for the customer, cover, conditions, validity, discounts, pricing and tax."""
+        customer = CustomerCard(self.session)
+        self.register_refreshable(customer)
+        yield customer
         yield self._build_cover_card()
         yield self._build_vendor_details_card()
         yield self._build_validity_card()
         self.discount_card = self._build_discount_card()
         yield self.discount_card
+        self.pricing = PricingCard(self.session)
+        self.register_refreshable(self.pricing)
+        yield self.pricing
         yield self._build_tax_card()
 
     def _build_cover_card(self) -> Card:
@@ -49,7 +56,6 @@ class TermsTab(OfferTab):
         session = self.session
         for path in ("offer.mode", "offer.number"):
             self.add_field(grid, create_field(session, path))
-        self.add_field(grid, create_language_field(session))
         self.self_assessment = create_field(session, "offer.self_assessment")
         self.add_field(grid, self.self_assessment, span=2)
         for path in ("offer.show_budget", "offer.attach_vm_list"):
@@ -73,7 +79,7 @@ class TermsTab(OfferTab):
             create_line_field(session, "offer.vendor"),
             *(LineField(session, f"offer.contact.{part}", name, TextCodec()) for part, name in CONTACT_LABELS.items()),
             AddressField(session, "offer.address"),
-            *(create_line_field(session, f"offer.{key}") for key in ("tax_number", *CONDITION_LABELS)),
+            *(create_line_field(session, f"offer.{key}") for key in ("tax_number", *CONDITION_LABELS, "number_prefix")),
         ]
         for field in self._vendor_fields:
             self.add_field(grid, field)
@@ -137,7 +143,6 @@ class TermsTab(OfferTab):
         card = Card(tr("Tax, paper and currency"))
         grid = FieldGrid()
         session = self.session
-        self.add_field(grid, create_country_field(session))
         self.vat = create_line_field(session, "offer.vat_percent")
         self.add_field(grid, self.vat)
         self._tax_name = create_line_field(session, "offer.tax_name")
@@ -181,3 +186,4 @@ class TermsTab(OfferTab):
         self.valid_until_label.setText(text)
         self._tax_name.set_placeholder(localise(offer.tax_name or Text("VAT")))
         self.section_terms.show_offer(displayed)
+        self.pricing.section_terms.show_offer(displayed)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
@@ -16,7 +14,7 @@ from wizard.model.labels.names import LEVEL_LABELS
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
-from wizard.ui.offer.tab import DisplayedOffer, OfferTab
+from wizard.ui.offer.tab import DisplayedOffer
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.runtime.worker import WorkResult
 from wizard.ui.state.services import error_lines
@@ -154,38 +152,34 @@ class WarningRow(Notice):
         self.set_message(level, heading, localise(self.finding.text), terms=[self.finding.text])
 
 
-class WarningsTab(OfferTab):
+class WarningsCard(Card):
     """Lists warnings and their remedies, which are priced on a worker thread because each needs a sizing run."""
 
-    title = Text("Warnings")
-
-    def create_cards(self) -> Iterator[QWidget]:
-        """Yield the cards for the remedies and the warnings."""
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self.session = session
         self._request_key: object = None
         self._trials: tuple[RemedyTrial, ...] = ()
         self._remedies: dict[str, RemedyRow] = {}
         self._warnings: list[WarningRow] = []
         self._remedy_rows = QVBoxLayout()
         self._warning_rows = QVBoxLayout()
-        card = Card(tr("Fixes"))
+        self.section = CollapsibleSection("", name="offer-warnings")
         self._status = create_label("", "caption", wrap=True)
-        card.add(self._status)
-        card.body.addLayout(self._remedy_rows)
-        yield card
-        card = Card(tr("Warnings"))
-        self._no_warnings_label = create_label(tr("This offer has no warnings."), "quiet")
-        card.add(self._no_warnings_label)
-        card.body.addLayout(self._warning_rows)
-        yield card
+        self.section.body.addLayout(self._warning_rows)
+        self.section.body.addWidget(create_label(tr("Fixes"), "heading"))
+        self.section.body.addWidget(self._status)
+        self.section.body.addLayout(self._remedy_rows)
+        self.add(self.section)
         self.session.remedies_worker.result_ready.connect(self._on_worker_result)
 
-    def refresh_in_steps(self, displayed: DisplayedOffer | None) -> WorkSteps:
-        """Show the warnings, one per event-loop step, and request their remedies."""
-        if displayed is None:
+    def refresh_in_steps(self, displayed: DisplayedOffer) -> WorkSteps:
+        """Count the warnings. If the card is open, show one per event-loop step, and request their remedies."""
+        warnings = [finding for finding in displayed.offer.sized.findings if finding.level is Level.WARNING]
+        self.section.set_title(tr("Warnings and fixes ({n})", n=len(warnings)))
+        if not self.section.is_open:
             return
         self._request_remedies(displayed)
-        warnings = [finding for finding in displayed.offer.sized.findings if finding.level is Level.WARNING]
-        self._no_warnings_label.setVisible(not warnings)
         if warnings != [row.finding for row in self._warnings]:
             clear_layout(self._warning_rows)
             self._warnings = []

@@ -1,124 +1,112 @@
-"""Step 7: the offer, with tabs for the customer, bill, warnings, terms, margin, yearly costs and files."""
+"""Step 7: the offer, with its items, terms and business case, and the review before it is sent."""
 
 from __future__ import annotations
 
 from collections.abc import Generator, Iterator
 from typing import Final
 
-from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QHBoxLayout, QPushButton, QWidget
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QCheckBox, QPushButton, QWidget
 
 from wizard.documents.formatting import Formatter
-from wizard.flow.export.status import OFFER_STATE_LABELS, offer_state
-from wizard.flow.guided.self_assessment import with_self_assessment
-from wizard.model.labels.names import OFFER_MODE_LABELS
-from wizard.model.sales.offer import Offer, OfferView, default_solution
+from wizard.model.sales.offer import default_solution
 from wizard.model.values.text import Text
-from wizard.ui.files.exports import WrittenFiles
-from wizard.ui.offer.bill import BillTab
-from wizard.ui.offer.calculation import CalculationTab
-from wizard.ui.offer.customer import CustomerTab
-from wizard.ui.offer.files import FilesTab
+from wizard.ui.offer.footer import OfferFooter
+from wizard.ui.offer.items import ItemsTab
+from wizard.ui.offer.review import ReviewTab
 from wizard.ui.offer.running_costs import RunningCostsTab
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
 from wizard.ui.offer.terms import TermsTab
-from wizard.ui.offer.warnings import WarningsTab
-from wizard.ui.pages.page import Page
+from wizard.ui.pages.page import PAGE_MARGIN, Page
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import WorkSteps, build_in_background, discard_widget
 from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import ComboBox, create_button, set_checked_silently
-from wizard.ui.widgets.graphics.preview import PdfPreview
-from wizard.ui.widgets.results.dimmer import UPDATING
+from wizard.ui.theme import SCROLL_BAR_WIDTH
+from wizard.ui.widgets.base import create_button, set_checked_silently
 from wizard.ui.widgets.results.placeholder import MissingResultCard, explain_missing_result
+from wizard.ui.widgets.tab_order import set_visual_tab_order
 
-_VIEW_OPTIONS: Final[tuple[tuple[OfferView, Text], ...]] = (
-    ("customer", Text("for the customer")),
-    ("internal", Text("internal")),
-)
-OFFER_TABS: Final[tuple[tuple[str, type[OfferTab]], ...]] = (
-    ("customer", CustomerTab),
-    ("bill", BillTab),
-    ("warnings", WarningsTab),
-    ("terms", TermsTab),
-    ("calculation", CalculationTab),
-    ("running", RunningCostsTab),
-    ("files", FilesTab),
-)
+OFFER_TABS: Final[dict[str, type[OfferTab]]] = {"items": ItemsTab, "terms": TermsTab, "running": RunningCostsTab}
+REVIEW: Final = "review"
+_FILLING_STRETCH: Final = 1_000
 
 
 class OfferPage(Page):
-    """Displays the offer, which is computed once per refresh and passed to the current tab."""
+    """Displays the offer, which is computed once per refresh and passed to the current tab and the footer."""
 
     shows_assessment = True
-    export_requested = Signal()
-    send_requested = Signal()
-    reexport_requested = Signal(object)
-    cancel_requested = Signal()
-    folder_requested = Signal(object)
-    file_requested = Signal(str)
+    review_built = Signal(object)
+    tab_changed = Signal()
 
     def __init__(self, session: Session) -> None:
         super().__init__(session, Text("Offer"), Text("{nothing}", nothing=""))
-        self.preview = PdfPreview(session)
-        self._preview_key: object = None
+        self.column.setContentsMargins(PAGE_MARGIN, 14, PAGE_MARGIN - SCROLL_BAR_WIDTH, 8)
+        self.column.setSpacing(10)
+        self.footer = OfferFooter(session)
+        """Placed by the project view, below the page."""
+        self.footer.setParent(self)
+        self.footer.hide()
         self._displayed: DisplayedOffer | None = None
-        self._saved_files: WrittenFiles | None = None
+        self._wants_example_price = False
         self.tabs: dict[str, OfferTab] = {}
-        self.dim_while_outdated(self.lead)
-        session.result_outdated.connect(self._clear_outdated_preview)
+        self.dim_while_outdated(self.footer.total_label)
+        self.dim_while_outdated(self.footer.margin_label)
         session.order_changed.connect(self._on_changed)
-        session.replaced.connect(self._on_project_replaced)
+        session.costs_toggled.connect(self._on_changed)
 
     def create_cards(self) -> Iterator[QWidget]:
-        """Yield the tab bar and the placeholder; the tabs themselves are built on first use."""
-        self._add_view_selector()
-        yield self._build_tab_bar()
+        """Fill the title row and yield the placeholder; the tabs themselves are built on first use."""
+        self.title.setWordWrap(False)
+        self.title_row.setStretch(0, 0)
+        self.title_row.setSpacing(2)
+        self.title_row.addSpacing(16)
+        self.tab_buttons: dict[str, QPushButton] = {}
+        for key, tab_class in OFFER_TABS.items():
+            button = self.tab_buttons[key] = create_button(localise(tab_class.title), "tab", name=f"tab-{key}")
+            button.setCheckable(True)
+            button.setProperty("key", key)
+            button.toggled.connect(self._on_tab_toggled)
+            self.title_row.addWidget(button)
+        self.title_row.addStretch(1)
+        self.costs_switch = QCheckBox(tr("Show costs"))
+        self.costs_switch.setObjectName("show-costs")
+        self.costs_switch.setAccessibleName(self.costs_switch.text())
+        self.costs_switch.setToolTip(tr("Untick this while the customer is watching. Export never writes costs."))
+        self.costs_switch.toggled.connect(self.session.set_shows_costs)
+        self.title_row.addWidget(self.costs_switch)
         self._placeholder = MissingResultCard(self.session)
         self._placeholder.step_chosen.connect(self.step_requested)
         yield self._placeholder
 
-    def _build_tab_bar(self) -> QWidget:
-        bar = QWidget()
-        row = QHBoxLayout(bar)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(2)
-        self.tab_buttons: dict[str, QPushButton] = {}
-        for key, tab_class in OFFER_TABS:
-            tab_button = self.tab_buttons[key] = create_button(localise(tab_class.title), "tab", name=f"tab-{key}")
-            tab_button.setCheckable(True)
-            tab_button.setProperty("key", key)
-            tab_button.toggled.connect(self._on_tab_toggled)
-            row.addWidget(tab_button)
-        row.addStretch(1)
-        return bar
-
-    def _add_view_selector(self) -> None:
-        """Add the view selector beside the title, because the tabs need their whole row."""
-        self.view_selector = ComboBox()
-        for _, text in _VIEW_OPTIONS:
-            self.view_selector.addItem(localise(text))
-        self.view_selector.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
-        self.view_selector.setAccessibleName(tr("Offer view"))
-        self.view_selector.activated.connect(self._on_view_selected)
-        self.title_row.addWidget(self.view_selector)
+    @property
+    def initial_focus(self) -> QWidget | None:
+        """The grid, if it is shown."""
+        items = self.tabs.get("items")
+        return items.grid if isinstance(items, ItemsTab) and items.isVisible() else None
 
     # --- tabs -------------------------------------------------------------------------------------------------------
 
     def show_tab(self, key: str) -> None:
-        """Switch to a tab, building it on first use."""
+        """Switch to a tab or to the review, building it on first use."""
         self.session.offer_tab = key
+        self.verticalScrollBar().setValue(0)
         self.refresh()
+        self.tab_changed.emit()
+
+    def _show_example_price(self) -> None:
+        self._wants_example_price = True
+        self.show_tab("items")
 
     def _ensure_current_tab(self) -> Generator[None, None, OfferTab]:
         """Return the current tab, building it in steps if needed; an interrupted build restarts next time."""
-        tab = self.tabs.get(self.session.offer_tab)
-        if tab is not None:
-            return tab
         key = self.session.offer_tab
-        tab = dict(OFFER_TABS)[self.session.offer_tab](self.session)
+        if key in self.tabs:
+            return self.tabs[key]
+        tab = OFFER_TABS.get(key, ReviewTab)(self.session)
         tab.setParent(self.widget())
         yield from build_in_background(tab, self.column.contentsRect(), tab.build_in_steps())
         if key in self.tabs:  # a rebuild of the window and a new result refresh the page at the same time
@@ -126,82 +114,61 @@ class OfferPage(Page):
             return self.tabs[key]
         self.tabs[key] = tab
         tab.hide()
-        self.column.insertWidget(self.column.count() - 1, tab)
+        self.column.insertWidget(self.column.count() - 1, tab, _FILLING_STRETCH if tab.fills_page else 0)
         tab.setUpdatesEnabled(True)
         self.dim_while_outdated(tab.figures_widget())
-        if isinstance(tab, FilesTab):
-            self._connect_files_tab(tab)
+        if isinstance(tab, ReviewTab):
+            tab.sending.answers.prices_requested.connect(self._show_example_price)
+            tab.warnings.section.toggled.connect(self._on_changed)
+            self._fit_review()
+            self.review_built.emit(tab)
+        set_visual_tab_order(self)
         return tab
-
-    def _connect_files_tab(self, files: FilesTab) -> None:
-        files.export_requested.connect(self.export_requested)
-        files.cancel_requested.connect(self.cancel_requested)
-        files.folder_requested.connect(self.folder_requested)
-        files.file_requested.connect(self.file_requested)
-        files.revisions_card.send_requested.connect(self.send_requested)
-        files.revisions_card.reexport_requested.connect(self.reexport_requested)
-        files.show_saved_files(self._saved_files)
-
-    def _files_tab(self) -> FilesTab | None:
-        tab = self.tabs.get("files")
-        return tab if isinstance(tab, FilesTab) else None
 
     def _on_tab_toggled(self) -> None:
         self.show_tab(str(self.sender().property("key")))
-        self.verticalScrollBar().setValue(0)
 
-    def _on_view_selected(self, index: int) -> None:
-        self.session.view = _VIEW_OPTIONS[index][0]
-        self.refresh()
+    @guard_exceptions
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Fit the preview to the new width."""
+        super().resizeEvent(event)
+        self._fit_review()
+
+    def _fit_review(self) -> None:
+        if isinstance(review := self.tabs.get(REVIEW), ReviewTab):
+            review.fit_to_width(self.width() - 2 * PAGE_MARGIN)
 
     # --- display ------------------------------------------------------------------------------------------------------
 
     def refresh_in_steps(self) -> WorkSteps:
         """Show the offer for the latest assessment."""
         yield from super().refresh_in_steps()
-        session = self.session
-        internal = session.view == "internal"
-        self.view_selector.setCurrentIndex([view for view, _ in _VIEW_OPTIONS].index(session.view))
-        self.tab_buttons["calculation"].setVisible(internal)
-        if self.session.offer_tab == "calculation" and not internal:
-            self.session.offer_tab = "bill"
+        set_checked_silently(self.costs_switch, self.session.shows_costs)
         yield
-        offer, reason = self._build_offer()
+        displayed, reason = self._build_offer()
+        self._displayed = displayed
+        self._placeholder.setVisible(displayed is None)
+        self._placeholder.show_reason(reason)
+        is_check = displayed is not None and displayed.offer.check_only
+        self.set_lead(tr("There is nothing to order: the document is a server check.") if is_check else "")
+        self.footer.show_offer(displayed)
         yield
-        self._displayed = (
-            None if offer is None else DisplayedOffer(offer, Formatter(i18n.current_language(), offer.currency))
-        )
-        self._update_header(offer, reason)
         current = yield from self._ensure_current_tab()
         yield
-        for key, tab in self.tabs.items():
-            tab.setVisible(tab is current and (offer is not None or tab.usable_without_offer))
-            set_checked_silently(self.tab_buttons[key], tab is current)
-        yield from current.refresh_in_steps(self._displayed)
-        yield
-        self._update_preview(offer)
+        for key, button in self.tab_buttons.items():
+            set_checked_silently(button, self.tabs.get(key) is current)
+        is_opened = current.isHidden()
+        for tab in sorted(self.tabs.values(), key=lambda tab: tab is current):
+            tab.setVisible(tab is current and (displayed is not None or tab.usable_without_offer))
+        yield from current.refresh_in_steps(displayed)
+        if isinstance(current, ItemsTab) and self._wants_example_price:
+            self._wants_example_price = False
+            current.grid.go_to_example_price()
+        elif isinstance(current, ReviewTab) and is_opened and self.isVisible():
+            # Not on Send: a second key press meant for the footer's button must not send the offer.
+            current.sending.fields.setFocus(Qt.FocusReason.OtherFocusReason)
 
-    def _update_header(self, offer: Offer | None, reason: str) -> None:
-        self._placeholder.setVisible(offer is None)
-        self._placeholder.show_reason(reason)
-        if offer is None:
-            self.set_lead("")
-            return
-        if offer.check_only:
-            self.set_lead(tr("There is nothing to order: the document is a server check."))
-            return
-        self.set_lead(
-            tr(
-                "{kind}, revision {label} ({state}): {topology}. Valid until {date}.",
-                kind=OFFER_MODE_LABELS[offer.mode],
-                label=offer.revision,
-                state=OFFER_STATE_LABELS[offer_state(offer, self.session.services.today())],
-                topology=offer.title,
-                date=i18n.format_date(offer.valid_until),
-            )
-        )
-
-    def _build_offer(self) -> tuple[Offer | None, str]:
+    def _build_offer(self) -> tuple[DisplayedOffer | None, str]:
         """Return the offer for the latest assessment, or None and the reason."""
         session = self.session
         assessment = session.assessment
@@ -210,66 +177,15 @@ class OfferPage(Page):
         if default_solution(assessment) is None:
             return None, localise(assessment.recommendation)
         try:
-            return session.make_offer(), ""
+            internal = session.make_offer("internal")
+            offer = internal if session.shows_costs else session.make_offer()
         except session.services.faults as fault:
             return None, "\n".join(error_lines(fault, i18n.current_language()))
-
-    def _update_preview(self, offer: Offer | None) -> None:
-        """Regenerate the PDF preview if the offer, language or export options changed."""
-        session = self.session
-        if session.is_result_outdated:
-            self._clear_outdated_preview()
-            return
-        language = session.services.language(session.project.customer.language)
-        order = session.order
-        key = None if offer is None else (offer, language.code, order)
-        if key == self._preview_key:
-            return
-        self._preview_key = key
-        services = session.services
-        project = session.assessed_project or session.project
-        saved_at = session.path
-        if offer is None:
-            self.preview.show_document(None)
-            return
-
-        def generate_pdf() -> bytes:
-            from wizard.flow.export.sending import with_sent_files
-
-            complete_offer = offer if order.is_bill else services.complete_offer(offer, project)
-            if order.edition == "self-assessment":
-                assessment = services.size(project, services.today())
-                complete_offer = with_self_assessment(complete_offer, project, assessment, services.size)
-            return services.write_pdf(complete_offer, language, with_sent_files(order, offer, project, saved_at))
-
-        self.preview.show_document(generate_pdf)
-
-    def _clear_outdated_preview(self) -> None:
-        """Remove the pages instead of dimming them: their small print would be unreadable."""
-        self._preview_key = UPDATING  # differs from the key of any result
-        self.preview.clear_pages(localise(UPDATING))
-
-    def _on_project_replaced(self) -> None:
-        self._preview_key = None
-        self.preview.show_document(None)
-
-    # --- files ------------------------------------------------------------------------------------------------------
-
-    def show_progress(self, percent: int) -> None:
-        """Show the progress of the export."""
-        if (files := self._files_tab()) is not None:
-            files.show_progress(percent)
+        if offer is None or internal is None:
+            return None, ""
+        return DisplayedOffer(offer, Formatter(i18n.current_language(), offer.currency), internal), ""
 
     def show_busy(self, status: str) -> None:
-        """Show the status of a running file operation; an empty status means that it has finished."""
+        """Open the review for a running export, because it has the progress bar and its Cancel button."""
         if status and self.isVisible() and self._displayed is not None:
-            # The progress bar and its Cancel button are on the files tab.
-            self.show_tab("files")
-        if (files := self._files_tab()) is not None:
-            files.show_busy(status)
-
-    def show_saved_files(self, paths: WrittenFiles | None) -> None:
-        """Show where the exported files were saved."""
-        self._saved_files = paths
-        if (files := self._files_tab()) is not None:
-            files.show_saved_files(paths)
+            self.show_tab(REVIEW)

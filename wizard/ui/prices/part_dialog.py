@@ -8,14 +8,12 @@ from decimal import Decimal
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDialog, QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
+from wizard.flow.prices.described_parts import draft_part
 from wizard.flow.prices.edits import add_part, change_part, new_price, part_group_name
-from wizard.flow.prices.part_drafts import PartDraft, draft_of, draft_part
-from wizard.model.imported.price_list import PriceRow
+from wizard.flow.prices.part_drafts import PartDraft, draft_of
 from wizard.model.labels.names import PART_GROUP_LABELS
 from wizard.model.parts.catalogue import Catalogue, Part, Price
-from wizard.model.values.exchange import MAGNITUDES
 from wizard.model.values.faults import InputFault
-from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
 from wizard.ui.prices.part_form import PartForm, form_fields
@@ -128,69 +126,34 @@ class TechnicalDataDialog(PartDialog):
 
 
 class NewPartDialog(PartDialog):
-    """Adds a part from a description, from one of the given rows of a price list, or from an empty form."""
+    """Adds a part from a description or from an empty form."""
 
-    def __init__(
-        self, session: Session, editor: CatalogueEditor, parent: QWidget, group: str = "", rows: Sequence[PriceRow] = ()
-    ) -> None:
+    def __init__(self, session: Session, editor: CatalogueEditor, parent: QWidget, group: str = "") -> None:
         super().__init__(session, editor, parent, tr("New part"))
-        self._rows = rows
-        self._row = rows[0] if rows else None
         self.description = LineEdit()
-        self.row_combo = ComboBox()
         self.kind = ComboBox()
         self.description.setPlaceholderText(tr("Optional: paste the supplier’s description"))
         self.description.textEdited.connect(self._on_described)
-        self.row_combo.addItems([f"{row.part}: {row.text}" for row in rows])
-        self.row_combo.currentIndexChanged.connect(self._on_row_chosen)
         for name, label in PART_GROUP_LABELS.items():
             self.kind.addItem(localise(label), name)
         self.kind.setCurrentIndex(max(0, self.kind.findData(group)))
         self.kind.activated.connect(self._on_kind_chosen)
-        source = LabelledControl(*((tr("Row"), self.row_combo) if rows else (tr("Description"), self.description)))
+        source = LabelledControl(tr("Description"), self.description)
         self.cost, self.net = (LabelledControl(name, LineEdit()) for name in (tr("Cost, net"), tr("Net selling price")))
         details = QHBoxLayout()
         details.setSpacing(14)
         for field in (LabelledControl(tr("Part type"), self.kind), self.cost, self.net):
             details.addWidget(field, 1)
-        self.currency_label = create_label("")
-        details.addWidget(self.currency_label, 0, Qt.AlignmentFlag.AlignBottom)
-        self._show_currency()
+        details.addWidget(create_label(editor.catalogue.currency), 0, Qt.AlignmentFlag.AlignBottom)
         self._column.insertLayout(0, details)
         self._column.insertWidget(0, source)
-        if rows:
-            self._on_row_chosen(0)
-        else:
-            self.show_draft(PartDraft(self.kind.currentData()))
+        self.show_draft(PartDraft(self.kind.currentData()))
         source.setFocus()
 
-    @property
-    def _currency(self) -> str | None:
-        """The currency of the chosen row, unless it is the catalogue's."""
-        code = self._row.currency if self._row else None
-        return code if code in MAGNITUDES and code != self._editor.catalogue.currency else None
-
-    def _show_currency(self) -> None:
-        self.currency_label.setText(self._currency or self._editor.catalogue.currency)
-
-    def _on_row_chosen(self, index: int) -> None:
-        self._row = row = self._rows[index]
-        cost = row.purchase_net
-        if cost is None and row.list_net and row.discount_percent is not None:
-            cost = to_cents(row.list_net * (100 - row.discount_percent) / 100)
-        self._show_currency()
-        for field, amount in ((self.cost, cost), (self.net, row.selling_net or row.list_net)):
-            text = MoneyCodec().to_text(amount, i18n.current_language()) if amount else ""
-            _line_edit(field).setText(text)
-        self._on_described(row.text)
-
     def _on_described(self, text: str) -> None:
-        row = self._row
-        if (draft := draft_part(text, self._editor.catalogue, row.maker if row else "")) is None:
+        if (draft := draft_part(text, self._editor.catalogue)) is None:
             self.show_draft(PartDraft(self.kind.currentData(), {"name": text.strip()}))
             return
-        if row is not None:
-            draft = draft.with_values({"number": row.maker_number or row.part, "ean": row.ean})
         if draft.values["vendor"] == "generic":
             draft = draft.with_values({"vendor": None})
         self.kind.setCurrentIndex(self.kind.findData(draft.group))
@@ -210,7 +173,7 @@ class NewPartDialog(PartDialog):
             for field in (self.net, self.cost):
                 field.show_error("")
                 amounts.append(MoneyCodec().parse(_line_edit(field).text(), language))
-            return new_price(amounts[1], amounts[0], self._on, language, self._row, self._currency)
+            return new_price(amounts[1], amounts[0], self._on, language)
         except InputFault as error:
             field.show_error(describe_input_error(error))
             field.setFocus()

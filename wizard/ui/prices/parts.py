@@ -18,6 +18,7 @@ from wizard.model.parts.catalogue import Part
 from wizard.model.values.text import Text
 from wizard.ui.models.grid import RECORD_ROLE
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
+from wizard.ui.prices.catalogue_terms import CatalogueTerms
 from wizard.ui.prices.part_includes import IncludedItemsBox
 from wizard.ui.prices.parts_model import PartsModel
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -76,6 +77,8 @@ class PartsPage(QWidget):
         self._row.addWidget(self._build_kind_list())
         self._row.addLayout(self._column, 1)
         yield
+        self.terms = CatalogueTerms(self._session, self._editor)
+        self._column.addWidget(self.terms)
         self._column.addLayout(self._build_header())
         yield
         self._column.addWidget(self._build_table(), 1)
@@ -171,6 +174,7 @@ class PartsPage(QWidget):
                 else (tr("All types"), self._part_count())
             )
             item.setText(tr("{name} ({n})", name=name, n=count))
+        self.terms.refresh()
         self._fit_name_column()
         self._show_parts()
 

@@ -55,7 +55,9 @@ class AssignmentRow(QWidget):
 
     def show_row(self, row: ReviewedRow | None) -> None:
         """Offer the parts of the row's kind, if the row can be assigned."""
-        self._row = row if row is not None and row.kind in ("unknown-part", "proposed", "refused") else None
+        self._row = (
+            row if row is not None and row.kind in ("unknown-part", "incomplete", "proposed", "refused") else None
+        )
         self.setEnabled(self._row is not None)
         if (
             self._row is not None

@@ -12,18 +12,19 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.prices.lists import apply_price_list
-from wizard.flow.prices.review import ReviewedRow, review_rows, with_confirmed_rows
-from wizard.model.imported.column_mappings import PART_ID_FIELDS, PriceMapping
+from wizard.flow.prices.review import review_rows, with_confirmed_rows
+from wizard.importers.server_quote import QuoteFault
 from wizard.model.imported.price_list import PriceList, PriceReport, PriceTable
 from wizard.model.parts.catalogue import Catalogue
-from wizard.model.values.text import Text
+from wizard.model.parts.price_mapping import PART_ID_FIELDS, PriceMapping
 from wizard.ui.inventory.drop_hint import DropHint
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
+from wizard.ui.prices.part_questions import AskedPart, PartQuestionsTable, asked_parts
 from wizard.ui.prices.price_mapping import PriceMappingForm
 from wizard.ui.prices.price_report import PriceReportTable, SearchableRows, index_report_rows
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.i18n import tr
 from wizard.ui.tools.tool import BackgroundJob
 from wizard.ui.widgets.base import create_button, create_label
 from wizard.ui.widgets.busy import with_busy_bar_progress
@@ -39,8 +40,8 @@ class _CheckedList(NamedTuple):
     """The inputs that determine which rows are parsed, and how."""
     prices: PriceList
     report: PriceReport
-    rows: Sequence[ReviewedRow]
     searchable: SearchableRows
+    questions: Sequence[AskedPart]
 
 
 class PriceListPage(ScrollArea):
@@ -48,10 +49,8 @@ class PriceListPage(ScrollArea):
 
     apply_requested = Signal(object, object, str)
     """Carries the updated catalogue, the mapping to save and the name of the list."""
-    import_failed = Signal(object)
-    """Carries the reasons why none of the chosen rows could be imported."""
-    rows_changed = Signal(object)
-    """Carries the reviewed rows."""
+    quote_found = Signal(object)
+    """Carries the path of a file that is a quote for configured servers."""
 
     def __init__(
         self, session: Session, editor: CatalogueEditor, job: BackgroundJob, ask_path: Callable[[], Path | None]
@@ -87,6 +86,8 @@ class PriceListPage(ScrollArea):
         yield from self.form.build()
         self.form.column_section.body.addWidget(self.report.notes)
         self._column.addWidget(self.error_notice)
+        self.questions = PartQuestionsTable()
+        self._column.addWidget(self.questions)
         self._column.addWidget(self.report, 1)
         yield
         self.invitation = DropHint(
@@ -96,6 +97,7 @@ class PriceListPage(ScrollArea):
         self._column.addWidget(self.invitation, 1)
         self._column.addStretch(0)
         self.form.changed.connect(self._on_changed)
+        self.questions.answered.connect(self.form.set_part_data)
         self.report.assignment.assigned.connect(self.form.assign)
         self.report.table.records.checks_changed.connect(self._update_use_button)
         self.report.clear_aliases_requested.connect(self.form.clear_aliases)
@@ -134,11 +136,19 @@ class PriceListPage(ScrollArea):
     def load_list(self, path: Path) -> None:
         """Load a price list; the current one stays until loading succeeds."""
         service = self._session.services.prices
+        catalogue = self._editor.catalogue
+
+        def open_list() -> PriceTable | None:
+            try:
+                return service.open_list(path, catalogue)
+            except QuoteFault:
+                return None
+
         self._job.run(
             tr("Reading {name} …", name=path.name[:80]),
             tr("The price list cannot be read."),
-            with_busy_bar_progress(self, lambda: service.open_list(path)),
-            self._on_loaded,
+            with_busy_bar_progress(self, open_list),
+            lambda table: self.quote_found.emit(path) if table is None else self._on_loaded(table),
         )
 
     def _on_loaded(self, table: PriceTable) -> None:
@@ -146,7 +156,7 @@ class PriceListPage(ScrollArea):
         self._checked = None
         self._is_current = False
         self.report.table.records.reset_checks(check_best=True)
-        self.rows_changed.emit(())
+        self.questions.clear()
         self.form.show_table(table)
         self._update_widgets()
         self._check_rows()
@@ -186,7 +196,8 @@ class PriceListPage(ScrollArea):
             )
             _, report = apply_price_list(catalogue, prices, on)
             rows = review_rows(prices, report, catalogue)
-            return _CheckedList(key, prices, report, rows, index_report_rows(rows, catalogue))
+            questions = asked_parts(report.questions, catalogue)
+            return _CheckedList(key, prices, report, index_report_rows(rows, catalogue), questions)
 
         self._job.run(
             tr("Checking the rows …"),
@@ -198,15 +209,14 @@ class PriceListPage(ScrollArea):
     def _show_mapping_error(self, message: str) -> None:
         self.error_notice.set_message("warning", tr("No rows can be imported yet"), message)
         self.form.column_section.button.setChecked(True)
-        self.rows_changed.emit(())
         self._update_widgets(has_error=True)
 
     def _on_checked(self, checked: _CheckedList) -> None:
         self._checked, self._is_current = checked, not self._timer.isActive()
         assigned = len(self.form.mapping.aliases) + len(self.form.mapping.accepted)
         self.report.show_report(checked.report, checked.searchable, self._editor.catalogue, assigned)
+        self.questions.show_questions(checked.questions, self._editor.catalogue)
         self._update_widgets()
-        self.rows_changed.emit(checked.rows)
 
     def _update_widgets(self, *, has_error: bool = False) -> None:
         table = self._table
@@ -230,23 +240,6 @@ class PriceListPage(ScrollArea):
         self.use_button.setEnabled(self._is_current and bool(has_prices))
 
     # --- importing ---------------------------------------------------------------------------------------------------
-
-    @property
-    def rows(self) -> Sequence[ReviewedRow]:
-        """The reviewed rows of the open list."""
-        return () if self._checked is None else self._checked.rows
-
-    def import_rows(self, rows: Sequence[ReviewedRow]) -> None:
-        """Import only these rows into the edited catalogue, without saving it."""
-        assert self._checked is not None
-        mapping = with_confirmed_rows(self.form.mapping, rows)
-        prices = PriceList(self._checked.prices.file, mapping, tuple(row.row for row in rows))
-        updated, report = apply_price_list(self._editor.catalogue, prices, self._session.services.today())
-        if report.taken:
-            self._editor.apply_change(updated, Text("Prices from {name}", name=prices.file[:60]))
-            self.form.set_assignments(report.mapping or mapping)
-        else:
-            self.import_failed.emit(tuple(localise(problem.text) for problem in report.problems))
 
     def _on_use(self) -> None:
         assert self._checked is not None

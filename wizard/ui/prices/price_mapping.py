@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Final
+from typing import Any, Final
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.flow.prices.lists import with_assigned
 from wizard.flow.prices.row_prices import DEFAULT_PRICE_VALID_DAYS
-from wizard.model.imported.column_mappings import PriceField, PriceMapping
 from wizard.model.imported.price_list import PriceTable
+from wizard.model.parts.price_mapping import PriceField, PriceMapping
 from wizard.model.values.text import Text
 from wizard.ui.inventory.column_mapping import MappableFields
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -113,6 +113,11 @@ class PriceMappingForm(QWidget):
         self._mapping = self._mapping.model_copy(
             update={name: getattr(mapping, name) for name in ("aliases", "accepted", "confirmed")}
         )
+        self.changed.emit()
+
+    def set_part_data(self, row_key: str, values: dict[str, Any]) -> None:
+        """Take over the technical data that was entered for a row's new part."""
+        self._mapping = self._mapping.model_copy(update={"part_data": {**self._mapping.part_data, row_key: values}})
         self.changed.emit()
 
     def clear_aliases(self) -> None:

@@ -52,7 +52,7 @@ class PriceReportTable(QWidget):
         self.summary = create_label("", "label", wrap=True)
         self.summary.setObjectName("report-summary")
         self.notes = create_label("", "caption", wrap=True)
-        self.table = PriceRowsTable(tr("List rows"), checkable=True)
+        self.table = PriceRowsTable(tr("List rows"))
         self.table.setObjectName("report-rows")
         self.table.selectionModel().currentRowChanged.connect(self._on_row_changed)
         self.table.records.checks_changed.connect(self._show_summary)
@@ -120,6 +120,7 @@ class PriceReportTable(QWidget):
             (report.changed, Text("{n:price changes|prices change}", n=report.changed)),
             (confirmable, Text("{n:number} of {all:row|rows} ticked for import", n=checked, all=confirmable)),
             (counts["queried"], Text("{n:number} queried", n=counts["queried"])),
+            (counts["incomplete"], Text("{n:part lacks|parts lack} data", n=counts["incomplete"])),
             (counts["refused"], Text("{n:number} refused", n=counts["refused"])),
             (self._unmatched_count, Text("{n:row matches|rows match} no part", n=self._unmatched_count)),
         )

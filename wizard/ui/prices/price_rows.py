@@ -1,4 +1,4 @@
-"""A table of price list rows with their description, price and outcome, optionally with check boxes."""
+"""A table of price list rows with their description, price and outcome, and check boxes."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QStyledItemDelegate
 
+from wizard.flow.prices.new_parts import NEW_PART
 from wizard.flow.prices.products import ACCESSORY_CLASSES
 from wizard.flow.prices.report import PriceRowKind
 from wizard.flow.prices.review import ReviewedRow, listed_price
@@ -18,7 +19,7 @@ from wizard.ui import theme
 from wizard.ui.models.grid import AnyModelIndex
 from wizard.ui.models.records import RecordColumn, RecordsModel
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import localise
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.tables.table_view import CellPainter, TableView
 
 OUTCOME_LABELS: Final[dict[PriceRowKind, Text]] = {
@@ -26,6 +27,7 @@ OUTCOME_LABELS: Final[dict[PriceRowKind, Text]] = {
     "proposed": Text("Proposed"),
     "queried": Text("Queried"),
     "refused": Text("Refused"),
+    "incomplete": Text("Data missing"),
     "unknown-part": Text("Unknown part"),
     "missing-price": Text("Price missing"),
     "unreadable": Text("Unreadable"),
@@ -40,13 +42,15 @@ _PART = 4
 _OUTCOME = 5
 _REASON = 6
 _TWO_LINE_HEIGHT: Final = 44
+_MIN_ROWS: Final = 5
 _MAX_CELL_CHARS: Final = 300
 
 
 def part_names(catalogue: Catalogue) -> dict[str, str]:
     """Return the name of each part; those of generic parts are translated."""
     translate = i18n.current_language().translate
-    return {id: translate(part.full_name) for id, part in {**ACCESSORY_CLASSES, **catalogue.parts}.items()}
+    names = {id: translate(part.full_name) for id, part in {**ACCESSORY_CLASSES, **catalogue.parts}.items()}
+    return names | {NEW_PART: tr("New part")}
 
 
 class PriceRowsModel(RecordsModel[ReviewedRow]):
@@ -113,14 +117,13 @@ class PriceRowsModel(RecordsModel[ReviewedRow]):
 
 
 class PriceRowsTable(TableView):
-    """Shows rows on two lines each. Without check boxes, all rows are candidates for one part, which is not named."""
+    """Shows rows on two lines each."""
 
-    def __init__(self, name: str, *, checkable: bool) -> None:
+    def __init__(self, name: str) -> None:
         super().__init__()
         self.setAccessibleName(name)
         self._names: dict[str, str] = {}
         self._currency = ""
-        self._is_checkable = checkable
         columns = self._build_columns()
         self.records = PriceRowsModel(columns, self)
         self.setModel(self.records)
@@ -131,10 +134,9 @@ class PriceRowsTable(TableView):
         self.verticalHeader().setDefaultSectionSize(_TWO_LINE_HEIGHT)
         for number, column in enumerate(columns):
             self.setColumnWidth(number, column.width)
-            self.setColumnHidden(number, not checkable and number in (_CHECK, _PART, _OUTCOME))
         for number in (_DESCRIPTION, _PART):
             self.horizontalHeader().setSectionResizeMode(number, QHeaderView.ResizeMode.Stretch)
-        self.setMinimumHeight(_TWO_LINE_HEIGHT * (5 if checkable else 3))
+        self.setMinimumHeight(_TWO_LINE_HEIGHT * _MIN_ROWS)
 
     def _build_columns(self) -> list[RecordColumn[ReviewedRow]]:
         return [
@@ -167,7 +169,7 @@ class PriceRowsTable(TableView):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Toggle the row's check box with the space bar, in any column."""
         row = self.current_row()
-        if event.key() == Qt.Key.Key_Space and self._is_checkable and row is not None and row.needs_confirmation:
+        if event.key() == Qt.Key.Key_Space and row is not None and row.needs_confirmation:
             self.records.toggle(row)
         else:
             super().keyPressEvent(event)

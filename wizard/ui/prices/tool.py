@@ -7,17 +7,14 @@ from functools import partial
 from pathlib import Path
 from typing import Final
 
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.prices.edits import new_part_rows
-from wizard.flow.prices.review import ReviewedRow
-from wizard.model.imported.column_mappings import PriceMapping
-from wizard.model.imported.price_list import PriceRow
 from wizard.model.parts.catalogue import Catalogue, Part
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import Text
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
-from wizard.ui.prices.offer_parts import OfferPartsPage
 from wizard.ui.prices.part_dialog import NewPartDialog, PartDialog, TechnicalDataDialog
 from wizard.ui.prices.parts import PartsPage
 from wizard.ui.prices.price_list import PriceListPage
@@ -30,27 +27,25 @@ from wizard.ui.widgets.base import create_button, create_label, set_checked_sile
 from wizard.ui.widgets.stack import PageStack
 
 _SUFFIX: Final = ".json"
-PARTS_PAGE, LIST_PAGE, OFFER_PAGE = range(3)
+PARTS_PAGE, LIST_PAGE = range(2)
 
 
 class PricesTool(EditingTool):
-    """The pages for one catalogue: its parts, a price list, and the parts of the current offer."""
+    """The pages for one catalogue: its parts, and a price list."""
 
     guide_page = "prices"
+    quote_found = Signal(object)
+    """The tool has closed, because a file is a quote for configured servers; carries its path."""
 
-    def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget, *, from_offer: bool = False) -> None:
+    def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget, *, for_one_list: bool = False) -> None:
         super().__init__(session, dialogs, parent, tr("Prices and parts"))
-        self._from_offer = from_offer
+        self._for_one_list = for_one_list
         service = session.services.prices
         # Start with the bundled catalogue, which remains if the active one cannot be loaded.
         self.editor = CatalogueEditor(session, service.load_bundled(), None, self)
         self._price_list: PriceListPage | None = None
-        self._offer_parts: OfferPartsPage | None = None
-        self._has_imported_rows = False
-        """Whether single rows of the open list were imported, so that its mapping is saved with the catalogue."""
         self._read_job = self.create_job()
         self._price_list_job = self.create_job()
-        self._offer_job = self.create_job()
 
     # --- building ----------------------------------------------------------------------------------------------------
 
@@ -70,14 +65,12 @@ class PricesTool(EditingTool):
         yield
         self.editor.changed.connect(self._refresh)
         self._refresh()
-        if self._from_offer:
-            yield from self._build_offer_page()
         self._load_active_catalogue()
 
     @property
     def initial_focus(self) -> QWidget:
-        """The offer's parts, or the search field for all parts."""
-        return self.offer_parts.view if self._from_offer else self.parts.search
+        """The search field."""
+        return self.parts.search
 
     def _build_header(self) -> QHBoxLayout:
         titles = QVBoxLayout()
@@ -104,7 +97,7 @@ class PricesTool(EditingTool):
         row = QHBoxLayout()
         row.setSpacing(6)
         self.tabs = []
-        titles = {"tab-parts": tr("Parts"), "tab-list": tr("Price list"), "tab-offer": tr("Order details")}
+        titles = {"tab-parts": tr("Parts"), "tab-list": tr("Price list")}
         for number, (name, text) in enumerate(titles.items()):
             tab = create_button(text, "tab", name=name)
             tab.setCheckable(True)
@@ -114,10 +107,6 @@ class PricesTool(EditingTool):
             self.tabs.append(tab)
         set_checked_silently(self.tabs[0], True)
         row.addStretch(1)
-        self.from_list_button = create_button(tr("New part from a row …"), name="part-from-row")
-        self.from_list_button.clicked.connect(self._on_part_from_row)
-        self.from_list_button.hide()
-        row.addWidget(self.from_list_button)
         return row
 
     def _build_buttons(self) -> QHBoxLayout:
@@ -140,15 +129,9 @@ class PricesTool(EditingTool):
         return self._price_list
 
     @property
-    def offer_parts(self) -> OfferPartsPage:
-        """The page with the offer's parts; available only after it has been shown."""
-        assert self._offer_parts is not None
-        return self._offer_parts
-
-    @property
     def waiting(self) -> bool:
-        """Whether a price list report or a check of the offer is pending."""
-        return any(page.waiting for page in (self._price_list, self._offer_parts) if page is not None)
+        """Whether a price list report is pending."""
+        return self._price_list is not None and self._price_list.waiting
 
     def _recheck_price_list(self) -> None:
         """Check an open price list against the current state of the catalogue."""
@@ -162,7 +145,7 @@ class PricesTool(EditingTool):
             self.show_page(number)
 
     def show_page(self, number: int) -> None:
-        """Show the parts, the price list or the offer's parts."""
+        """Show the parts or the price list."""
         self.scheduler.run(self._switch_page(number))
 
     def _switch_page(self, number: int) -> WorkSteps:
@@ -170,26 +153,10 @@ class PricesTool(EditingTool):
         set_checked_silently(self.tabs[number], True)
         if number == LIST_PAGE and self._price_list is None:
             yield from self._build_price_list_page()
-        if number == OFFER_PAGE and self._offer_parts is None:
-            yield from self._build_offer_page()
-        page = (self.parts, self._price_list, self._offer_parts)[number]
-        assert page is not None
-        self.pages.show_page(page)
-        if number == OFFER_PAGE:
-            self.offer_parts.check_offer()
+        self.pages.show_page(self.price_list if number == LIST_PAGE else self.parts)
         # The price list page has its own save button.
         for widget in (self.save_button, self.save_as_button):
             widget.setVisible(number != LIST_PAGE)
-        self.from_list_button.setVisible(number == LIST_PAGE)
-
-    def _build_offer_page(self) -> WorkSteps:
-        page = OfferPartsPage(self.session, self.editor, self._offer_job)
-        yield from self.pages.build_page_in_steps(page, page.build())
-        page.list_requested.connect(self._on_choose_list)
-        page.rows_chosen.connect(self._on_rows_chosen)
-        self._offer_parts = page
-        if self._price_list is not None:
-            page.show_list_rows(self._price_list.rows)
 
     def _build_price_list_page(self) -> WorkSteps:
         page = PriceListPage(
@@ -197,21 +164,12 @@ class PricesTool(EditingTool):
         )
         yield from self.pages.build_page_in_steps(page, page.build())
         page.apply_requested.connect(self._on_apply_prices)
-        page.rows_changed.connect(self._on_list_rows_changed)
-        page.import_failed.connect(partial(self.dialogs.show_errors, self, tr("The row cannot be imported.")))
+        page.quote_found.connect(lambda path: self.confirm_leave(partial(self._leave_for_quote, path)))
         self._price_list = page
 
-    def _on_list_rows_changed(self, rows: Sequence[ReviewedRow]) -> None:
-        if self._offer_parts is not None:
-            self._offer_parts.show_list_rows(rows)
-
-    def _on_choose_list(self) -> None:
-        if (path := self.dialogs.ask_price_list(self)) is not None:
-            self.load_file(path)
-
-    def _on_rows_chosen(self, rows: Sequence[ReviewedRow]) -> None:
-        self._has_imported_rows = True
-        self.price_list.import_rows(rows)
+    def _leave_for_quote(self, path: Path) -> None:
+        self._close()
+        self.quote_found.emit(path)
 
     def load_file(self, path: Path) -> None:
         """Load a dropped price list."""
@@ -219,7 +177,6 @@ class PricesTool(EditingTool):
 
     def _load_price_list(self, path: Path) -> WorkSteps:
         yield from self._switch_page(LIST_PAGE)
-        self._has_imported_rows = False
         self.price_list.load_list(path)
 
     def _refresh(self) -> None:
@@ -239,9 +196,9 @@ class PricesTool(EditingTool):
 
     # --- own parts ---------------------------------------------------------------------------------------------------
 
-    def open_new_part(self, group: str = "", rows: Sequence[PriceRow] = ()) -> None:
-        """Ask for a new part of a kind, or for one of these rows of a price list."""
-        self._open_part_dialog(NewPartDialog(self.session, self.editor, self, group, rows))
+    def open_new_part(self, group: str = "") -> None:
+        """Ask for a new part of a kind."""
+        self._open_part_dialog(NewPartDialog(self.session, self.editor, self, group))
 
     def _open_technical_data(self, part: Part) -> None:
         self._open_part_dialog(TechnicalDataDialog(self.session, self.editor, self, part))
@@ -254,26 +211,6 @@ class PricesTool(EditingTool):
         dialog.accepted.connect(use_part)
         dialog.open()
 
-    def _on_part_from_row(self) -> None:
-        form = self.price_list.form
-        catalogue = self.editor.catalogue
-        services = self.session.services
-        if (table := form.table) is None:
-            self.status.setText(tr("Open a price list first."))
-            return
-        mapping = form.mapping
-        self._read_job.run(
-            tr("Checking the rows …"),
-            tr("The price list cannot be read."),
-            lambda: new_part_rows(services.prices.read_list(table, mapping, catalogue), catalogue, services.today()),
-            self._on_new_part_rows,
-        )
-
-    def _on_new_part_rows(self, rows: Sequence[PriceRow]) -> None:
-        self.status.setText("" if rows else tr("The list has no recognised server part that the catalogue lacks."))
-        if rows:
-            self.open_new_part(rows=rows)
-
     # --- files -------------------------------------------------------------------------------------------------------
 
     def _load_active_catalogue(self) -> None:
@@ -283,20 +220,12 @@ class PricesTool(EditingTool):
             tr("Your catalogue cannot be read. The bundled one is shown."),
             lambda: (service.active_catalogue(), service.active_path),
             lambda result: self._on_loaded(*result),
-            self._show_first_page,
+            self.mark_ready,
         )
 
     def _on_loaded(self, catalogue: Catalogue, path: Path | None) -> None:
         self.editor.open(catalogue, path)
-        self._show_first_page()
-
-    def _show_first_page(self) -> None:
-        self.scheduler.run(self._reveal_first_page())
-
-    def _reveal_first_page(self) -> WorkSteps:
-        if self._from_offer:
-            yield from self._switch_page(OFFER_PAGE)
-        yield from self._show_content()
+        self.mark_ready()
 
     def _on_open(self) -> None:
         self.confirm_leave(self._browse_for_catalogue)
@@ -332,16 +261,14 @@ class PricesTool(EditingTool):
 
     def _on_apply_prices(self, catalogue: Catalogue, mapping: PriceMapping, name: str) -> None:
         self.editor.apply_change(catalogue, Text("Prices from {name}", name=name[:60]))
+        if self._for_one_list:
+            self._after_save = self._close
         self.save_and_activate(mapping=mapping)
-        if self._from_offer:
-            self.show_page(OFFER_PAGE)
 
     def save_and_activate(self, *_: object, path: Path | None = None, mapping: PriceMapping | None = None) -> None:
         """Save the catalogue and use it for all further sizing."""
         service = self.session.services.prices
         catalogue = self.editor.catalogue
-        if mapping is None and self._has_imported_rows:
-            mapping = self.price_list.form.mapping
 
         def write() -> Path:
             saved_path = service.save_catalogue(catalogue, path)

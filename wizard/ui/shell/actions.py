@@ -101,7 +101,7 @@ class WindowActions(QObject):
         }
         labels |= {"prices": tr("Prices and parts …"), "branding": tr("Branding …"), "tender": tr("Tender …")}
         labels |= {"handover": tr("Handover …"), "capacity": tr("Capacity calculator …")}
-        labels["server"] = tr("Configured server …")
+        labels["server"] = tr("Supplier’s quote …")
         labels |= {"print": tr("Print …"), "find": tr("Find …"), "fullscreen": tr("Full screen"), "menu": tr("Menu")}
         labels |= {"help": tr("User guide"), "keys": tr("Keyboard"), "about": tr("About Rackwright")}
         labels["plain"] = tr("Expert mode") if self.plain else tr("Guided mode")

@@ -12,10 +12,11 @@ from wizard.flow.guided.questions import SurveyQuestion
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, WizardStep, shown_step, shown_steps
 from wizard.ui.files.commands import FileCommands
 from wizard.ui.files.exports import ExportController
+from wizard.ui.offer.review import ReviewTab
 from wizard.ui.pages.availability import AvailabilityPage
 from wizard.ui.pages.budget import BudgetPage
 from wizard.ui.pages.hand_over import HandOverPage
-from wizard.ui.pages.offer import OfferPage
+from wizard.ui.pages.offer import REVIEW, OfferPage
 from wizard.ui.pages.page import MAX_READABLE_WIDTH, PAGE_MARGIN, Page
 from wizard.ui.pages.plain import QuestionsPage
 from wizard.ui.pages.plain_result import PlainResultPage
@@ -34,7 +35,7 @@ from wizard.ui.state.step_status import step_problems
 from wizard.ui.text.i18n import escape_tooltip, localise
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.theme import apply_style_sheet
-from wizard.ui.widgets.base import create_label
+from wizard.ui.widgets.base import create_button, create_label
 from wizard.ui.widgets.results.dimmer import UPDATING
 from wizard.ui.widgets.results.figure_button import ElidedLabel
 from wizard.ui.widgets.stack import PageStack
@@ -56,9 +57,7 @@ _PLAIN_PAGE_TYPES: Final[dict[StepId, Callable[[Session], Page]]] = {
 }
 _MIN_WIDTH_FOR_PANEL: Final = 1080
 """Below this window width the sizing panel is hidden."""
-_MIN_WIDTH_FOR_PREVIEW: Final = 1340
-"""From this window width on, the PDF preview is shown next to the offer."""
-_WIDE_STEPS: Final = (StepId.EXISTING, StepId.DESIGN)
+_WIDE_STEPS: Final = (StepId.EXISTING, StepId.DESIGN, StepId.OFFER)
 """The steps that show their own figures instead of the sizing panel."""
 _SECONDARY_ROLES: Final = {"term", "link", "total"}
 """Roles of buttons that never get a page's initial focus."""
@@ -118,8 +117,7 @@ class ProjectView(QWidget):
         self._panel = panel
         panel.fit_to_window(self._window_width)
         panel.hide()
-        # The offer preview may be further to the right.
-        self._body.insertWidget(2, panel)
+        self._body.addWidget(panel)
         apply_style_sheet(panel)
         panel.findings_requested.connect(self._on_findings)
         return panel
@@ -144,15 +142,19 @@ class ProjectView(QWidget):
             button.setAccessibleName(self._actions[name].text())
             button.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.next_button.setProperty("role", "primary")
+        self.review_button = create_button(localise(ReviewTab.title), "primary", name="review")
+        self.review_button.clicked.connect(self.go_next)
+        self.review_button.hide()
         row.addWidget(self.back_button)
         row.addWidget(self._build_status_area(), 1)
         row.addWidget(self.next_button)
+        row.addWidget(self.review_button)
         return footer
 
     def _build_status_area(self) -> QWidget:
         """Build the labels between the buttons: the price, and below it the status message."""
         area = QWidget()
-        lines = QVBoxLayout(area)
+        lines = self._status_lines = QVBoxLayout(area)
         lines.setContentsMargins(0, 0, 0, 0)
         lines.setSpacing(0)
         self.estimate_label = EstimateLabel(self._session) if self._session.plain else None
@@ -210,22 +212,29 @@ class ProjectView(QWidget):
         exports.answers_saved.connect(page.show_answers_file)
 
     def _connect_offer(self, page: OfferPage) -> None:
-        files = self._files
+        self._files.busy_changed.connect(page.show_busy)
+        page.review_built.connect(self._connect_review)
+        page.tab_changed.connect(self._update_side_widgets)
+        self._status_lines.insertWidget(0, page.footer)
+        apply_style_sheet(page.footer)
+
+    def _connect_review(self, review: ReviewTab) -> None:
         exports = self._exports
-        page.export_requested.connect(exports.export)
-        page.send_requested.connect(exports.send)
-        page.reexport_requested.connect(exports.export_revision)
-        page.cancel_requested.connect(exports.cancel)
-        page.folder_requested.connect(exports.show_folder)
-        page.file_requested.connect(exports.pick_order_file)
-        exports.progress_changed.connect(page.show_progress)
-        files.busy_changed.connect(page.show_busy)
-        exports.exported.connect(page.show_saved_files)
-        page.show_saved_files(exports.written_files)
-        # The preview is created with the offer page.
-        page.preview.hide()
-        self._body.addWidget(page.preview)
-        apply_style_sheet(page.preview)
+        review.files.export_requested.connect(exports.export)
+        review.files.costing_requested.connect(exports.export_costing)
+        review.files.file_requested.connect(exports.pick_order_file)
+        review.sending.send_requested.connect(exports.send)
+        review.sending.folder_choice_requested.connect(exports.choose_send_folder)
+        review.revisions.reexport_requested.connect(exports.export_revision)
+        review.cancel_requested.connect(exports.cancel)
+        review.saved_files.open_requested.connect(exports.show_folder)
+        exports.progress_changed.connect(review.progress.setValue)
+        exports.exported.connect(review.show_saved_files)
+        exports.folder_changed.connect(review.sending.show_folder)
+        self._files.busy_changed.connect(review.show_status)
+        review.show_saved_files(exports.written_files)
+        review.sending.show_folder(exports.send_folder)
+        review.show_busy(busy=self._files.busy)
 
     # --- steps -------------------------------------------------------------------------------------------------------
 
@@ -253,20 +262,10 @@ class ProjectView(QWidget):
 
     def go_to(self, index: int) -> None:
         """Show a step and put the focus on its first problem, or else on its first control."""
-        if WIZARD_STEPS[index].id is StepId.OFFER:
-            self._ask_for_missing_customer()
         self._select_step(index)
         self.scheduler.run(self._switch_to_page(index, focus=True))
         if self.scheduler.busy:
             self.stack.buffer_keys(localise(self._shown_step(index).title))
-
-    def _ask_for_missing_customer(self) -> None:
-        """Open the offer on the customer's details if the name is missing, but only on the first visit."""
-        session = self._session
-        if StepId.OFFER not in session.visited and not session.project.customer.name.strip():
-            session.offer_tab = "customer"
-            if isinstance(page := self.pages.get(StepId.OFFER), OfferPage):
-                page.is_stale = True
 
     def go_to_step(self, step: StepId) -> None:
         """Show a step by its id."""
@@ -277,12 +276,18 @@ class ProjectView(QWidget):
         self.go_to_step(self._steps[max(min(position, len(self._steps) - 1), 0)].id)
 
     def go_next(self) -> None:
-        """Show the next step."""
-        self.go_to_position(self._position + 1)
+        """Show the next step; after the offer, its review."""
+        if (offer := self._shown_offer()) is not None:
+            offer.show_tab(REVIEW)
+        else:
+            self.go_to_position(self._position + 1)
 
     def go_back(self) -> None:
-        """Show the step before."""
-        self.go_to_position(self._position - 1)
+        """Show the step before; from the review, the offer's items."""
+        if (offer := self._shown_offer()) is not None and self._session.offer_tab == REVIEW:
+            offer.show_tab("items")
+        else:
+            self.go_to_position(self._position - 1)
 
     def show_step(self, index: int) -> None:
         """Show a step and leave the focus where it is."""
@@ -302,7 +307,7 @@ class ProjectView(QWidget):
             # Only the first page asks questions; the second shows the estimate in full.
             self.estimate_label.setVisible(position == 0)
         self._actions["back"].setEnabled(position > 0)
-        self._actions["next"].setEnabled(position < len(self._steps) - 1)
+        self._actions["next"].setEnabled(not self._is_plain or position < len(self._steps) - 1)
 
     def is_page_ready(self, index: int) -> bool:
         """Return whether a step's page is built and up to date."""
@@ -359,29 +364,30 @@ class ProjectView(QWidget):
     # --- layout -----------------------------------------------------------------------------------------------------
 
     def fit_to_window(self, width: int) -> None:
-        """Distribute the window width among page, panel and preview."""
+        """Distribute the window width between page and panel."""
         self._window_width = width
         self._update_side_widgets()
         if self._panel is not None:
             self._panel.fit_to_window(width)
 
     def _update_side_widgets(self) -> None:
-        # Plain mode has no panel: a self-assessment gives a rounded price and no node details. On the offer page the
-        # preview replaces the panel.
-        offer = self.pages.get(StepId.OFFER)
-        preview = (
-            isinstance(offer, OfferPage) and self.step is StepId.OFFER and self._window_width >= _MIN_WIDTH_FOR_PREVIEW
-        )
-        if isinstance(offer, OfferPage):
-            offer.preview.fit_to_window(self._window_width)
-            offer.preview.setVisible(preview)
-        is_configurator = self.step is StepId.DESIGN
-        show_panel = self._shows_panel(self._window_width) and not preview and self.step not in _WIDE_STEPS
+        # Plain mode has no panel: a self-assessment gives a rounded price and no node details.
+        offer = self._shown_offer()
+        if isinstance(page := self.pages.get(StepId.OFFER), OfferPage):
+            page.footer.fit_to_window(self._window_width)
+            page.footer.setVisible(offer is not None)
+        self.next_button.setVisible(offer is None)
+        self.review_button.setVisible(offer is not None and self._session.offer_tab != REVIEW)
+        show_panel = self._shows_panel(self._window_width) and self.step not in _WIDE_STEPS
         if self.total_label is not None:
-            # One price is always visible: in the panel, on the configurator, or in this label.
-            self.total_label.setVisible(not show_panel and not is_configurator)
+            # One price is always visible: in the panel, on the configurator, in the offer's footer, or in this label.
+            self.total_label.setVisible(not show_panel and self.step is not StepId.DESIGN and offer is None)
         if show_panel or self._panel is not None:
             self.panel.setVisible(show_panel)
+
+    def _shown_offer(self) -> OfferPage | None:
+        page = self.pages.get(StepId.OFFER)
+        return page if isinstance(page, OfferPage) and self.step is StepId.OFFER else None
 
     def _shows_panel(self, width: int) -> bool:
         """Return whether the sizing panel is shown in a window of this width."""

@@ -35,8 +35,6 @@ _TOOL_MARGIN: Final = 40
 class ToolLauncher(QObject):
     """Opens the tools of a window, one at a time."""
 
-    catalogue_changed = Signal()
-    """The active catalogue or its prices changed."""
     brand_changed = Signal()
     """The active branding changed."""
     project_chosen = Signal(object)
@@ -53,7 +51,8 @@ class ToolLauncher(QObject):
         self._import_worker = Worker((), session)
         session.drill_requested.connect(self.open_drill)
         session.comparison_requested.connect(self.open_comparison)
-        session.offer_parts_requested.connect(lambda: self.open_prices(from_offer=True))
+        session.prices_requested.connect(self.open_prices)
+        session.price_list_requested.connect(self._ask_for_prices)
 
     def preload_modules(self) -> None:
         """Import the importer and tool modules in the background, before they are needed."""
@@ -69,25 +68,33 @@ class ToolLauncher(QObject):
 
         self._import_worker.submit(preload)
 
-    def open_prices(self, *, from_offer: bool = False) -> None:
-        """Open the prices tool; ``from_offer`` starts with what the offer's parts still lack."""
+    def open_prices(self, *, for_one_list: bool = False) -> None:
+        """Open the prices tool; ``for_one_list`` closes it again once a price list is in use."""
         from wizard.ui.prices.tool import PricesTool
 
-        tool = PricesTool(self._session, self.dialogs, self._window, from_offer=from_offer)
-        tool.saved.connect(self.catalogue_changed)
+        tool = PricesTool(self._session, self.dialogs, self._window, for_one_list=for_one_list)
+        tool.saved.connect(self._session.catalogue_saved)
+        tool.quote_found.connect(self.open_quote)
         self.open_tool(tool)
 
-    def open_price_list(self, path: Path) -> None:
+    def _ask_for_prices(self) -> None:
+        if (path := self.dialogs.ask_price_list(self._window)) is not None:
+            self.open_price_list(path, for_one_list=True)
+
+    def open_price_list(self, path: Path, *, for_one_list: bool = False) -> None:
         """Open the prices tool and load a supplier's list."""
-        self.open_prices()
+        self.open_prices(for_one_list=for_one_list)
         if self.current is not None:
             self.current.handle_files([path])
 
-    def open_configured_server(self) -> None:
-        """Open the tool for a server that its vendor has configured."""
-        from wizard.ui.prices.configured_server import ConfiguredServerTool
+    def open_quote(self, path: Path | None = None) -> None:
+        """Open the tool for a supplier's quote, and load one."""
+        from wizard.ui.prices.quote_tool import QuoteTool
 
-        self.open_tool(ConfiguredServerTool(self._session, self.dialogs, self._window))
+        tool = QuoteTool(self._session, self.dialogs, self._window)
+        self.open_tool(tool)
+        if path is not None:
+            tool.handle_files([path])
 
     def open_drill(self) -> None:
         """Open the failure drill, over the whole window."""

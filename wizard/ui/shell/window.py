@@ -235,9 +235,8 @@ class MainWindow(QMainWindow):
         workbench.files.opened.connect(self.show_project)
         workbench.session.language_changed.connect(self._start_rebuild)
         workbench.session.mode_changed.connect(self._start_rebuild)
-        workbench.tools.catalogue_changed.connect(self._on_catalogue_changed)
+        workbench.session.catalogue_saved.connect(self._on_catalogue_changed)
         workbench.tools.project_chosen.connect(workbench.files.create_pinned_project)
-        # Rebuild to redraw the offer preview.
         workbench.tools.brand_changed.connect(self._on_catalogue_changed)  # its warranty selects the billed one
 
     def _connect_start_page(self, page: StartPage) -> None:
@@ -280,7 +279,7 @@ class MainWindow(QMainWindow):
         actions["capacity"].triggered.connect(lambda: self.tools.open_capacity())
         actions["drill"].triggered.connect(lambda: self.tools.open_drill())
         actions["prices"].triggered.connect(lambda: self.tools.open_prices())
-        actions["server"].triggered.connect(lambda: self.tools.open_configured_server())
+        actions["server"].triggered.connect(lambda: self.tools.open_quote())
         actions["branding"].triggered.connect(lambda: self.tools.open_branding())
         actions["tender"].triggered.connect(lambda: self.tools.open_tender())
         actions["handover"].triggered.connect(lambda: self.tools.open_handover())

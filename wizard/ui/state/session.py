@@ -23,7 +23,7 @@ from wizard.flow.project.history import UndoHistory
 from wizard.flow.project.text_edits import is_text_edit
 from wizard.flow.results.outcome import offered_solution
 from wizard.model.inputs.project import Project
-from wizard.model.values.exchange import MissingRateFault
+from wizard.model.values.exchange import MissingRate, MissingRateFault
 from wizard.model.values.faults import InputFault
 from wizard.model.values.progress import track_progress
 from wizard.model.values.text import Text
@@ -77,7 +77,10 @@ class Session(Undoable[Project, str], QObject):
     state_changed = Signal()
     language_changed = Signal()
     mode_changed = Signal()
-    offer_parts_requested = Signal()
+    costs_toggled = Signal()
+    catalogue_saved = Signal()
+    prices_requested = Signal()
+    price_list_requested = Signal()
     drill_requested = Signal()
     comparison_requested = Signal()
     bug_found = Signal(str)
@@ -94,13 +97,14 @@ class Session(Undoable[Project, str], QObject):
         """The cluster that the configurator shows."""
         self.is_result_outdated = False
         self.faults: tuple[str, ...] = ()
-        self._lacks_rate = False
+        self.missing_rates: tuple[MissingRate, ...] = ()
+        """The exchange rates for lack of which there is no result."""
         self.drafts = {}
         self._undone_drafts: dict[str, InputDraft] = {}
         """Drafts that belong to an undone change, kept for redo."""
         self.imports: list[InventoryImport] = []
-        self.view: OfferView = "customer"
-        self.offer_tab = "bill"
+        self.shows_costs = services.preferences.get("costs") != "hidden"
+        self.offer_tab = "items"
         """The offer page's tab, which outlasts rebuilding the window after a change of catalogue or language."""
         self.order = DEFAULT_ORDER
         self.requirements_path: Path | None = None
@@ -133,6 +137,7 @@ class Session(Undoable[Project, str], QObject):
         self.configurator_worker = Worker(services.faults, self)
         self.topologies_worker = Worker(services.faults, self)
         self.levels_worker = Worker(services.faults, self)
+        self.gap_worker = Worker(services.faults, self)
         self.budget_worker = Worker(services.faults, self)
         self.budget_worker.result_ready.connect(self._on_fitted)
         self._recent_results: deque[tuple[Project, Assessment]] = deque(maxlen=_RECENT_RESULTS)
@@ -240,8 +245,7 @@ class Session(Undoable[Project, str], QObject):
         self.version = version
         self.drafts.clear()
         self.visited.clear()
-        if self.offer_tab == "customer":
-            self.offer_tab = "bill"
+        self.offer_tab = "items"
         self.imports.clear()
         self.assessment = None
         self.faults = ()
@@ -323,6 +327,12 @@ class Session(Undoable[Project, str], QObject):
             self.services.preferences.set("mode", "plain" if plain else "expert")
             self.mode_changed.emit()
 
+    def set_shows_costs(self, shows_costs: bool) -> None:
+        """Show or hide costs and margins on screen; the files are the same either way."""
+        self.shows_costs = shows_costs
+        self.services.preferences.set("costs", "shown" if shows_costs else "hidden")
+        self.costs_toggled.emit()
+
     # --- sizing -----------------------------------------------------------------------------------------------------
 
     def shut_down(self) -> None:
@@ -339,13 +349,14 @@ class Session(Undoable[Project, str], QObject):
         self.configurator_worker.shut_down()
         self.topologies_worker.shut_down()
         self.levels_worker.shut_down()
+        self.gap_worker.shut_down()
         self.budget_worker.shut_down()
         self._worker.shut_down()
 
     @property
     def lacks_rate(self) -> bool:
         """Whether there is no result because an exchange rate is missing."""
-        return self._lacks_rate and bool(self.faults)
+        return bool(self.missing_rates and self.faults)
 
     def sizing_error_text(self) -> str:
         """Return why the project cannot be sized; empty if it simply has no guests or hardware yet."""
@@ -390,7 +401,7 @@ class Session(Undoable[Project, str], QObject):
         self.assessment = assessment
         self.explored.emit()
 
-    def make_offer(self, *, renew: bool = False) -> Offer | None:
+    def make_offer(self, view: OfferView = "customer", *, renew: bool = False) -> Offer | None:
         """Return the offer for the current assessment, or None if there is no design.
 
         Every displayed total comes from here, so that the bill, panel, steps and budget agree. With ``renew``, an
@@ -404,13 +415,13 @@ class Session(Undoable[Project, str], QObject):
         assessment = self.assessment
         if assessment is None or offered_solution(assessment) is None:
             return None
-        return self._build_offer(self.assessed_project or self.project, assessment, renew=renew)
+        return self._build_offer(self.assessed_project or self.project, assessment, view, renew=renew)
 
-    def _build_offer(self, project: Project, assessment: Assessment, *, renew: bool = False) -> Offer:
+    def _build_offer(self, project: Project, assessment: Assessment, view: OfferView, *, renew: bool = False) -> Offer:
         if not self.order.explore and assessment.exploration is not None:
             assessment = replace(assessment, exploration=None)
         services = self.services
-        return services.make_offer(project, assessment, on=services.today(), view=self.view, renew=renew)
+        return services.make_offer(project, assessment, on=services.today(), view=view, renew=renew)
 
     def offer_total(self) -> Decimal | None:
         """Return the offer's net total over its term, or the design's price if no offer can be built yet."""
@@ -486,7 +497,9 @@ class Session(Undoable[Project, str], QObject):
             if offered_solution(assessment) is not None:
                 # All totals come from the offer: build it now, so that it is cached when the GUI needs it.
                 with suppress(*self.services.faults):
-                    self._build_offer(project, assessment)
+                    self._build_offer(project, assessment, "customer")
+                    if StepId.OFFER in self.visited:
+                        self._build_offer(project, assessment, "internal")
             return project, assessment
 
         self._worker.submit(size_project)
@@ -514,7 +527,7 @@ class Session(Undoable[Project, str], QObject):
         before = offered_solution(self.assessment)
         self.assessed_project, self.assessment = result.value or (None, None)
         self.faults = () if result.fault is None else error_lines(result.fault, i18n.current_language(), exact=True)
-        self._lacks_rate = isinstance(result.fault, MissingRateFault)
+        self.missing_rates = result.fault.rates if isinstance(result.fault, MissingRateFault) else ()
         if result.stopped:
             self.faults = (tr("Sizing was cancelled. It starts again with the next change."),)
         if result.value is not None:

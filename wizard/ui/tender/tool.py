@@ -27,6 +27,7 @@ from wizard.ui.tender.checklist import BidChecklist
 from wizard.ui.tender.columns import SheetColumns
 from wizard.ui.tender.design import ActionRow, DesignAdvisor
 from wizard.ui.tender.details import RequirementActions, summarise_list
+from wizard.ui.tender.quick_answers import QuickAnswers
 from wizard.ui.text.i18n import tr
 from wizard.ui.tools.tool import ToolDialog
 from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
@@ -164,6 +165,7 @@ class TenderTool(ToolDialog):
         self.view.selectionModel().currentChanged.connect(self._show_requirement_text)
         self.requirement_label = create_label("", "quiet", wrap=True)
         self.requirement_label.setObjectName("buyers-words")
+        self.quick_answers = QuickAnswers(self.view, self.model)
         self.actions_panel = RequirementActions(self)
         self.actions_panel.applied.connect(self.view.setFocus)
         self.actions_panel.forget_requested.connect(self._forget_answers)
@@ -173,6 +175,7 @@ class TenderTool(ToolDialog):
         for widget, stretch in (
             (self.view, 1),
             (self.requirement_label, 0),
+            (self.quick_answers, 0),
             (self.advisor.selected, 0),
             (self.advisor.scope, 0),
             (self.actions_panel, 0),
@@ -408,6 +411,7 @@ class TenderTool(ToolDialog):
     def _show_requirement_text(self) -> None:
         answer = self.view.current_record()
         self.requirement_label.setVisible(isinstance(answer, Answer))
+        self.quick_answers.show_answer(answer)
         self.advisor.select(None if answer is None else answer.requirement)
         suggestion = None if answer is None else self.model.suggester.suggest(answer)
         self.actions_panel.show_answer(
@@ -418,8 +422,6 @@ class TenderTool(ToolDialog):
             text = " ".join(answer.requirement.full_text.split())[:1000]
             if answer.requirement.headings:
                 text += "\n" + tr("Under the heading: {text}", text=" / ".join(answer.requirement.headings)[-200:])
-            if answer.status is None and answer.hint is not None:
-                text += "\n" + tr("The design provides: {hint}", hint=answer.hint)
             self.requirement_label.setText(text)
 
     # --- writing ----------------------------------------------------------------------------------------------------

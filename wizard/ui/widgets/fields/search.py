@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QCompleter, QWidget
 
-from wizard.flow.offers import usual_country, vat_countries
+from wizard.flow.offer.defaults import usual_country, vat_countries
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session

@@ -21,13 +21,12 @@ from wizard.ui.widgets.scroll import ScrollArea
 
 PdfGenerator = Callable[[], bytes]
 _DEFAULT_PAGE_WIDTH: Final = 340
-_TOP_MARGIN: Final = 20
-"""Margin above the heading, which lines up with the title of the adjacent page [px]."""
-_WINDOW_WIDTH_DIVISOR = 5
+_FRAME_WIDTH: Final = 36
+"""What the margins and the scroll bar add to the width of a page [px]."""
 _WIDTH_STEP = 20
-_MIN_PAGE_WIDTH = 260
-_MAX_PAGE_WIDTH = 400
-"""Page width: fraction of the window, step and limits [px]. Steps avoid re-rendering for every pixel."""
+_MIN_PAGE_WIDTH = 240
+_MAX_PAGE_WIDTH = 900
+"""Page width: step and limits [px]. Steps avoid re-rendering for every pixel."""
 _DEBOUNCE_MS: Final = 700
 _ZOOM_STEP: Final = 1.25
 _MIN_ZOOM = 0.5
@@ -37,11 +36,9 @@ _PAGES_PER_STEP: Final = 10
 
 
 class PdfPreview(QWidget):
-    """A scrolling column of rendered PDF pages, shown beside the offer page."""
+    """A scrolling column of rendered PDF pages."""
 
-    def __init__(
-        self, session: Session, worker: Worker | None = None, width: int = _DEFAULT_PAGE_WIDTH, top: int = _TOP_MARGIN
-    ) -> None:
+    def __init__(self, session: Session, worker: Worker | None = None, width: int = _DEFAULT_PAGE_WIDTH) -> None:
         super().__init__()
         self._set_page_width(width)
         self.setObjectName("preview")
@@ -58,7 +55,7 @@ class PdfPreview(QWidget):
         self._timer = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
         self._timer.timeout.connect(self._start_rendering)
         column = QVBoxLayout(self)
-        column.setContentsMargins(8, top, 8, 8)
+        column.setContentsMargins(8, 8, 8, 0)
         column.addLayout(self._build_header())
         self.scroll_area = ScrollArea()
         self.scroll_area.setWidgetResizable(True)
@@ -75,13 +72,13 @@ class PdfPreview(QWidget):
 
     def _set_page_width(self, width: int) -> None:
         self._width = width
-        self.setFixedWidth(width + 36)
+        self.setFixedWidth(width + _FRAME_WIDTH)
 
-    def fit_to_window(self, window_width: int) -> None:
-        """Size the preview as a fraction of the window width, leaving room for the editing page."""
-        width = min(
-            max(window_width // _WINDOW_WIDTH_DIVISOR // _WIDTH_STEP * _WIDTH_STEP, _MIN_PAGE_WIDTH), _MAX_PAGE_WIDTH
-        )
+    def fit_to_width(self, available: int) -> None:
+        """Make the pages as wide as possible; without room for the smallest, hide the preview."""
+        width = min((available - _FRAME_WIDTH) // _WIDTH_STEP * _WIDTH_STEP, _MAX_PAGE_WIDTH)
+        self.setVisible(width >= _MIN_PAGE_WIDTH)
+        width = max(width, _MIN_PAGE_WIDTH)
         if width != self._width:
             self._set_page_width(width)
             if self._pdf_bytes is not None and not self._timer.isActive():

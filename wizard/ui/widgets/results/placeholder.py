@@ -34,18 +34,17 @@ class MissingResultCard(Card):
         self.button.clicked.connect(self._on_clicked)
         self.add(self._reason_label)
         row = QHBoxLayout()
-        self.order_details_button = create_button(tr("Order details …"), name="missing-order-details")
-        self.order_details_button.clicked.connect(session.offer_parts_requested)
+        self.rate_button = create_button(tr("Enter the exchange rate …"), name="missing-rate")
+        self.rate_button.clicked.connect(session.prices_requested)
         row.addWidget(self.button)
-        row.addWidget(self.order_details_button)
+        row.addWidget(self.rate_button)
         row.addStretch(1)
         self.body.addLayout(row)
 
     def show_reason(self, reason: str) -> None:
         """Show why there is no result."""
         self._reason_label.setText(reason)
-        assessment = self._session.assessment
-        self.order_details_button.setVisible(self._session.lacks_rate or bool(assessment and assessment.unpriced_kinds))
+        self.rate_button.setVisible(self._session.lacks_rate)
         blocked = step_status.first_blocked_step(self._session)
         self.button.setVisible(blocked is not None)
         if blocked is not None:

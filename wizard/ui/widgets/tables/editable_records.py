@@ -41,6 +41,8 @@ class EditableRecordsView(TableView):
     Spare width is divided equally among the ``stretch`` column and the columns in ``share``.
     """
 
+    delegate_type = CellEditDelegate
+
     def __init__(
         self,
         session: Session,
@@ -63,7 +65,7 @@ class EditableRecordsView(TableView):
         model.setParent(self)
         self.setModel(model)
         model.dataChanged.connect(self._on_data_changed)
-        self._delegate = CellEditDelegate(session, self, model.columns)
+        self._delegate = self.delegate_type(session, self, model.columns)
         self.setItemDelegate(self._delegate)
         self.setShowGrid(False)
         if full_height:
@@ -121,10 +123,10 @@ class EditableRecordsView(TableView):
         self._fit_columns()
 
     def _required_width(self, number: int) -> int:
-        """Return a column's width; in a full-height table, a number widens its column instead of wrapping."""
+        """Return a column's width; a number widens its column, unless it can wrap in a table that scrolls."""
         model = self.records_model
         column = model.columns[number]
-        if not (column.numeric and self._full_height):
+        if not column.numeric or (self.wordWrap() and not self._full_height):
             return column.width
         texts = (str(model.index(row, number).data() or "") for row in range(min(model.rowCount(), _MAX_MEASURED_ROWS)))
         needed = self.fontMetrics().horizontalAdvance(_DIGIT.sub("0", max(texts, key=len, default=""))) + _CELL_PADDING
@@ -132,13 +134,14 @@ class EditableRecordsView(TableView):
 
     def _fit_columns(self) -> None:
         """Distribute spare width among the stretch columns; if the view is too narrow, it scrolls."""
-        widths = list(self._min_widths)
+        widths = [0 if self.isColumnHidden(number) else width for number, width in enumerate(self._min_widths)]
         extra, remainder = divmod(max(self.viewport().width() - sum(widths), 0), len(self._stretch_columns))
         for number in self._stretch_columns:
             widths[number] += extra + (remainder if number == self._stretch else 0)
         if widths != [self.columnWidth(number) for number in range(len(widths))]:
             for number, width in enumerate(widths):
-                self.setColumnWidth(number, width)
+                if width:
+                    self.setColumnWidth(number, width)
             self._schedule_fit()
 
     def _on_data_changed(self, first: QModelIndex, last: QModelIndex) -> None:
@@ -154,7 +157,7 @@ class EditableRecordsView(TableView):
         rows: Sequence[int] = range(self.records_model.rowCount())
         if len(rows) > _MAX_MEASURED_ROWS:
             # Measuring every row of a long list would take too long.
-            self.verticalHeader().setDefaultSectionSize(2 * ROW_HEIGHT)
+            self.verticalHeader().setDefaultSectionSize((2 if self.wordWrap() else 1) * ROW_HEIGHT)
             rows = tuple(self.row_headings)
         if len(rows) > ROWS_MEASURED_PER_STEP:
             self._fit_table_height()

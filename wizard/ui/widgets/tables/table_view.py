@@ -106,6 +106,17 @@ class CellPainter(QStyledItemDelegate):
             painter.fillRect(rect, background)
         elif state & _SELECTED:
             painter.fillRect(rect, theme.colour("accent-soft"))
+        self.paint_content(painter, rect, index)
+        if self._view.wordWrap() and not self._view.showGrid():
+            # Rows differ in height, so separate them with a thin line.
+            painter.fillRect(rect.left(), rect.bottom(), rect.width(), 1, theme.colour("hairline"))
+        if state & _FOCUS:
+            painter.setPen(QPen(theme.colour("focus"), 2))
+            painter.drawRect(rect.adjusted(1, 1, -1, -1))
+
+    def paint_content(self, painter: QPainter, rect: QRect, index: QModelIndex | QPersistentModelIndex) -> None:
+        """Paint a cell's text."""
+        model: Any = index.model()
         if text := model.data(index, _DISPLAY_ROLE):
             numeric = self.numeric[index.column()]
             static_text = self.shaped_text(text, rect.width(), numeric=numeric)
@@ -126,12 +137,6 @@ class CellPainter(QStyledItemDelegate):
                 )
                 painter.drawStaticText(QPointF(x, rect.top() + top), static_text)
                 painter.restore()
-        if self._view.wordWrap() and not self._view.showGrid():
-            # Rows differ in height, so separate them with a thin line.
-            painter.fillRect(rect.left(), rect.bottom(), rect.width(), 1, theme.colour("hairline"))
-        if state & _FOCUS:
-            painter.setPen(QPen(theme.colour("focus"), 2))
-            painter.drawRect(rect.adjusted(1, 1, -1, -1))
 
     def updateEditorGeometry(
         self, editor: QWidget, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex

@@ -1,4 +1,4 @@
-"""The first tab of the offer: its items and totals."""
+"""The offer's totals by section, term and tax rate, with notes on how reliable the prices are."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Final
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QHBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.documents.offer.bill_titles import BillTitles
@@ -16,19 +16,15 @@ from wizard.documents.offer.tax import tax_rate_label
 from wizard.flow.offer.remarks import describe_expired_prices
 from wizard.model.labels.names import SHORT_POSITION_KIND_LABELS
 from wizard.model.sales.bill_sections import bill_sections, section_net, spanning_headings
-from wizard.model.sales.offer import Offer
+from wizard.model.sales.offer import Costing, Offer
 from wizard.model.values.money import ZERO
-from wizard.model.values.text import Text
-from wizard.ui.offer.items import OfferItemsEditor
 from wizard.ui.offer.locations import LocationsCard
-from wizard.ui.offer.tab import DisplayedOffer, OfferTab
+from wizard.ui.offer.tab import DisplayedOffer
 from wizard.ui.text.i18n import current_language, tr
-from wizard.ui.widgets.base import Card, create_label
-from wizard.ui.widgets.fields.project_fields import create_line_field
+from wizard.ui.widgets.base import create_label
 from wizard.ui.widgets.tables.sums import TotalLine, TotalsList
 
 _TOTALS_SPACING: Final = 32
-_DISCOUNT_WIDTH: Final = 190
 
 
 def _offer_totals(offer: Offer, formatter: Formatter) -> Iterator[TotalLine]:
@@ -92,54 +88,43 @@ def _section_totals(offer: Offer, formatter: Formatter) -> Iterator[TotalLine]:
         yield TotalLine(f"discount-{group.key}", name, amounts(-once, -yearly))
 
 
-class BillTab(OfferTab):
-    """The offer's items and totals, with notes on how reliable the prices are."""
+def _costing_totals(costing: Costing, formatter: Formatter) -> Iterator[TotalLine]:
+    """Yield the cost and revenue of the items whose cost is known, over the term and after all discounts."""
+    yield TotalLine("cost", tr("Cost, net"), formatter.money(costing.cost_net))
+    yield TotalLine("sold", tr("Revenue, net"), formatter.money(costing.net))
+    yield TotalLine("margin", tr("Margin, net"), formatter.money(costing.margin_net), emphasised=True)
+    yield TotalLine("unknown", tr("Items without a known purchase price"), str(costing.unknown))
 
-    title = Text("Bill of materials")
 
-    def create_cards(self) -> Iterator[QWidget]:
-        """Yield the card with the items and totals, and that of the locations."""
-        card = Card()
-        card.setAccessibleName(tr("Bill of materials"))
-        card.body.addLayout(card.header)
-        discount = create_line_field(self.session, "offer.discount_percent")
-        discount.setFixedWidth(_DISCOUNT_WIDTH)
-        self.register_refreshable(discount)
-        card.header.addWidget(discount)
-        card.header.addStretch(1)
-        # Repeat the total at the top, so that it is visible while prices are edited during a call.
-        self.total_caption = create_label("", "quiet")
-        self.total_label = create_label("", "figure")
-        self.total_label.setObjectName("offer-chief")
-        for widget in (self.total_caption, self.total_label):
-            card.header.addWidget(widget, 0, Qt.AlignmentFlag.AlignVCenter)
-        self.bill = OfferItemsEditor(self.session)
+class OfferTotals(QWidget):
+    """The sums of the sections, the customer's totals, the vendor's costing, and the locations."""
+
+    def __init__(self) -> None:
+        super().__init__()
         self.section_totals = TotalsList("offer-group", align_left=True)
         self.totals = TotalsList("offer-total")
-        totals_row = QHBoxLayout()
-        totals_row.setSpacing(_TOTALS_SPACING)
-        for totals_list in (self.section_totals, self.totals):
-            totals_row.addWidget(totals_list, 1, Qt.AlignmentFlag.AlignTop)
+        self.costing = TotalsList("costing")
         self.remarks = create_label("", "caption", wrap=True)
-        hint = tr("Edit text, quantity, price and discount in the table. All figures follow the hardware quantities.")
-        card.add(create_label(hint, "caption", wrap=True))
-        card.add(self.bill)
-        card.body.addLayout(totals_row)
-        card.add(self.remarks)
-        yield card
         self.locations = LocationsCard()
-        yield self.locations
+        row = QHBoxLayout()
+        row.setSpacing(_TOTALS_SPACING)
+        for totals_list in (self.section_totals, self.costing, self.totals):
+            row.addWidget(totals_list, 1, Qt.AlignmentFlag.AlignTop)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addLayout(row)
+        column.addWidget(self.remarks)
+        column.addWidget(self.locations)
 
     def show_offer(self, displayed: DisplayedOffer) -> None:
-        """Show the items and totals."""
+        """Show the totals."""
         offer = displayed.offer
         formatter = displayed.formatter
-        self.bill.show_offer(offer, formatter)
         self.locations.show_design(offer.design, formatter)
-        self.total_caption.setText(_term_total_label(offer.years))
-        self.total_label.setText(formatter.money(offer.total_net))
         self.section_totals.show_totals(_section_totals(offer, formatter))
         self.totals.show_totals(_offer_totals(offer, formatter))
+        self.costing.show_totals(() if offer.costing is None else _costing_totals(offer.costing, formatter))
+        self.costing.setVisible(offer.costing is not None)
         notes = (offer.lacking, offer.example_price_note, describe_expired_prices(offer))
         remarks = [formatter.render(note) for note in notes if note]
         if offer.project.offer.package_price:

@@ -1,0 +1,72 @@
+"""A supplier's whole quote takes the place of what was designed for each role."""
+
+from dataclasses import replace
+from decimal import Decimal
+
+import pytest
+
+from tests.support.days import DAY
+from tests.support.deals import SIZER, Deal
+from tests.support.prices.partner_files import WHOLE_QUOTE, partner_project, write_whole_quote
+from wizard.flow.prices.quote_comparison import compare_block
+from wizard.flow.prices.supplier_quote import propose_roles, stored_blocks, with_quote
+from wizard.importers.server_quote import read_quote
+from wizard.model.values.faults import InputFault
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def deal():
+    return Deal(partner_project(markup_percent=10))
+
+
+def blocks_of(tmp_path, deal, rows=WHOLE_QUOTE):
+    return propose_roles(read_quote(write_whole_quote(tmp_path / "quote.csv", rows)), deal.design, SIZER.catalogue)
+
+
+def use(deal, blocks):
+    return deal.apply(with_quote(deal.project, blocks, SIZER, DAY))
+
+
+def quoted_amounts(deal):
+    amounts = {}
+    for line in (line for line in deal.offer.lines if line.part.startswith("quoted-")):
+        amounts[line.unit_net] = amounts.get(line.unit_net, 0) + line.quantity
+    return amounts
+
+
+def test_every_block_is_offered_at_its_price_and_quantity(tmp_path, deal):
+    blocks = blocks_of(tmp_path, deal)
+    assert [(block.role, block.lacks_data) for block in blocks] == [
+        (role, False) for role in ("nodes", "backup", "switches", "cables")
+    ]
+    use(deal, blocks)
+    assert quoted_amounts(deal) == {price * Decimal("1.1"): count for _, count, price, _ in WHOLE_QUOTE}
+    assert deal.hardware.backup.servers.chassis.part.name == "Exempla B2 Server"
+    assert not deal.design.blockers
+    assert [block.role for block in stored_blocks(deal.project)] == ["nodes", "backup"]
+
+
+def test_what_a_quote_lacks_stays_as_designed_or_as_quoted_before(tmp_path, deal):
+    servers = deal.servers
+    (backup,) = blocks_of(tmp_path, deal, WHOLE_QUOTE[1:2])
+    assert backup.role == "backup"
+    assert use(deal, [backup]).servers == servers
+    use(deal.send(), blocks_of(tmp_path, deal, WHOLE_QUOTE[:1]))
+    assert quoted_amounts(deal) == {33_000: 3, 11_000: 1}
+
+
+def test_a_block_with_less_than_asked_says_what(tmp_path, deal):
+    name, _, price, contents = WHOLE_QUOTE[0]
+    (nodes,) = blocks_of(tmp_path, deal, [(name, 2, price, contents)])
+    assert {"servers", "raw capacity"} <= set(map(str, compare_block(nodes, deal.design).less))
+
+
+def test_other_roles_add_an_item_or_nothing_and_a_role_has_one_server(tmp_path, deal):
+    nodes, backup, switches, _ = blocks_of(tmp_path, deal)
+    with pytest.raises(InputFault, match="Only one block"):
+        use(deal, [nodes, replace(backup, role="nodes")])
+    use(deal, [nodes, replace(backup, role="unused"), replace(switches, role="item")])
+    assert quoted_amounts(deal) == {33_000: 3}
+    assert [(line.quantity, line.unit_net) for line in deal.offer.lines if line.own] == [(2, 5_500)]

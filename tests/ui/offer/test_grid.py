@@ -1,0 +1,175 @@
+"""Pricing in the grid and its footer, hiding the costs, and what the review asks."""
+
+import json
+from decimal import Decimal
+
+import pytest
+from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton, QWidget
+
+from tests.support.prices.partner_files import partner_project
+from tests.support.ui.at_offer import click_tab, open_review
+from tests.support.ui.offer_page import add_item, edit_cell, items_tab, select_item, show_offer_page, total_text
+from tests.support.ui.offer_totals import open_totals
+from wizard.flow.sizing import own_sizer
+from wizard.model.inputs.answers import with_answers
+from wizard.ui.offer.grid_model import COLUMN_NUMBERS
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def tab(person):
+    show_offer_page(person, partner_project())
+    return items_tab(person)
+
+
+def select(tab, row, key):
+    tab.grid.setCurrentIndex(tab.model.index(row, COLUMN_NUMBERS[key]))
+    tab.grid.setFocus()
+
+
+def type_values(person, *texts):
+    for text in texts:
+        person.write(text)
+        person.press("Return")
+    person.wait()
+
+
+def paste(person, text):
+    QApplication.clipboard().setText(text)
+    person.press("Ctrl+V")
+    person.wait()
+
+
+def test_enter_leads_through_the_example_prices_and_the_hardware_stays(person, tab):
+    hardware = person.session.make_offer().design.configuration
+    prices = [Decimal(1000 + number) for number in range(len(tab.model.top_rows))]
+    prices[1] = tab.model.top_rows[1].price  # Typing the example price confirms it.
+    select(tab, 0, "unit_net")
+    type_values(person, *(f"{price:.2f}" for price in prices))
+    assert [(row.price, row.is_example) for row in tab.model.top_rows] == [(price, False) for price in prices]
+    assert not tab.examples_button.isVisible()
+    assert person.session.make_offer().design.configuration == hardware
+
+
+def test_a_server_opens_into_its_parts(person, tab):
+    rows = tab.model.rowCount()
+    select(tab, 0, "text")
+    person.press("Space")
+    assert tab.model.rowCount() == rows + len(tab.model.top_rows[0].parts) > rows + 4
+    person.press("Space")
+    assert tab.model.rowCount() == rows
+
+
+def test_a_pasted_block_keeps_its_gaps_and_is_one_undo_step(person, tab):
+    before = person.session.project
+    select(tab, 0, "purchase_net")
+    paste(person, "20000\t20 %\r\n\r\n40\t\t60\r\n")
+    rows = tab.model.top_rows
+    assert (rows[0].cost, rows[0].margin_percent, rows[1].cost, rows[2].cost, rows[2].price) == (
+        20000,
+        20,
+        None,
+        40,
+        60,
+    )
+    person.session.undo()
+    assert person.session.project == before
+
+
+def test_pasted_values_without_a_cell_are_named(person, tab):
+    select(tab, tab.model.rowCount() - 1, "unit_net")
+    paste(person, "100\n200\n300")
+    assert tab.model.top_rows[-1].price == 100
+    assert "“200; 300”: 2 values have no cell" in person.found(QWidget, "refused").accessibleName()
+
+
+def test_delete_restores_the_example_price(person, tab):
+    price = tab.model.top_rows[0].price
+    select(tab, 0, "unit_net")
+    type_values(person, "9999")
+    select(tab, 0, "unit_net")
+    person.press("Del")
+    person.wait()
+    assert (tab.model.top_rows[0].price, tab.model.top_rows[0].is_example) == (price, True)
+
+
+def test_the_target_price_is_met_to_the_cent_and_an_impossible_one_is_refused(person, tab):
+    before = total_text(person)
+    person.fill("offer.target_price", "99999")
+    assert total_text(person) == before
+    type_values(person, "")
+    assert total_text(person) == "99,999.00\xa0EUR"
+    person.fill("offer.target_price", "99999999")
+    type_values(person, "")
+    assert "the sum of the items" in person.session.drafts["offer.target_price"].message
+    person.fill("offer.target_price", "")
+    type_values(person, "")
+    assert (total_text(person), person.session.drafts, person.session.project.offer.positions) == (before, {}, ())
+
+
+def test_costs_leave_the_screen_with_one_switch_and_never_reach_an_export(person, tab):
+    select(tab, 1, "purchase_net")
+    type_values(person, "777.77")
+    person.fill("offer.margin_percent", "20")
+    open_totals(person)
+    assert "Cost, net" in person.words()
+    person.session.set_order(kinds=("json",))
+    for button, view in (("export", "customer"), ("export-costing", "internal")):
+        open_review(person)
+        person.click(person.found(QPushButton, button))
+        person.wait()
+        text = person.window.exports.written_files[0].read_text(encoding="utf-8")
+        assert (json.loads(text)["view"], "777.77" in text) == (view, view == "internal")
+    person.click(person.found(QCheckBox, "show-costs"))
+    for key in ("terms", "items"):
+        click_tab(person, key)
+        assert not {"cost,", "margin", "markup", "purchase"} & set(person.words(person.window).casefold().split())
+    assert [tab.grid.isColumnHidden(COLUMN_NUMBERS[key]) for key in ("purchase_net", "margin_percent")] == [True, True]
+    assert not open_review(person).files.costing_button.isVisible()
+    assert person.session.services.preferences.get("costs") == "hidden"
+
+
+def test_typed_prices_are_kept_for_later_offers_without_changing_this_one(person, tab):
+    assert not tab.keep_button.isVisible()
+    select(tab, 1, "number")
+    type_values(person, "EX-SW-1")
+    select(tab, 1, "unit_net")
+    type_values(person, "9876")
+    before = person.session.make_offer()
+    part = tab.model.top_rows[1].line.part
+    person.click(tab.keep_button)
+    person.wait()
+    kept = own_sizer().catalogue.parts[part]
+    assert (kept.number, kept.price.net, kept.price.indicative) == ("EX-SW-1", 9876, False)
+    assert [(line.part, line.net) for line in person.session.make_offer().lines] == [
+        (line.part, line.net) for line in before.lines
+    ]
+    assert not items_tab(person).keep_button.isVisible()
+
+
+def test_sending_needs_both_names_and_the_tax_for_a_customer_abroad(person):
+    answers = {"customer.name": "", "customer.country": "AT", "offer.vendor": "", "offer.tax_number": "DE123456789"}
+    show_offer_page(person, with_answers(partner_project(), answers))
+    send = open_review(person).sending.send_button
+    assert person.focus() is not send
+    for path in ("customer.name", "offer.vendor"):
+        assert not send.isEnabled()
+        person.fill(path, "Example Ltd")
+        person.wait()
+    assert send.isEnabled()
+    assert "Which tax applies?" in person.words()
+    person.click(person.found(QPushButton, "tax-0"))
+    person.wait()
+    assert person.session.make_offer().reverse_charge
+    assert "Which tax applies?" not in person.words()
+
+
+def test_a_product_and_a_missing_accessory_are_entered(person, tab):
+    edit_cell(person, 0, "text", "Exempla One")
+    edit_cell(person, 0, "number", "EX-1")
+    select_item(person, 0)
+    add_item(person, "rails")
+    machine, added, *_ = person.session.make_offer().lines
+    assert (str(machine.text), machine.article.number, str(added.text)) == ("Exempla One", "EX-1", "Rack mounting kit")
+    assert "rails" not in machine.article.lacks

@@ -1,0 +1,92 @@
+"""Put a supplier's backup server, switches and cables in place of the designed ones."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from wizard.engine.changes.cluster_edit import ClusterEdit
+from wizard.engine.demand.context import Context
+from wizard.engine.edits.paths import with_value
+from wizard.engine.edits.quantity import with_backup
+from wizard.engine.edits.wiring import connect_cluster, with_missing_cards
+from wizard.engine.extension.inventory import largest_layout
+from wizard.engine.network.switching import PortClass, cheapest_cable
+from wizard.engine.storage.bays import with_controller
+from wizard.engine.topologies.spec import StorageKind
+from wizard.model.parts.catalogue import Cable, Part, Switch
+from wizard.model.parts.configuration import BackupServers, Configuration, map_components
+from wizard.model.parts.node_group import Cables, Component, NodeGroup, PoolLayout
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+
+
+def with_quoted_backup(hardware: Configuration, quoted: NodeGroup, context: Context) -> Configuration:
+    """Return the hardware with these backup servers. Media and a second location that the quote lacks stay.
+
+    Raises
+    ------
+    InputFault
+        If the design has no backup server to replace, or the quoted one has too few drives for a datastore.
+    """
+    if (backup := hardware.backup) is None:
+        raise InputFault(
+            Text("The design has no backup server. Ask for a backup first, or give this block another role.")
+        )
+    servers = quoted.changed(pools=(_datastore(quoted, context),), subscription=backup.servers.subscription)
+    servers = with_controller(_connected_like(servers, backup.servers, context), StorageKind.ZFS, context.catalogue)
+    changed = backup.changed(servers=servers, added_servers=0)
+    if quoted.count % backup.equal_locations:
+        designed = backup.servers.changed(count=backup.servers_per_location)
+        changed = changed.changed(offsite=BackupServers(servers=designed))
+    return with_backup(hardware, changed, context)
+
+
+def _datastore(servers: NodeGroup, context: Context) -> PoolLayout:
+    """Return one pool of a server's drives. Beside hard disks, SSDs hold the metadata."""
+    disks, flash = servers.pool("disk"), servers.pool("flash")
+    if (data := disks or flash) is None or data.drive_count < 2:
+        raise InputFault(Text("A backup server needs at least two drives for its datastore."))
+    pool = largest_layout(StorageKind.ZFS, "disk", data.drives, context, uses_all=True)
+    special = flash.drives if disks and flash else ()
+    return PoolLayout(medium=data.medium, layout=pool.layout, width=pool.width, drives=data.drives, special=special)
+
+
+def _connected_like(servers: NodeGroup, designed: NodeGroup, context: Context) -> NodeGroup:
+    """Return servers with the designed links: on their own ports if these are fast enough, else on an added card."""
+    link = designed.connections[0]
+    ports = Counter[PortClass]()
+    for card in (card for card in servers.cards if card.part.ports.medium == "ethernet"):
+        ports[PortClass(card.part.ports.gbps, card.part.ports.connector)] += card.count * card.part.ports.count
+    same = PortClass(link.gbps, link.connector)
+    faster = (kind for kind in sorted(ports, key=lambda kind: (kind != same, kind.gbps)) if kind.gbps >= link.gbps)
+    kind = next((kind for kind in faster if ports[kind] >= link.count), same)
+    if kind == same or (cable := cheapest_cable(kind, context.catalogue)) is None:
+        as_designed = servers.changed(connections=designed.connections, cables=designed.cables)
+        return with_missing_cards(as_designed, context.catalogue)
+    own_link = link.model_copy(update={"gbps": kind.gbps, "connector": kind.connector})
+    return servers.changed(connections=(own_link,), cables=(Cables(part=cable, count=link.count),))
+
+
+def with_network_part(hardware: Configuration, part: Switch | Cable, context: Context) -> Configuration | None:
+    """Return the hardware with this switch or cable wherever one with such ports is bought; None if nowhere."""
+    replaced = []
+
+    def substitute(component: Component[Part]) -> Component[Part]:
+        if component.owned or not _takes_place_of(part, component.part):
+            return component
+        replaced.append(component)
+        return component.changed(part=part.specification)
+
+    hardware = map_components(hardware, substitute)
+    for index, cluster in enumerate(hardware.clusters if replaced else ()):
+        edit = ClusterEdit.of(hardware, index, context)
+        hardware = with_value(hardware, ("clusters", index), connect_cluster(cluster, edit.context, edit.backup))
+    return hardware if replaced else None
+
+
+def _takes_place_of(part: Part, other: Part) -> bool:
+    if isinstance(part, Cable) and isinstance(other, Cable):
+        return part.connector == other.connector and part.gbps >= other.gbps
+    if isinstance(part, Switch) and isinstance(other, Switch) and part.main_ports and other.main_ports:
+        return (part.main_ports.gbps, part.main_ports.connector) == (other.main_ports.gbps, other.main_ports.connector)
+    return False

@@ -1,0 +1,271 @@
+"""Offer a supplier's whole quote: each of its blocks takes the place of what was designed for the same role."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+from functools import partial
+from typing import Any, Final, Literal
+
+from wizard.engine.changes.quoted import with_network_part, with_quoted_backup
+from wizard.engine.demand.context import Context
+from wizard.engine.edits.quantity import with_backup
+from wizard.engine.evaluation.evaluate import evaluate
+from wizard.flow.offer.positions import add_position, change_edit, replace_offer_lists
+from wizard.flow.prices.configured_server import (
+    ID_PREFIX,
+    ConfiguredServer,
+    draft_chassis,
+    draft_content,
+    node_group,
+    stored_server,
+)
+from wizard.flow.prices.described_parts import draft_part
+from wizard.flow.prices.part_drafts import PartDraft
+from wizard.flow.prices.products import part_id_from
+from wizard.flow.project.stored_hardware import offered_hardware, with_kept_hardware
+from wizard.flow.sizing import Sizer, search_basis
+from wizard.importers.server_quote import listed_accessories
+from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart
+from wizard.model.inputs.offer_terms import OfferTerms, SizedEdit
+from wizard.model.inputs.project import Project
+from wizard.model.parts.catalogue import Cable, Catalogue, ServerContent, Switch
+from wizard.model.parts.configuration import NO_HARDWARE, Configuration, components_of
+from wizard.model.parts.node_group import NodeGroup
+from wizard.model.parts.server_quote import ServerQuote
+from wizard.model.parts.topology import Topology
+from wizard.model.results.design import Design
+from wizard.model.results.line_keys import base_key, line_keys
+from wizard.model.sales.selling_price import selling_price
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+
+BlockRole = Literal["nodes", "backup", "switches", "cables", "item", "unused"]
+ROLE_LABELS: Final[Mapping[BlockRole, Text]] = {
+    "nodes": Text("Nodes"),
+    "backup": Text("Backup server"),
+    "switches": Text("Switches"),
+    "cables": Text("Cables"),
+    "item": Text("Additional item"),
+    "unused": Text("Not offered"),
+}
+_SERVER_ROLES: Final[tuple[BlockRole, ...]] = ("nodes", "backup")
+_NETWORK_ROLES: Final[tuple[BlockRole, ...]] = ("switches", "cables")
+
+
+@dataclass(frozen=True, slots=True)
+class QuoteBlock:
+    """A block of a quote with its role. For a switch or a cable, the server's ``chassis`` is that part."""
+
+    role: BlockRole
+    server: ConfiguredServer
+
+    @property
+    def roles(self) -> tuple[BlockRole, ...]:
+        """The roles that the block can have."""
+        group = self.server.chassis.group
+        own = _SERVER_ROLES if group == "platforms" else tuple(role for role in _NETWORK_ROLES if role == group)
+        return (*own, "item", "unused")
+
+    @property
+    def lacks_data(self) -> bool:
+        """Whether the block's role needs technical data that is still missing."""
+        drafts = (self.server.chassis, *self.server.parts.values())
+        return self.role not in ("item", "unused") and any(draft.errors() for draft in drafts if draft is not None)
+
+
+def recognise_block(quote: ServerQuote, catalogue: Catalogue) -> ConfiguredServer:
+    """Return a block with the technical data that its rows state."""
+    if quote.contents:
+        parts = {row.text: draft_content(row.text, quote.name, catalogue) for row in quote.contents}
+        return ConfiguredServer(quote, draft_chassis(quote, parts, catalogue), parts)
+    draft = draft_part(quote.name, catalogue)
+    if draft is None or draft.group not in _NETWORK_ROLES:
+        return ConfiguredServer(quote, PartDraft("accessories"), {})
+    includes = listed_accessories([ServerContent(text=quote.name[:300])]) if draft.group == "switches" else ()
+    return ConfiguredServer(quote, draft.with_values({"includes": includes or None}), {})
+
+
+def propose_roles(quotes: Sequence[ServerQuote], design: Design | None, catalogue: Catalogue) -> list[QuoteBlock]:
+    """Return the blocks with their likely roles. The most numerous server is the nodes, unless it has only disks."""
+    servers = [recognise_block(quote, catalogue) for quote in quotes]
+    hardware = NO_HARDWARE if design is None else design.configuration
+    machines = sorted(
+        (one for one in servers if one.quote.contents), key=lambda one: (-one.quote.count, _has_disks(one))
+    )
+    roles = list(_SERVER_ROLES if hardware.backup is not None else _SERVER_ROLES[:1])
+    has_cluster = any(cluster.nodes > 1 for cluster in hardware.clusters)
+    if len(machines) == 1 and machines[0].quote.count == 1 and _has_disks(machines[0]) and has_cluster:
+        roles.reverse()
+    by_machine = dict(zip(map(id, machines), roles, strict=False))
+
+    def role_of(server: ConfiguredServer) -> BlockRole:
+        network = next((role for role in _NETWORK_ROLES if role == server.chassis.group), None)
+        return by_machine.get(id(server)) or network or "item"
+
+    return [QuoteBlock(role_of(server), server) for server in servers]
+
+
+def _has_disks(server: ConfiguredServer) -> bool:
+    return any(part.values.get("kind") == "hdd" for part in server.parts.values() if part is not None)
+
+
+def stored_blocks(project: Project) -> list[QuoteBlock]:
+    """Return the configured servers that a project offers, so that they can be changed."""
+    hardware = project.configuration or NO_HARDWARE
+    groups = [group for cluster in hardware.clusters for group in cluster.groups]
+    nodes = [server for group in groups if (server := stored_server(group, "nodes", project)) is not None]
+    blocks = []
+    if nodes:
+        quote = replace(nodes[0].quote, count=sum(server.quote.count for server in nodes))
+        blocks.append(QuoteBlock("nodes", replace(nodes[0], quote=quote)))
+    if hardware.backup is not None and (backup := stored_server(hardware.backup.servers, "backup", project)):
+        blocks.append(QuoteBlock("backup", backup))
+    return blocks
+
+
+def with_quote(
+    project: Project, blocks: Sequence[QuoteBlock], sizer: Sizer, on: date, topology: Topology | None = None
+) -> Project:
+    """Return the project with the blocks as its hardware, at their quoted prices. The rest stays as it was designed.
+
+    The prices are stored with the offer's edits, from which customer files omit purchase prices.
+
+    Raises
+    ------
+    InputFault
+        If something is missing, or a block cannot take its role.
+    """
+    for role in _SERVER_ROLES:
+        if sum(block.role == role for block in blocks) > 1:
+            raise InputFault(Text("Only one block can have the role “{role}”.", role=ROLE_LABELS[role]))
+    groups = {block.role: node_group(block.server) for block in blocks if block.role in _SERVER_ROLES}
+    for block in (block for block in blocks if block.role != "unused"):
+        _price_terms(block.server.quote, project)
+    design, hardware = _with_quoted_nodes(project, groups.get("nodes"), sizer, on, topology)
+    context = sizer.change_context(project, on)
+    if "backup" in groups:
+        hardware = with_quoted_backup(hardware, groups["backup"], context)
+    quotes = {group.chassis.part.id: _block(blocks, role) for role, group in groups.items() if group.chassis}
+    for block in (block for role in _NETWORK_ROLES for block in blocks if block.role == role):
+        part = network_part(block)
+        if (changed := with_network_part(hardware, part, context)) is None:
+            text = Text("The design buys nothing with the ports of “{name}”. Give this block another role.")
+            raise InputFault(text.filled(name=block.server.quote.name))
+        hardware, quotes[part.id] = changed, block
+    project = with_kept_hardware(project, hardware, search_basis(project, design, sizer), _fixed_parts(blocks, design))
+    project = _with_prices(_without_old_prices(project, hardware), evaluate(hardware, context), quotes)
+    for block in (block for block in blocks if block.role == "item"):
+        project = _with_item(project, block.server.quote)
+    return project
+
+
+def _block(blocks: Sequence[QuoteBlock], role: BlockRole) -> QuoteBlock:
+    return next(block for block in blocks if block.role == role)
+
+
+def network_part(block: QuoteBlock) -> Switch | Cable:
+    """Return the switch or cable of a block.
+
+    Raises
+    ------
+    InputFault
+        If technical data is missing.
+    """
+    quote = block.server.quote
+    identity = {"name": quote.name.strip(), "sold_as": quote.name.strip(), "number": quote.number.strip() or None}
+    draft = block.server.chassis.with_values({**identity, "warranty": quote.warranty.strip() or None})
+    if draft.errors():
+        raise InputFault(Text("Technical data is missing for: {name}", name=quote.name))
+    part = draft.build(ID_PREFIX + part_id_from(quote.name))
+    assert isinstance(part, Switch | Cable)
+    return part
+
+
+def _with_quoted_nodes(
+    project: Project, nodes: NodeGroup | None, sizer: Sizer, on: date, topology: Topology | None
+) -> tuple[Design, Configuration]:
+    """Return the design around the nodes, and its hardware with the backup, switches and cables designed so far."""
+    before = sizer.size(project, on, design_only=True).chosen if project.can_be_sized else None
+    if nodes is None:
+        if before is None:
+            raise InputFault(Text("There is no design yet. Enter the VMs first, or give a server the role “Nodes”."))
+        return before, offered_hardware(before)
+    design = sizer.design_around(project, nodes, topology, on)
+    if before is None:
+        return design, design.configuration
+    context = sizer.change_context(project, on)
+    hardware = design.configuration
+    for candidate in _earlier_parts(offered_hardware(before), context):
+        if (changed := candidate(hardware)) and len(evaluate(changed, context).blockers) <= len(design.blockers):
+            hardware = changed
+    return design, hardware
+
+
+def _earlier_parts(
+    before: Configuration, context: Context
+) -> Iterator[Callable[[Configuration], Configuration | None]]:
+    yield lambda hardware: with_backup(hardware, before.backup, context) if before.backup and hardware.backup else None
+    network = (one.part for one in components_of(before.clusters) if not one.owned)
+    for part in dict.fromkeys(part for part in network if isinstance(part, Switch | Cable)):
+        # A designed cable is kept only if it came from an earlier quote; otherwise the links decide.
+        if isinstance(part, Switch) or part.id.startswith(ID_PREFIX):
+            yield partial(with_network_part, part=part, context=context)
+
+
+def _fixed_parts(blocks: Sequence[QuoteBlock], design: Design) -> list[DesignPart]:
+    main = next((cluster.site for cluster in design.per_site if cluster.role == "main"), None)
+    parts = {"nodes": DesignPart("servers", main), "backup": BACKUP_PART}
+    parts |= dict.fromkeys(_NETWORK_ROLES, DesignPart("switches", main))
+    return [parts[block.role] for block in blocks if block.role in parts]
+
+
+def _without_old_prices(project: Project, hardware: Configuration) -> Project:
+    """Return the project without the prices of blocks that this quote has replaced."""
+    parts = hardware.parts()
+
+    def is_replaced(edit: SizedEdit) -> bool:
+        part = base_key(edit.key).partition("/")[2].partition("#")[0]
+        return part.startswith(ID_PREFIX) and part not in parts
+
+    return replace_offer_lists(project, edits=tuple(edit for edit in project.offer.edits if not is_replaced(edit)))
+
+
+def _with_prices(project: Project, design: Design, quotes: Mapping[str, QuoteBlock]) -> Project:
+    """Price each line of a quoted part. Switches and cables beyond the design's need become spares."""
+    for part, block in quotes.items():
+        quote = block.server.quote
+        lines = {key: line for key, line in zip(line_keys(design.bill), design.bill, strict=True) if line.part == part}
+        spares = max(0, quote.count - sum(line.quantity for line in lines.values())) * (block.role in _NETWORK_ROLES)
+        for key in dict.fromkeys(map(base_key, lines)):
+            project = change_edit(
+                project, key, **_price_terms(quote, project), quantity=None, spares=Decimal(spares) or None
+            )
+            spares = 0
+    return project
+
+
+def _with_item(project: Project, quote: ServerQuote) -> Project:
+    terms = {name: value for name, value in _price_terms(quote, project).items() if value is not None}
+    others = (one for one in project.offer.positions if (one.text, one.number) != (quote.name, quote.number))
+    project = replace_offer_lists(project, positions=tuple(others))
+    note = "; ".join(f"{row.count} × {row.text}" for row in quote.contents)[:10_000]
+    return add_position(
+        project, quote.name, group="other", quantity=quote.count, number=quote.number, note=note, **terms
+    )
+
+
+def _price_terms(quote: ServerQuote, project: Project) -> dict[str, Any]:
+    if not quote.unit_net or quote.unit_net < 0:
+        raise InputFault(Text("Enter the price of “{name}”.", name=quote.name))
+    price: dict[str, Any] = {"unit_net": quote.unit_net, "purchase_net": None, "markup_percent": None}
+    if not quote.is_selling_price:
+        price = {"unit_net": None, "purchase_net": quote.unit_net, "markup_percent": quote.markup_percent}
+    if price["markup_percent"] is not None:
+        price["margin_percent"] = None
+    stated = change_edit(project.model_copy(update={"offer": OfferTerms()}), "-", **price).offer.edits[0]
+    if selling_price(stated, project.offer, "nodes", None, None, None).unit_net is None:
+        raise InputFault(Text("Enter a markup: the offer has none, and the customer must not see your cost."))
+    return price | {"price_source": quote.source or None, "valid_until": quote.valid_until}

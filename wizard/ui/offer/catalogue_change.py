@@ -1,0 +1,32 @@
+"""Save a change to the vendor's catalogue from the Offer step."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from wizard.flow.configurator.keeping import keeping_with_catalogue
+from wizard.model.parts.catalogue import Catalogue
+from wizard.model.results.design import Design
+from wizard.model.values.text import Text
+from wizard.ui.runtime.worker import run_and_wait
+from wizard.ui.state.services import error_lines
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+
+
+def save_catalogue_change(
+    session: Session, change: Callable[[Catalogue], Catalogue], name: Text, kept: Design | None = None
+) -> str:
+    """Change, save and use the catalogue; the offer keeps the design ``kept``. Return the reason if that fails."""
+    services = session.services
+    prices = services.prices
+    result = run_and_wait(lambda: prices.save_catalogue(change(prices.active_catalogue()), None), services.faults)
+    if result.bug_trace is not None:
+        session.bug_found.emit(result.bug_trace)
+    elif result.fault is not None:
+        return " ".join(error_lines(result.fault, i18n.current_language()))
+    else:
+        if kept is not None:
+            session.apply_change(keeping_with_catalogue(session.project, kept, services.sizer()), name)
+        session.catalogue_saved.emit()
+    return ""

@@ -1,0 +1,184 @@
+"""What must be settled before an offer is sent, each with the input or button that settles it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QHideEvent
+from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
+
+from wizard.flow.offer.articles import missing_order_details
+from wizard.flow.offer.grid import all_rows, confirm_shown_prices, grid_rows, include_accessories
+from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.tax_question import check_tax, tax_choices
+from wizard.flow.prices.edits import extend_prices
+from wizard.flow.prices.row_prices import DEFAULT_PRICE_VALID_DAYS
+from wizard.flow.scenarios.price_gaps import PriceGap, find_price_gap
+from wizard.model.inputs.project import Project
+from wizard.model.sales.offer import Offer
+from wizard.model.values.text import Text
+from wizard.ui.offer.catalogue_change import save_catalogue_change
+from wizard.ui.runtime.exception_guard import guard_exceptions
+from wizard.ui.runtime.worker import WorkResult
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import clear_layout, create_button, create_label
+from wizard.ui.widgets.fields.project_fields import create_field
+from wizard.ui.widgets.notice import Notice
+
+_ASKED_FIELDS: Final = ("customer.name", "offer.vendor", "offer.warranty", "offer.margin_reason")
+
+
+class _Answer(NamedTuple):
+    name: str
+    text: Text
+    apply: Callable[[], object]
+
+
+class MissingFields(QWidget):
+    """The offer type, and the fields that the offer lacks. A field stays while it is being filled in."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self._asked = {"offer.mode"}
+        self._fields = {path: create_field(session, path) for path in ("offer.mode", *_ASKED_FIELDS)}
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        for field in self._fields.values():
+            column.addWidget(field)
+        self.setFocusProxy(self._fields["offer.mode"])
+
+    def show_offer(self, offer: Offer) -> None:
+        """Ask for what the offer lacks."""
+        self._asked.update(self._missing_paths(offer))
+        for path, field in self._fields.items():
+            is_secret = path == "offer.margin_reason" and offer.costing is None
+            field.setVisible(path in self._asked and not is_secret)
+            field.refresh()
+
+    def _missing_paths(self, offer: Offer) -> Iterator[str]:
+        if not self._session.project.customer.name.strip():
+            yield "customer.name"
+        if not offer.vendor.strip() and not offer.self_assessment:
+            yield "offer.vendor"
+        if offer.mode == "indication":
+            return
+        if any("warranty" in missing_order_details(line, offer) for line in offer.lines if line.priced):
+            yield "offer.warranty"
+        if offer.costing is not None and any(line.below_floor and line.cost_net for line in offer.costing.lines):
+            yield "offer.margin_reason"
+
+    @guard_exceptions
+    def hideEvent(self, event: QHideEvent) -> None:
+        """Forget the fields that have been filled in."""
+        super().hideEvent(event)
+        self._asked = {"offer.mode"}
+
+
+class QuickAnswers(QWidget):
+    """A button for each question that one click answers."""
+
+    prices_requested = Signal()
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self._answers: dict[str, _Answer] = {}
+        self._buttons = QGridLayout()
+        self._error = create_label("", "error", wrap=True)
+        self._error.hide()
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addLayout(self._buttons)
+        column.addWidget(self._error)
+
+    def show_offer(self, internal: Offer) -> None:
+        """Show the answers that apply to an offer."""
+        answers = {answer.name: answer for answer in self._find_answers(internal)} if internal.draft else {}
+        if [answer.text for answer in answers.values()] != [answer.text for answer in self._answers.values()]:
+            clear_layout(self._buttons)
+            for number, answer in enumerate(answers.values()):
+                button = create_button(localise(answer.text), name=answer.name)
+                button.clicked.connect(partial(self._apply, answer.name))
+                self._buttons.addWidget(button, *divmod(number, 2))
+        self._answers = answers
+        self.setVisible(bool(answers))
+
+    def _apply(self, name: str) -> None:
+        self._answers[name].apply()
+
+    def _find_answers(self, offer: Offer) -> Iterator[_Answer]:
+        today = self._session.services.today()
+        if offer.mode != "indication":
+            examples = [row for row in all_rows(grid_rows(offer)) if row.is_example and not row.parts]
+            if listed := [row for row in examples if row.line.group == "subscriptions" and row.price]:
+                confirm = partial(confirm_shown_prices, items=listed, on=today)
+                yield self._edit("confirm-subscriptions", Text("Confirm subscription prices"), confirm)
+            if len(examples) > len(listed):
+                yield _Answer("enter-prices", Text("Enter the missing prices"), self.prices_requested.emit)
+            if any(line.article.lacks and line.priced and not line.own for line in offer.lines):
+                include = partial(include_accessories, offer=offer)
+                yield self._edit("include-accessories", Text("Accessories are included"), include)
+        if any(not (line.own or line.price_entered) for line in offer.expired_lines):
+            text = Text("Extend prices by {n:day|days}", n=DEFAULT_PRICE_VALID_DAYS)
+            yield _Answer("extend-prices", text, partial(self._extend_prices, text))
+        if any(check_tax(offer)):
+            for number, (text, terms) in enumerate(tax_choices(offer)):
+                yield self._edit(f"tax-{number}", text, partial(change_terms, **terms))
+
+    def _edit(self, name: str, text: Text, change: Callable[[Project], Project]) -> _Answer:
+        return _Answer(name, text, lambda: self._session.apply_change(change(self._session.project), text))
+
+    def _extend_prices(self, name: Text) -> None:
+        error = save_catalogue_change(self._session, partial(extend_prices, on=self._session.services.today()), name)
+        self._error.setText(error)
+        self._error.setVisible(bool(error))
+
+
+class PriceGapNotice(Notice):
+    """Names the parts whose missing prices make the offer clearly dearer. The search runs on a worker thread."""
+
+    checked = Signal()
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self.setObjectName("price-gap")
+        self._session = session
+        self._request: object = None
+        self.gap: PriceGap | None = None
+        self.is_pending = False
+        button = create_button(tr("Use these parts"), name="use-cheaper-parts")
+        button.clicked.connect(self._use_parts)
+        self.body.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
+        self.hide()
+        session.gap_worker.result_ready.connect(self._on_checked)
+
+    def show_offer(self, internal: Offer) -> None:
+        """Search again if the hardware or its prices have changed."""
+        session = self._session
+        project = session.assessed_project or session.project
+        request = (internal.design.configuration, internal.total_net, internal.draft, project.fixed_parts)
+        if request != self._request:
+            self._request = request
+            self.gap = None
+            self.is_pending = True
+            self.hide()
+            session.gap_worker.submit(lambda: find_price_gap(project, internal, session.services.size))
+
+    def _on_checked(self, result: WorkResult) -> None:
+        if result.bug_trace is not None:
+            self._session.bug_found.emit(result.bug_trace)
+        self.gap = result.value
+        self.is_pending = False
+        if self.gap is not None:
+            self.set_message("warning", tr("A cheaper design lacks prices"), localise(self.gap.text))
+        self.setVisible(self.gap is not None)
+        self.checked.emit()
+
+    def _use_parts(self) -> None:
+        if self.gap is not None:
+            self._session.apply_change(self.gap.applied_to(self._session.project), Text("Use these parts"))

@@ -1,0 +1,102 @@
+"""One table that asks for what the sizing needs of new parts, and their rows do not state."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QGridLayout
+
+from wizard.flow.prices.articles import row_key
+from wizard.flow.prices.new_parts import draft_row
+from wizard.flow.prices.part_drafts import PartDraft
+from wizard.model.imported.price_list import PartQuestion
+from wizard.model.parts.catalogue import Catalogue
+from wizard.ui.prices.part_form import PartForm
+from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
+from wizard.ui.widgets.tab_order import set_visual_tab_order
+
+_ROWS_AT_ONCE: Final = 10
+_FIELDS_PER_ROW: Final = 4
+
+
+class AskedPart(NamedTuple):
+    """A question with the part that its row describes."""
+
+    question: PartQuestion
+    draft: PartDraft
+
+
+def asked_parts(questions: Sequence[PartQuestion], catalogue: Catalogue) -> list[AskedPart]:
+    """Pair each question with its part; slow for a long list."""
+    drafts = ((question, draft_row(question.row, catalogue)) for question in questions)
+    return [AskedPart(question, draft) for question, draft in drafts if draft is not None]
+
+
+class PartQuestionsTable(Card):
+    """A row per part. Rows are only ever added for a list, so that none moves while it is being filled in."""
+
+    answered = Signal(str, object)
+    """Carries the row's number or description, and the entered values by field."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            tr("Missing technical data"),
+            tr("A part is imported once its fields are filled in. Skip what you do not sell."),
+        )
+        self.setObjectName("part-questions")
+        self.forms: dict[str, PartForm] = {}
+        self._waiting: Sequence[AskedPart] = ()
+        self._catalogue: Catalogue | None = None
+        self._grid = QGridLayout()
+        self._grid.setHorizontalSpacing(20)
+        self._grid.setColumnStretch(0, 1)
+        self._grid.setColumnStretch(1, 3)
+        self.body.addLayout(self._grid)
+        self._more_button = create_button("", "link", name="more-questions")
+        self._more_button.clicked.connect(lambda: self._add_rows(_ROWS_AT_ONCE))
+        self.body.addWidget(self._more_button, 0, Qt.AlignmentFlag.AlignLeft)
+        self.hide()
+
+    def clear(self) -> None:
+        """Remove the rows of the previous list."""
+        self.forms = {}
+        clear_layout(self._grid)
+        self.hide()
+
+    def show_questions(self, asked: Sequence[AskedPart], catalogue: Catalogue) -> None:
+        """Show the first questions, and offer the others."""
+        self._catalogue = catalogue
+        self._waiting = [part for part in asked if row_key(part.question.row) not in self.forms]
+        self._add_rows(max(0, _ROWS_AT_ONCE - len(self.forms)))
+
+    def _add_rows(self, count: int) -> None:
+        assert self._catalogue is not None
+        for question, draft in self._waiting[:count]:
+            key = row_key(question.row)
+            line = 2 * len(self.forms)
+            form = self.forms[key] = PartForm(draft, question.fields, self._catalogue, _FIELDS_PER_ROW)
+            form.edited.connect(partial(self._on_edited, key, draft))
+            name = " ".join(f"{question.row.part} {question.row.text[:300]}".split())
+            form.setAccessibleName(name)
+            self._grid.addWidget(create_separator(), line, 0, 1, 2)
+            self._grid.addWidget(create_label(name, "small", wrap=True), line + 1, 0)
+            self._grid.addWidget(form, line + 1, 1)
+        self._waiting = self._waiting[count:]
+        self._more_button.setText(tr("Show more ({n:number})", n=len(self._waiting)))
+        self._more_button.setAccessibleName(self._more_button.text())
+        self._more_button.setVisible(bool(self._waiting))
+        self.setVisible(bool(self.forms))
+        set_visual_tab_order(self.window())
+
+    def _on_edited(self, key: str, described: PartDraft) -> None:
+        form = self.forms[key]
+        draft, errors = form.read()
+        form.show_errors({name: error for name, error in errors.items() if error != tr("a value is required")})
+        entered = (name for name in form.controls if name not in errors)
+        self.answered.emit(
+            key, {name: value for name in entered if (value := draft.values.get(name)) != described.values.get(name)}
+        )

@@ -1,0 +1,300 @@
+"""The tool that reads back a supplier's quote: each block with its role, and what was asked for it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import Any, Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.prices.configured_server import ConfiguredServer
+from wizard.flow.prices.part_drafts import PartDraft
+from wizard.flow.prices.quote_comparison import compare_block
+from wizard.flow.prices.supplier_quote import ROLE_LABELS, QuoteBlock, propose_roles, stored_blocks, with_quote
+from wizard.flow.results.outcome import offered_solution
+from wizard.importers.server_quote import read_quote
+from wizard.model.inputs.project import Project
+from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
+from wizard.model.parts.server_quote import ServerQuote
+from wizard.model.parts.topology import Topology
+from wizard.model.results.design import Design
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.prices.quote_block import QuoteBlockEditor
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.parsers import MoneyCodec, describe_input_error
+from wizard.ui.tools.tool import ToolDialog
+from wizard.ui.widgets.base import (
+    Card,
+    ComboBox,
+    clear_layout,
+    create_button,
+    create_label,
+    create_separator,
+    set_checked_silently,
+    set_style_property,
+)
+from wizard.ui.widgets.fields.labelled import LabelledControl
+from wizard.ui.widgets.scroll import ScrollPage
+from wizard.ui.widgets.tab_order import set_visual_tab_order
+from wizard.ui.widgets.text_edits import LineEdit
+
+_UNUSED_TOPOLOGIES: Final = (Topology.SINGLE_DISK, Topology.FLEET)
+_COLUMNS: Final = (
+    (Text("Block"), 3),
+    (Text("Role"), 2),
+    (Text("Asked"), 4),
+    (Text("Quoted"), 4),
+    (Text("Net unit price"), 0),
+)
+"""The title of each column of the overview, and its share of the width."""
+_EMPTY_BLOCK: Final = QuoteBlock("nodes", ConfiguredServer(ServerQuote(), PartDraft("platforms"), {}))
+
+
+class _BlockRow:
+    """The widgets of one block in the overview."""
+
+    def __init__(self, block: QuoteBlock, number: int, grid: QGridLayout) -> None:
+        self.block = block
+        self.name, self.asked, self.quoted = (create_label("", wrap=True) for _ in range(3))
+        self.price = create_label("", "amount")
+        self.price.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self.role = ComboBox()
+        self.role.setObjectName(f"quote-role-{number}")
+        self.role.setAccessibleName(f"{tr('Role')}: {block.server.quote.name}")
+        for role in block.roles:
+            self.role.addItem(localise(ROLE_LABELS[role]), role)
+        self.role.setCurrentIndex(self.role.findData(block.role))
+        self.details = create_button(tr("Details"), "link", name=f"quote-details-{number}")
+        self.details.setAccessibleDescription(block.server.quote.name)
+        self.details.setCheckable(True)
+        grid.addWidget(create_separator(), 2 * number + 1, 0, 1, len(_COLUMNS) + 1)
+        for column, widget in enumerate((self.name, self.role, self.asked, self.quoted, self.price, self.details)):
+            grid.addWidget(widget, 2 * number + 2, column)
+
+    def refresh(self, design: Design | None) -> None:
+        """Show the block against the design."""
+        self.block = block = replace(self.block, role=self.role.currentData())
+        quote = block.server.quote
+        asked, quoted, less = compare_block(block, design)
+        lines = [localise(quoted)]
+        if block.lacks_data and quote.name:
+            lines.append(tr("Enter the missing technical data."))
+        if less:
+            lines.append(tr("Less than asked: {figures}", figures=join_texts(less)))
+        self.name.setText(f"{quote.count} × {quote.name[:200]}" if quote.name else "–")
+        self.asked.setText(localise(asked) or "–")
+        self.quoted.setText("\n".join(filter(None, lines)) or "–")
+        set_style_property(self.quoted, "level", "warning" if len(lines) > 1 else "")
+        self.price.setText("–" if quote.unit_net is None else i18n.current_language().money(quote.unit_net))
+
+
+class QuoteTool(ToolDialog):
+    """The blocks at the top; the details of one of them on request."""
+
+    guide_page = "prices"
+
+    def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget) -> None:
+        super().__init__(session, dialogs, parent, tr("Supplier’s quote"))
+        self._job = self.create_job()
+        self._design = offered_solution(session.assessment)
+        self.rows: list[_BlockRow] = []
+        self._edited: _BlockRow | None = None
+
+    def build(self) -> WorkSteps:
+        """Build the tool, with the project's configured servers if it has any."""
+        self._catalogue = self.session.services.sizer().catalogue
+        self.add_section(self._build_header())
+        self.add_section(self._build_overview(), 2)
+        yield
+        self.editor = QuoteBlockEditor(self._catalogue)
+        self.editor.hide()
+        self.editor.changed.connect(self._on_block_edited)
+        self.add_section(self.editor, 5)
+        self.add_section(self._build_footer())
+        yield
+        project = self.session.project
+        if (stored := stored_blocks(project)) and project.configuration is not None:
+            self.topology.setCurrentIndex(max(0, self.topology.findData(str(project.configuration.topology))))
+        self._show_blocks(stored or [_EMPTY_BLOCK])
+        self.mark_ready()
+
+    @property
+    def initial_focus(self) -> QWidget:
+        """The button that opens a quote."""
+        return self.open_button
+
+    def _build_header(self) -> QHBoxLayout:
+        self.open_button = create_button(tr("Open quote …"), name="open-quote")
+        self.open_button.clicked.connect(self._on_open)
+        text = tr("Open the spreadsheet from the vendor’s configurator (xlsx or CSV), or type the server in.")
+        self.notes = create_label(text, wrap=True)
+        row = QHBoxLayout()
+        row.addWidget(self.notes, 1)
+        row.addWidget(self.open_button)
+        return row
+
+    def _build_overview(self) -> QWidget:
+        self._grid = QGridLayout()
+        self._grid.setHorizontalSpacing(16)
+        card = Card()
+        card.body.addLayout(self._grid)
+        content = QWidget()
+        column = QVBoxLayout(content)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addWidget(card)
+        column.addStretch(1)
+        overview = ScrollPage()
+        overview.setWidget(content)
+        return overview
+
+    def _build_footer(self) -> QHBoxLayout:
+        self.price_kind = ComboBox()
+        self.price_kind.addItems([tr("my cost"), tr("the selling price")])
+        self.markup = LineEdit()
+        self.markup.setObjectName("quote-markup_percent")
+        self.markup.setPlaceholderText(tr("as in the offer"))
+        self.price_kind.currentIndexChanged.connect(lambda index: self.markup.setEnabled(not index))
+        self.topology = ComboBox()
+        self.topology.addItem(tr("automatic"))
+        for topology in (topology for topology in Topology if topology not in _UNUSED_TOPOLOGIES):
+            self.topology.addItem(localise(TOPOLOGY_LABELS[topology]), str(topology))
+        self.message = create_label("", "error", wrap=True)
+        self.use_button = create_button(tr("Use this quote"), "primary", name="use-quote")
+        self.use_button.clicked.connect(self._on_use)
+        self.markup.returnPressed.connect(self._on_use)
+        cancel = create_button(tr("Cancel"), name="close-tool")
+        cancel.clicked.connect(self.reject)
+        row = QHBoxLayout()
+        row.setSpacing(12)
+        row.addWidget(LabelledControl(tr("Each price is"), self.price_kind), 2)
+        row.addWidget(LabelledControl(tr("Markup %"), self.markup), 2)
+        row.addWidget(LabelledControl(tr("Topology"), self.topology), 2)
+        row.addWidget(self.message, 4)
+        for button in (self.use_button, cancel):
+            row.addWidget(button, 0, Qt.AlignmentFlag.AlignBottom)
+        return row
+
+    # --- the blocks --------------------------------------------------------------------------------------------------
+
+    def _on_open(self) -> None:
+        if (path := self.dialogs.ask_price_list(self)) is not None:
+            self.load_file(path)
+
+    def load_file(self, path: Path) -> None:
+        """Read a quote."""
+        self._job.run(tr("Reading …"), tr("The quote cannot be read."), lambda: read_quote(path), self._on_read)
+
+    def _on_read(self, quotes: tuple[ServerQuote, ...]) -> None:
+        offer = self.session.project.offer
+        currency = offer.currency.code if offer.currency else self._catalogue.currency
+        notes = [Text("{name}: check each role. What the quote lacks stays as designed.", name=quotes[0].source[:80])]
+        notes += quotes[0].notes
+        foreign = {quote.currency for quote in quotes if quote.currency not in (None, currency)}
+        for code in sorted(map(str, foreign)):
+            notes.append(Text("The quote is in {theirs}: enter the price in {ours}.", theirs=code, ours=currency))
+        self.notes.setText(" ".join(map(localise, notes)))
+        priced = [replace(quote, unit_net=None) if quote.currency in foreign else quote for quote in quotes]
+        self._show_blocks(propose_roles(priced, self._design, self._catalogue))
+        self.markup.setFocus()
+
+    def _show_blocks(self, blocks: list[QuoteBlock]) -> None:
+        self._open_details(None)
+        clear_layout(self._grid)
+        for column, (title, stretch) in enumerate(_COLUMNS):
+            self._grid.addWidget(create_label(localise(title), "caption"), 0, column)
+            self._grid.setColumnStretch(column, stretch)
+        self.rows = [_BlockRow(block, number, self._grid) for number, block in enumerate(blocks)]
+        for row in self.rows:
+            row.role.currentIndexChanged.connect(lambda _, row=row: row.refresh(self._design))
+            row.details.toggled.connect(partial(self._on_details_toggled, row))
+            row.refresh(self._design)
+        first = blocks[0].server.quote
+        self.price_kind.setCurrentIndex(int(first.is_selling_price))
+        self.markup.setText(MoneyCodec().to_text(first.markup_percent, i18n.current_language()))
+        self.message.clear()
+        self._open_details(self._incomplete_row())
+        set_visual_tab_order(self)
+
+    def _incomplete_row(self) -> _BlockRow | None:
+        offered = (row for row in self.rows if row.block.role != "unused")
+        return next((row for row in offered if row.block.lacks_data or not row.block.server.quote.unit_net), None)
+
+    def _on_details_toggled(self, row: _BlockRow, is_open: bool) -> None:
+        is_readable = self._edited is None or self.editor.is_readable()
+        if is_readable:
+            self._open_details(row if is_open else None)
+        else:
+            set_checked_silently(row.details, not is_open)
+
+    def _open_details(self, opened: _BlockRow | None) -> None:
+        self._edited = None
+        if opened is not None:
+            self.editor.show_server(opened.block.server)
+        self._edited = opened
+        self.editor.setVisible(opened is not None)
+        for row in self.rows:
+            set_checked_silently(row.details, row is opened)
+
+    def _on_block_edited(self) -> None:
+        if (row := self._edited) is not None:
+            row.block = replace(row.block, server=self.editor.server)
+            row.refresh(self._design)
+
+    # --- confirming --------------------------------------------------------------------------------------------------
+
+    def _on_use(self) -> None:
+        if self._edited is not None and not self.editor.is_readable():
+            return
+        self._on_block_edited()
+        if (row := self._incomplete_row()) is not None and row is not self._edited:
+            self._open_details(row)
+        if row is not None and row.block.lacks_data and row.block.server.quote.name:
+            self.message.setText(tr("Enter the missing technical data."))
+            self.editor.ask_for_missing_data()
+            return
+        try:
+            self._apply(self._priced_blocks())
+        except InputFault as error:
+            self.message.setText(describe_input_error(error))
+
+    def _priced_blocks(self) -> list[QuoteBlock]:
+        """Return the blocks with the footer's terms; each keeps its own unless they were changed there."""
+        entered: dict[str, Any] = {
+            "is_selling_price": bool(self.price_kind.currentIndex()),
+            "markup_percent": MoneyCodec().parse(self.markup.text(), i18n.current_language()),
+        }
+        first = self.rows[0].block.server.quote
+        changes = {name: value for name, value in entered.items() if value != getattr(first, name)}
+        servers = (row.block.server for row in self.rows)
+        priced = (replace(server, quote=replace(server.quote, **changes)) for server in servers)
+        return [replace(row.block, server=server) for row, server in zip(self.rows, priced, strict=True)]
+
+    def _apply(self, blocks: list[QuoteBlock]) -> None:
+        project = self.session.project
+        services = self.session.services
+        chosen = self.topology.currentData()
+
+        def evaluate() -> Project | InputFault:
+            try:
+                topology = Topology(chosen) if chosen else None
+                return with_quote(project, blocks, services.sizer(), services.today(), topology)
+            except InputFault as error:
+                return error
+
+        self._job.run(tr("Checking the quote …"), tr("The quote cannot be used."), evaluate, self._on_evaluated)
+
+    def _on_evaluated(self, result: Project | InputFault) -> None:
+        if isinstance(result, InputFault):
+            self.message.setText(describe_input_error(result))
+            return
+        self.session.apply_change(result, Text("Supplier’s quote"))
+        self.shut_down()
+        self.accept()

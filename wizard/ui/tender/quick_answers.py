@@ -1,0 +1,88 @@
+"""Answer an open requirement with one key, and go on to the next."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QEvent, QObject, Qt
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QHBoxLayout, QWidget
+
+from wizard.flow.tender.answers import answer_as_shown
+from wizard.flow.tender.statements import find_statement
+from wizard.model.inputs.tender import Answer
+from wizard.ui.tender.answers import TenderAnswersModel
+from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.tables.editable_records import EditableRecordsView
+
+_KEYS: Final = {"y": True, "j": True, "n": False}
+"""Whether a key means met; J is for the German “Ja”."""
+_TEXT_COLUMNS: Final = ("value", "comment", "evidence")
+
+
+class QuickAnswers(QWidget):
+    """What an answer would attach, and the two buttons. Neither is preselected."""
+
+    def __init__(self, view: EditableRecordsView, model: TenderAnswersModel) -> None:
+        super().__init__()
+        self._view = view
+        self._model = model
+        self.label = create_label("", wrap=True)
+        self.label.setObjectName("shown-value")
+        row = QHBoxLayout(self)
+        row.setContentsMargins(0, 0, 0, 0)
+        row.addWidget(self.label, 1)
+        for text, name, is_met in ((tr("Met (Y)"), "answer-met", True), (tr("Not met (N)"), "answer-not-met", False)):
+            button = create_button(text, name=name)
+            button.clicked.connect(partial(self._answer, is_met=is_met))
+            row.addWidget(button)
+        view.installEventFilter(self)
+
+    def show_answer(self, answer: Answer | None) -> None:
+        """Show the statement or the figures for a requirement that the design does not answer."""
+        self.setVisible(_is_manual(answer))
+        if answer is None or not _is_manual(answer):
+            return
+        if (statement := find_statement(answer.requirement)) is not None:
+            self.label.setText(tr("{text} Source: {source}", text=statement.text, source=statement.source))
+        else:
+            self.label.setText("" if answer.hint is None else tr("The design provides: {hint}", hint=answer.hint))
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Take the keys from the table, except in a cell where they start a text."""
+        if event.type() is not QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
+            return False
+        is_met = _KEYS.get(event.text().casefold())
+        is_plain = not event.modifiers() & ~Qt.KeyboardModifier.ShiftModifier
+        is_in_text = self._model.columns[self._view.currentIndex().column()].key in _TEXT_COLUMNS
+        if is_met is None or not is_plain or is_in_text or not _is_manual(self._view.current_record()):
+            return False
+        if not event.isAutoRepeat():  # A key that is held down must not answer rows that nobody has read.
+            self._answer(is_met=is_met)
+        return True
+
+    def _answer(self, *, is_met: bool) -> None:
+        model = self._model
+        current = self._view.currentIndex()
+        if (answer := model.record(current.row())) is None:
+            return
+        project = answer_as_shown(model.session.project, answer, model.hardware, is_met=is_met)
+        status = next(column for column in model.columns if column.key == "status")
+        model.session.apply_change(project, model.undo_label(answer, status))
+        following = (*range(current.row() + 1, model.rowCount()), *range(current.row()))
+        row = next((row for row in following if self._is_open(model.record(row))), current.row())
+        self._view.setCurrentIndex(model.index(row, current.column()))
+        self._view.setFocus()
+
+    def _is_open(self, answer: Answer | None) -> bool:
+        """Ask the project, because the table may not show the last answers yet."""
+        if answer is None or answer.status is not None:
+            return False
+        stored = answer.requirement.own_answer(self._model.session.project.tender)
+        return stored is None or stored.status is None
+
+
+def _is_manual(answer: Answer | None) -> bool:
+    return answer is not None and answer.link is None and (answer.own or answer.status is None)
