@@ -5,18 +5,26 @@ from decimal import Decimal
 
 import pytest
 
+from tests.support.days import DAY
 from tests.support.deals import Deal, deal_of, own_price_sizer
 from tests.support.features import SIZER, project_with
+from tests.support.prices.partner_files import WHOLE_QUOTE, write_whole_quote
 from tests.support.property_runs import example_count
 from wizard.engine.evaluation.backup_requests import UNWANTED_KEY, items_in
 from wizard.flow.configurator.hardware_edits import is_hardware_line
+from wizard.flow.offer.grid import enter_in_row, grid_rows
 from wizard.flow.offer.positions import change_position
+from wizard.flow.offer.target_price import with_target_price
+from wizard.flow.offers import make_offer
+from wizard.flow.prices.supplier_quote import propose_roles, with_quote
 from wizard.flow.project.answers import rename_site
 from wizard.flow.project.stored_hardware import release_parts
+from wizard.importers.server_quote import read_quote
 from wizard.model.inputs.design_parts import BACKUP_PART
 from wizard.model.inputs.project import Backup, Site
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.faults import InputFault
+from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project, write_project
 
 pytestmark = pytest.mark.slow
@@ -133,6 +141,15 @@ class Walk:
             assert deal.apply(button.project).total - total == button.difference_net, self.log
         return ANY_PART
 
+    def quote(self):
+        deal = self.deal
+        rows = self.dice.choice([WHOLE_QUOTE, WHOLE_QUOTE[:1], WHOLE_QUOTE[1:2]])
+        quotes = read_quote(write_whole_quote(self.folder / "quote.csv", rows))
+        blocks = propose_roles(quotes, deal.design, deal.sizer.catalogue)
+        deal.apply(with_quote(deal.project, blocks, deal.sizer, DAY))
+        assert rows[0][0] in {part.name for part in deal.hardware.parts().values()}, self.log
+        return ANY_PART
+
     def fit(self):
         self.deal.fit()
         return set()
@@ -181,6 +198,24 @@ class Walk:
         line = self.dice.choice([line for line in self.deal.offer.lines if is_hardware_line(line) and line.unit_net])
         self.deal.apply(change_position(self.deal.project, line, unit_net=line.unit_net * 3))
 
+    def server_price(self):
+        deal = self.deal
+        rows = grid_rows(deal.offer)
+        servers = [row for row in rows if row.block is not None and row.priced_parts]
+        if servers:
+            server = self.dice.choice(servers)
+            deal.apply(enter_in_row(deal.project, server, rows, "unit_net", Decimal(23_456), DAY))
+            assert next(row.price for row in grid_rows(deal.offer) if row.key == server.key) == 23_456, self.log
+
+    def target_price(self):
+        deal = self.deal
+        target = (deal.total * Decimal("0.9")).quantize(1)
+
+        def total_of(project):
+            return make_offer(project, deal.assessment, on=DAY).total_net
+
+        assert deal.apply(with_target_price(deal.project, target, total_of, ENGLISH)).total == target, self.log
+
     def services(self):
         self.deal.propose_services()
 
@@ -216,6 +251,8 @@ COMMERCIAL = [
     "discount",
     "markup",
     "typed_price",
+    "server_price",
+    "target_price",
     "services",
     "rename_group",
     "rename_site",
@@ -226,7 +263,7 @@ COMMERCIAL = [
 ACTIONS = [
     *COMMERCIAL,
     *["plus", "button", "backup_answer"] * 3,
-    *("send", "backup_drive", "release", "fit", "ups", "more_vms", "new_branch", "budget"),
+    *("send", "backup_drive", "quote", "release", "fit", "ups", "more_vms", "new_branch", "budget"),
 ]
 
 

@@ -204,7 +204,7 @@ def test_second_draft_keeps_the_first_and_says_so(
     project: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     out = tmp_path / "out"
-    change_project(project, {"offer.number": "AN-1"})
+    change_project(project, {"offer.number": "AN-1", "customer.country": "DE"})
     assert [run_quote(project, out, "--language", "en") for _ in range(2)] == [0, 0]
     ((name, first),) = folder_contents(out).items()
     assert (name.startswith("AN-1_RevA-draft_"), capsys.readouterr().err) == (True, "")

@@ -256,7 +256,9 @@ def test_a_binding_offer_asks_for_the_price_of_a_card():
     examples = SIZER.catalogue.with_each_price(lambda price: price.model_copy(update={"indicative": True}))
     project = project_of(CAD, pins={}, offer={"mode": "binding"})
     catalogue = priced.replaced({"gpus": examples.gpus}, indicative=False)
-    assert "NVIDIA L4" in replace(SIZER, catalogue=catalogue).size(project, DAY).recommendation.render(ENGLISH)
+    offer = make_offer(project, replace(SIZER, catalogue=catalogue).size(project, DAY), on=DAY)
+    assert not offer.sendable
+    assert any("NVIDIA L4" in remark.text.render(ENGLISH) for remark in offer.remarks)
     own = priced.parts["gpu-l40s"].at(Decimal(9000))
     catalogue = catalogue.replaced({"gpus": (examples.parts["gpu-l4"], own)})
     assert replace(SIZER, catalogue=catalogue).size(project, DAY).chosen.gpu.part == "gpu-l40s"

@@ -39,11 +39,11 @@ def test_quantities_per_server_are_not_divided(tmp_path):
     assert_is_the_quote(read_server_quote(write_csv(tmp_path / "quote.csv", quote_rows(factor=1))))
 
 
-def test_further_priced_rows_are_named_and_are_no_contents(tmp_path):
+def test_further_priced_rows_are_blocks_of_their_own(tmp_path):
     rows = [*quote_rows()[:-1], ["S1", "Premier support", 2, 900, ""], ["S2", "Months", 120, "", ""]]
-    quote = read_server_quote(write_csv(tmp_path / "quote.csv", rows))
+    quote, support = read_quote(write_csv(tmp_path / "quote.csv", rows))
     assert_is_the_quote(quote)
-    assert "Premier support" in str(quote.notes[0])
+    assert (support.name, support.count, support.unit_net) == ("Premier support", 2, 900)
 
 
 def test_price_import_says_where_a_quote_belongs(tmp_path):
@@ -134,10 +134,9 @@ def test_priced_rows_may_count_per_server_or_be_summed_in_the_servers_row(tmp_pa
         ("X", "PowerEdge R6715 server", 3, 4000),
     ],
 )
-def test_priced_rows_that_are_not_added_are_named(tmp_path, row):
-    quote = read_rows(tmp_path, ["Unit price"], [*PRICED, row])
-    assert quote.unit_net == ONE_SERVER
-    assert row[1] in str(quote.notes[0])
+def test_priced_rows_that_are_not_added_are_further_blocks(tmp_path, row):
+    quote, other = read_quote(write_csv(tmp_path / "quote.csv", [[*HEADINGS, "Unit price"], *PRICED, row]))
+    assert (quote.unit_net, other.name) == (ONE_SERVER, row[1])
 
 
 def test_a_total_that_differs_from_the_rows_is_reported(tmp_path):

@@ -191,8 +191,9 @@ def _run_quote(options: argparse.Namespace) -> int:
         from wizard.flow.guided.self_assessment import with_self_assessment
 
         offer = with_self_assessment(offer, project, assessment, sizer.size)
-    print_warnings(text.render(locale) for text in _open_questions(project, offer, sizer.size, options))
+    questions = (text.render(locale) for text in _open_questions(project, offer, sizer.size, options))
     if options.send:
+        print_warnings(questions)
         _check_sending(project, offer, options)
         internal = with_additions_of(build(view="internal", bill_only=True), offer)
         _, paths = write_sent_offer(
@@ -204,6 +205,7 @@ def _run_quote(options: argparse.Namespace) -> int:
         with report_kept_files(options.out, locale):
             paths = write_order(offer, options.out, locale, order)
         _keep_fitted_hardware(project, options, version, is_from_list=is_from_list)
+        print_warnings(questions)
     for path in paths:
         print(path)
     print_warnings(text.render(locale) for text in price_age_warnings(offer) if not options.no_prices)

@@ -80,7 +80,7 @@ _MEMORY_SPEEDS = {
 _BYTES_PER_TRANSFER = 8
 _WATTS = re.compile(r"(?<![\w.])(?<!\d,)(?:\dx)?([3-9]\d\d|[1-3][.,]?\d{3}) ?(?:w|watts?)\b")
 _SUPPLY_PAIR = re.compile(r"\bdual\b|\b2 ?x ?\d{3,4} ?w")
-_MIRRORED_PAIR = re.compile(r"(?<![\w.])(?:2|two) ?x? ?(?:m\.2|\d{3} ?gb|sticks)|raid ?1\b|mirror|ns204i")
+_MIRRORED_PAIR = re.compile(r"(?<![\w.])(?:2|two) ?x? ?(?:m\.2|\d{3} ?gb|sticks)|raid ?1\b|mirror|ns204i(?!\S*\))")
 
 
 def read_attributes(kind: DescribedKind, text: str) -> Fields:
@@ -294,13 +294,33 @@ def _read_server(text: str) -> Fields:
     } | _read_bays(text)
 
 
+def split_bay_groups(text: str) -> list[tuple[int, str, str]]:
+    """Return the number and form factor of each group of bays in lower-case text, and the words up to the next.
+
+    Examples
+    --------
+    >>> split_bay_groups("2u, 12x 3.5in sata, 2 sff nvme")
+    [(12, '3.5in', 'in sata, '), (2, '2.5in', ' nvme')]
+    """
+    groups = list(_BAYS.finditer(text))
+    ends = [*(group.start() for group in groups[1:]), len(text)]
+    return [
+        (int(group[1]), _bay_form(group[2], group[3]), text[group.end() : end])
+        for group, end in zip(groups, ends, strict=False)
+    ]
+
+
+def _bay_form(inches: str | None, size: str | None) -> str:
+    return "3.5in" if inches == "3" or size == "l" else "2.5in"
+
+
 def _read_bays(text: str) -> Fields:
     """Return the largest group of drive bays, or only their form factor."""
     if not _BAYS.search(text) and (edsff := _EDSFF_BAYS.search(text)):
         return {"bays": int(edsff[1]), "form": f"{edsff[2]}.s"}
     bays = max(_BAYS.findall(text), key=lambda group: int(group[0]), default=None)
     if bays is not None:
-        return {"bays": int(bays[0]), "form": "3.5in" if bays[1] == "3" or bays[2] == "l" else "2.5in"}
+        return {"bays": int(bays[0]), "form": _bay_form(*bays[1:])}
     return {"form": attribute_value("form", re.sub(r"\bm\.?2\b", "", text))}
 
 

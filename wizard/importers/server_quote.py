@@ -100,15 +100,33 @@ def refuse_server_quote(table: PriceTable) -> None:
 
 
 def _at_one_price(table: _QuoteTable) -> Iterator[_Server]:
-    """Yield each priced row that is followed by a processor and memory without prices."""
+    """Yield each server that is followed by a processor and memory without prices, if any of them has a price."""
+    servers = list[_Server]()
+    taken = set[int]()
     for index, server in enumerate(table.rows):
-        below = takewhile(lambda other: other.price is None, table.rows[index + 1 :]) if server.price else ()
-        listed = _contents_among(list(below))
-        if {"cpu", "memory"} <= {content.part.kind for content in listed}:
+        lacks_price = server.quantity and server.row.number not in taken and _names_a_server(server)
+        if not (server.price or lacks_price):
+            continue
+        below = takewhile(lambda other: other.price is None, table.rows[index + 1 :])
+        listed = _before_next_server(_contents_among(list(below)))
+        if _has_cpu_and_memory(listed):
             # An item whose price cannot be read ends the server too.
             contents = list(takewhile(lambda other: other.part.kind != "switch" and not other.row.problem, listed))
-            contents = contents if {"cpu", "memory"} <= {content.part.kind for content in contents} else listed
-            yield _Server(_build_quote(server, contents, _divisor(server, contents)), (server, *contents))
+            contents = contents if _has_cpu_and_memory(contents) else listed
+            taken.update(content.row.number for content in contents)
+            servers.append(_Server(_build_quote(server, contents, _divisor(server, contents)), (server, *contents)))
+    return iter(servers if any(server.quote.unit_net for server in servers) else ())
+
+
+def _has_cpu_and_memory(rows: Sequence[_QuoteRow]) -> bool:
+    return {"cpu", "memory"} <= {row.part.kind for row in rows}
+
+
+def _before_next_server(rows: list[_QuoteRow]) -> list[_QuoteRow]:
+    """Return the rows up to a further server whose price is missing."""
+    starts = (index for index, row in enumerate(rows) if _names_a_server(row))
+    ends = (index for index in starts if _has_cpu_and_memory(rows[:index]) and _has_cpu_and_memory(rows[index:]))
+    return rows[: next(ends, len(rows))]
 
 
 def _added_up(table: _QuoteTable) -> Iterator[_Server]:

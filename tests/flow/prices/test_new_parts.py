@@ -34,7 +34,7 @@ def by_number(catalogue):
     ("text", "price", "expected"),
     [
         ("26TB SAS 3.5in 7.2k Enterprise HDD", 700, {"bytes": 26 * TB, "sas": True, "kind": "hdd"}),
-        ("Enterprise 7.68TB NVMe E3.S SSD read intensive", 3500, {"form": "E3.S", "kind": "nvme"}),
+        ("Enterprise 7.68TB NVMe E3.S SSD read intensive", 3500, {"form": "e3.s", "kind": "nvme"}),
         ("7450 MAX 12.8TB U.3 NVMe SSD", 7000, {"bytes": 12_800 * 10**9}),
         ("DAC cable SFP28 25G 2.5 m", 35, {"metres": 2.5, "gbps": 25}),
         ("EPYC 9634 84C/168T 2.25GHz 290W SP5 tray", 4500, {"cores": 84, "tdp_watts": 290}),
@@ -85,3 +85,16 @@ def test_example_prices_alone_have_no_gap():
     sizer = Sizer(bundled_catalogue(), bundled_rulebook())
     offer = make_offer(partner_project(), sizer.size(partner_project(), DAY), on=DAY)
     assert find_price_gap(partner_project(), offer, sizer.size) is None
+
+
+def test_each_group_of_bays_keeps_its_own_interfaces(tmp_path):
+    bays = by_number(imported(tmp_path)[0])["X-2"].bays
+    assert [(bay.count, bay.form, bay.interfaces) for bay in bays] == [
+        (12, "3.5in", ("sata", "sas")),
+        (2, "2.5in", ("nvme",)),
+    ]
+
+
+def test_a_drive_for_a_boot_device_is_no_mirror(tmp_path):
+    catalogue, _ = imported(tmp_path, [("Z-1", "480GB NVMe M.2 2280 SSD (NS204i-u)", 250)])
+    assert "Z-1" not in by_number(catalogue)

@@ -10,6 +10,7 @@ from tests.support.deals import SIZER, Deal
 from tests.support.prices.partner_files import WHOLE_QUOTE, partner_project, write_whole_quote
 from wizard.flow.prices.quote_comparison import compare_block
 from wizard.flow.prices.supplier_quote import propose_roles, stored_blocks, with_quote
+from wizard.flow.scenarios.remedies import find_remedies
 from wizard.importers.server_quote import read_quote
 from wizard.model.values.faults import InputFault
 
@@ -70,3 +71,20 @@ def test_other_roles_add_an_item_or_nothing_and_a_role_has_one_server(tmp_path, 
     use(deal, [nodes, replace(backup, role="unused"), replace(switches, role="item")])
     assert quoted_amounts(deal) == {33_000: 3}
     assert [(line.quantity, line.unit_net) for line in deal.offer.lines if line.own] == [(2, 5_500)]
+
+
+@pytest.mark.parametrize("price", ["", "n/a", "#REF!"])
+@pytest.mark.parametrize("number", range(3))
+def test_a_block_whose_price_cannot_be_read_stays_and_needs_one(tmp_path, deal, number, price):
+    rows = [(*row[:2], price, row[3]) if index == number else row for index, row in enumerate(WHOLE_QUOTE)]
+    blocks = blocks_of(tmp_path, deal, rows)
+    read = [(block.server.quote.name, len(block.server.quote.contents)) for block in blocks]
+    assert read == [(name, len(contents)) for name, _, _, contents in WHOLE_QUOTE]
+    with pytest.raises(InputFault, match=f"Enter the price of “{WHOLE_QUOTE[number][0]}"):
+        use(deal, blocks)
+
+
+def test_no_extra_undercuts_the_quoted_switches_with_example_ones(tmp_path, deal):
+    use(deal, blocks_of(tmp_path, deal))
+    trials = find_remedies(deal.project, deal.offer.topology, SIZER.size, DAY)
+    assert min(trial.after.total_net for trial in trials) >= deal.total

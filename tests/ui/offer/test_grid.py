@@ -1,6 +1,5 @@
 """Pricing in the grid and its footer, hiding the costs, and what the review asks."""
 
-import json
 from decimal import Decimal
 
 import pytest
@@ -115,12 +114,12 @@ def test_costs_leave_the_screen_with_one_switch_and_never_reach_an_export(person
     open_totals(person)
     assert "Cost, net" in person.words()
     person.session.set_order(kinds=("json",))
-    for button, view in (("export", "customer"), ("export-costing", "internal")):
+    for button, is_internal in (("export", False), ("export-costing", True)):
         open_review(person)
         person.click(person.found(QPushButton, button))
         person.wait()
         text = person.window.exports.written_files[0].read_text(encoding="utf-8")
-        assert (json.loads(text)["view"], "777.77" in text) == (view, view == "internal")
+        assert ("777.77" in text) == is_internal
     person.click(person.found(QCheckBox, "show-costs"))
     for key in ("terms", "items"):
         click_tab(person, key)

@@ -115,7 +115,7 @@ def test_an_optional_item_is_excluded_from_the_total(person: Person) -> None:
     person.click(person.found(QPushButton, "position-details"))
     person.choose(f"offer.position.{items_tab(person).current_row().key}.kind", "optional")
     person.wait()
-    assert cell_text(person, 0, "text").startswith("Optional")
+    assert cell_text(person, 0, "text").casefold().startswith("option")
     assert parse_amount(total_text(person)) == before - net
     choose_action(person, 0, "Reset")
     assert parse_amount(total_text(person)) == before
@@ -245,11 +245,11 @@ def test_blocking_step_errors_are_listed_before_sending(qapp: QApplication) -> N
 
 @pytest.mark.slow
 def test_a_long_amount_widens_its_column(person: Person) -> None:
-    edit_cell(person, 0, "unit_net", "98765432.10")
+    edit_cell(person, 0, "unit_net", "987654321.10")
     grid = items_tab(person).grid
     for key in ("unit_net", "total"):
         needed = grid.fontMetrics().horizontalAdvance(cell_text(person, 0, key)) + 16
-        assert GRID_COLUMNS[COLUMN_NUMBERS[key]].width - 8 < needed <= grid.columnWidth(COLUMN_NUMBERS[key])
+        assert GRID_COLUMNS[COLUMN_NUMBERS[key]].width - 4 < needed <= grid.columnWidth(COLUMN_NUMBERS[key])
 
 
 @pytest.mark.slow

@@ -87,7 +87,8 @@ def review_and_send(user):
     """Type the remaining prices, answer what the review asks, and return the number of inputs until it is sent."""
     person = user.person
     hardware = [row for row in items_tab(person).model.top_rows if row.line.group != "subscriptions"]
-    if examples := [row for row in hardware if row.is_example]:
+    examples = [row for row in hardware if row.is_example]
+    if examples and person.focus() is not items_tab(person).grid:
         user.click("example-prices")
     for row in examples:
         user.inputs += 1
@@ -101,8 +102,9 @@ def review_and_send(user):
             user.click(name)
     if "the warranty and its response time are missing" in person.words():
         user.inputs += 2
-        person.fill("offer.warranty", "5 years, next business day")
+        person.fill("offer.warranty", "3 years, next business day")
         user.wait()
+    assert "✕" not in person.words(), person.words()
     user.click("send", dialog_inputs=1)
     (revision,) = person.session.project.revisions
     assert revision.mode == "binding"
@@ -188,7 +190,8 @@ def test_a_list_of_three_makers_is_sent_in_19_inputs_and_six_for_a_rate(person, 
     inputs = send_binding_offer(person, write_list(tmp_path / "list.csv", mixed_rows(), currency), rate)
     assert inputs <= 19 + 6 * bool(rate)
     assert person.session.project.revisions[0].currency == currency
-    assert [str(used.rate) for used in person.session.make_offer().exchange_rates] == [rate] * bool(rate)
+    subscription = next(line for line in person.session.make_offer().lines if line.part == "pve-standard-2")
+    assert subscription.unit_net == 1100 * Decimal(rate or 1)
 
 
 def test_the_rate_is_asked_for_where_the_result_would_be_and_a_new_budget_is_in_dollars(person, tmp_path):

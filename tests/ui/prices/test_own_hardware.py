@@ -4,6 +4,7 @@ from decimal import Decimal
 from pathlib import Path
 
 import pytest
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.prices.makers import mixed_sizer
@@ -82,7 +83,7 @@ def test_a_typed_server_needs_no_slots(person):
 def test_row_of_a_price_list_becomes_a_server_that_the_search_uses(person, tmp_path):
     rows = [
         ["MPN", "Manufacturer", "Description", "Your Price"],
-        ["EX-1", "Example", "X1 Barebone 1U 1x SP5 10x 2.5in", 2100],
+        ["EX-1", "Example", "X1 Barebone 1U 1x SP5 14x 2.5in", 2100],
     ]
     tool = person.open_tool(PricesTool, "Ctrl+Shift+P")
     tool.handle_files([write_csv(tmp_path / "list.csv", rows)])
@@ -132,6 +133,7 @@ def test_a_pasted_description_becomes_a_part(person):
     person.click(tool.parts.new_button)
     dialog = tool.findChild(NewPartDialog)
     dialog.description.insert("Seagate 26TB SAS 3.5in 7.2k Enterprise HDD")
+    QTest.keyClicks(dialog.form.controls["vendor"].focusProxy(), "Seagate")
     dialog.net.control.insert("700")
     dialog.save_button.click()
     person.settle(tool)

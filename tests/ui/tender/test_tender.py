@@ -244,8 +244,7 @@ def test_one_key_answers_an_open_row_with_its_evidence_and_moves_on(person: Pers
     assert [cell_text(tool, row, "status") for row in range(5)].count("not answered") == 4
     assert person.session.project.tender == ()
     shown = tool.quick_answers.label.text()
-    tool.view.setFocus()
-    QTest.keyClicks(tool.view, "yjnn")
+    QTest.keyClicks(person.focus(), "yjnn")
     wait_until_idle(person)
     assert [cell_text(tool, row, "status") for row in range(5)] == [*["fulfilled"] * 3, *["not fulfilled"] * 2]
     assert cell_text(tool, 0, "comment") in shown

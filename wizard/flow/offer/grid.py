@@ -95,7 +95,9 @@ def _item_row(line: OfferLine, cost: LineCost | None, offer: Offer, *, is_part: 
 def _server_row(block: BillBlock, parts: tuple[GridRow, ...]) -> GridRow:
     assert block.server is not None
     sold = [part for part in parts if part.line in block.lines_per_server]
-    cost, price = (_per_server(sold, name) for name in ("cost", "price"))
+    costed = _with_cost_expected(sold)
+    cost = _per_server(costed, "cost")
+    price = _per_server(sold, "price")
     net = block.net_per_server
     return GridRow(
         f"server:{block.lines[0].key}",
@@ -105,12 +107,17 @@ def _server_row(block: BillBlock, parts: tuple[GridRow, ...]) -> GridRow:
         price,
         to_cents(100 - 100 * net / price) or None if net is not None and price else None,
         sum((line.net for line in block.lines if line.counted and line.priced and line.per == "once"), ZERO),
-        _margin(cost, price),
+        _margin(cost, _per_server(costed, "price")),
         is_example=any(part.is_example for part in parts if part.line.counted),
         is_below_floor=any(part.is_below_floor for part in sold),
         block=block,
         parts=parts,
     )
+
+
+def _with_cost_expected(parts: Sequence[GridRow]) -> list[GridRow]:
+    """Return the parts without the estimate for accessories, which hides no cost as long as it has none."""
+    return [part for part in parts if part.cost is not None or not part.line.is_estimate]
 
 
 def _per_server(parts: Sequence[GridRow], name: str) -> Decimal | None:
@@ -132,7 +139,7 @@ def enter_in_row(project: Project, row: GridRow, rows: Sequence[GridRow], field:
         If the value is invalid.
     """
     if field == "margin_percent":
-        return _enter_margin(project, row.priced_parts or (row,), value)
+        return _enter_margin(project, _with_cost_expected(row.priced_parts) or (row,), value)
     if row.block is None or field == "number":
         return enter_value(project, row.line, field, value, on)
     equal = [other for other in rows if other.block is not None and _build_of(other) == _build_of(row)]

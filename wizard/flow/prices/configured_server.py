@@ -77,8 +77,11 @@ def draft_content(text: str, server_name: str, catalogue: Catalogue) -> PartDraf
         return None
     if described.kind == "controller" and described.ports is None and _NOT_A_CONTROLLER.search(text.casefold()):
         return None
-    draft = draft_part(own_text, catalogue)
-    return draft if draft is None or draft.group == "cpus" else draft.with_values({"name": text})
+    if (draft := draft_part(own_text, catalogue)) is None:
+        return None
+    # The supplier has checked that the part fits its server.
+    draft = draft.with_values({"server_maker": None, "server_models": None})
+    return draft if draft.group == "cpus" else draft.with_values({"name": text})
 
 
 def draft_chassis(quote: ServerQuote, parts: Mapping[str, PartDraft | None], catalogue: Catalogue) -> PartDraft:

@@ -10,6 +10,7 @@ from typing import Any, Final, get_args
 from wizard.flow.prices.matching import named_gpu, specification_of
 from wizard.flow.prices.part_drafts import PartDraft, cpu_families, draft_of
 from wizard.flow.prices.products import ClassMatcher
+from wizard.importers.part_attributes import split_bay_groups
 from wizard.importers.part_descriptions import describe_part, model_words
 from wizard.importers.part_vocabulary import MAX_LENGTH, attribute_value
 from wizard.model.parts.catalogue import OPTION_LISTS, Catalogue, DriveForm, Part
@@ -259,12 +260,20 @@ def _stated_of_server(described: PartDescription, text: str) -> dict[str, Any]:
     if watts := _whole(_SUPPLY_WATTS, text):
         values |= {"supply_watts": (watts,), "includes": ("supplies",)}
     if described.bays:
-        interfaces = tuple(name for name in ("nvme", "sata", "sas") if name in text.casefold())
-        is_edsff = described.form not in ("2.5in", "3.5in")
-        values["bays"] = (
-            {"form": described.form, "count": described.bays, "interfaces": ("nvme",) if is_edsff else interfaces},
-        )
+        values["bays"] = _stated_bays(described, text.casefold())
     return values
+
+
+def _stated_bays(described: PartDescription, text: str) -> tuple[dict[str, Any], ...]:
+    """Return the groups of bays. Among several, each has only the interfaces that follow it; "or" offers a choice."""
+    groups = split_bay_groups(text)
+    if len(groups) < 2 or any(re.search(r"\b(?:or|oder)\b", words) for _, _, words in groups[:-1]):
+        is_edsff = described.form not in ("2.5in", "3.5in")
+        groups = [(described.bays or 0, described.form or "", "nvme" if is_edsff else text)]
+    return tuple(
+        {"form": form, "count": count, "interfaces": tuple(name for name in ("nvme", "sata", "sas") if name in words)}
+        for count, form, words in groups
+    )
 
 
 def _shared_by_variants(described: PartDescription, catalogue: Catalogue) -> dict[str, Any]:

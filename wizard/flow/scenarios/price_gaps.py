@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Container, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
+from typing import NamedTuple
 
 from wizard.engine.search.missing_parts import describe_requirement
 from wizard.flow.configurator.keeping import keeping_design
@@ -21,9 +22,6 @@ from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
-_MINOR_SHARE = Decimal("0.2")
-"""A part that brings less than this share of the possible saving is not worth naming."""
-
 
 @dataclass(frozen=True, slots=True)
 class PriceGap:
@@ -38,61 +36,71 @@ class PriceGap:
         return keeping_design(without_stored_hardware(project), self.cheaper)
 
 
+class _Trial(NamedTuple):
+    total: Decimal
+    assessment: Assessment
+    missing: Mapping[str, str]
+
+
 class _EveryPart:
     def __contains__(self, part: object) -> bool:
         return True
 
 
 def find_price_gap(project: Project, offer: Offer, size: SizeFunction) -> PriceGap | None:
-    """Return the fewest example parts that make the offer clearly cheaper; None if the user chose its hardware."""
+    """Return the example parts with the largest clear saving for each; None if the user chose the hardware."""
     has_own_prices = any(line.goods and not (line.own or offer.has_example_price(line)) for line in offer.lines)
     is_chosen = project.fixed_parts or revision_with_kept_hardware(project) is not None
     if is_chosen or not (has_own_prices and offer.draft):
         return None
     automatic = without_stored_hardware(project)
 
-    def sized(admitted: Container[str]) -> tuple[Decimal, Assessment]:
+    def sized(admitted: Container[str]) -> _Trial:
         assessment = size(automatic, offer.date, design_only=True, admitted=admitted)
         if (design := assessment.chosen) is None or design.blockers:
-            return offer.total_net, assessment
-        return offered_total(project, offer.date, design), assessment
+            return _Trial(offer.total_net, assessment, {})
+        return _Trial(offered_total(project, offer.date, design), assessment, _missing_parts(assessment, offer))
 
     try:
-        before = min(sized(())[0], offer.total_net)
-        clearly = before * Decimal(str(offer_defaults()["price_gap_percent"])) / 100
-        total, cheaper = sized(_EveryPart())
-        if before - total < clearly:
+        before = min(sized(()).total, offer.total_net)
+        limit = before * (100 - Decimal(str(offer_defaults()["price_gap_percent"]))) / 100
+        if (cheapest := sized(_EveryPart())).total > limit:
             return None
-        needed = _missing_parts(cheaper, offer)
-        minor = max(clearly, (before - total) * _MINOR_SHARE)
-        for part in tuple(needed):
-            without, assessment = sized(others := [other for other in needed if other != part])
-            if without - total < minor and before - without >= clearly:
-                total, cheaper, needed = without, assessment, others
+        trials = [cheapest, *map(sized, _few_parts(cheapest.missing))]
     except InputFault:  # the example parts may lack an exchange rate
         return None
-    assert cheaper.chosen is not None
-    if not (needed := [part for part in _missing_parts(cheaper, offer) if part in needed]):
+    clear = (trial for trial in trials if trial.total <= limit and trial.missing)
+    if (best := max(clear, key=lambda trial: (before - trial.total) / len(trial.missing), default=None)) is None:
         return None
-    saving = offer.total_net - total
-    return PriceGap(_describe(needed, cheaper.chosen, saving, offer), saving, cheaper)
+    assert best.assessment.chosen is not None
+    saving = offer.total_net - best.total
+    text = _describe(list(best.missing), best.assessment.chosen, saving, offer)
+    if best.total - cheapest.total >= before - limit:
+        most = Text("With further ones, about {saving:number} {currency}.", currency=offer.currency)
+        text = join_texts((text, most.filled(saving=round(offer.total_net - cheapest.total))), " ")
+    return PriceGap(text, saving, best.assessment)
 
 
-def _missing_parts(cheaper: Assessment, offer: Offer) -> list[str]:
-    """Return the example parts of a design that the offer does not have."""
+def _few_parts(missing: Mapping[str, str]) -> list[frozenset[str]]:
+    """Return each part alone, and those of each heading together, because a server needs its processor and memory."""
+    together = (frozenset(part for part in missing if missing[part] == heading) for heading in missing.values())
+    return list(dict.fromkeys((*(frozenset([part]) for part in missing), *together)))
+
+
+def _missing_parts(cheaper: Assessment, offer: Offer) -> dict[str, str]:
+    """Return the example parts of a design that the offer does not have, each with a heading that it is under."""
     offered = {line.part for line in offer.lines}
     typed = {edit.key for edit in offer.project.offer.edits if edit.has_price}
     assert cheaper.chosen is not None
     hardware = cheaper.chosen.configuration.parts()
-    parts = (
-        line.part
+    return {
+        line.part: line.group
         for line in cheaper.chosen.bill
         if (cheaper.catalogue_indicative or line.price_indicative or line.price_estimated)
         and line.part in hardware.keys() - offered
         and line.group != "subscriptions"
         and f"{line.group}/{line.part}" not in typed
-    )
-    return list(dict.fromkeys(parts))
+    }
 
 
 def _describe(parts: list[str], design: Design, saving: Decimal, offer: Offer) -> Text:

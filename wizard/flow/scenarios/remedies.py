@@ -109,7 +109,7 @@ def _try_remedy(
         if (comparison := _purchase(remedy_rule, scenario, project, offer, size)) is None:
             continue
         after = _offer_of(comparison, offer.mode, offer.date)
-        if after is None or not _is_comparable(offer, after):
+        if after is None or not _is_comparable(offer, after) or _undercuts_own_parts(offer, after):
             continue
         remaining = {(cause.rule, cause.level) for finding in after.sized.findings for cause in finding.causes}
         resolved = {cause for cause in causes if (cause.rule, cause.level) not in remaining}
@@ -169,6 +169,14 @@ def _is_firm(comparison: Comparison, before: Offer, after: Offer) -> bool:
     binding = _offer_of(comparison, "binding", after.date) if after.mode == "indication" else after
     blocked = {remark.key for remark in binding.remarks if remark.level == "blocker"} if binding else set()
     return binding is not None and not any(line.key in blocked for line in added)
+
+
+def _undercuts_own_parts(before: Offer, after: Offer) -> bool:
+    """Return whether a remedy is cheaper because an example price takes the place of one of the vendor's."""
+    own_parts = {line.part for line in before.lines if line.goods and not before.has_example_price(line)}
+    replaces_own = not own_parts <= {line.part for line in after.lines if line.counted}
+    adds_example = any(after.has_example_price(line) for line in added_lines(before, after))
+    return replaces_own and adds_example and after.total_net < before.total_net
 
 
 def _is_comparable(before: Offer, after: Offer) -> bool:

@@ -104,7 +104,7 @@ class FilesCard(Card):
             checkbox.setObjectName(f"kind-{kind}")
             checkbox.setAccessibleName(tr("Create {kind}", kind=text))
             checkbox.toggled.connect(self._on_kind_toggled)
-            grid.addWidget(checkbox, *divmod(number, _KINDS_PER_ROW))
+            grid.addWidget(checkbox, *divmod(number, _KINDS_PER_ROW), Qt.AlignmentFlag.AlignLeft)
         return box
 
     def _build_chapters_section(self) -> CollapsibleSection:

@@ -105,6 +105,7 @@ class OfferFooter(QWidget):
         self._margin_box, _ = self._add(tr("Margin %"), self.margin)
         self._row.addStretch(1)
         self._reached_box, _ = self._add(tr("Margin on known costs"), self.margin_label)
+        self._row.addSpacing(8)
         _, self._total_caption = self._add("", self.total_label)
 
     def _create_percent_field(self, path: str, accessor: ValueAccessor) -> LineField:

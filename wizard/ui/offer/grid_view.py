@@ -99,8 +99,8 @@ class OfferGrid(EditableRecordsView):
         for number in COST_COLUMNS:
             self.setColumnHidden(number, not self._session.shows_costs)
         self._show_rows()
-        if is_first and (row := self._next_row(-1, lambda row: row.is_example)) is not None:
-            self._select(row, _PRICE)
+        if is_first:
+            self.select_first_example()
 
     def _show_rows(self) -> None:
         rows = self._model.shown_rows()
@@ -123,6 +123,11 @@ class OfferGrid(EditableRecordsView):
         if (row := self._next_row(-1, lambda row: row.key == key)) is not None:
             self._select(row, column)
         return row is not None
+
+    def select_first_example(self) -> None:
+        """Make the first example price the current cell, if there is one."""
+        if (row := self._next_row(-1, self._needs_price)) is not None:
+            self._select(row, _PRICE)
 
     def go_to_example_price(self) -> None:
         """Focus the next example price, starting again at the top after the last."""

@@ -44,6 +44,7 @@ class ItemsTab(OfferTab):
         self._displayed: DisplayedOffer | None = None
         self._added_key: str | None = None
         self._open_drawer: QWidget | None = None
+        self._is_loading_prices = False
 
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the notices, the grid, its actions and the drawers."""
@@ -71,6 +72,7 @@ class ItemsTab(OfferTab):
         yield self.error_label
         yield self._build_drawers()
         self.grid.selectionModel().currentChanged.connect(self._refresh_drawer)
+        self.grid.itemDelegate().commitData.connect(self._stop_waiting_for_prices)
         self.add_menu.added.connect(self._on_added)
         self.add_menu.proposal_requested.connect(self._propose_services)
 
@@ -81,7 +83,7 @@ class ItemsTab(OfferTab):
         self.edit_button.setMenu(self.edit_menu)
         hint = tr("A price list, or a supplier’s quote for configured servers (CSV or xlsx)")
         load_button = create_button(tr("Load prices …"), "link", name="load-prices", hint=hint)
-        load_button.clicked.connect(self.session.price_list_requested)
+        load_button.clicked.connect(self._load_prices)
         self.examples_button = create_button("", "link", name="example-prices", hint=tr("Go to the next example price"))
         self.examples_button.setProperty("level", "warning")
         self.examples_button.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # A click leaves the grid at its cell.
@@ -128,6 +130,9 @@ class ItemsTab(OfferTab):
         """Show the items, and focus one that was just added."""
         self._displayed = displayed
         self.grid.show_offer(displayed.internal, displayed.formatter)
+        if self._is_loading_prices and not self.session.busy:
+            self._is_loading_prices = False
+            self.grid.select_first_example()
         self.add_menu.lines = displayed.internal.lines
         if self._added_key is not None and self.grid.reveal(self._added_key):
             self._added_key = None
@@ -160,6 +165,15 @@ class ItemsTab(OfferTab):
 
     def _show_context_menu(self, position: QPoint) -> None:
         self.edit_menu.popup(self.grid.viewport().mapToGlobal(position))
+
+    def _load_prices(self) -> None:
+        """Come back to the grid afterwards, at the first price that is still missing."""
+        self.grid.setFocus(Qt.FocusReason.OtherFocusReason)
+        self._is_loading_prices = True
+        self.session.price_list_requested.emit()
+
+    def _stop_waiting_for_prices(self) -> None:
+        self._is_loading_prices = False
 
     def _on_added(self, key: str) -> None:
         self._added_key = key

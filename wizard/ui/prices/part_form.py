@@ -258,7 +258,10 @@ class PartForm(QWidget):
 
     edited = Signal()
 
-    def __init__(self, draft: PartDraft, names: Sequence[str], catalogue: Catalogue, columns: int = 3) -> None:
+    def __init__(
+        self, draft: PartDraft, names: Sequence[str], catalogue: Catalogue, columns: int = 3, *, is_brief: bool = False
+    ) -> None:
+        """With ``is_brief``, only the suggested processor families are offered, which are those of the socket."""
         super().__init__()
         self._draft = draft
         self.controls: dict[str, ValueControl] = {}
@@ -275,7 +278,11 @@ class PartForm(QWidget):
             info = draft.model.model_fields[name]
             label = localise(field_label(name, draft.model))
             value = draft.values.get(name, None if info.is_required() or name in draft.doubtful else info.default)
-            self.controls[name] = control = create_control(draft.model, name, value, catalogue, label)
+            if is_brief and name == "cpu_families" and value:
+                control: ValueControl = _SetControl(label, {family: family for family in value}, value)
+            else:
+                control = create_control(draft.model, name, value, catalogue, label)
+            self.controls[name] = control
             control.setObjectName(f"part-{name}")
             control.edited.connect(self.edited)
         for name in sorted(names, key=lambda name: self.controls[name].is_wide):

@@ -20,7 +20,7 @@ from wizard.ui.widgets.base import Card, clear_layout, create_button, create_lab
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 _ROWS_AT_ONCE: Final = 10
-_FIELDS_PER_ROW: Final = 4
+_FIELDS_PER_ROW: Final = 3
 
 
 class AskedPart(NamedTuple):
@@ -54,7 +54,7 @@ class PartQuestionsTable(Card):
         self._grid = QGridLayout()
         self._grid.setHorizontalSpacing(20)
         self._grid.setColumnStretch(0, 1)
-        self._grid.setColumnStretch(1, 3)
+        self._grid.setColumnStretch(1, 2)
         self.body.addLayout(self._grid)
         self._more_button = create_button("", "link", name="more-questions")
         self._more_button.clicked.connect(lambda: self._add_rows(_ROWS_AT_ONCE))
@@ -78,7 +78,7 @@ class PartQuestionsTable(Card):
         for question, draft in self._waiting[:count]:
             key = row_key(question.row)
             line = 2 * len(self.forms)
-            form = self.forms[key] = PartForm(draft, question.fields, self._catalogue, _FIELDS_PER_ROW)
+            form = self.forms[key] = PartForm(draft, question.fields, self._catalogue, _FIELDS_PER_ROW, is_brief=True)
             form.edited.connect(partial(self._on_edited, key, draft))
             name = " ".join(f"{question.row.part} {question.row.text[:300]}".split())
             form.setAccessibleName(name)

@@ -71,9 +71,14 @@ class QuickAnswers(QWidget):
         project = answer_as_shown(model.session.project, answer, model.hardware, is_met=is_met)
         status = next(column for column in model.columns if column.key == "status")
         model.session.apply_change(project, model.undo_label(answer, status))
-        following = (*range(current.row() + 1, model.rowCount()), *range(current.row()))
-        row = next((row for row in following if self._is_open(model.record(row))), current.row())
-        self._view.setCurrentIndex(model.index(row, current.column()))
+        self.go_to_open_row(current.row() + 1)
+
+    def go_to_open_row(self, start: int = 0) -> None:
+        """Put the keyboard on the next open row. After the last row, the search goes on at the first."""
+        model = self._model
+        rows = (*range(start, model.rowCount()), *range(start))
+        if (row := next((row for row in rows if self._is_open(model.record(row))), None)) is not None:
+            self._view.setCurrentIndex(model.index(row, max(self._view.currentIndex().column(), 0)))
         self._view.setFocus()
 
     def _is_open(self, answer: Answer | None) -> bool:

@@ -56,6 +56,7 @@ class TenderTool(ToolDialog):
         self.draft: BidDraft | None = None
         self.bundle: BidBundle | None = None
         self._history: tuple[EarlierAnswer, ...] = ()
+        self._is_list_new = False
         self._draft_job = self.create_job()
         self._forget_job = self.create_job()
         self._read_job = self.create_job()
@@ -267,6 +268,7 @@ class TenderTool(ToolDialog):
         self.session.requirements_path = self.opened_list.path
         self.columns_fold.show_list(self.opened_list, corrected=corrected)
         self._record_hardware()
+        self._is_list_new = not corrected
         self._on_project_changed()
 
     # --- answers ----------------------------------------------------------------------------------------------------
@@ -386,6 +388,9 @@ class TenderTool(ToolDialog):
         self.model.columns = answer_columns(has_sheets=any(answer.requirement.sheet for answer in answers))
         self.view.show_records(answers)
         self.view.setVisible(bool(answers))
+        if self._is_list_new and answers:
+            self.quick_answers.go_to_open_row()
+        self._is_list_new = False
         self._show_requirement_text()
         yield
         if self.pages.currentWidget() is self.checklist:
