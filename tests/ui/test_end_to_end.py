@@ -12,13 +12,14 @@ from typing import Any
 import openpyxl
 import pypdfium2
 import pytest
-from PySide6.QtWidgets import QPushButton, QTableView
+from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
 from tests.support.ui import fakes
 from tests.support.ui.at_configurator import configurator, open_detail
 from tests.support.ui.at_offer import open_review
 from tests.support.ui.inventory_file import inventory  # noqa: F401 - a fixture
+from tests.support.ui.offer_page import item_cells
 from tests.support.ui.person import Person
 from wizard.app import build_services
 from wizard.cli import main
@@ -131,9 +132,8 @@ def check_configurator(person: Person, assessment: dict[str, Any], design: dict[
 
 
 def check_bill(person: Person, design: dict[str, Any]) -> None:
-    bill = next(view for view in person.window.view.stack.currentWidget().findChildren(QTableView) if view.isVisible())
-    model = bill.model()
-    displayed = [[model.index(row, column).data() for column in (0, 2, 4)] for row in range(model.rowCount())]
+    columns = ([cell.data() for cell in item_cells(person, key)] for key in ("position", "quantity", "total"))
+    displayed = list(map(list, zip(*columns, strict=True)))
     lines = [
         [line["position"], FORMATTER.number(line["quantity"]), ENGLISH.money(Decimal(line["net"]))]
         for line in design["bill"]

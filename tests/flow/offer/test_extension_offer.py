@@ -74,7 +74,7 @@ def test_price_on_request_blocks_a_binding_offer_until_entered():
     project = extension_project(servers=[SERVER | {"memory_type": "DDR2"}], way="parts", offer={"mode": "binding"})
     offer = build_offer_for(project)
     (line,) = (line for line in offer.lines if line.on_request)
-    assert [remark.level for remark in offer.remarks if remark.key == line.key] == ["blocker"] * 2, "price, number"
+    assert [remark.level for remark in offer.remarks if remark.key == line.key] == ["blocker", "note"], "price, number"
     for kind in set(FILE_KINDS) - {"svg", "png"}:
         assert "on request" in " ".join(extract_all_texts(kind, file_content(offer, kind, ENGLISH)))
     priced_offer = build_offer_for(positions.change_position(project, line, unit_net=Decimal(100), number="EX-1"))

@@ -36,12 +36,13 @@ from wizard.flow.offer import positions
 from wizard.flow.offer.customer_view import requirements_only
 from wizard.flow.offers import make_offer
 from wizard.flow.ordering import FILE_KINDS, REQUEST_KINDS, Order
-from wizard.flow.prices.edits import apply_markup, confirm_subscription_prices
+from wizard.flow.prices.edits import confirm_subscription_prices
 from wizard.flow.prices.lists import import_price_list, with_prices
 from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.quoting import order_contents, write_files
 from wizard.flow.sizing import Sizer
 from wizard.flow.tender.bundle import build_bid_bundle
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
@@ -216,11 +217,12 @@ def test_secrets_are_detected_in_the_vendor_files(tmp_path):
 
 
 def imported_sizer(folder, markup):
-    """Return a sizer whose prices are a list's accepted proposals, completed by the bulk actions."""
+    """Return a sizer whose prices are a list's accepted proposals, with confirmed subscriptions."""
     path = write_distributor_list(folder / "GeheimList.csv")
-    catalogue = import_price_list(path, bundled_catalogue(), DAY, accept=True).catalogue
+    mapping = PriceMapping(markup_percent=markup)
+    catalogue = import_price_list(path, bundled_catalogue(), DAY, mapping=mapping, accept=True).catalogue
     catalogue = confirm_subscription_prices(catalogue, DAY, ENGLISH)
-    return Sizer(apply_markup(catalogue, markup) if markup else catalogue, bundled_rulebook())
+    return Sizer(catalogue, bundled_rulebook())
 
 
 def binding_project():

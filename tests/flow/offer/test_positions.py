@@ -191,7 +191,7 @@ def test_cost_plus_pricing_and_minimum_margin():
     project = positions.change_terms(project, mode="binding", margin_floor_percent=D(30))
     offer = build_offer_for(project)
     assert offer.costing.margin_percent == D("20.00")
-    assert offer.costing.unknown == sum(not line.is_estimate for line in PLAIN_OFFER.lines) - 1
+    assert offer.costing.unknown == len(PLAIN_OFFER.lines) - 1
     assert any(remark.level == "blocker" and "below the minimum" in str(remark.text) for remark in offer.remarks)
     justified = positions.change_terms(project, margin_reason="Zielkunde, genehmigt von der Geschäftsführung")
     assert all(

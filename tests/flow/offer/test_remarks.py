@@ -71,7 +71,7 @@ def custom_position(**overrides: object) -> dict[str, object]:
 
 
 UNPRICED = assessment_with_line(on_request=True, unit_net=ZERO, net=ZERO, purchase_net=None, list_net=None)
-EXTEND = "Import a new price list, or extend this one under “Order details” (prices --extend)."
+EXTEND = "Import a new price list, or extend this one (prices --extend)."
 TENDER = {"mode": "tender", "binding_until": PRICE_EXPIRY}
 TENDER_PAST_EXPIRY = {**TENDER, "binding_until": PRICE_EXPIRY + timedelta(days=1)}
 
@@ -92,7 +92,7 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     # --- prices that are not firm
     (
         "blocker",
-        f"{POSITION}: price on request. Enter the price in the bill of materials.",
+        f"{POSITION}: price on request. Enter the price under Items.",
         case_with_assessment(UNPRICED),
         case_with_assessment(UNPRICED, edits=({"key": KEY, "unit_net": "5.00"},)),
     ),
@@ -242,14 +242,14 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     ),
     (
         "blocker",
-        "Selling prices are missing: enter a markup or a margin under Costing (internal view).",
+        "Selling prices are missing: enter a markup or a margin (offer.margin_percent).",
         lambda: build_single_part_offer(binding_project_with(), AT_COST_ASSESSMENT, "customer"),
         lambda: build_single_part_offer(binding_project_with(markup_percent=1), AT_COST_ASSESSMENT, "customer"),
     ),
     (
         "blocker",
-        "The costing blocks sending; the internal view (--view internal) shows why. Change the prices, or enter a "
-        "reason under Costing (offer.margin_reason).",
+        "The costing blocks sending; “Show costs” (--view internal) shows why. Change the prices, or enter a "
+        "reason (offer.margin_reason).",
         lambda: build_single_part_offer(binding_project_with(markup_percent=0), SELLING_PRICE_ASSESSMENT, "customer"),
         lambda: build_single_part_offer(binding_project_with(markup_percent=1), SELLING_PRICE_ASSESSMENT, "customer"),
     ),

@@ -79,7 +79,7 @@ def test_parts_for_existing_servers_name_them():
 
 
 def test_an_accessory_joins_its_server_but_a_spare_does_not_raise_its_price():
-    project = positions.change_terms(project_with("pin"), mode="binding")
+    project = positions.change_terms(project_with("pin"), mode="tender")
     before = bill_sections(offer_for(project))[0].blocks[0]
     project = positions.add_accessory(project, before.lines[0], "rails", ENGLISH)
     project = positions.change_position(project, offer_for(project).lines[1], unit_net=Decimal(70))

@@ -4,8 +4,6 @@ from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 
-import pytest
-
 from tests.support.days import DAY
 from tests.support.features import SIZER, project_with
 from wizard.flow.export.revisions import freeze_revision
@@ -73,10 +71,17 @@ def test_existing_servers_get_none():
     assert node_estimates(project_with("running short")) == []
 
 
-@pytest.mark.parametrize("mode", ["binding", "tender"])
-def test_only_a_budgetary_quote_has_estimates_and_the_mode_keeps_the_design(mode):
+def test_an_estimate_blocks_a_binding_offer():
+    binding = offer_for(positions.change_terms(PROJECT, mode="binding"))
+    estimates = {line.key for line in binding.lines if line.is_estimate}
+    assert binding.total_net == offer_for(PROJECT).total_net
+    assert estimates
+    assert estimates <= {remark.key for remark in binding.remarks if remark.level == "blocker"}
+
+
+def test_a_bid_has_no_estimates_and_keeps_the_design():
     budgetary = offer_for(PROJECT)
-    firm = offer_for(positions.change_terms(PROJECT, mode=mode))
+    firm = offer_for(positions.change_terms(PROJECT, mode="tender"))
     assert not any(line.is_estimate for line in (*firm.lines, *firm.design.bill))
     assert firm.design.configuration == budgetary.design.configuration
     assert budgetary.total_net - firm.total_net == sum(line.net for line in budgetary.lines if line.is_estimate) > 0
@@ -98,10 +103,9 @@ def test_the_price_of_an_estimate_can_be_edited_and_survives_sending():
     sent = freeze_revision(project, offer, ENGLISH)
     rebuilt = sent.model_copy(update={"revisions": (sent.revisions[0].model_copy(update={"result": ""}),)})
     for later in (sent, rebuilt, with_next_revision(sent, "same-hardware")):
-        assert node_estimates(later) == [(NODES, 900)]
+        (line,) = (line for line in offer_for(later).lines if line.key == estimate.key)
+        assert (line.quantity, line.unit_net, line.is_estimate) == (NODES, 900, False)
         assert offer_for(later).total_net == offer.total_net
-    binding = offer_for(positions.change_terms(sent, mode="binding"))
-    assert not any(line.is_estimate and line.counted for line in binding.lines)
 
 
 def test_example_prices_do_not_shorten_the_validity_but_a_partners_do():

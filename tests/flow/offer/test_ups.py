@@ -144,15 +144,15 @@ def test_a_customer_with_a_ups_gets_no_extra(answers):
     assert "only while your UPS lasts" in words_of(offer_of(project))
 
 
+@pytest.mark.parametrize("mode", ["indication", "binding"])
 @pytest.mark.parametrize("is_stored", [False, True])
-def test_a_binding_offer_takes_a_model_with_a_firm_price(is_stored):
+def test_a_model_with_an_own_price_comes_before_a_cheaper_example(is_stored, mode):
     firm = {"confidence": "A", "indicative": False, "valid_until": date.max}
     own = SIZER.catalogue.with_each_price(lambda price: price.model_copy(update=firm))
     sizer = replace(SIZER, catalogue=own.replaced({"ups": (MODELS["ups-smt3000"], *own.ups[2:])}, indicative=False))
     hardware = offer_of(project_with()).design.configuration if is_stored else None
-    project = with_answers(project_with("UPS"), {"configuration": hardware})
-    assert ups_lines(offer_of(project, sizer).design) == [("ups-smt3000", 1)]
-    assert ups_lines(offer_of(with_answers(project, {"offer.mode": "binding"}), sizer).design) == [("ups-9px-3000", 1)]
+    project = with_answers(project_with("UPS"), {"configuration": hardware, "offer.mode": mode})
+    assert ups_lines(offer_of(project, sizer).design) == [("ups-9px-3000", 1)]
 
 
 def test_the_ups_counts_in_the_budget():

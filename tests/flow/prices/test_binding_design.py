@@ -124,7 +124,7 @@ def test_the_backup_server_is_not_dropped_for_lack_of_a_price():
     sizer = sizer_without(*(part.id for part in BUNDLED.platforms if "backup" in part.roles))
     assessment = sizer.size(BINDING, DAY)
     assert assessment.chosen.backup is not None
-    assert assessment.unpriced_kinds == ("platforms",)
+    assert assessment.chosen.configuration.backup.servers.chassis.part.price.is_own
 
 
 def sizer_pricing_only(design):
@@ -147,7 +147,7 @@ def test_pricing_exactly_the_items_of_a_quote_keeps_its_hardware(layout, seed):
 def test_removable_disks_without_a_price_are_named():
     sizer = sizer_without(*(part.id for part in BUNDLED.drives if part.kind == "hdd"))
     assessment = sizer.size(with_answer(BINDING, "backup.removable", True), DAY)
-    assert any("HDD" in name or "hard disk" in name for name in assessment.unpriced_parts["drives"])
+    assert "hard disk" in str(assessment.missing_prices)
 
 
 @pytest.mark.parametrize(

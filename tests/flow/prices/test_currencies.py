@@ -128,7 +128,7 @@ def test_a_list_that_prices_everything_needs_no_rate_and_no_default_is_relabelle
     assert (offer.costs.kwh_price, default_day_rate(offer, None, RULES)) == (0, None)
     offer = offer_for(BINDING, rated(catalogue))
     assert (offer.costs.kwh_price, default_day_rate(offer, None, RULES)) == (Decimal("0.56"), 2500)
-    assert offer.exchange_rates == ()
+    assert all(line.is_estimate for line in offer.design.bill if line.converted_from)
     with pytest.raises(MissingRateFault, match="for the budget"):
         offer_for(with_answer(BINDING, "budget.net", Decimal(200_000)), catalogue)
 

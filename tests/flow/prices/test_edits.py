@@ -157,7 +157,7 @@ def test_price_list_is_previewed_and_its_mapping_is_saved(tmp_path):
     path = tmp_path / "list.csv"
     path.write_text("SKU;Dealer price;UVP;Farbe\nepyc-4245p;100;150;rot\nam5-1u;200;300;blau\n")
     service = CatalogueService()
-    price_list = service.open_list(path)
+    price_list = service.open_list(path, BUNDLED)
     assert price_list.headings == ("SKU", "Dealer price", "UVP", "Farbe")
     assert price_list.proposed.columns == {"part": "SKU", "list": "UVP", "purchase": "Dealer price"}
     assert not price_list.remembered
@@ -166,7 +166,7 @@ def test_price_list_is_previewed_and_its_mapping_is_saved(tmp_path):
     assert catalogue.parts[PART].price.list_net is None
     assert [(price.row, price.id) for price in report.prices] == [(2, PART), (3, "am5-1u")]
     service.save_mapping(chosen)
-    reopened = service.open_list(path)
+    reopened = service.open_list(path, BUNDLED)
     assert reopened.remembered
     assert reopened.proposed.columns == chosen.columns, "a column that was left out stays out"
     with pytest.raises(FileFault, match="no part number column was found: assign one"):

@@ -96,7 +96,7 @@ def test_a_missing_part_is_named_exactly(without, named):
     project = with_answers(BINDING, {"preferences.topology": "hci-ceph", "preferences.storage_gbps": 25})
     assessment = sizer_for([*one_maker("HPE", [without]), *rows_of("Cisco", OPTIONS)]).size(project, DAY)
     assert named in str(assessment.missing_prices)
-    assert assessment.chosen is None
+    assert not make_offer(project, assessment, on=DAY).sendable
 
 
 def test_stored_hardware_with_another_makers_option_is_blocked_not_changed():

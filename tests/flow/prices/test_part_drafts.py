@@ -29,7 +29,7 @@ def test_every_bundled_part_survives_the_form():
         (
             "Intel Xeon Gold 6526Y 16C 195W 2.8GHz",
             {"vendor": "Intel", "name": "Xeon Gold 6526Y", "threads": 32, "family": "LGA4677-5th"},
-            {"maximum_sockets", "maximum_memory"},
+            set(),
         ),
         ("24GB RDIMM 5600MT/s", {"type": "DDR5 RDIMM", "mts": 5600}, set()),
         ("2.4TB 10K SAS HDD 2.5in", {"kind": "hdd", "bytes": 2400 * 10**9}, set()),

@@ -144,7 +144,7 @@ def test_a_server_can_be_made_orderable_by_editing_the_offer():
 
     project = binding_example()
     server = build_offer_for(project).lines[0]
-    assert [len(server_blockers(project, mode)) for mode in ("indication", "tender", "binding")] == [0, 1, 3]
+    assert [len(server_blockers(project, mode)) for mode in ("indication", "tender", "binding")] == [0, 1, 2]
     project = positions.change_position(project, server, text="Exempla One", number="EX-1", support="next day")
     for accessory in server.article.lacks:
         assert len(server_blockers(project)) == 1

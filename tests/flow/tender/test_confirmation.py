@@ -14,7 +14,6 @@ from tests.support.tender.fitting import offer_of
 from wizard.cli import main
 from wizard.flow.offer.positions import change_edit, change_terms
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.lists import with_prices
 from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.flow.tender.answers import answer_requirements, check_answers, confirm_answers, set_bidder_answer
 from wizard.flow.tender.confirmation import design_digest, hardware_digest, record_hardware
@@ -66,8 +65,8 @@ def test_fewer_parts_in_the_bill_need_a_confirmation() -> None:
 
 def test_another_article_needs_a_confirmation_but_another_price_does_not() -> None:
     sizer = bundled_sizer()
-    prices = {id: part.at(part.price.net * 2).price for id, part in sizer.catalogue.parts.items()}
-    assert not is_unconfirmed(answered(), Sizer(with_prices(sizer.catalogue, prices, "List"), sizer.rulebook))
+    doubled = sizer.catalogue.with_each_price(lambda price: price.model_copy(update={"net": price.net * 2}))
+    assert not is_unconfirmed(answered(), Sizer(doubled, sizer.rulebook))
     assert is_unconfirmed(answered(), sizer_with_firm_prices())
 
 

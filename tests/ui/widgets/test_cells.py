@@ -20,7 +20,7 @@ from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
 from wizard.ui.models.records import RecordColumn
-from wizard.ui.offer.grid_model import OfferGridModel
+from wizard.ui.offer.grid_model import COLUMN_NUMBERS, COST_COLUMNS, OfferGridModel
 from wizard.ui.state.services import Services
 from wizard.ui.state.session import Session
 from wizard.ui.theme import Theme
@@ -186,6 +186,8 @@ def bill(theme: Theme, quiet: Services) -> EditableRecordsView:
     model = OfferGridModel(session, lambda line, quantity, _: change_position(session.project, line, quantity=quantity))
     view = EditableRecordsView(session, "Bill", model, stretch=1)
     view.show_records(sample_rows())
+    for column in COST_COLUMNS:
+        view.hideColumn(column)
     view.resize(900, 400)
     view.show()
     view.activateWindow()
@@ -202,8 +204,8 @@ def quiet() -> Services:
 
 def test_a_half_typed_price_survives_a_recalculation(bill: EditableRecordsView) -> None:
     session = bill.records_model.session
-    row = next(row for row, line in enumerate(sample.offer().lines) if line.priced)
-    quantity = bill.records_model.index(row, 2)
+    row = next(number for number, row in enumerate(sample_rows()) if row.line.priced)
+    quantity = bill.records_model.index(row, COLUMN_NUMBERS["quantity"])
     click_cell(bill, quantity)
     type_keys("3")
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Tab)
@@ -212,7 +214,7 @@ def test_a_half_typed_price_survives_a_recalculation(bill: EditableRecordsView) 
     bill.records_model.dataChanged.emit(
         bill.records_model.index(0, 0), bill.records_model.index(bill.records_model.rowCount() - 1, 6)
     )
-    bill.show_records(sample.offer().lines)
+    bill.show_records(sample_rows())
     type_keys("50")
     press_enter()
     (edit,) = session.project.offer.edits
@@ -220,7 +222,7 @@ def test_a_half_typed_price_survives_a_recalculation(bill: EditableRecordsView) 
 
 
 def test_tab_moves_to_the_next_editable_cell(bill: EditableRecordsView) -> None:
-    bill.setCurrentIndex(bill.records_model.index(0, 3))
+    bill.setCurrentIndex(bill.records_model.index(0, COLUMN_NUMBERS["unit_net"]))
     type_keys("5")
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Tab)
     assert bill.records_model.columns[bill.currentIndex().column()].key == "selling_discount_percent"

@@ -79,8 +79,9 @@ def _line_for_unstated(
         lacks = tuple(name for name in server.article.lacks if name not in stated)
         text = Text("Accessories and warranty") if "warranty" in subjects else Text("Accessories")
         return replace(line, text=text, because=Text("Completes the server"), article=Article(includes=lacks))
-    is_open = terms.mode == "indication" or (terms.mode == "binding" and subjects != ["warranty"])
-    return line if is_open else None
+    # An open question is no reason to ask for an exchange rate: the server's own item asks it as well.
+    is_question = terms.mode == "binding" and subjects != ["warranty"] and not line.lacks_rate
+    return line if terms.mode == "indication" or is_question else None
 
 
 def _stated_subjects(key: str, server: BillLine, terms: OfferTerms, edit: SizedEdit) -> Iterator[str]:

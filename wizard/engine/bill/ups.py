@@ -128,12 +128,12 @@ def is_sufficient(units: UpsUnits, need: UpsNeed, context: Context) -> bool:
 
 
 def cheapest_ups(need: UpsNeed, context: Context) -> UpsUnits | None:
-    """Return the cheapest sufficient set with the fewest units; for a binding offer, firm prices come first."""
+    """Return the cheapest sufficient set with the fewest units; the vendor's own prices come first."""
 
     def rank(units: UpsUnits) -> tuple[bool, int, int, str]:
-        is_firm = units.part.price.is_own and (units.battery is None or units.battery.price.is_own)
+        is_own = units.part.price.is_own and (units.battery is None or units.battery.price.is_own)
         cents = units.part.cents + (units.batteries * units.battery.cents if units.battery else 0)
-        return context.answers.ups == "firm" and not is_firm, units.sharing, cents, units.part.id
+        return not is_own, units.sharing, cents, units.part.id
 
     models = (model for model in context.catalogue.ups if model.available)
     return min(chain.from_iterable(_smallest_sets(model, need, context) for model in models), key=rank, default=None)

@@ -430,7 +430,7 @@ def _with_default_subscription(answers: Answers, rules: Rulebook) -> Answers:
 
 def _resolve_ups(project: Project) -> str:
     if project.preferences.ups:
-        return "wanted" if project.offer.mode == "indication" else "firm"
+        return "wanted"
     return "provided" if has_own_ups(project) else "missing"
 
 

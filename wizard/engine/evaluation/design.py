@@ -283,7 +283,7 @@ def _locate_equipment(
     runs = [*figures.runs, *shared_runs]
     items = [*figures.items, *shared]
     ups = UpsPlan()
-    if context.answers.ups in ("wanted", "firm"):
+    if context.answers.ups == "wanted":
         ups = plan_ups(configuration, planner.items_by_place(), context, ledger)
         planner.add_ups(ups)
         items += chain.from_iterable(ups.items.values())

@@ -24,6 +24,7 @@ from wizard.model.results.existing import ExistingAssessment
 if TYPE_CHECKING:
     from wizard.engine.existing.owned import ExistingInputs
     from wizard.model.inputs.known_hardware import Hardware
+    from wizard.model.parts.catalogue import Catalogue
 
 
 _EXISTING_CACHE = EqualityCache[tuple[object, ...], ExistingAssessment](maxsize=16)
@@ -61,7 +62,6 @@ def assess_existing_servers(
 
     sized = proposal.sized
     prices = proposer.prices
-    parts = preferring_priced_parts(proposer)
     context = sized.context
     unedited_prices = replace(prices, apply_edits=False)
     inputs = existing_inputs(project, hardware)
@@ -72,15 +72,19 @@ def assess_existing_servers(
     )
     best_new = next((topology.design for topology in ranked if topology.rank == 1), None)
 
-    def assess_with(inputs: ExistingInputs) -> ExistingAssessment:
+    def assess_with(inputs: ExistingInputs, parts: Catalogue) -> ExistingAssessment:
         return _EXISTING_CACHE.get_or_compute(
             (inputs, context.answers, catalogue_cache_for(parts, context.rules), context.on),
             lambda: assess_existing(inputs, search_with_owned(inputs, context, parts, sized.backup), best_new),
         )
 
-    assessment = assess_with(inputs)
-    if project.existing.way not in (None, *(extension.way for extension in assessment.ways)):
-        assessment = assess_with(replace(inputs, stated=inputs.stated.model_copy(update={"way": project.existing.way})))
+    own_first = preferring_priced_parts(proposer)
+    assessment = assess_with(inputs, own_first)
+    asked = replace(inputs, stated=inputs.stated.model_copy(update={"way": project.existing.way}))
+    # The way that the user chose stays, even if it needs parts that have only an example price.
+    for parts in (own_first, proposer.catalogue):
+        if project.existing.way not in (None, *(extension.way for extension in assessment.ways)):
+            assessment = assess_with(asked, parts)
     # Manual edits to a bill line change the totals but never the verdict.
     assessment = select_extension(
         unedited_prices.reprice_existing(assessment),

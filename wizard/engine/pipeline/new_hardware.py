@@ -19,7 +19,7 @@ from wizard.engine.pipeline.inputs import needs_licences
 from wizard.engine.pipeline.validation import with_possible_pins
 from wizard.engine.search.budget import propose_within_budget
 from wizard.engine.search.missing_parts import MissingParts
-from wizard.engine.search.priced_parts import restrict_to_priced_parts
+from wizard.engine.search.priced_parts import restrict_to_priced_parts, unpriced_part_ids
 from wizard.engine.search.proposal import Proposal, Proposer, SizingResult
 from wizard.model.inputs.project import Budget, Project
 from wizard.model.parts.catalogue import Catalogue
@@ -75,6 +75,10 @@ def propose_new_hardware(
         return with_fixed_parts or chosen_extension(project, hardware, proposer, proposal)
 
     proposal, relaxation = propose_within_budget(searched, narrowed, offered_instead, fits_total=fitted is not None)
+    if project.offer.mode != "indication" and proposal.best and proposal.best.design:
+        # A firm offer also needs the prices of the lists in which the vendor has no part at all.
+        lacking = unpriced_part_ids(project, proposer.catalogue, proposer.on, every_list=True)
+        kinds = replace(proposer, unpriced=lacking).unpriced_parts(proposal.best.design)
     return NewHardware(proposal, relaxation, kinds)
 
 

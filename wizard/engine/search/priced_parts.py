@@ -21,12 +21,12 @@ _SERVER_LISTS: Final = ("platforms", "cpus", "memory", "drives")
 """A vendor with own parts in each of these lists has a range from which whole servers are built."""
 
 
-def unpriced_part_ids(project: Project, catalogue: Catalogue, on: date) -> frozenset[str]:
+def unpriced_part_ids(project: Project, catalogue: Catalogue, on: date, *, every_list: bool = False) -> frozenset[str]:
     """Return the hardware that the project's proposals contain only as a last resort.
 
     Pinned parts and parts with a price entered in the offer count as the vendor's. Until the vendor has a range of
-    whole servers, only the lists with an own part are restricted. Nothing is restricted while a revision's hardware has
-    to be found by sizing again.
+    whole servers, only the lists with an own part are restricted, unless ``every_list`` is set. Nothing is restricted
+    while a revision's hardware has to be found by sizing again.
     """
     sent = revision_with_kept_hardware(project)
     if sent is not None and sent.configuration is None:
@@ -40,7 +40,7 @@ def unpriced_part_ids(project: Project, catalogue: Catalogue, on: date) -> froze
         return frozenset()
     own = own - superseded_part_ids(catalogue, on) | {part for _, part in typed}
     stocked = {name for name, parts in lists.items() if any(part.id in own for part in parts)}
-    restricted = lists.keys() if stocked.issuperset(_SERVER_LISTS) else stocked
+    restricted = lists.keys() if every_list or stocked.issuperset(_SERVER_LISTS) else stocked
     pinned = {getattr(pins, field) for pins in project.pins_by_path.values() for field in pins.pinned(PART_PINS)}
     allowed = own | (pinned - catalogue.products.keys())
     return frozenset(part.id for name in restricted for part in lists[name] if part.id not in allowed)

@@ -122,7 +122,7 @@ def summarise_machine(parts: Iterable[tuple[Part, int]], *, with_ports: bool = F
     >>> from wizard.persistence.catalogues import bundled_catalogue
     >>> parts = bundled_catalogue().parts
     >>> str(summarise_machine([(parts["epyc-9555p"], 1), (parts["ram-rdimm-64"], 10), (parts["hdd-20tb"], 4)]))
-    '64 cores, 640\\xa0GiB, 4 × 20\\xa0TB'
+    '64 cores, 640 GiB, 4 × 20 TB'
     """
     cores = memory = 0
     drives, ports = Counter[int](), Counter[int]()
