@@ -5,6 +5,7 @@ from decimal import Decimal
 import pytest
 from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton, QWidget
 
+from tests.support.flow.secrets import extract_all_texts
 from tests.support.prices.partner_files import partner_project
 from tests.support.ui.at_offer import click_tab, open_review
 from tests.support.ui.offer_page import add_item, edit_cell, items_tab, select_item, show_offer_page, total_text
@@ -113,13 +114,13 @@ def test_costs_leave_the_screen_with_one_switch_and_never_reach_an_export(person
     person.fill("offer.margin_percent", "20")
     open_totals(person)
     assert "Cost, net" in person.words()
-    person.session.set_order(kinds=("json",))
+    person.session.set_order(kinds=("xlsx",))
     for button, is_internal in (("export", False), ("export-costing", True)):
         open_review(person)
         person.click(person.found(QPushButton, button))
         person.wait()
-        text = person.window.exports.written_files[0].read_text(encoding="utf-8")
-        assert ("777.77" in text) == is_internal
+        (path,) = person.window.exports.written_files
+        assert ("777.77" in " ".join(extract_all_texts(path.name, path.read_bytes()))) == is_internal
     person.click(person.found(QCheckBox, "show-costs"))
     for key in ("terms", "items"):
         click_tab(person, key)

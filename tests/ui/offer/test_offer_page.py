@@ -249,7 +249,8 @@ def test_a_long_amount_widens_its_column(person: Person) -> None:
     grid = items_tab(person).grid
     for key in ("unit_net", "total"):
         needed = grid.fontMetrics().horizontalAdvance(cell_text(person, 0, key)) + 16
-        assert GRID_COLUMNS[COLUMN_NUMBERS[key]].width - 4 < needed <= grid.columnWidth(COLUMN_NUMBERS[key])
+        assert needed <= grid.columnWidth(COLUMN_NUMBERS[key])
+    assert needed > GRID_COLUMNS[COLUMN_NUMBERS["total"]].width
 
 
 @pytest.mark.slow

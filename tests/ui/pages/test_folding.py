@@ -52,11 +52,11 @@ def test_a_fold_names_its_answers_and_opens_for_find_and_for_a_problem(open_wind
     assert person.focus() is person.line("backup.streams")
 
 
-def test_the_offer_asks_for_a_missing_customer_name_on_the_first_visit(open_window):
+def test_the_offer_keeps_its_tab_and_starts_at_its_first_input(open_window):
     person = open_window()
     person.go(StepId.OFFER)
-    assert person.focus() is person.line("customer.name")
+    assert person.focus().objectName() == "to-missing"
     person.click(person.found(QAbstractButton, "tab-terms"))
     person.go(StepId.BUDGET)
     person.go(StepId.OFFER)
-    assert person.session.offer_tab == "terms"
+    assert person.focus() is person.line("customer.name")

@@ -108,6 +108,7 @@ def review_and_send(user):
     user.click("send", dialog_inputs=1)
     (revision,) = person.session.project.revisions
     assert revision.mode == "binding"
+    assert "Revision A (sent)" in person.words()
     assert not person.session.make_offer().indicative
     assert list(person.answers.directory.glob("*.pdf"))
     assert person.answers.shown_faults == []

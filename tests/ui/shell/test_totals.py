@@ -26,7 +26,7 @@ D = Decimal
 def displayed_totals(person: Person) -> set[int]:
     """Return the distinct totals shown in the step rail, the panel and the bill, rounded as the panel does."""
     rail = person.found(StepButton, "step-offer").note
-    texts = (rail, person.window.view.panel.price.text(), person.found(QLabel, "offer-total-2").text())
+    texts = (rail, person.window.view.panel.price.text(), person.found(QLabel, "offer-chief").text())
     return {round(D(text.split()[0].replace(",", ""))) for text in texts}
 
 

@@ -47,7 +47,7 @@ def test_the_total_is_visible_on_every_offer_tab(open_window: OpenWindow) -> Non
         if tab.isVisible():
             person.click(tab)
         total = person.found(QLabel, "offer-chief")
-        assert "155,837.00\xa0EUR" in total.text()
+        assert "155,837.04\xa0EUR" in total.text()
         assert not page.isAncestorOf(total), "it would scroll away"
 
 

@@ -192,7 +192,8 @@ def test_steps_are_visited_in_any_order_by_mouse_and_keys(open_window: OpenWindo
     for number, step in enumerate(WIZARD_STEPS, 1):
         person.press(f"Ctrl+{number}")
         assert person.window.view.step is step.id
-    assert not person.window.view.next_button.isEnabled()
+    assert person.window.view.review_button.isVisible()
+    assert not person.window.view.next_button.isVisible()
     person.press("Alt+Left")
     assert person.window.view.step is StepId.DESIGN
     person.press("Alt+Right")
@@ -354,6 +355,7 @@ def test_keys_typed_while_a_page_is_built_reach_that_page(open_window: OpenWindo
     QTest.keyClick(person.focus(), Qt.Key.Key_Tab)
     QTest.keyClicks(person.focus(), "P")
     # Request another page before that one is built.
+    person.session.offer_tab = "terms"
     view.go_to_step(StepId.OFFER)
     QTest.keyClicks(person.focus(), "Offer")
     person.rest()

@@ -7,10 +7,11 @@ from typing import Final
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QCheckBox, QPushButton, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 
 from wizard.documents.formatting import Formatter
-from wizard.model.sales.offer import default_solution
+from wizard.flow.export.status import OFFER_STATE_LABELS, offer_state
+from wizard.model.sales.offer import Offer, default_solution
 from wizard.model.values.text import Text
 from wizard.ui.offer.footer import OfferFooter
 from wizard.ui.offer.items import ItemsTab
@@ -26,7 +27,7 @@ from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import SCROLL_BAR_WIDTH
-from wizard.ui.widgets.base import create_button, set_checked_silently
+from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
 from wizard.ui.widgets.results.placeholder import MissingResultCard, explain_missing_result
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
@@ -72,6 +73,10 @@ class OfferPage(Page):
             button.toggled.connect(self._on_tab_toggled)
             self.title_row.addWidget(button)
         self.title_row.addStretch(1)
+        self.state_label = create_label("", "caption")
+        self.state_label.setObjectName("offer-state")
+        self.title_row.addWidget(self.state_label)
+        self.title_row.addSpacing(12)
         self.costs_switch = QCheckBox(tr("Show costs"))
         self.costs_switch.setObjectName("show-costs")
         self.costs_switch.setAccessibleName(self.costs_switch.text())
@@ -84,9 +89,13 @@ class OfferPage(Page):
 
     @property
     def initial_focus(self) -> QWidget | None:
-        """The grid, if it is shown."""
+        """The grid or the customer's name if one is shown, or else the way to the missing answers."""
         items = self.tabs.get("items")
-        return items.grid if isinstance(items, ItemsTab) and items.isVisible() else None
+        if isinstance(items, ItemsTab) and items.isVisible():
+            return items.grid
+        if (terms := self.tabs.get("terms")) is not None and terms.isVisible():
+            return terms.findChild(QLineEdit)
+        return self._placeholder.button if self._placeholder.button.isVisible() else None
 
     # --- tabs -------------------------------------------------------------------------------------------------------
 
@@ -152,6 +161,7 @@ class OfferPage(Page):
         is_check = displayed is not None and displayed.offer.check_only
         self.set_lead(tr("There is nothing to order: the document is a server check.") if is_check else "")
         self.footer.show_offer(displayed)
+        self._show_state(None if displayed is None else displayed.offer)
         yield
         current = yield from self._ensure_current_tab()
         yield
@@ -167,6 +177,14 @@ class OfferPage(Page):
         elif isinstance(current, ReviewTab) and is_opened and self.isVisible():
             # Not on Send: a second key press meant for the footer's button must not send the offer.
             current.sending.fields.setFocus(Qt.FocusReason.OtherFocusReason)
+
+    def _show_state(self, offer: Offer | None) -> None:
+        """Name the revision once one has been sent."""
+        if offer is None or not offer.project.revisions:
+            self.state_label.clear()
+            return
+        state = OFFER_STATE_LABELS[offer_state(offer, self.session.services.today())]
+        self.state_label.setText(tr("Revision {label} ({state})", label=offer.revision, state=state))
 
     def _build_offer(self) -> tuple[DisplayedOffer | None, str]:
         """Return the offer for the latest assessment, or None and the reason."""

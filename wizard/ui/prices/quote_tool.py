@@ -67,6 +67,7 @@ class _BlockRow:
         self.price = create_label("", "amount")
         self.price.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self.role = ComboBox()
+        self.role.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
         self.role.setObjectName(f"quote-role-{number}")
         self.role.setAccessibleName(f"{tr('Role')}: {block.server.quote.name}")
         for role in block.roles:

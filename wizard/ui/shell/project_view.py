@@ -413,8 +413,9 @@ def _focus_first_control(page: Page) -> bool:
         preferred.setFocus(Qt.FocusReason.TabFocusReason)
         return True
     widget = page.nextInFocusChain()
-    while widget is not None and page.isAncestorOf(widget):
-        focusable = widget.isVisible() and widget.isEnabled() and widget.focusPolicy() & Qt.FocusPolicy.TabFocus
+    while widget is not None and widget is not page:
+        is_shown = page.isAncestorOf(widget) and widget.isVisible()
+        focusable = is_shown and widget.isEnabled() and widget.focusPolicy() & Qt.FocusPolicy.TabFocus
         # Prefer an input over the help and links next to it.
         is_other_choice = widget.property("other_choice") or (
             widget.property("role") == "tile" and widget.property("checkable") and not widget.property("checked")
