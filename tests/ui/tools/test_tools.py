@@ -140,7 +140,7 @@ def test_a_list_dropped_while_the_prices_tool_is_built_is_read(open_window: Open
     drop_file(tool, path)
     wait_until_idle(person, tool)
     assert tool.price_list.isVisible()
-    assert tool.price_list.report.table.model().rowCount() == 8
+    assert tool.price_list.report.table.model().rowCount() == 9
     tool.handle_files([path])
     assert tool.busy
     person.press("Esc")

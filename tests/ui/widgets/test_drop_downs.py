@@ -16,6 +16,7 @@ from wizard.ui.widgets.base import ComboBox
 @pytest.mark.parametrize("step", [StepId.OFFER, StepId.AVAILABILITY, StepId.BUDGET])
 def test_popup_cuts_no_entry(open_window: Callable[..., Person], step: StepId) -> None:
     person = open_window()
+    person.session.offer_tab = "terms"
     person.go(step)
     if step is StepId.AVAILABILITY:
         person.click(person.found(QPushButton, "more-copies"))

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QApplication, QListView
 
 from tests.support.documents import sample
 from tests.support.ui.at_offer import click_tab
+from tests.support.ui.offer_totals import open_totals
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.defaults import vat_countries
@@ -140,7 +141,7 @@ def test_a_country_without_a_known_vat_rate_needs_an_explicit_one(person: Person
     assert "Customer, Country: no tax rate is known for NO" in person.words()
     person.fill("offer.vat_percent", "25")
     person.wait()
-    click_tab(person, "items")
+    open_totals(person)
     assert "VAT 25 % (NO)" in person.words()
 
 

@@ -158,6 +158,7 @@ class QuoteTool(ToolDialog):
 
     def _build_footer(self) -> QHBoxLayout:
         self.price_kind = ComboBox()
+        self.price_kind.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
         self.price_kind.addItems([tr("my cost"), tr("the selling price")])
         self.markup = LineEdit()
         self.markup.setObjectName("quote-markup_percent")
