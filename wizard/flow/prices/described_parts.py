@@ -7,6 +7,7 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any, Final, get_args
 
+from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.flow.prices.matching import named_gpu, specification_of
 from wizard.flow.prices.part_drafts import PartDraft, cpu_families, draft_of
 from wizard.flow.prices.products import ClassMatcher
@@ -195,17 +196,24 @@ def _memory_values(described: PartDescription) -> dict[str, Any]:
     }
 
 
+_CLASSES: Final = EqualityCache[tuple[Part, ...], list[tuple[Part, PartDescription]]](maxsize=16)
+"""The specifications of each catalogue list; an import compares thousands of rows with them."""
+
+
 def most_similar(described: PartDescription, catalogue: Catalogue) -> Part | None:
     """Return the class with the most attributes in common, then with the closest size."""
     size = float(described.gigabytes or described.ports or described.cores or 0)
 
-    def similarity(part: Part) -> tuple[int, float]:
-        other = specification_of(part)
+    def similarity(candidate: tuple[Part, PartDescription]) -> tuple[int, float]:
+        _, other = candidate
         same = sum(getattr(other, name) == getattr(described, name) for name in ("kind", "interface", "gbps", "mode"))
         return same, -abs(float(other.gigabytes or other.ports or other.cores or 0) - size)
 
-    classes = (part for part in catalogue.groups[group_of(described)] if not part.class_id)
-    return max(classes, key=similarity, default=None)
+    parts = catalogue.groups[group_of(described)]
+    classes = _CLASSES.get_or_compute(
+        parts, lambda: [(part, specification_of(part)) for part in parts if not part.class_id]
+    )
+    return max(classes, key=similarity)[0] if classes else None
 
 
 def _cpu_values(described: PartDescription, text: str, catalogue: Catalogue) -> dict[str, Any]:
