@@ -43,9 +43,9 @@ def may_be_server_part(text: str) -> bool:
     """Return whether a description names any server part or accessory; this is much faster than describing it."""
     vocabulary = part_vocabulary()
     text = text[:MAX_LENGTH].casefold()
-    if vocabulary.any_part.search(text) is None:
-        return False
-    return not vocabulary.unsuitable["device"].search(text) or vocabulary.named_products.search(text) is not None
+    # Most rows of a distributor's list are other devices, and their words are the quickest to find.
+    wanted = vocabulary.named_products if vocabulary.unsuitable["device"].search(text) else vocabulary.any_part
+    return wanted.search(text) is not None
 
 
 def is_discontinued(text: str) -> bool:
