@@ -139,7 +139,8 @@ def enter_in_row(project: Project, row: GridRow, rows: Sequence[GridRow], field:
         If the value is invalid.
     """
     if field == "margin_percent":
-        return _enter_margin(project, _with_cost_expected(row.priced_parts) or (row,), value)
+        parts = [part for part in row.priced_parts if not part.line.is_estimate or _has_cost(project, part)]
+        return _enter_margin(project, parts or (row,), value)
     if row.block is None or field == "number":
         return enter_value(project, row.line, field, value, on)
     equal = [other for other in rows if other.block is not None and _build_of(other) == _build_of(row)]
@@ -168,11 +169,15 @@ def _server_parts(server: GridRow, field: ServerAmount) -> list[ServerPart]:
     ]
 
 
+def _has_cost(project: Project, item: GridRow) -> bool:
+    """Ask the project as well, because the rows do not yet show a cost that was pasted together with the margin."""
+    return item.cost is not None or position_terms(project, item.line).purchase_net is not None
+
+
 def _enter_margin(project: Project, items: Sequence[GridRow], percent: Decimal | None) -> Project:
     """A margin sets the price, so it replaces one that was typed."""
     for item in items:
-        has_cost = item.cost is not None or position_terms(project, item.line).purchase_net is not None
-        if percent is not None and not has_cost:
+        if percent is not None and not _has_cost(project, item):
             raise InputFault(Text("Enter the cost first: a margin is added to it."))
         changes: dict[str, object] = {"margin_percent": percent, "markup_percent": None}
         if percent is not None:
