@@ -67,11 +67,11 @@ class _BlockRow:
         self.price = create_label("", "amount")
         self.price.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self.role = ComboBox()
-        self.role.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
         self.role.setObjectName(f"quote-role-{number}")
         self.role.setAccessibleName(f"{tr('Role')}: {block.server.quote.name}")
         for role in block.roles:
             self.role.addItem(localise(ROLE_LABELS[role]), role)
+        self.role.fit_to_entries()
         self.role.setCurrentIndex(self.role.findData(block.role))
         self.details = create_button(tr("Details"), "link", name=f"quote-details-{number}")
         self.details.setAccessibleDescription(block.server.quote.name)
@@ -158,8 +158,8 @@ class QuoteTool(ToolDialog):
 
     def _build_footer(self) -> QHBoxLayout:
         self.price_kind = ComboBox()
-        self.price_kind.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
         self.price_kind.addItems([tr("my cost"), tr("the selling price")])
+        self.price_kind.fit_to_entries()
         self.markup = LineEdit()
         self.markup.setObjectName("quote-markup_percent")
         self.markup.setPlaceholderText(tr("as in the offer"))

@@ -37,6 +37,7 @@ _NUMERIC_ROLES = ("figure", "price", "amount", "change", "small")
 T = TypeVar("T")
 CARD_GAP = 16
 """Distance between cards."""
+_COMBO_FRAME_WIDTH = 56
 _MAX_POPUP_WIDTH = 560
 CARD_PADDING = 16
 """Distance from the edge of a card to its content."""
@@ -260,6 +261,11 @@ class ComboBox(QComboBox):
         view = self.view()
         view.setMinimumWidth(max(self.width(), min(view.sizeHintForColumn(0) + 32, _MAX_POPUP_WIDTH)))
         super().showPopup()
+
+    def fit_to_entries(self) -> None:
+        """Keep room for the longest of a few short entries, however tight the layout is."""
+        widths = (self.fontMetrics().horizontalAdvance(self.itemText(row)) for row in range(self.count()))
+        self.setMinimumWidth(max(widths, default=0) + _COMBO_FRAME_WIDTH)
 
     def displayed_text(self) -> str:
         """Return the text of the closed list."""
