@@ -26,6 +26,8 @@ from wizard.ui.widgets.base import create_label, set_style_property
 from wizard.ui.widgets.fields.form import LineField, ValueAccessor
 
 _MIN_WINDOW_WIDTH_FOR_MARGIN: Final = 1240
+_GAP: Final = 12
+_NARROW_GAP: Final = 4
 _PERCENT_WIDTH: Final = 72
 _AMOUNT_WIDTH: Final = 116
 
@@ -98,8 +100,7 @@ class OfferFooter(QWidget):
         self.total_label = create_label("", "price")
         self.total_label.setObjectName("offer-chief")
         self._row = QHBoxLayout(self)
-        self._row.setContentsMargins(12, 0, 12, 0)
-        self._row.setSpacing(12)
+        self._set_gap(_GAP)
         self._add(tr("Discount %"), self.discount)
         self._add(localise(self.target.name), self.target)
         self._margin_box, _ = self._add(tr("Margin %"), self.margin)
@@ -150,7 +151,12 @@ class OfferFooter(QWidget):
     def fit_to_window(self, width: int) -> None:
         """Leave the reached margin to the totals if the window is too narrow for it."""
         self._has_room = width >= _MIN_WINDOW_WIDTH_FOR_MARGIN
+        self._set_gap(_GAP if self._has_room else _NARROW_GAP)
         self._show_margin()
+
+    def _set_gap(self, pixels: int) -> None:
+        self._row.setContentsMargins(pixels, 0, pixels, 0)
+        self._row.setSpacing(pixels)
 
     def _show_margin(self) -> None:
         is_known = self._costing is not None and self._costing.margin_percent is not None

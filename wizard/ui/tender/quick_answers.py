@@ -57,7 +57,7 @@ class QuickAnswers(QWidget):
         is_met = _KEYS.get(event.text().casefold())
         is_plain = not event.modifiers() & ~Qt.KeyboardModifier.ShiftModifier
         is_in_text = self._model.columns[self._view.currentIndex().column()].key in _TEXT_COLUMNS
-        if is_met is None or not is_plain or is_in_text or not _is_manual(self._view.current_record()):
+        if is_met is None or not is_plain or is_in_text or self.isHidden():
             return False
         if not event.isAutoRepeat():  # A key that is held down must not answer rows that nobody has read.
             self._answer(is_met=is_met)

@@ -167,6 +167,7 @@ class TenderTool(ToolDialog):
         self.requirement_label = create_label("", "quiet", wrap=True)
         self.requirement_label.setObjectName("buyers-words")
         self.quick_answers = QuickAnswers(self.view, self.model)
+        self.columns_fold.button.toggled.connect(self._show_requirement_text)
         self.actions_panel = RequirementActions(self)
         self.actions_panel.applied.connect(self.view.setFocus)
         self.actions_panel.forget_requested.connect(self._forget_answers)
@@ -416,7 +417,8 @@ class TenderTool(ToolDialog):
     def _show_requirement_text(self) -> None:
         answer = self.view.current_record()
         self.requirement_label.setVisible(isinstance(answer, Answer))
-        self.quick_answers.show_answer(answer)
+        # The column mapping needs the room.
+        self.quick_answers.show_answer(None if self.columns_fold.button.isChecked() else answer)
         self.advisor.select(None if answer is None else answer.requirement)
         suggestion = None if answer is None else self.model.suggester.suggest(answer)
         self.actions_panel.show_answer(
