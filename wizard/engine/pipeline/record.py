@@ -72,6 +72,7 @@ def build_assessment(
         max_storage_fill=limits.storage_fill,
         budget_relaxation=relaxation,
         unpriced_kinds=tuple(unpriced_parts),
+        unpriced_parts={kind: tuple(parts) for kind, parts in unpriced_parts.items()},
         missing_prices=describe_missing_prices(unpriced_parts) if unpriced_parts else None,
         rules_changed=changed_rules(project, rules, catalogue.currency),
         fingerprint=fingerprint(project, catalogue, rules),

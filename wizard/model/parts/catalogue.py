@@ -708,6 +708,9 @@ class Subscription(Part):
 OPTION_TYPES = (Cpu, MemoryModule, Drive, BootDevice, Adapter, Controller, Gpu, ServerAccessory)
 """The parts that go into a server."""
 
+PartsByKind = dict[str, tuple[str, ...]]
+"""Names of parts by their catalogue list."""
+
 
 class Catalogue(_FrozenModel):
     """A labelled list of parts. The bundled catalogue is indicative, which every output states."""

@@ -23,6 +23,7 @@ from wizard.model.inputs.standard import (
     StandardRule,
 )
 from wizard.model.labels.names import join_labels, join_texts
+from wizard.model.parts.catalogue import PartsByKind
 from wizard.model.parts.topology import Topology
 from wizard.model.results.bill import BillLine
 from wizard.model.results.design import (
@@ -187,8 +188,10 @@ class Assessment:
     """The designs of those topologies whose hardware the offer's edits reduce, as they would be sold."""
     unpriced_kinds: Annotated[tuple[str, ...], Field(exclude=True)] = ()
     """The catalogue lists in which the vendor's own parts do not suffice for the design."""
+    unpriced_parts: Annotated[PartsByKind, Field(exclude=True)] = field(default_factory=dict, hash=False)
+    """For each of those lists, the parts that would complete the design."""
     missing_prices: Annotated[Text | None, Field(exclude=True)] = None
-    """What products would complete the design."""
+    """What products would do for those parts."""
     vm_aliases: Annotated[dict[str, str], Field(exclude=True)] = field(default_factory=dict, hash=False)
     """The aliases that a customer's documents show for the imported VM names in the texts."""
     format: Literal["rackwright-assessment/1"] = field(default="rackwright-assessment/1")
