@@ -79,8 +79,8 @@ def read_quote(path: Path) -> tuple[ServerQuote, ...]:
             "a priced row with its processor and memory in the rows below"
         )
         raise FileFault(path.name, [text])
-    first, *others = (*(server.quote for server in servers), *_other_items(read, servers))
-    first = replace(first, notes=(*read.notes, *_notes_on_sum(read, servers)))
+    first = replace(servers[0].quote, notes=(*read.notes, *_notes_on_sum(read, servers)))
+    others = (*(server.quote for server in servers[1:]), *_other_items(read, servers))
     currency = first.currency or _currency_below_headings(table)
     return tuple(replace(one, currency=one.currency or currency, source=table.file) for one in (first, *others))
 

@@ -43,7 +43,8 @@ def with_quoted_backup(hardware: Configuration, quoted: NodeGroup, context: Cont
 
 def _datastore(servers: NodeGroup, context: Context) -> PoolLayout:
     """Return one pool of a server's drives. Beside hard disks, SSDs hold the metadata."""
-    disks, flash = servers.pool("disk"), servers.pool("flash")
+    disks = servers.pool("disk")
+    flash = servers.pool("flash")
     if (data := disks or flash) is None or data.drive_count < 2:
         raise InputFault(Text("A backup server needs at least two drives for its datastore."))
     pool = largest_layout(StorageKind.ZFS, "disk", data.drives, context, uses_all=True)

@@ -95,7 +95,8 @@ def _item_row(line: OfferLine, cost: LineCost | None, offer: Offer, *, is_part: 
 def _server_row(block: BillBlock, parts: tuple[GridRow, ...]) -> GridRow:
     assert block.server is not None
     sold = [part for part in parts if part.line in block.lines_per_server]
-    costed = _with_cost_expected(sold)
+    # The estimate for accessories must not hide the server's cost as long as it has none of its own.
+    costed = [part for part in sold if part.cost is not None or not part.line.is_estimate]
     cost = _per_server(costed, "cost")
     price = _per_server(sold, "price")
     net = block.net_per_server
@@ -113,11 +114,6 @@ def _server_row(block: BillBlock, parts: tuple[GridRow, ...]) -> GridRow:
         block=block,
         parts=parts,
     )
-
-
-def _with_cost_expected(parts: Sequence[GridRow]) -> list[GridRow]:
-    """Return the parts without the estimate for accessories, which hides no cost as long as it has none."""
-    return [part for part in parts if part.cost is not None or not part.line.is_estimate]
 
 
 def _per_server(parts: Sequence[GridRow], name: str) -> Decimal | None:

@@ -48,7 +48,8 @@ def enter_server_amount(
     free = [part for part in parts if not _is_typed(project, part.line, field)]
     rest = amount - _total([part for part in parts if part not in free])
     if rest < 0 or not any(part.count == 1 for part in free):
-        free, rest = list(parts), amount
+        free = list(parts)
+        rest = amount
     for part, share in zip(free, _shares(free, rest), strict=True):
         project = _with_share(project, part.line, field, share, on)
     return project

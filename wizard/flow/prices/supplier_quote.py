@@ -154,7 +154,8 @@ def with_quote(
         if (changed := with_network_part(hardware, part, context)) is None:
             text = Text("The design buys nothing with the ports of “{name}”. Give this block another role.")
             raise InputFault(text.filled(name=block.server.quote.name))
-        hardware, quotes[part.id] = changed, block
+        hardware = changed
+        quotes[part.id] = block
     project = with_kept_hardware(project, hardware, search_basis(project, design, sizer), _fixed_parts(blocks, design))
     project = _with_prices(_without_old_prices(project, hardware), evaluate(hardware, context), quotes)
     for block in (block for block in blocks if block.role == "item"):

@@ -125,7 +125,8 @@ def summarise_machine(parts: Iterable[tuple[Part, int]], *, with_ports: bool = F
     '64 cores, 640 GiB, 4 × 20 TB'
     """
     cores = memory = 0
-    drives, ports = Counter[int](), Counter[int]()
+    drives = Counter[int]()
+    ports = Counter[int]()
     for part, count in parts:
         match part:
             case Cpu():

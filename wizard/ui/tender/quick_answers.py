@@ -42,8 +42,9 @@ class QuickAnswers(QWidget):
 
     def show_answer(self, answer: Answer | None) -> None:
         """Show the statement or the figures for a requirement that the design does not answer."""
-        self.setVisible(_is_manual(answer))
-        if answer is None or not _is_manual(answer):
+        is_manual = answer is not None and answer.link is None and (answer.own or answer.status is None)
+        self.setVisible(is_manual)
+        if answer is None or not is_manual:
             return
         if (statement := find_statement(answer.requirement)) is not None:
             self.label.setText(tr("{text} Source: {source}", text=statement.text, source=statement.source))
@@ -87,7 +88,3 @@ class QuickAnswers(QWidget):
             return False
         stored = answer.requirement.own_answer(self._model.session.project.tender)
         return stored is None or stored.status is None
-
-
-def _is_manual(answer: Answer | None) -> bool:
-    return answer is not None and answer.link is None and (answer.own or answer.status is None)
