@@ -73,10 +73,14 @@ def test_the_design_has_everything_that_was_asked_for(names):
     assert not design.missed_requirements
     hosts = {site.name: site.count for site in project.sites if site.role != "witness"}
     assert {room: one.count for one in design.clusters for room in one.rooms or [one.site]} == hosts
+    further = {"DMZ": "DMZ", "SQL cluster": "SQL"}
+    assert [one.cluster for one in design.clusters if one.cluster] == [
+        further[name] for name in names if name in further
+    ]
     assert design.recovery.site_loss_survived == ("rooms" in names)
     assert (design.standby is not None) == any("standby" in name for name in names)
     assert (design.configuration.mirror_host is not None) == ("air gap" in names)
-    assert (design.licence_cost_net > 0) == ("licences" in names)
+    assert (design.licence_cost_net > 0) == bool({"licences", "SQL cluster"} & set(names))
     is_thin = any(found.rule == "default.reserve_percent" for found in design.clusters[0].design.findings)
     assert is_thin == ("as used" in names)
     assert any(one.design.storage.kind == "single-lvm" for one in design.clusters) == ("LVM shop" in names)
@@ -132,6 +136,7 @@ def test_a_pin_is_kept_or_reported(names):
         site = next(site for site in project.sites if site.name == cluster.site)
         new = [group for group in hardware.groups if not group.owned]
         pins = site.preferences if cluster.role == "standby" else project.preferences.overridden_by(site.preferences)
+        pins = project.preferences if cluster.role == "further" else pins
         nodes = (new or hardware.groups)[0]
         gbps = cluster.design.networks[0].gbps
         values = {"sockets": nodes.sockets, "memory_per_node": nodes.memory_bytes, "vm_gbps": gbps}
@@ -177,7 +182,7 @@ def test_one_more_node_changes_only_what_it_marks(names):
     scope = PinScope.of(design)
     editor = HardwareEditor(project, design, scope, SIZER, DAY)
     nodes = design_values(design, scope)["nodes_per_site"]
-    if "manual restart" in names and design.clusters[0].topology == "cluster-replicated" and nodes == 4:
+    if {"manual restart", "budget"} & set(names) and design.clusters[0].topology == "cluster-replicated" and nodes == 4:
         with pytest.raises(InputFault, match="at most 4"):
             editor.step("nodes_per_site", 1)
         return

@@ -38,6 +38,8 @@ STARTS = [
     ("branches", "budget"),
     ("rooms",),
     ("vmware", "off-site"),
+    ("DMZ",),
+    ("SQL cluster", "branch"),
 ]
 STEPS = 12
 BACKUP_ANSWERS = [
@@ -108,7 +110,7 @@ class Walk:
     # --- hardware
 
     def plus(self):
-        site = self.dice.choice(self.deal.design.clusters).site
+        site = self.dice.choice(self.deal.design.clusters).key
         backup = self.deal.parts()[BACKUP_PART]
         pin = self.dice.choice(["memory_per_node", "memory_per_node", "drives_per_node", "nodes_per_site"])
         state = self.deal.editor(site).step(pin, 1)
@@ -267,7 +269,7 @@ ACTIONS = [
 ]
 
 
-@pytest.mark.parametrize("seed", range(example_count(16)))
+@pytest.mark.parametrize("seed", range(example_count(20)))
 def test_each_action_changes_only_what_it_is_about(seed, tmp_path):
     walk = Walk(seed, tmp_path)
     for _ in range(STEPS):

@@ -22,7 +22,8 @@ def test_several_sites_are_totalled_and_asked_about(run, capsys):
     assert run() == 0
     out = capsys.readouterr().out
     assert "  Hamburg / prod: 2 VMs, 8 vCPUs, 32 GiB memory, 200 GiB of disks" in out
-    assert "Plan them together, separately or only some?" in out
+    assert '--target "Lisbon / edge=branch": It is in another data centre.' in out
+    assert "accept it with --accept-plan" in out
 
 
 @pytest.mark.parametrize(
@@ -36,7 +37,7 @@ def test_several_sites_are_totalled_and_asked_about(run, capsys):
 )
 def test_choices_reach_the_project(run, tmp_path, capsys, options, rows):
     assert run(*options) == 0
-    assert "only some?" not in capsys.readouterr().out
+    assert "--accept-plan" not in capsys.readouterr().out
     assert [(group.site, *group.members) for group in read_project(tmp_path / "p.json").workload.groups] == rows
 
 
@@ -46,5 +47,33 @@ def test_choices_reach_the_project(run, tmp_path, capsys, options, rows):
 )
 def test_impossible_choices_are_refused(run, tmp_path, capsys, options, cause):
     assert run(*options) == 2
+    assert cause in capsys.readouterr().err
+    assert not (tmp_path / "p.json").exists()
+
+
+@pytest.mark.parametrize(
+    ("options", "places"),
+    [
+        (["--accept-plan"], {("Hamburg", None), ("Lisbon", None)}),
+        (["--accept-plan", "--target", "edge=own"], {("Hamburg", None), ("Hamburg", "edge")}),
+        (["--target", "Lisbon=exclude"], {(None, None)}),
+        (["--accept-plan", "--sites", "together"], {(None, None)}),
+    ],
+)
+def test_the_flags_of_the_plan(run, tmp_path, options, places):
+    assert run(*options) == 0
+    assert {(group.site, group.cluster) for group in read_project(tmp_path / "p.json").workload.groups} == places
+
+
+@pytest.mark.parametrize(
+    ("options", "cause"),
+    [
+        (["--target", "Oslo=own"], "“Oslo” is not a source site or cluster"),
+        (["--target", "Hamburg=branch", "--target", "Lisbon=branch"], "must go to the main cluster"),
+        (["--hardware", "keep"], "no hosts or array"),
+    ],
+)
+def test_an_impossible_plan_names_its_cause(run, tmp_path, capsys, options, cause):
+    assert run(*options) != 0
     assert cause in capsys.readouterr().err
     assert not (tmp_path / "p.json").exists()

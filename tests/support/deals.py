@@ -121,17 +121,17 @@ class Deal:
                 if not isinstance(one.part, Subscription)
             )
 
-        main = self.project.main_site
+        main = self.project.main_cluster
         found = {BACKUP_PART: self.hardware.backup and (self.hardware.backup.server_count, plain(self.hardware.backup))}
         for cluster in self.hardware.clusters:
-            servers, switches = cluster_parts(cluster.site or main)
+            servers, switches = cluster_parts(cluster.key or main)
             found[servers] = cluster.topology, cluster.nodes, plain((cluster.groups, cluster.array))
             found[switches] = plain(cluster.switch_sets)
         return found
 
     @property
     def servers(self):
-        return self.parts()[DesignPart("servers", self.project.main_site)]
+        return self.parts()[DesignPart("servers", self.project.main_cluster)]
 
 
 def deal_of(guests=30, *features, sizer=SIZER, **answers):

@@ -47,3 +47,32 @@ def example_estate(server=None, extra=()):
 
 
 LEFTOVERS = (vm("app1_replica", power="off"), vm("app2_replica", power="off"), vm("vcsa01"))
+
+
+def _source(site, cluster, count, year, tib=0, memory=512):
+    """Return the hosts and the array of a source cluster."""
+    place = {"site": site, "cluster": cluster}
+    server = hosts(count=count).model_copy(update={"year": year, "memory": memory * GIB})
+    array = Datastore(kind="shared", capacity=tib * 1024 * GIB, access="fc") if tib else None
+    return SourceHosts(**place, server=server), array and SourceDatastore(**place, datastore=array)
+
+
+def estate_of_clusters(year=None):
+    """Production, tests and a DMZ in one data centre, a recovery site, and a plant with one host."""
+    guests = [
+        *(vm(f"app{n}", site="HQ", cluster="Prod", os=WINDOWS) for n in range(20)),
+        *(vm(f"lab{n}", 2, 8, site="HQ", cluster="Test") for n in range(6)),
+        *(vm(f"web{n}", 2, 4, site="HQ", cluster="DMZ") for n in range(4)),
+        *(vm(f"app{n}_replica", power="off", site="Riverside", cluster="Recovery") for n in range(10)),
+        *(vm(f"line{n}", 2, 8, site="Plant", cluster="Line") for n in range(2)),
+    ]
+    located, arrays = zip(
+        _source("HQ", "Prod", 3, year, tib=30),
+        _source("HQ", "Test", 2, year),
+        _source("HQ", "DMZ", 2, year, tib=4, memory=128),
+        _source("Riverside", "Recovery", 2, year, tib=20),
+        _source("Plant", "Line", 1, year, memory=64),
+        strict=True,
+    )
+    equipment = {"located_servers": located, "datastores": tuple(filter(None, arrays)), "hypervisor": "vmware"}
+    return build_inventory(*guests).model_copy(update={"servers": tuple(one.server for one in located), **equipment})

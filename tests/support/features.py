@@ -152,6 +152,17 @@ def _gpus(data):
     groups.append(servers(1, name="lab", gpu={"cards": 1}, ha=False))
 
 
+def _dmz(data):
+    data["workload"]["groups"].append(servers(4, name="Web", vcpus=2, memory="4 GiB", cluster="DMZ"))
+
+
+def _sql_cluster(data):
+    """A second Ceph cluster, which uses the switches of the first."""
+    data["workload"]["groups"].append(servers(12, name="SQL", software=["sql-server-standard"], cluster="SQL"))
+    is_stretched = data["availability"].get("survive_site_loss")
+    data["clusters"] = [{"name": "SQL", "preferences": {} if is_stretched else {"topology": "hci-ceph"}}]
+
+
 FEATURES = {
     "rooms": _rooms,
     "branch": _shop("Shop"),
@@ -180,6 +191,8 @@ FEATURES = {
     "storage QDevice": _storage_qdevice,
     "LVM shop": _lvm_shop,
     "erasure": _erasure,
+    "DMZ": _dmz,
+    "SQL cluster": _sql_cluster,
     "UPS": _pin(ups=True),
     "branch RPO": _shop("Store", ha=True, rpo_minutes=15),
     "data growth": lambda data: data["workload"].update(data_growth_percent_per_year=15),

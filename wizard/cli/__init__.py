@@ -169,7 +169,14 @@ def _run_size(options: argparse.Namespace) -> int:
             from wizard.flow.scenarios.way_out import find_way_out
 
             way_out = find_way_out(converted, assessment, sizer.size)
-        print_lines(assessment_lines(converted, assessment, locale, brief=options.brief, way_out=way_out))
+        cheaper = []
+        if project.existing.servers or project.existing.datastores or project.existing.storage:
+            from wizard.flow.today.way_prices import describe_cheaper_ways
+
+            cheaper = list(describe_cheaper_ways(converted, assessment, sizer.size, options.on))
+        print_lines(
+            assessment_lines(converted, assessment, locale, brief=options.brief, way_out=way_out, cheaper=cheaper)
+        )
         if assessment.chosen is None:
             from wizard.flow.scenarios.conflicts import describe_conflict, find_conflicts
 

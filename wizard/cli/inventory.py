@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from wizard.cli import trade
+from wizard.cli.import_plan import add_plan_arguments, list_plan, plan_lines, with_plan_flags
 from wizard.cli.terminal import (
     AddCommonArguments,
     CliCommand,
@@ -109,18 +110,26 @@ def import_with_defaults(path: Path, on: date, locale: Language) -> Project:
 
 def _write_and_show(inventory: Inventory, options: argparse.Namespace, locale: Language) -> None:
     from wizard.flow.inventory.importing import store_inventory
+    from wizard.flow.inventory.planned_vms import MissingFigureFault
     from wizard.flow.inventory.regrouping import with_vms_changed
     from wizard.flow.inventory.vm_search import matching_vm_names
-    from wizard.model.values.faults import sanitise_line
+    from wizard.model.values.faults import InputFault, sanitise_line
 
     stored = store_inventory(inventory, memory_in_gib=options.memory_in_gib)
     stored = stored.model_copy(update={"choices": _import_choices(stored, options)})
     stored = with_vms_changed(stored, matching_vm_names(stored, options.exclude), excluded=True)
     stored = with_vms_changed(stored, matching_vm_names(stored, options.keep), excluded=False, plan="size")
     try:
+        project = _imported_project(inventory, stored, options, locale)
+        inventory = inventory.model_copy(update={"plan": list_plan(project, options, locale)})
         if options.out is not None:
-            audit = _write_imported_project(inventory, stored, options, locale)
+            stored = project.inventory or stored
+            _write_project(project, options.out, locale)
+            audit = _further_notes(inventory, stored, locale)
             inventory = inventory.model_copy(update={"audit": (*inventory.audit, *audit)})
+    except (MissingFigureFault, InputFault):
+        if options.out is not None or options.target or options.hardware or options.bought:
+            raise
     finally:
         # Show the inventory even if it is not sufficient for a project.
         if options.json:
@@ -130,6 +139,7 @@ def _write_and_show(inventory: Inventory, options: argparse.Namespace, locale: L
             from wizard.cli.report import inventory_lines
 
             print_lines(inventory_lines(inventory, stored, locale))
+            print_lines(map(sanitise_line, plan_lines(inventory.plan, locale)))
             print_lines(map(sanitise_line, _proposal_lines(stored, locale)))
             questions = (question for table in inventory.tables for question in table.questions)
             print_lines(sanitise_line(_question_with_hint(question).render(locale)) for question in questions)
@@ -195,16 +205,13 @@ def _import_choices(stored: StoredInventory, options: argparse.Namespace) -> Imp
         raise InputFault(Text("{option}: no VM can have this value", option=option)) from None
 
 
-def _write_imported_project(
+def _imported_project(
     inventory: Inventory, stored: StoredInventory, options: argparse.Namespace, locale: Language
-) -> list[AuditEntry]:
-    """Write the project, and return its notes that the inventory's audit lacks."""
+) -> Project:
     from wizard.flow.inventory.importing import add_import
     from wizard.flow.today.choices import with_room_for_reserve, with_sql_answer
     from wizard.model.inputs.project import Project
     from wizard.model.inputs.workload import Workload
-    from wizard.persistence.projects import write_project
-    from wizard.persistence.versions import write_with_backup
 
     workload = Workload(
         size_by=options.size_by,
@@ -213,12 +220,17 @@ def _write_imported_project(
         as_of=options.as_of,
     )
     project = add_import(Project(format="rackwright-project/1", workload=workload), inventory, stored, locale)
-    project = with_room_for_reserve(project, locale)
+    project = with_plan_flags(with_room_for_reserve(project, locale), options, locale)
     if options.sql_owned and stored.choices.sql_server:
         project = with_sql_answer(project, locale, stored.choices.sql_server, is_owned=True)
-    backup = write_with_backup(options.out, lambda: write_project(project, options.out))
-    report_backup(options.out, backup, locale)
-    return _further_notes(inventory, project.inventory or stored, locale)
+    return project
+
+
+def _write_project(project: Project, path: Path, locale: Language) -> None:
+    from wizard.persistence.projects import write_project
+    from wizard.persistence.versions import write_with_backup
+
+    report_backup(path, write_with_backup(path, lambda: write_project(project, path)), locale)
 
 
 def _further_notes(inventory: Inventory, stored: StoredInventory, locale: Language) -> list[AuditEntry]:
@@ -246,6 +258,7 @@ def _add_import_parser(commands: Any, _add_common: AddCommonArguments) -> None:
     parser.add_argument("--out", type=Path, metavar="PROJECT", help="write a project file with these VMs")
     _add_counting_arguments(parser)
     _add_proposal_arguments(parser)
+    add_plan_arguments(parser)
     parser.add_argument(
         "--map",
         type=trade.parse_name_value,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from wizard.cli.sizing_lines import sizing_lines
@@ -17,7 +17,7 @@ from wizard.model.results.bill import DesignPrice
 from wizard.model.results.design import Design
 from wizard.model.results.existing import ExistingAssessment
 from wizard.model.results.findings import Finding
-from wizard.model.results.licence_notes import separate_licence_note, windows_method_note
+from wizard.model.results.licence_notes import separate_licence_note, transfer_note, windows_method_note
 from wizard.model.results.loads import used_share
 from wizard.model.results.location import location_label
 from wizard.model.results.pools import Storage, describe_ceph_settings, stated_pools
@@ -29,14 +29,21 @@ if TYPE_CHECKING:
 
 
 def assessment_lines(
-    project: Project, assessment: Assessment, language: Language, *, brief: bool = False, way_out: Text | None = None
+    project: Project,
+    assessment: Assessment,
+    language: Language,
+    *,
+    brief: bool = False,
+    way_out: Text | None = None,
+    cheaper: Sequence[Text] = (),
 ) -> Iterator[str]:
     """Yield the summary and, unless ``brief``, the details that it does not state."""
-    summary = build_summary(project, assessment, language, way_out)
+    summary = build_summary(project, assessment, language, way_out, cheaper)
     yield from summary.lines
     if not brief:
         stated = {finding_line(finding, language) for finding in summary.findings}
         yield ""
+        yield from (text.render(language) for text in cheaper[1:])
         yield from (line for line in _detail_lines(project, assessment, language) if line.lstrip() not in stated)
 
 
@@ -182,8 +189,9 @@ def _design_lines(design: Design, assessment: Assessment, language: Language) ->
         n=len(design.bill),
         estimated=sum(line.price_estimated for line in design.bill),
     ).render(language)
-    if note := windows_method_note(design, lambda amount: f"{language.estimate(amount)} {design.price.currency}"):
-        yield note.render(language)
+    for describe in (transfer_note, windows_method_note):
+        if note := describe(design, lambda amount: f"{language.estimate(amount)} {design.price.currency}"):
+            yield note.render(language)
     yield from (Text("Deviation: {text}", text=missed.text).render(language) for missed in design.deviations)
     yield from (finding_line(finding, language) for finding in design.findings)
 
@@ -293,7 +301,7 @@ def inventory_lines(inventory: Inventory, stored: StoredInventory, language: Lan
     if totals.measured is not None:
         yield totals.measured.text.render(language)
     yield from (text.render(language) for text in migration_summary(stored.vms))
-    yield from _location_lines(stored, language)
+    yield from _source_cluster_lines(stored, language)
     yield from map(audit_line, inventory.audit)
 
 
@@ -322,17 +330,19 @@ def describe_inventory_totals(inventory: Inventory) -> Iterator[Text]:
     )
 
 
-def _location_lines(stored: StoredInventory, language: Language) -> Iterator[str]:
-    from wizard.flow.inventory.locations import location_label, location_totals
+def _source_cluster_lines(stored: StoredInventory, language: Language) -> Iterator[str]:
+    from wizard.model.imported.source_clusters import source_clusters, source_label, vm_count
 
-    locations = location_totals(stored)
-    for totals in locations:
-        text = Text("{place}: {vms:VM|VMs}, {vcpus:vCPU|vCPUs}, {memory:size} memory, {disks:size} of disks")
-        sizes = {"vcpus": totals.vcpus, "memory": totals.memory_bytes, "disks": totals.disk_bytes}
-        text = text.filled(place=location_label(totals.location), vms=totals.vms, **sizes)
-        yield "  " + (text if totals.is_included else Text("{totals} (left out)", totals=text)).render(language)
-    if locations and stored.choices.sites is None and not stored.choices.excluded:
-        hint = Text(
-            "Plan them together, separately or only some? Use --sites together, --sites separately or --only NAME."
+    clusters = source_clusters(stored)
+    for cluster in clusters if len(clusters) > 1 else ():
+        text = Text(
+            "{place}: {vms:VM|VMs}, {vcpus:vCPU|vCPUs}, {memory:size} memory, {disks:size} of disks",
+            place=source_label(cluster.location),
+            vms=vm_count(cluster),
+            vcpus=sum(group.count * group.vcpus for group in cluster.groups),
+            memory=sum(group.count * group.memory for group in cluster.groups),
+            disks=sum(group.count * group.disk for group in cluster.groups),
         )
-        yield hint.render(language)
+        yield "  " + (Text("{totals} (left out)", totals=text) if cluster.target == "exclude" else text).render(
+            language
+        )

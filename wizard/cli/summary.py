@@ -25,7 +25,7 @@ from wizard.model.results.cabling import BMC_NETWORK
 from wizard.model.results.design import Design, SiteDesign
 from wizard.model.results.design_names import cluster_label
 from wizard.model.results.findings import Finding
-from wizard.model.results.licence_notes import separate_licence_note, windows_method_note
+from wizard.model.results.licence_notes import separate_licence_note, transfer_note, windows_method_note
 from wizard.model.results.loads import resource_loads, used_share
 from wizard.model.results.pools import describe_capacity, stated_pools, with_pool_name
 from wizard.model.results.ports import NodePorts, node_ports
@@ -55,12 +55,18 @@ class Summary:
     findings: tuple[Finding, ...]
 
 
-def build_summary(project: Project, assessment: Assessment, language: Language, way_out: Text | None = None) -> Summary:
+def build_summary(
+    project: Project,
+    assessment: Assessment,
+    language: Language,
+    way_out: Text | None = None,
+    cheaper: Sequence[Text] = (),
+) -> Summary:
     """Return the summary. Warnings are shortened to fit the screen; figures and blockers never are."""
     design = assessment.chosen
     lines = wrap(project.title, SCREEN_COLUMNS, max_lines=1, placeholder=" …")
     previous = None
-    for label, text in _summary_rows(project, assessment, language, way_out):
+    for label, text in _summary_rows(project, assessment, language, way_out, cheaper):
         lines += _wrap_row("" if label == previous else label.render(language), text.render(language))
         previous = label
     if design is None:
@@ -116,7 +122,7 @@ def _remainder_lines(findings: Sequence[Finding], language: Language) -> list[st
 
 
 def _summary_rows(
-    project: Project, assessment: Assessment, language: Language, way_out: Text | None
+    project: Project, assessment: Assessment, language: Language, way_out: Text | None, cheaper: Sequence[Text]
 ) -> Iterator[_LabelledText]:
     design = assessment.chosen
     existing = assessment.existing
@@ -149,7 +155,7 @@ def _summary_rows(
     yield from ((Text("Price:"), text) for text in _describe_price(design, assessment, language))
     yield from ((Text("Price:"), text) for text in _describe_price_age(project, assessment, design))
     yield from ((Text("Offer:"), text) for text in _describe_offer_total(project, assessment, design))
-    yield from ((Text("Saving:"), text) for text in main_savings(assessment)[:1])
+    yield from ((Text("Saving:"), text) for text in (cheaper or main_savings(assessment))[:1])
 
 
 def _main_reasons(project: Project, assessment: Assessment) -> Iterator[Text]:
@@ -214,7 +220,9 @@ def _describe_load(design: Design, *, has_guests: bool) -> Text:
     loads = resource_loads(design)
     cores, memory = (used_share(loads[name].needed, loads[name].there) for name in ("cores", "memory"))
     if design.main_cluster.per_site and has_guests and cores is not None and memory is not None:
-        return Text("at the fullest site: cores {cores:percent}, memory {memory:percent}", cores=cores, memory=memory)
+        return Text(
+            "in the fullest cluster: cores {cores:percent}, memory {memory:percent}", cores=cores, memory=memory
+        )
     available = compute.cores_available, compute.memory_available_bytes
     needed = compute.cores_needed, compute.memory_needed_bytes
     case = Text("with all nodes running")
@@ -239,10 +247,10 @@ def _cluster_rows(design: Design) -> Iterator[_LabelledText]:
             sites_by_texts.setdefault(tuple(describe(site.design)), []).append(site)
         for texts, sites in list(sites_by_texts.items())[:_MAX_SITE_TYPES]:
             count = sum(site.count for site in sites)
-            name = cluster_label(sites[0]) if count == 1 else Text("each of {n:site|sites}", n=count)
+            name = cluster_label(sites[0]) if count == 1 else Text("each of {n:cluster|clusters}", n=count)
             yield label, Text("{sites}: {text}", sites=name, text=join_texts(texts, "; "))
         if (omitted := len(sites_by_texts) - _MAX_SITE_TYPES) > 0:
-            yield label, Text("and {n:more site type|more site types}", n=omitted)
+            yield label, Text("and {n:more cluster type|more cluster types}", n=omitted)
 
 
 def _site_loss_rows(design: Design) -> Iterator[_LabelledText]:
@@ -302,6 +310,6 @@ def _describe_price(design: Design, assessment: Assessment, language: Language) 
     yield from (rate.describe() for rate in assessment.exchange_rates)
     if note := verdict.unpriced_items_note(design.bill):
         yield note
-    for describe in (separate_licence_note, windows_method_note):
+    for describe in (separate_licence_note, transfer_note if design.licence_transfer else windows_method_note):
         if note := describe(design, lambda amount: f"{language.estimate(amount)} {price.currency}"):
             yield note

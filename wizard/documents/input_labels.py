@@ -222,7 +222,7 @@ _LABELS: Final[Mapping[str, Text]] = {
     "sets": Text("Tape sets"),
     "share": Text("Share"),
     "site_ports": Text("Ports of one site together"),
-    "sites": Text("Per site"),
+    "sites": Text("Per cluster"),
     "sites:sites": Text("Sites"),
     "slop": Text("Reserve"),
     "smallest": Text("Smallest OSD"),

@@ -24,6 +24,7 @@ from wizard.engine.pipeline.inputs import proposer_for
 from wizard.engine.pipeline.new_hardware import NewHardware, propose_new_hardware
 from wizard.engine.pipeline.offered import with_offered_hardware
 from wizard.engine.pipeline.record import build_assessment
+from wizard.engine.pipeline.refresh import size_refresh
 from wizard.engine.pipeline.validation import validate_project
 from wizard.engine.revisions.earlier_rules import inputs_of_last_revision, rules_for_sent_hardware
 from wizard.engine.search.rates import require_rates
@@ -51,6 +52,7 @@ def assess(
     design_only: bool = False,
     fit_budget: bool = False,
     admitted: Container[str] = (),
+    with_refresh: bool = False,
 ) -> Assessment:
     """Size, price and rank every topology for a project.
 
@@ -78,6 +80,8 @@ def assess(
         design's own price steers the search.
     admitted
         The example parts to search as if they were the vendor's own.
+    with_refresh
+        Also size what staying on today's platform buys, although the business case is not confirmed.
 
     Returns
     -------
@@ -96,6 +100,7 @@ def assess(
         return sent
 
     # 1. Inputs: the project's rules, its selling prices in one currency, and the parts that keep their hardware.
+    refresh = partial(size_refresh, project, catalogue, rulebook, on)
     rulebook = rules_for_sent_hardware(project, rulebook)
     digest = catalogue_digest(catalogue, rulebook.with_changes(project.rules))
     catalogue = in_one_currency(catalogue, project.offer)
@@ -135,4 +140,6 @@ def assess(
     assessment = require_rates(replace(assessment, catalogue_digest=digest), context)
 
     # 4. What only the offered design needs.
+    if with_refresh or project.offer.costs.is_confirmed:
+        assessment = replace(assessment, refresh=refresh())
     return complete_assessment(assessment, project, hardware, context)

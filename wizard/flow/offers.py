@@ -25,6 +25,7 @@ from wizard.flow.offer.defaults import vat_countries as vat_countries
 from wizard.flow.offer.lines import PricedLine, PricingContext, price_lines
 from wizard.flow.offer.missing_glyphs import check_glyphs
 from wizard.flow.offer.offer_number import automatic_offer_number
+from wizard.flow.offer.open_questions import check_open_questions
 from wizard.flow.offer.options import OptionCalculator
 from wizard.flow.offer.remarks import (
     OfferValidity,
@@ -234,6 +235,7 @@ def _build_offer(
         *check_customer_prices(offer, lines, valid),
         *check_edits_against_sizing(terms, skeleton.sized.bill, lines),
         *check_tax(offer),
+        *check_open_questions(offer),
         *check_remedy_options(offer),
         *check_glyphs(offer),
         *(Remark("note", text) for text in (conversion, describe_damaged_result(project), missing_prices) if text),

@@ -70,6 +70,7 @@ class Sizer:
         fit_budget: bool = False,
         adding: Addition | None = None,
         admitted: Container[str] = (),
+        with_refresh: bool = False,
     ) -> Assessment:
         """Assess every topology for a project; see :func:`assess` for the options.
 
@@ -95,6 +96,7 @@ class Sizer:
             design_only=design_only,
             fit_budget=fit_budget,
             admitted=admitted,
+            with_refresh=with_refresh,
         )
 
     def _size_with_addition(self, project: Project, on: date, adding: Addition) -> Assessment:

@@ -23,6 +23,7 @@ from wizard.importers.inventory.format_declaration import FormatMatch, Inventory
 from wizard.importers.inventory.list_reading import require_answers
 from wizard.importers.inventory.merging import AuditNote, InventoryPart
 from wizard.importers.inventory.overrides import check_overrides, column_answers, find_column, sheet_answer
+from wizard.importers.inventory.platform import detect_hypervisor
 from wizard.importers.inventory.repeats import compare_files
 from wizard.importers.inventory.unknown_files import explain_unknown_file
 from wizard.importers.inventory.utilisation import describe_load
@@ -95,6 +96,10 @@ def _parse_source(source: ImportSource) -> InventoryPart:
     """Parse a source and add notes on what it has measured and what its format never provides."""
     source_format = require_format(source)
     part = source_format.read(source)
+    if part.file.hypervisor is None:
+        part = replace(
+            part, file=part.file.model_copy(update={"hypervisor": detect_hypervisor(source.tables.values())})
+        )
     notes = (AuditNote("warning", text, source.name) for text in source.notes)
     remarks = (
         AuditNote("info", text, source.name) for text in (*describe_load(part), source_format.missing_data) if text

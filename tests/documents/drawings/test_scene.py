@@ -187,7 +187,7 @@ def test_alt_text_describes_switch_connections() -> None:
     assert sites.startswith("Branch 0 and 6 more sites: Two nodes, ZFS replication.")
 
 
-@pytest.mark.parametrize(("kinds", "end"), [(12, None), (13, "and 1 more site type.")])
+@pytest.mark.parametrize(("kinds", "end"), [(12, None), (13, "and 1 more cluster type.")])
 def test_alt_text_lists_at_most_twelve_site_types(kinds: int, end: str | None) -> None:
     fleet = sample.fleet(kinds)
     sites = tuple(
@@ -195,7 +195,7 @@ def test_alt_text_lists_at_most_twelve_site_types(kinds: int, end: str | None) -
     )
     alt_text = topology_alt_text(build_topology_graph(replace(fleet, per_site=sites), FORMATTER), FORMATTER)
     assert "Branch 11" in alt_text
-    assert alt_text.endswith(end) if end else "more site type" not in alt_text
+    assert alt_text.endswith(end) if end else "more cluster type" not in alt_text
 
 
 def test_cables_between_nodes_are_drawn_without_a_switch() -> None:

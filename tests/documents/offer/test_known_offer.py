@@ -207,9 +207,9 @@ def test_fleet_total_includes_compute_nodes_and_shared_costs() -> None:
     design = replace(fleet, price=replace(fleet.price, total_net=total))
     blocks = [block for section in blocks_by_heading(sample.offer(chosen=design)).values() for block in section]
     tables = [block for block in blocks if isinstance(block, Table)]
-    rows = next(table.rows for table in tables if table.columns[0].title == "Site" and len(table.columns) == 5)
+    rows = next(table.rows for table in tables if table.columns[0].title == "Cluster" and len(table.columns) == 5)
     assert [row.cells for row in rows[-2:]] == [
-        ("Shared by all sites", "", None, None, 1000),
+        ("Shared by all clusters", "", None, None, 1000),
         ("Machines and subscriptions", "", 6, fleet.storage.usable_bytes, total),
     ]
 

@@ -214,7 +214,7 @@ def test_fleet_failover_capacity_counts_only_sites_with_a_reserve() -> None:
     assert design.compute.cores_after_failure == sum(site.cores_after_failure for site in with_reserve)
     assert design.compute.memory_after_failure_bytes == sum(site.memory_after_failure_bytes for site in with_reserve)
     assert any(
-        f"only sites with a failover reserve: {len(with_reserve)} of {len(sites)}." in text
+        f"only those with a failover reserve: {len(with_reserve)} of {len(sites)}." in text
         for text in document_texts(example_document("fleet"))
     )
 
@@ -225,7 +225,7 @@ def test_identical_sites_are_described_once() -> None:
     assert (
         sum("Branch 1, Branch 2 and 4 more" in text for text in headings) == 4
     )  # network, recovery, calculations, cabling
-    listed = [text for text in document_texts(document) if text.startswith("Identical at each of these sites")]
+    listed = [text for text in document_texts(document) if text.startswith("Identical in each of these clusters")]
     assert len(listed) == 4
     assert all("Branch 6" in text for text in listed)
     anchors = {block.anchor for block in document.blocks if isinstance(block, Derivation)}

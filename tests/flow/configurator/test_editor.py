@@ -35,7 +35,7 @@ def check_change(project, design, scope, pin, state):
     rows = {ROW_OF[name] for name in before | now if before.get(name) != now.get(name)}
     assert rows - {ROW_OF[pin]} == set(row_reasons(state.required)) - {ROW_OF[pin]}
     others = [
-        [one for one in hardware.clusters if one.site != scope.site]
+        [one for one in hardware.clusters if one.key != scope.cluster]
         for hardware in (design.configuration, changed.configuration)
     ]
     assert others[0] == others[1]
@@ -65,7 +65,7 @@ def test_a_step_changes_its_row_and_marks_the_others(name):
             assert (now[pin] - before.get(pin, 1)) * direction > 0
             if direction > 0 and not design.keeps_servers:
                 assert all(now.get(other, 0) >= before.get(other, 0) for other in STEPPED)
-            assert after(state, scope.site).step(pin, -direction).project is project
+            assert after(state, scope.cluster).step(pin, -direction).project is project
             steps += 1
     assert steps
 

@@ -49,7 +49,7 @@ def test_releasing_an_inherited_pin_leaves_it_to_the_other_sites():
 def test_the_topology_of_the_main_site_is_the_pin_of_the_project():
     scope = PinScope.of(chosen(PROJECT))
     pinned = with_pins(PROJECT, {"topology": Topology.HCI_CEPH}, scope)
-    assert (scope.site, pinned.preferences.topology, pinned.sites) == ("Works", Topology.HCI_CEPH, PROJECT.sites)
+    assert (scope.cluster, pinned.preferences.topology, pinned.sites) == ("Works", Topology.HCI_CEPH, PROJECT.sites)
     assert PinScope.of(chosen(pinned), "Shop").pins(pinned).topology is None
 
 

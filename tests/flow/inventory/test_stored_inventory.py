@@ -14,7 +14,7 @@ from tests.support.importers.small_estate import DOUBT, estate, group_of
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.inventory.grouping import MAX_GUEST_GROUPS
 from wizard.flow.inventory.importing import add_import, store_inventory, without_vms
-from wizard.flow.inventory.locations import as_excluded, location_totals, locations_except
+from wizard.flow.inventory.locations import as_excluded, locations_except
 from wizard.flow.inventory.regrouping import with_choices, with_own_rows, with_vm_choices, without_note
 from wizard.flow.inventory.vm_search import VmSearch
 from wizard.flow.offers import make_offer
@@ -22,6 +22,7 @@ from wizard.flow.project.answers import rename_site
 from wizard.flow.project.pseudonyms import pseudonymise_project, restore_names
 from wizard.flow.quoting import project_attachment
 from wizard.flow.sizing import bundled_sizer
+from wizard.model.imported.source_clusters import vm_count
 from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.project import Project, Site
 from wizard.model.inputs.revisions import without_revisions
@@ -103,10 +104,7 @@ def test_a_project_of_disks_only_is_sized():
 
 
 def test_totals_by_location_and_the_open_question(project):
-    totals = [
-        (row.location.site, row.vms, row.vcpus, row.memory_bytes / GIB) for row in location_totals(project.inventory)
-    ]
-    assert totals == [("Hamburg", 5, 14, 56), ("Lisbon", 2, 4, 16)]
+    assert [(one.site, vm_count(one)) for one in project.inventory.clusters] == [("Hamburg", 5), ("Lisbon", 2)]
     question = "the VMs of Hamburg, Lisbon are planned together in one cluster"
     assert f"Import, to be checked: {question}." in [str(item.text) for item in size(project).assumptions]
     assert f"Import: {question}." in [str(item.text) for item in size(choose(project, sites="together")).assumptions]

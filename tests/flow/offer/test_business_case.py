@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from decimal import Decimal
+from math import prod
 
 import pytest
 
@@ -13,6 +14,7 @@ from wizard.documents.offer.document import offer_document
 from wizard.documents.package_price import apply_package_price
 from wizard.documents.workbook import workbook
 from wizard.documents.workbook.cost_inputs import OFFER_INPUT_LABELS, case_input_labels
+from wizard.engine.pipeline.refresh import size_refresh
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.offer.yearly_costs import calculate_yearly_costs
@@ -34,7 +36,9 @@ BASE = project_with()
 
 def offer_with(hypervisor="vmware", hosts=(HOSTS,), terms=None, base=BASE, **costs):
     changes = {"existing.servers": hosts, "existing.hypervisor": hypervisor, "offer.costs": {"confirmed": True} | costs}
-    return make_offer(with_answers(base, changes | (terms or {})), SIZER.size(base, DAY), on=DAY)
+    project = with_answers(base, changes | (terms or {}))
+    refresh = size_refresh(project, SIZER.catalogue, SIZER.rulebook, DAY)
+    return make_offer(project, replace(SIZER.size(base, DAY), refresh=refresh), on=DAY)
 
 
 def values(offer, *names):
@@ -51,7 +55,7 @@ def printed(offer, edition="short"):
 
 def test_the_figures_are_proposed_from_the_hosts():
     offer = offer_with()
-    assert values(offer, "cores", "renewal", "refresh_month", "today", "host_support") == [64, 64 * 170, 1, 1200, 3000]
+    assert values(offer, "cores", "renewal", "refresh_month", "today", "host_support") == [64, 64 * 170, 12, 1200, 3000]
     assert [row.key for row in offer.costs.today if row.basis == "missing"] == ["backup"]
     assert values(offer_with(hosts=[HOSTS | {"year": 2022}]), "refresh_month") == [37]
     assert values(offer_with(vmware_edition="vcf", licensed_cores=72), "renewal") == [72 * 315]
@@ -71,13 +75,14 @@ def test_a_renewal_quote_replaces_the_estimate_and_confirms_the_costs():
 def test_other_platforms_claim_no_licence_saving(hypervisor):
     offer = offer_with(hypervisor)
     stay, move = totals(offer, "subscriptions")
-    assert (stay, offer.costs.case.break_even_price) == (move if hypervisor == "proxmox" else 0, None)
+    assert (stay > 0, move > 0, offer.costs.case.break_even_price) == (hypervisor == "proxmox", True, None)
 
 
-def test_without_hosts_the_edition_is_priced_for_the_cores_of_the_design():
+def test_without_hosts_the_edition_is_priced_for_the_cores_of_the_refresh():
     assert "still missing" in str(offer_with(None, ()).costs.case.advice)
     offer = offer_with(None, (), vmware_edition="vvf")
-    assert values(offer, "renewal", "refresh_month") == [offer.licensable_cores * 120, 37]
+    [hosts] = offer.assessment.refresh.clusters[0].hosts
+    assert values(offer, "renewal", "refresh_month") == [hosts.number * max(hosts.cores, 16) * 120, 37]
 
 
 def test_entered_rows_replace_the_estimates():
@@ -86,7 +91,7 @@ def test_entered_rows_replace_the_estimates():
     )
     assert {row.key for row in offer.costs.today if not row.is_empty} == {"entered", "energy", "remaining"}
     assert totals(offer, "entered") == [45_000, 20_000, 9000, 0]
-    assert totals(offer, "remaining") == [-4000, 0]
+    assert totals(offer, "remaining")[0] == Decimal("-8571.43"), "three of seven years are left"
 
 
 def test_planning_amounts_are_converted_or_missing():
@@ -116,7 +121,10 @@ def test_an_unconfirmed_case_is_in_no_file():
     settings = {"confirmed": False, "renewal_net": 12_345}
     offer = offer_with(**settings)
     offer = replace(
-        offer, costs=calculate_yearly_costs(offer, RunningCosts(**settings), running_defaults(), propose=True)
+        offer,
+        costs=calculate_yearly_costs(
+            offer, RunningCosts(**settings), running_defaults(), propose_with=offer.assessment.refresh
+        ),
     )
     assert offer.costs.proposal.case is not None
     assert offer.project.offer.costs == RunningCosts()
@@ -149,7 +157,7 @@ def test_the_workbook_recalculates_the_case(tmp_path):
             book[sheet][cell] = value
 
     common = {"base": project_with("licences"), "contract_net": 5000}
-    edited = EditedWorkbook(workbook(offer_with(**common), ENGLISH), edit, tmp_path)
+    edited = EditedWorkbook(workbook(offer_with(**common, renewal_net=9000), ENGLISH), edit, tmp_path)
     dates = {"contract_until": "2026-12-31", "refresh_on": "2027-12-01"}
     case = offer_with(**common, **dates, renewal_net=70_000, backup_net=900, rise_percent=3, life_years=3).costs.case
     results = [edited.named(f"Costs_{name}") for name in ("saving", "payback", "break_even")]
@@ -162,13 +170,13 @@ def test_the_workbook_recalculates_the_case(tmp_path):
 @pytest.mark.parametrize("feature", FEATURES)
 def test_each_feature_has_a_consistent_case(feature):
     project = project_with(feature)
-    offer = make_offer(with_answers(project, {"offer.costs.confirmed": True}), SIZER.size(project, DAY), on=DAY)
+    project = with_answers(project, {"offer.costs.confirmed": True})
+    offer = make_offer(project, SIZER.size(project, DAY), on=DAY)
     costs = offer.costs
     assert [row.text for row in costs.rows] == [row.text for row in costs.today]
     assert abs(costs.case.staying[-1] - costs.case.moving[-1] - costs.case.saving) < Decimal("0.2")
     sold = (row.total for row in costs.rows if row.key in ("hardware", "subscriptions", "support", "licences"))
-    assert sum(sold) == offer.once_net + 5 * offer.per_year_net
-    assert feature in ("vmware", "useless host") or costs.case.saving <= 0, "no licence or host is given up"
-    assert feature != "running short" or costs.case.saving == 0, "both sides extend the same cluster"
+    continuing = values(offer, "stay_subscriptions", "subscribed_share") if "subscribed_share" in costs.inputs else (0,)
+    assert abs(sum(sold) - offer.once_net - 5 * (offer.per_year_net + prod(continuing))) < 1
     unlabelled = costs.inputs.keys() - {"months", *OFFER_INPUT_LABELS, *case_input_labels(costs)}
     assert all(costs.inputs[name].headings for name in unlabelled)

@@ -15,10 +15,11 @@ INPUTS = {
     "hardware_once": (192_500, 60_000),
     "stay_hardware": (192_500, 60_000),
     "refresh_month": (1, 37),
-    "licence_month": (1, 37),
+    "overlap_months": (3, 2),
+    "stay_microsoft_once": (48_510, 9000),
     "microsoft_once": (48_510, 9000),
     "services_once": (36_000, 14_400),
-    "stay_services": (9600, 4800),
+    "stay_installation": (9600, 4800),
     "parallel_months": (5, 3),
     "contract": (19_200, 5760),
     "contract_months": (6, 24),
@@ -29,8 +30,11 @@ INPUTS = {
     "host_support": (6000, 1800),
     "today": (2400, 1000),
     "watts": (2800, 1000),
+    "stay_watts": (2800, 1000),
     "growth_once": (24_000, 5000),
+    "stay_growth_once": (24_000, 5000),
     "growth_month": (37, 25),
+    "stay_growth_month": (37, 25),
 }
 A, B = (dict(zip(INPUTS, values, strict=True)) for values in zip(*INPUTS.values(), strict=True))
 
@@ -62,17 +66,17 @@ def test_a_migration_that_outlasts_the_contract_pays_a_years_renewal():
 @pytest.mark.parametrize("seed", range(20))
 def test_identical_costs_on_both_sides_save_nothing(seed):
     draw = random.Random(seed).randint
-    values = {"months": 12 * draw(1, 10), "life": draw(1, 8), "rise": draw(0, 9), "growth_month": draw(1, 60)}
-    values |= {"refresh_month": 1, "licence_month": 1, "contract_months": 0, "parallel_months": 0}
-    values |= {name: draw(1, 9000) for name in ("watts", "today", "host_support", "growth_once", "microsoft_once")}
+    values = {"months": 12 * draw(1, 10), "life": draw(1, 8), "rise": draw(0, 9)}
+    values |= {"refresh_month": 1, "overlap_months": 0, "contract_months": 0, "parallel_months": 0}
+    values |= {name: draw(1, 9000) for name in ("today", "host_support")}
+    values |= dict.fromkeys(("stay_growth_month", "growth_month"), draw(1, 60))
+    values |= dict.fromkeys(("stay_watts", "watts"), draw(1, 9000))
     for names in (
         ("stay_hardware", "hardware_once"),
-        ("stay_services", "services_once"),
-        ("stay_licences", "licences_once"),
+        ("stay_installation", "services_once"),
+        ("stay_microsoft_once", "microsoft_once"),
         ("renewal", "subscriptions_year"),
-        ("stay_support", "support_year"),
-        ("stay_growth", "growth_year"),
-        ("stay_kept", "kept"),
+        ("stay_growth_once", "growth_once"),
     ):
         values |= dict.fromkeys(names, Decimal(draw(1, 10**7)) / 100)
     case = calculate(values).case

@@ -144,7 +144,7 @@ def test_the_configurator_shows_the_main_site_of_a_standby_design():
     project = sites.standby(availability={"site_rpo_minutes": 30})
     assessment = bundled_sizer().size(project, DAY)
     design = assessment.chosen
-    assert PinScope.of(design).site == "Main"
+    assert PinScope.of(design).cluster == "Main"
     assert design_values(design)["topology"] is design.active_sites[0].topology
     assert site_choices(design) == [("Main", "Main"), ("Reserve", "Reserve")]
     assert str(offered_solution_name(assessment)).endswith("with a standby site")

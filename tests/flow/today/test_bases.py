@@ -39,8 +39,8 @@ def words(text):
 def test_the_worked_example():
     options = unpriced_bases(example(), ENGLISH)
     figures = [(one.cores, one.memory_bytes / GIB, round(one.disk_bytes / TIB, 2), one.risk) for one in options]
-    assert figures == [(91, 1312, 25.92, "low"), (46, 1312, 14.97, "medium")]
-    # 8 × 87.2 points at 17 %, × 1.1 × 2, are 260.9 points: 22 cores of 12.38.
+    assert figures == [(91, 1312, 25.92, "low"), (61, 1312, 14.97, "medium")]
+    # One sample allows 6 vCPUs per core. 8 × 87.2 points at 17 %, × 1.1 × 2, are 260.9 points: 22 cores of 12.38.
     assert words(options[1].cores_reason).endswith("the load alone needs 22")
 
 
@@ -178,4 +178,4 @@ def test_the_vms_of_a_new_branch_do_not_run_on_todays_hosts():
     sites = (Site(name="Works"), Site(name="Shop", role="branch", count=6))
     project = with_answers(project, {"sites": sites, "workload.groups": (*project.workload.groups, till)})
     assert project_estate(project).vcpus == 362
-    assert cores(project) == [91 + 6, 46 + 6]
+    assert cores(project) == [91 + 6, 61 + 6]

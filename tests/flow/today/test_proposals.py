@@ -67,7 +67,7 @@ def test_nothing_is_dropped_unasked_and_no_annotation_is_stored(project):
 
 def test_an_exception_outlasts_the_general_answers(project):
     accepted = with_proposals_accepted(with_vm_choices(project, {"old1", "vcsa01"}, ENGLISH, plan="size"), ENGLISH)
-    assert open_proposals(accepted) == {"sql_server": 6}
+    assert open_proposals(accepted) == {}
     assert "run: 78; disks only: 13; left out: 2" in str(describe_moves(accepted))
     assert "2 replica VMs: left out by choice" in [str(note.message()) for note in accepted.inventory.assumptions]
     roles = {one.role: (one.vms, one.vcpus) for one in totals_by_role(accepted)}

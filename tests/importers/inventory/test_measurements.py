@@ -9,13 +9,16 @@ from typing import Any
 import pytest
 
 from tests.support.importers import books
+from tests.support.importers.imported_projects import draft_project
 from wizard.flow.inventory.pasting import PastedTable
 from wizard.importers import read_inventory
 from wizard.importers.files.tables import ImportSource, build_table
 from wizard.importers.inventory.descriptions import MAX_DESCRIPTION_LENGTH
 from wizard.model.imported.inventory import Inventory
+from wizard.model.inputs.stored_inventory import ImportChoices
 from wizard.model.parts.servers import HostLoad
 from wizard.model.values.units import GIB
+from wizard.persistence.projects import project_text
 
 Sheets = dict[str, list[str]]
 """The rows of each sheet, with their cells separated by bars."""
@@ -203,7 +206,8 @@ def test_rvtools_datastores_by_cluster_and_kind() -> None:
     ]
     inventory = import_sheets({"vInfo": VINFO, "vDatastore": rows})
     assert datastores_in_gib(inventory) == [
-        ("A", "shared", 1500, 500),
+        ("A", "shared", 1000, 400),
+        ("A", "shared", 500, 100),
         ("B", "hyper-converged", 900, None),
         ("B", "local", 200, 90),
     ]
@@ -271,3 +275,58 @@ def test_nutanix_collector(tmp_path: Path, hypervisor: str, memory_used: int | N
     assert (server.cores, server.memory) == (32, 512 * GIB)
     assert server.load == HostLoad(cpu_percent=Fraction(17), memory_percent=Fraction(48), statistic="average", days=30)
     assert datastores_in_gib(inventory) == [("", "shared", 4, 1)]
+
+
+def test_the_contract_is_read_without_its_key() -> None:
+    rows = [
+        "Name|Key|Cost Unit|Total|Used|Expiration Date",
+        "vSphere 8 Standard|AAAAA-SECRET|cpuCore|96|72|2027/04/30 00:00:00",
+        "vCenter Server 8 Standard|BBBBB-SECRET|server|1|1|2027/01/15 00:00:00",
+        "vSphere 7 Enterprise Plus|CCCCC-SECRET|cpuPackage|4|0|Never",
+    ]
+    inventory = import_sheets({"vInfo": VINFO, "vLicense": rows})
+    project = draft_project(inventory, ImportChoices(assumed_disk=GIB))
+    costs = project.offer.costs
+    assert (costs.vmware_edition, costs.licensed_cores, str(costs.contract_until)) == ("standard", 72, "2027-04-30")
+    assert not costs.is_confirmed
+    assert "SECRET" not in inventory.model_dump_json() + project_text(project)
+
+
+def test_live_optics_names_the_platform() -> None:
+    assert import_sheets(LIVE_OPTICS).hypervisor == "vmware"
+
+
+def test_the_adapters_say_how_an_array_is_attached() -> None:
+    sheets = {
+        "vInfo": VINFO,
+        "vHost": [VHOST, "esx1|A|2|32|524288|10|20"],
+        "vHBA": ["Host|Type|Status", "esx1|iSCSI|unbound", "esx1|Fibre Channel|online"],
+        "vDatastore": ["Name|Type|Capacity GiB|In Use GiB|# VMs total|Hosts", "san|VMFS|1000|400|5|esx1, esx2"],
+    }
+    assert [one.datastore.access for one in import_sheets(sheets).datastores] == ["fc"]
+
+
+def test_a_virtual_witness_is_no_server() -> None:
+    hosts = [f"{VHOST}|Model", "esx1|A|2|32|524288|10|20|PowerEdge R750", "wit|A|2|2|16384|1|5|VMware Virtual Platform"]
+    assert import_sheets({"vInfo": VINFO, "vHost": hosts}).hosts.count == 1
+
+
+@pytest.mark.parametrize(
+    ("capacity", "consumed", "stored", "warns"), [(98, 30, 30, False), (20, 10, 100, False), (6000, 5000, 100, True)]
+)
+def test_file_systems_give_the_used_space_if_they_cover_the_disks(capacity, consumed, stored, warns) -> None:
+    sheets = {
+        "vInfo": ["VM|Powerstate|CPUs|Memory|Provisioned GiB|In Use GiB", "a|poweredOn|2|4096|100|100"],
+        "vDisk": ["VM|Disk|Capacity GiB", "a|Hard disk 1|100"],
+        "vPartition": ["VM|Disk|Capacity GiB|Consumed GiB", f"a|/|{capacity}|{consumed}"],
+    }
+    inventory = import_sheets(sheets)
+    assert inventory.totals.used_bytes == 100 * GIB
+    assert draft_project(inventory).workload.groups[0].disk_used == stored * GIB
+    assert ("exceed the virtual disks" in audit_text(inventory)) == warns
+
+
+def test_the_rows_of_an_anonymised_list_are_numbered() -> None:
+    inventory = import_sheets({"List": ["vCPU|RAM (GB)|VM Provisioned (GB)", "2|4|50", "2|4|50"]})
+    assert (inventory.totals.guests, inventory.totals.vcpus) == (2, 4)
+    assert "rows are numbered" in audit_text(inventory)

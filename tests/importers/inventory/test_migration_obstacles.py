@@ -10,8 +10,9 @@ import pytest
 from tests.support.importers import books
 from tests.support.importers.imported_projects import draft_project
 from wizard.flow.inventory.migration_obstacles import collect_obstacles
-from wizard.importers.inventory.os_names import is_legacy_os, is_windows_server
+from wizard.importers.inventory.os_names import is_legacy_os
 from wizard.importers.read_inventory import import_files
+from wizard.model.imported.guest_software import is_windows_server
 from wizard.model.inputs.workload import Obstacle
 
 

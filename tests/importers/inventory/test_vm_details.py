@@ -9,9 +9,10 @@ import pytest
 
 from tests.support.importers import books
 from tests.support.importers.reading import TOTALS, notes, read, totals
-from wizard.importers.inventory.os_names import is_legacy_os, is_windows_server
+from wizard.importers.inventory.os_names import is_legacy_os
 from wizard.importers.read_inventory import import_files
 from wizard.importers.sniffing import sniff_kind
+from wizard.model.imported.guest_software import is_windows_server
 from wizard.model.values.faults import FileFault
 from wizard.model.values.units import GIB
 

@@ -428,7 +428,6 @@ def test_mapping_loads_a_column_that_rvtools_workbooks_skip(tmp_path: Path) -> N
         ("a;b\nx;1\n", {"name": "c"}, "has no column “c”"),
         ('[{"vmid": 1, "maxmem": 1073741824}]', {"disk": "maxmem"}, "has no columns"),
         ("Name;vCPU;RAM (GB)\n", {}, "headings but no rows"),
-        ("vCPU;RAM (GB)\n2;4\n2;4\n", {}, "has no VM names"),
         ("State;ProcessorCount;MemoryStartup\nOff;2;4 GB\n", {}, "has no VM names"),
         ("Name;OS\nweb;Linux\n", {}, "has no numbers for vCPUs, memory or disk"),
         ("Datastore;Capacity (GB)\nds1;8000\n", {}, "lists datastores or arrays"),

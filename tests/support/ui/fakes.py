@@ -66,7 +66,9 @@ class InMemoryPreferences:
         self.chosen[name] = value
 
 
-def size(project: Project, on: date, *, design_only: bool = False, admitted: Any = ()) -> Assessment:
+def size(
+    project: Project, on: date, *, design_only: bool = False, with_refresh: bool = False, admitted: Any = ()
+) -> Assessment:
     """Mimic the engine: reject a project without guests, and take the demand from the project."""
     if not project.workload.groups:
         raise InputFault(Text("workload.groups: no guests"))

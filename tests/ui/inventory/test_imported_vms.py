@@ -56,11 +56,14 @@ def test_sites_and_doubts_are_open_until_answered(person, page):
     click(person, "settle-doubt")
     person.go(StepId.EXISTING)
     assert person.step(StepId.EXISTING).note == "2 open questions"
-    click(person, "sites-separately")
+    rows = list(person.window.view.stack.currentWidget().estate.plan.rows.values())
+    assert not any(button.isChecked() for row in rows for button in row.buttons.values())
+    person.click(rows[1].buttons["branch"])
     assert person.step(StepId.WORKLOAD).note == "7 VMs"
     assert [site.name for site in person.session.project.sites] == ["Hamburg", "Lisbon"]
-    click(person, "sites-include")
-    assert (person.step(StepId.WORKLOAD).note, person.session.project.sites) == ("2 VMs", ())
+    person.click(rows[1].buttons["exclude"])
+    assert (person.step(StepId.WORKLOAD).note, person.session.project.sites) == ("5 VMs", ())
+    assert not rows[0].buttons["exclude"].isEnabled()
 
 
 def test_unreadable_input_moves_with_its_row_when_a_choice_changes(person, page):

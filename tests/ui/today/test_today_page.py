@@ -4,14 +4,19 @@ import pytest
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QPushButton
 
-from tests.support.estates import LEFTOVERS, example_estate
+from tests.support.days import DAY
+from tests.support.estates import LEFTOVERS, estate_of_clusters, example_estate
 from tests.support.importers.imported_projects import draft_project
 from tests.support.ui.waiting import wait_while
 from wizard.flow.guided.steps import StepId
+from wizard.flow.today.plan import with_first_plan
 from wizard.model.inputs.answers import with_answer
+from wizard.model.inputs.project import Project
 from wizard.model.parts.servers import Server
-from wizard.model.values.text import Text
+from wizard.model.values.text import ENGLISH, Text
 from wizard.model.values.units import GIB
+from wizard.ui.today.cluster_switches import ClusterSwitches
+from wizard.ui.widgets.collapsible import unfold
 
 pytestmark = pytest.mark.slow
 
@@ -53,3 +58,23 @@ def test_a_typed_host_load_offers_sizing_as_used(person):
     person.wait()
     assert "10 % of 8 cores" in person.words().replace("\xa0", " ")
     assert person.session.assessment.demand.reserve_percent == 30
+
+
+def test_each_cluster_has_priced_ways_and_one_cost_of_staying(person):
+    empty = Project(format="rackwright-project/1")
+    person.session.open(with_first_plan(draft_project(estate_of_clusters()), empty, ENGLISH, DAY), None)
+    person.go(StepId.EXISTING)
+    page = person.window.view.stack.currentWidget()
+    assert wait_while(lambda: len(page.pricer.prices.ways) < 3, 120_000)
+    staying = page.staying.total.text()
+    assert page.ways.cards["new"].price.text().startswith(f"{person.session.offer_total():,.0f}")
+    offered = page.ways.cards["new-servers"].price.text()
+    click(person, "way-new-servers")
+    assert wait_while(lambda: not page.pricer.is_current or not page.pricer.prices.ways, 120_000)
+    assert offered.startswith(f"{person.session.offer_total():,.0f}")
+    assert (page.staying.total.text(), len(person.session.project.existing.storage)) == (staying, 1)
+    unfold(page.findChild(ClusterSwitches))
+    page.findChild(ClusterSwitches).fields["HQ", "DMZ"].checkbox.toggle()
+    assert person.session.project.clusters[0].own_switches
+    click(person, "change-staying")
+    assert "Contract ends on" in person.words()

@@ -50,7 +50,9 @@ def topology_alt_text(graph: TopologyGraph, formatter: Formatter) -> str:
         site = formatter.render(merged_name) if len(names) > 1 else names[0]
         parts.append(formatter.render(Text("{place}: {words}", place=site, words=description)))
     if len(groups) > _MAX_SITE_TYPES:
-        parts.append(formatter.render(Text("and {n:more site type|more site types}", n=len(groups) - _MAX_SITE_TYPES)))
+        parts.append(
+            formatter.render(Text("and {n:more cluster type|more cluster types}", n=len(groups) - _MAX_SITE_TYPES))
+        )
     parts += (site.replication for site in graph.sites if site.replication)
     if graph.inter_site_wires:
         links = "; ".join(_describe_inter_site_wire(wire, formatter) for wire in graph.inter_site_wires)

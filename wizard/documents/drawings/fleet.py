@@ -63,7 +63,7 @@ def lay_out_fleet(
         layouts, bottom = lay_out(kept, min(max_columns, len(kept)), lists_parts=False)
     if len(kept) < len(shown):
         omitted = sum(site.count for site in shown[len(kept) :])
-        more = formatter.render(Text("and {n:more independent site|more independent sites}", n=omitted))
+        more = formatter.render(Text("and {n:more independent cluster|more independent clusters}", n=omitted))
         bottom += LEADING + 4
         text = elide_text(more, width - _SPINE_WIDTH, SMALL_FONT_SIZE, "regular", measure)
         layouts[0].foreground.append(Label(_SPINE_WIDTH, bottom, text, SMALL_FONT_SIZE, "quiet"))

@@ -11,6 +11,7 @@ from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
 from wizard.documents.locations import location_name
 from wizard.model.labels.names import ENDPOINT_LABELS, ROLE_LABELS, TOPOLOGY_LABELS
 from wizard.model.parts.standby import describe_replication, standby_site_label
+from wizard.model.parts.topology import cluster_key
 from wizard.model.results.bill import NodeSet
 from wizard.model.results.cabling import DiagramLink
 from wizard.model.results.design import Design, SiteDesign
@@ -296,9 +297,10 @@ def _cluster_sites(site: SiteDesign, formatter: Formatter) -> Iterator[DiagramSi
     """Yield the locations of one cluster of a fleet: its site, or its rooms and its witness."""
     rooms = build_topology_graph(site.design, formatter).sites
     for room in rooms:
-        room.location = room.location or site.site
+        room.location = room.location or site.site or None
         room.count = site.count
-        room.name = location_name(room.location, formatter, site.count)
+        name = cluster_key(room.location or "", site.cluster) if site.cluster or not room.location else room.location
+        room.name = location_name(name, formatter, site.count)
         text = Text("Witness site of the cluster in {sites}")
         if any(machine.kind == "node" for machine in room.machines):
             room.note = formatter.label_for(TOPOLOGY_LABELS, site.topology)

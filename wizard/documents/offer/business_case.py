@@ -23,20 +23,15 @@ from wizard.documents.formatting import NBSP, Formatter, truncate_line
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.labels.names import HYPERVISOR_NAMES, join_texts
 from wizard.model.sales.running_costs import BusinessCase, CostBasis, CostRow, YearlyCosts
-from wizard.model.values.money import ZERO, round_to_whole
+from wizard.model.values.money import ZERO, round_to_thousands, round_to_whole
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
 
 CASE_TITLE = Text("Business case")
 CASE_LEGEND = Text("≈ marks rounded estimates; other amounts are quoted. Totals exclude what is missing.")
-_THOUSAND = 1000
 _NOTHING = "–"
 _CHART_SIZE = (480.0, 122.0)
 _SUMMARY_CHART_SIZE = (306.0, 104.0)
-
-
-def _to_thousands(amount: Decimal) -> int:
-    return round_to_whole(amount / _THOUSAND) * _THOUSAND
 
 
 def format_cost(amount: Decimal, basis: CostBasis, formatter: Formatter) -> str:
@@ -46,12 +41,12 @@ def format_cost(amount: Decimal, basis: CostBasis, formatter: Formatter) -> str:
         return formatter.render(known if amount else Text("missing"))
     if basis == "quoted" or not amount:
         return formatter.number(round_to_whole(amount))
-    return f"≈{NBSP}{formatter.number(_to_thousands(amount) or round(amount, -2))}"
+    return f"≈{NBSP}{formatter.number(round_to_thousands(amount) or round(amount, -2))}"
 
 
 def case_headline(case: BusinessCase, formatter: Formatter) -> str:
     """Return the saving and the payback month, or the extra cost with advice."""
-    saving = _to_thousands(case.saving)
+    saving = round_to_thousands(case.saving)
     if not saving:
         text = Text("Staying and moving cost about the same over {years:year|years}.")
     elif saving < 0:
@@ -70,6 +65,7 @@ def case_headline(case: BusinessCase, formatter: Formatter) -> str:
 def case_conditions(costs: YearlyCosts, formatter: Formatter) -> str:
     """Return what belongs beside the headline: the assumed purchase, the break-even price and missing amounts."""
     texts = [costs.case.assumed_purchase] if costs.case and costs.case.assumed_purchase else []
+    texts += costs.case.exclusions if costs.case else ()
     price = costs.case.break_even_price if costs.case else None
     if price:
         amount = formatter.with_currency(formatter.number(price))
@@ -135,7 +131,7 @@ def case_summary_blocks(source: DocumentSource) -> Iterator[Block]:
 
 def _case_key_figures(case: BusinessCase, formatter: Formatter) -> KeyFigures | None:
     """Return the saving and the payback, if moving pays."""
-    saving = _to_thousands(case.saving)
+    saving = round_to_thousands(case.saving)
     render = formatter.render
     if saving <= 0:
         return None

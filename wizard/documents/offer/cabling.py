@@ -204,11 +204,11 @@ def _group_identical_sites(
     by_site: Sequence[tuple[SiteDesign | None, tuple[CableRun, ...]]], source: DocumentSource
 ) -> Iterable[tuple[list[SiteDesign], tuple[CableRun, ...]]]:
     """Yield identically cabled sites with the cable runs of one of them."""
-    numbers = {site.site: number for number, site in enumerate(source.offer.design.per_site, start=1)}
+    numbers = {site.key: number for number, site in enumerate(source.offer.design.per_site, start=1)}
     for site, runs in by_site:
         if site is None:
             yield [], runs
-        elif source.representative_sites[number := numbers[site.site]] == number:
+        elif source.representative_sites[number := numbers[site.key]] == number:
             yield source.identical_sites(number), runs
 
 

@@ -86,7 +86,7 @@ def datacenter_manager_section(source: DocumentSource) -> Iterator[Block]:
     functions = (updates, *[_CEPH_MONITORING] * has_ceph, *_OTHER_FUNCTIONS)
     yield Heading(2, render(Text("Proxmox Datacenter Manager")), "datacenter-manager", kept_blocks=1)
     if source.is_brief:
-        text = Text("It manages all sites: {functions}. The technical annex lists what the network must allow.")
+        text = Text("It manages all clusters: {functions}. The technical annex lists what the network must allow.")
         yield Paragraph(render(text.filled(functions=join_texts((one.benefit for one in functions), "; "))))
         return
     yield Table(

@@ -77,7 +77,7 @@ def _overview_chapter(source: DocumentSource) -> Iterable[Block]:
     yield Heading(2, render(Text("Machines")), "machines")
     yield from machine_blocks(source)
     if design.per_site:
-        yield Heading(2, render(Text("Individual sites")), "fleet")
+        yield Heading(2, render(Text("Individual clusters")), "fleet")
         yield _fleet_table(source)
     if source.edition == "annex":  # an offer has this section with the prerequisites
         yield from datacenter_manager_section(source)
@@ -120,7 +120,7 @@ def _fleet_table(source: DocumentSource) -> Table:
         rows.append(Row(cells, links=(None, None, *figure_links, site_source.link_to(design.price.total_net))))
     rows += _fleet_total_rows(source)
     columns = (
-        Column(render(Text("Site")), weight=2),
+        Column(render(Text("Cluster")), weight=2),
         Column(render(Text("Topology")), weight=2),
         Column(render(Text("Nodes")), "number"),
         Column(render(Text("Usable")), weight=2)
@@ -154,7 +154,7 @@ def _fleet_total_rows(source: DocumentSource) -> Iterable[Row]:
         )
     elif shared:
         yield Row(
-            (render(Text("Shared by all sites")), "", None, None, source.money_cell(shared)),
+            (render(Text("Shared by all clusters")), "", None, None, source.money_cell(shared)),
             links=(*[None] * 4, total_link),
         )
     nodes = sum(node_set.count for node_set in design.nodes if node_set.role == "compute")
@@ -338,7 +338,8 @@ def _describe_failure_reserve(source: DocumentSource) -> str:
     ]
     if any(site_reserves) and not all(site_reserves):
         text = Text(
-            "Totals for all sites. The post-failure figures include only sites with a failover reserve: {n} of {all}. "
+            "Totals for all clusters. The post-failure figures include only those with a failover reserve: {n} of "
+            "{all}. "
             "{placed}.",
             n=sum(site_reserves),
             all=len(site_reserves),
@@ -346,9 +347,9 @@ def _describe_failure_reserve(source: DocumentSource) -> str:
         )
         return render(text)
     if site_reserves and not any(site_reserves):
-        return render(Text("Totals for all sites. No site has a failover reserve."))
+        return render(Text("Totals for all clusters. None has a failover reserve."))
     if site_reserves:
-        return render(Text("Totals for all sites; each site has its own failover reserve. {placed}.", placed=placement))
+        return render(Text("Totals for all clusters; each has its own failover reserve. {placed}.", placed=placement))
     if not source.plans_failure:
         return render(
             Text(

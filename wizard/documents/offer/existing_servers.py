@@ -77,7 +77,7 @@ def describe_addition(source: DocumentSource) -> Iterator[Text]:
     if extension is not None and extension.bill:
         yield Text("Our recommendation: {what}.", what=source.format_sentence(extension.title).rstrip("."))
     if source.offer.design.retained_nodes and (sites := _new_cluster_names(source.offer.design)):
-        yield Text("New servers are planned where there are none yet: {sites}.", sites=abbreviate_names(sites))
+        yield Text("New servers are planned for: {sites}.", sites=abbreviate_names(sites))
 
 
 def _new_cluster_names(design: Design) -> list[str]:

@@ -119,7 +119,7 @@ def _notes(source: DocumentSource) -> Iterator[str]:
             Text("Servers, cores and memory are totals. Storage is that of the smallest site that takes over VMs.")
         )
     elif design.storage.specified and (by_site := describe_site_capacity(design)) is not None:
-        yield f"{render(Text('The table adds up all sites.'))} {render(by_site)}"
+        yield f"{render(Text('The table adds up all clusters.'))} {render(by_site)}"
     yield from map(render, describe_replacement_price(source))
     yield from tax_notes(source)
     yield from indicative_price_notes(source)

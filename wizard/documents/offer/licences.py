@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Final
 
 from wizard.documents.blocks import Block, Column, Row, Table
 from wizard.documents.offer.source import DocumentSource
@@ -12,12 +11,17 @@ from wizard.model.results.design import Design
 from wizard.model.results.licence_notes import separate_licence_items, term_net
 from wizard.model.values.text import Text
 
-LICENCES_TITLE: Final = Text("Microsoft licences: estimated, not included")
-
 
 def itemised_licences(source: DocumentSource) -> tuple[BillLine, ...]:
     """Return the licences to list. A bid states no amount beside its price."""
     return () if source.is_bid else separate_licence_items(source.offer.design)
+
+
+def licences_title(design: Design) -> Text:
+    """Return the title of the licences that the price omits."""
+    if design.licence_transfer is not None:
+        return Text("Microsoft licences if none of today’s move: estimated, not included")
+    return Text("Microsoft licences: estimated, not included")
 
 
 def licence_total_label(design: Design) -> Text:
@@ -38,7 +42,7 @@ def licence_table(source: DocumentSource) -> Iterator[Block]:
         rows.append(Row((render(line.text), line.quantity, *amounts, term_net(line, design))))
     rows.append(Row((render(licence_total_label(design)), "", "", "", design.licence_cost_net), "subtotal"))
     columns = (
-        Column(render(LICENCES_TITLE), weight=3),
+        Column(render(licences_title(design)), weight=3),
         Column(render(Text("Quantity")), "number"),
         Column(render(Text("One-off")), "money"),
         Column(render(Text("Per year")), "money"),

@@ -16,7 +16,8 @@ from wizard.model.labels.names import (
     abbreviate_names,
 )
 from wizard.model.results.bill import DriveSet, NodeSet
-from wizard.model.results.design import ClusterDesign, StorageSystem
+from wizard.model.results.design import ClusterDesign, SiteDesign, StorageSystem
+from wizard.model.results.location import MAIN_SITE
 from wizard.model.values.text import Text
 
 _MAX_NAME_LENGTH = 80
@@ -122,7 +123,7 @@ def _machine_links(nodes: NodeSet, source: DocumentSource) -> tuple[str | None, 
     match nodes.role:
         case "compute":
             numbered = enumerate(design.per_site, start=1)
-            site = next((n for n, entry in numbered if nodes.site in (entry.site, *entry.design.rooms)), None)
+            site = next((n for n, entry in numbered if _has_nodes(entry, nodes)), None)
             site_source = source if site is None else source.for_site(site)
             cores = site_source.link_to(site_source.offer.design.compute.cores_after_failure)
             return cores, site_source.link_to(nodes.guest_memory_bytes) or cores
@@ -132,6 +133,12 @@ def _machine_links(nodes: NodeSet, source: DocumentSource) -> tuple[str | None, 
                 return source.link_to(offsite.count), source.link_to(offsite.memory_needed_bytes)
             return source.link_to(design.backup.side_by_side), source.link_to(design.backup.memory_needed_bytes)
     return source.link_to(design.quorum.votes), source.link_to(design.quorum.votes)
+
+
+def _has_nodes(cluster: SiteDesign, nodes: NodeSet) -> bool:
+    """Return whether machines of a fleet belong to a cluster, whatever its site and its identical branches add."""
+    is_there = nodes.site in (cluster.site or MAIN_SITE, None, *cluster.design.rooms) or nodes.site == cluster.site
+    return is_there and any(replace(own, site=nodes.site, count=nodes.count) == nodes for own in cluster.design.nodes)
 
 
 def has_sites(source: DocumentSource) -> bool:

@@ -142,7 +142,7 @@ def _site_sections(
         yield from build_blocks(source.for_site(number))
     if len(numbers) > MAX_SITE_TYPES:
         yield Paragraph(
-            render(Text("and {n:more site type|more site types}", n=len(numbers) - MAX_SITE_TYPES)), "small"
+            render(Text("and {n:more cluster type|more cluster types}", n=len(numbers) - MAX_SITE_TYPES)), "small"
         )
 
 

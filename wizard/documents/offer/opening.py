@@ -12,6 +12,7 @@ from wizard.documents.offer.plain_language import describe_growth
 from wizard.documents.offer.site_figures import describe_site_capacity, short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.labels.names import HYPERVISOR_NAMES, join_with_and
+from wizard.model.results.current_clusters import current_clusters, plan_changes
 from wizard.model.results.design import Design
 from wizard.model.results.estate import project_estate
 from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE, describe_room
@@ -56,6 +57,7 @@ def _describe_design(source: DocumentSource) -> Iterator[Text]:
             yield Text("Proxmox Backup Server backs up your {n:VM|VMs}.", n=offer.assessment.demand.guests)
         return
     yield _describe_nodes(offer)
+    yield from plan_changes(current_clusters(offer.project), design).describe()
     yield from _describe_protection(design)
     yield from _describe_capacity(source)
     if design.retained_nodes:
@@ -66,7 +68,12 @@ def _describe_nodes(offer: Offer) -> Text:
     design = offer.design
     vms = offer.assessment.demand.guests
     count = sum(nodes.count for nodes in design.active_nodes)
-    if design.is_fleet:
+    if design.has_further_clusters:
+        target = Text("{n:Proxmox VE server|Proxmox VE servers} in {clusters:cluster|clusters} at {sites:site|sites}")
+        if design.active_site_count == 1:
+            target = Text("{n:Proxmox VE server|Proxmox VE servers} in {clusters:cluster|clusters}")
+        target = target.filled(clusters=sum(site.count for site in design.active_sites))
+    elif design.is_fleet:
         target = Text("{n:Proxmox VE server|Proxmox VE servers} at {sites:site|sites}, managed centrally")
     elif design.failover_rooms:
         target = Text("a Proxmox VE cluster of {n:server|servers} across {sites:site|sites}")
@@ -84,6 +91,8 @@ def _describe_protection(design: Design) -> Iterator[Text]:
     """Yield the largest failure that the design is built for."""
     if design.recovery.shortfall is not None:
         yield design.recovery.shortfall
+    elif design.has_further_clusters:
+        yield Text("Each cluster operates independently.")
     elif design.is_fleet and design.failover_rooms:
         rooms = join_with_and([Text("{name}", name=short_site_name(room)) for room in design.failover_rooms])
         yield Text("{rooms} form one failover cluster; every other site operates independently.", rooms=rooms)

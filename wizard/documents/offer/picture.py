@@ -11,7 +11,7 @@ from wizard.documents.drawings.locations import LocationBox, describe_locations,
 from wizard.documents.drawings.overview import MachineGroup
 from wizard.documents.formatting import Formatter
 from wizard.documents.locations import location_name
-from wizard.documents.offer.site_figures import describe_witness
+from wizard.documents.offer.site_figures import describe_witness, short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.parts.standby import describe_interval, standby_site_label
 from wizard.model.results.backup import BackupDesign
@@ -88,6 +88,13 @@ class _BoxBuilder:
             place.has_nodes = True
             place.switches = self._count_switches(room, cluster.count)
             name = _cluster_name(cluster, count, owned)
+            if cluster.cluster is not None:
+                servers = (
+                    Text("{n:server|servers}", n=count)
+                    if owned < count
+                    else Text("{n:existing server|existing servers}", n=count)
+                )
+                name = Text("{site}: {text}", site=short_site_name(cluster.cluster), text=servers)
             purpose = self._cluster_purpose(cluster)
             self.add(room, count, name, purpose, owned=owned, main=True)
             if (storage := cluster.design.storage).kind == "external":

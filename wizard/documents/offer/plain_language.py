@@ -73,7 +73,9 @@ def describe_design_plainly(design: Design) -> Text:
     if design.topology is None:
         return Text("Items as sent") if design.has_items_only else Text("Your existing servers stay as they are.")
     description = describe_topology_plainly(design.main_cluster.topology or design.topology)
-    if design.is_fleet and any(cluster.design.quorum.votes > 1 for cluster in design.clusters):
+    if design.has_further_clusters:
+        description = Text("Separate clusters, all managed centrally.")
+    elif design.is_fleet and any(cluster.design.quorum.votes > 1 for cluster in design.clusters):
         description = Text("Separate servers or clusters at the sites, all managed centrally.")
     if design.standby_nodes:
         return Text("{description} Standby servers at another site can take over.", description=description)

@@ -156,7 +156,7 @@ def _equipment_facts(source: DocumentSource) -> Iterator[Fact]:
         site = location_title(location, design, formatter) if design.has_several_locations else ""
         value = ": ".join(filter(None, (site, describe_ports(location.storage_ports, formatter))))
         yield Fact(render(Text("Free ports on the existing storage")), value, "cabling")
-    for store in existing.storage[:_MAX_STORAGE_ROWS] if any(one.storage.existing for one in clusters) else ():
+    for store in existing.kept_storage[:_MAX_STORAGE_ROWS] if any(one.storage.existing for one in clusters) else ():
         yield Fact(render(Text("Existing storage")), describe_existing_storage(source, store), "request")
     backup = source.offer.project.backup
     is_on_backup_server = design.backup is not None and backup is not None and backup.qdevice

@@ -69,7 +69,7 @@ def _workload_table(source: DocumentSource) -> Table:
     formatter = source.formatter
     render = source.formatter.render
     groups = source.offer.project.workload.groups
-    has_sites = any(group.site for group in groups)
+    has_sites = any(group.site or group.cluster for group in groups)
     measured = any(group.measured for group in groups)
     has_gpus = any(group.gpu for group in groups)
     merged = _merge_identical_groups(groups)
@@ -145,8 +145,9 @@ def _merge_identical_groups(groups: Sequence[GuestGroup]) -> list[list[GuestGrou
             group.measured,
             group.disks_only,
             group.gpu,
+            group.cluster,
         )
-        site_key = (*key, group.site)
+        site_key = (*key, group.site, group.cluster)
         merged.setdefault((*key, seen[site_key]), []).append(group)  # A duplicate at the same site gets its own row.
         seen[site_key] += 1
     return list(merged.values())
@@ -154,7 +155,8 @@ def _merge_identical_groups(groups: Sequence[GuestGroup]) -> list[list[GuestGrou
 
 def _format_sites(members: Sequence[GuestGroup], source: DocumentSource) -> str:
     """Return a group's site, or the number and names of its sites."""
-    names = [truncate_line(group.site or "–", _MAX_NAME_LENGTH) for group in members]
+    places = (" / ".join(filter(None, (group.site, group.cluster))) for group in members)
+    names = [truncate_line(place or "–", _MAX_NAME_LENGTH) for place in places]
     count = sum(branch_count(source.offer.project, group.site) for group in members)
     if count == 1:
         return names[0]
@@ -323,7 +325,7 @@ def _availability_facts(source: DocumentSource) -> Iterable[Fact]:
         yield Fact(render(Text("Availability")), render(Text("not answered; see the assumptions")))
     if excluded := [truncate_line(g.name, _MAX_NAME_LENGTH) for g in project.workload.groups if not g.standby]:
         yield Fact(render(Text("Not replicated to another site")), render(abbreviate_names(excluded)))
-    for store in project.existing.storage[:6]:
+    for store in project.existing.kept_storage[:6]:
         yield _field_fact(source, "existing.storage", describe_existing_storage(source, store))
     yield from _backup_facts(source)
     yield from _extra_requirement_facts(source)

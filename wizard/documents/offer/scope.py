@@ -125,8 +125,8 @@ def _excluded_items(source: DocumentSource) -> Iterator[Text]:
     lines = [line for line in source.offer.lines if line.priced]
     if any(line.counted and line.group == LICENCE_HEADING for line in lines):
         yield Text("Other licences, including CALs")
-    elif source.offer.design.separate_licences and not source.is_bid:
-        amount = source.formatter.rough(source.offer.design.licence_cost_net)
+    elif source.offer.design.licences_to_buy and not source.is_bid:
+        amount = source.formatter.rough(source.offer.design.licences_to_buy_net)
         yield Text("Software licences (Microsoft: about {amount})", amount=amount)
     else:
         yield Text("Licences for operating systems and applications")

@@ -32,10 +32,11 @@ def describe_site_capacity(design: Design) -> Text | None:
     if not (sites := sites_by_capacity(design)):
         return None
     least, most = (describe_room(site.design.storage) for site in (sites[0], sites[-1]))
-    if str(least) == str(most) and not design.failover_rooms:
+    is_by_site = not (design.failover_rooms or design.has_further_clusters)
+    if str(least) == str(most) and is_by_site:
         return Text("Each site has its own storage, with room for about {room}.", room=most)
     text = Text("Each site has its own storage, from about {least} ({smallest}) to {most} ({largest}).")
-    if design.failover_rooms:
+    if not is_by_site:
         text = Text("Storage is separate, from about {least} ({smallest}) to {most} ({largest}).")
     return text.filled(
         least=least, smallest=short_cluster_name(sites[0]), most=most, largest=short_cluster_name(sites[-1])

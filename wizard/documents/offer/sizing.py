@@ -106,7 +106,7 @@ def capacity_and_port_blocks(source: DocumentSource) -> Iterator[Block]:
     if source.edition != "self-assessment":  # Its drawings have the ports.
         yield ports_table(source, shown)
     if (omitted := len(clusters) - MAX_SITE_TYPES) > 0:
-        text = Text("The workbook has {n:more site type|more site types}.", n=omitted)
+        text = Text("The workbook has {n:more cluster type|more cluster types}.", n=omitted)
         yield Paragraph(render(text), "small")
 
 

@@ -270,7 +270,8 @@ class DocumentSource:
         """Return a sentence that lists identical sites."""
         return self.formatter.render(
             Text(
-                "Identical at each of these sites: {sites}.", sites=truncate_line(", ".join(names), MAX_SENTENCE_LENGTH)
+                "Identical in each of these clusters: {sites}.",
+                sites=truncate_line(", ".join(names), MAX_SENTENCE_LENGTH),
             )
         )
 

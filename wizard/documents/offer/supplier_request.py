@@ -14,10 +14,12 @@ from wizard.model.values.text import Language, Text
 
 
 def supplier_request(offer: Offer, language: Language) -> Offer:
-    """Return the offer with only its parts. Sites are numbered, because their names may name the customer."""
+    """Return the offer with only its parts. Sites and clusters are numbered: their names may name the customer."""
     design = offer.design
     places = dict.fromkeys((*(one.name for one in design.locations), *(site.site for site in design.per_site)))
     names = {name: Text("Location {n}", n=number).render(language) for number, name in enumerate(places, 1) if name}
+    further = dict.fromkeys(site.cluster for site in design.per_site if site.cluster)
+    names |= {name: Text("Cluster {n}", n=number).render(language) for number, name in enumerate(further, 2)}
     groups = (_requested_group(group, names) for group in offer.groups if group.key != PACKAGE_HEADING)
     customer = offer.project.customer
     project = offer.project.model_copy(
@@ -59,6 +61,7 @@ def _without_price(line: OfferLine, names: Mapping[str, str]) -> OfferLine:
         vat_percent=ZERO,
         note="",
         location=line.location and names.get(line.location),
+        server=line.server and replace(line.server, cluster=names.get(line.server.cluster or "")),
     )
 
 
@@ -71,6 +74,11 @@ def _with_numbered_sites(design: Design, names: Mapping[str, str]) -> Design:
     return replace(
         renamed(design),
         locations=tuple(replace(one, name=names.get(one.name or "", one.name)) for one in design.locations),
-        per_site=tuple(replace(site, site=names[site.site], design=renamed(site.design)) for site in design.per_site),
+        per_site=tuple(
+            replace(
+                site, site=names.get(site.site, ""), cluster=names.get(site.cluster or ""), design=renamed(site.design)
+            )
+            for site in design.per_site
+        ),
         standby=standby,
     )

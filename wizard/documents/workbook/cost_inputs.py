@@ -60,19 +60,22 @@ _CASE_INPUT_LABELS: Mapping[str, Text] = {
     "microsoft_once": Text("Microsoft licences"),
     "microsoft_year": _yearly(Text("Microsoft licences")),
     "refresh_month": _staying(Text("Month of the hardware purchase")),
-    "licence_month": _staying(Text("Month of the licence purchase")),
+    "overlap_months": _staying(Text("Months in which old and new hosts run")),
     "stay_hardware": _staying(Text("Hardware")),
-    "stay_services": _staying(Text("Services and training")),
     "stay_installation": _staying(Text("Installation and migration")),
-    "stay_licences": _staying(Text("Licences")),
-    "stay_licences_year": _staying(_yearly(Text("Licences"))),
+    "stay_watts": _staying(Text("Typical power draw (W)")),
+    "refreshed_cores": _staying(Text("Licensed cores of the new hosts")),
+    "stay_microsoft_once": _staying(Text("Microsoft licences")),
+    "stay_microsoft_year": _staying(_yearly(Text("Microsoft licences"))),
     "stay_subscriptions": _staying(_yearly(Text("Subscriptions"))),
-    "stay_support": _staying(_yearly(Text("Support and maintenance"))),
-    "stay_kept": _staying(_yearly(Text("Support for retained servers"))),
-    "stay_growth": _staying(Text("Expansion, per year")),
+    "stay_growth_once": _staying(Text("Expansion, one-off")),
+    "stay_growth_month": _staying(Text("Month of the expansion")),
+    "kept_share": Text("Share of the new hardware that replaces retained hardware"),
+    "kept_host_share": Text("Share of today’s hosts that is retained"),
+    "subscribed_share": Text("Share of today’s subscriptions that continues"),
+    "old_share": Text("Share of today’s cores that is not replaced"),
+    "old_hardware_share": Text("Share of the new hardware for what is not replaced"),
 }
-_FOLLOWED_INPUTS = {"licence_month": "refresh_month", "stay_kept": "kept", "stay_growth": "growth_year"}
-"""Inputs that refer to another one if they start with its value."""
 
 
 def case_input_labels(costs: YearlyCosts) -> dict[str, Text]:
@@ -94,9 +97,7 @@ def write_inputs(
             continue
         book.write_text(sheet, row, 0, book.render(label.filled(currency=book.source.offer.currency)))
         number_format = NUMBER_FORMAT if one.value % 1 or name in ("price", "pue", "rise") else INTEGER_FORMAT
-        if (other := _FOLLOWED_INPUTS.get(name)) and inputs[other].value == one.value:
-            book.write_formula(sheet, row, 1, f"=Costs_{other}", one.value, num_format=number_format, **INPUT_STYLE)
-        elif name == "watts":
+        if name == "watts":
             book.write_calculated(sheet, row, 1, one.value, number_format, **INPUT_STYLE)
         else:
             book.write_number(sheet, row, 1, one.value, number_format, **INPUT_STYLE)

@@ -11,7 +11,7 @@ from wizard.documents.blocks import Cell
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import group_title
 from wizard.documents.offer.existing_servers import describe_existing_verdict
-from wizard.documents.offer.licences import LICENCES_TITLE, itemised_licences, licence_total_label
+from wizard.documents.offer.licences import itemised_licences, licence_total_label, licences_title
 from wizard.documents.offer.price import indicative_price_notes, licence_notes, validity_notes
 from wizard.documents.offer.titles import format_contact
 from wizard.documents.workbook.bill import BillReferences, gross_total_label, net_total_label
@@ -70,7 +70,7 @@ def _write_licences(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
         return row
     design = book.source.offer.design
     row += 1
-    book.write_text(sheet, row, 0, book.render(LICENCES_TITLE), book.header_format())
+    book.write_text(sheet, row, 0, book.render(licences_title(book.source.offer.design)), book.header_format())
     amount = Text("Amount ({currency})", currency=book.source.formatter.currency)
     book.write_text(sheet, row, 1, book.render(amount), book.header_format(right=True))
     terms = []

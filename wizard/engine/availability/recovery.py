@@ -276,7 +276,7 @@ def _restore_parts(loss: Fraction, minutes: int, context: Context) -> tuple[Reco
 
 def _restore_minutes(source: RestoreSource, context: Context, ledger: Ledger) -> int:
     inputs: dict[str, tuple[Any, str]] = {
-        "data": (context.demand.disk_bytes, "bytes"),
+        "data": (context.demand.backup_bytes, "bytes"),
         "bits": (BITS_PER_BYTE, ""),
         "minute": (SECONDS_PER_MINUTE, "s"),
     }

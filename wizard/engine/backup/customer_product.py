@@ -18,7 +18,7 @@ def check_backup_product(context: Context) -> Iterator[Finding]:
         "{product} needs licences, a version that supports this Proxmox VE release, and a repository outside the "
         "cluster with room for a new full backup of up to {size:size}. Backups use the VM network.",
         product=backup.product,
-        size=context.demand.disk_bytes,
+        size=context.demand.backup_bytes,
     )
     if context.demand.disk_bytes:
         yield context.finding(Level.ADVICE, "backup.product", text)

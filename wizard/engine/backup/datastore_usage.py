@@ -78,7 +78,7 @@ def changed_share(change: Fraction, days: int, spread: Fraction) -> Fraction:
 
 def guest_used_bytes(context: Context) -> int:
     """Return the used space on the guests' disks [bytes]; unused space takes no room in a backup."""
-    disks = context.demand.disk_bytes
+    disks = context.demand.backup_bytes
     share = context.rules("backup.used_share")
     return disks if share == 1 else ceil_exact(disks * share)
 

@@ -204,7 +204,7 @@ def _record_durations(
             BACKUP_WINDOW_FORMULA,
             "minutes",
             {
-                "data": (demand.disk_bytes, "bytes"),
+                "data": (demand.backup_bytes, "bytes"),
                 "servers": (plan.servers_per_location, "servers"),
                 "change": (context.answers.daily_change, "share"),
                 "streams": (context.answers.backup.streams, "streams"),
@@ -217,7 +217,7 @@ def _record_durations(
     }
     for key, title, data, servers in (
         ("restore_largest_minutes", Text("Restore of the largest VM"), demand.largest_disk_bytes, 1),
-        ("restore_all_minutes", Text("Restore of all VMs"), demand.disk_bytes, plan.servers_per_location),
+        ("restore_all_minutes", Text("Restore of all VMs"), demand.backup_bytes, plan.servers_per_location),
     ):
         duration = restore_duration(data, servers, plan, gbps, target_rate)
         times[key] = ledger.record_amount(f"backup.{key}", title, duration, "minutes")

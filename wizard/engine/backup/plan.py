@@ -59,6 +59,8 @@ class BackupPlan:
     """Storage rented from a provider instead of a second server."""
     is_copy_remote: bool = False
     """Whether the second location is the standby site, and so not a room of the cluster that has the first."""
+    is_on_other_switches: bool = False
+    """Whether the servers are at the same site, but connected to the switches of its main cluster."""
     offsite: BackupPlan | None = None
     """The servers at the second location, if they are sized for holding the copy."""
     interval_minutes: int | None = None
@@ -100,5 +102,7 @@ def copied_bytes(stored_bytes: int, sources: int, servers: int) -> int:
 
 
 def local_server_count(plan: BackupPlan | None) -> int:
-    """Return the number of backup servers at the site of the nodes."""
-    return 0 if plan is None or plan.server is None or plan.remote else plan.servers_per_location
+    """Return the number of backup servers that need ports beside the nodes."""
+    if plan is None or plan.server is None or plan.remote or plan.is_on_other_switches:
+        return 0
+    return plan.servers_per_location

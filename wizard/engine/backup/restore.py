@@ -20,7 +20,7 @@ def required_restore_rate(hours: Fraction | None, context: Context) -> int:
     if hours is None or not (share := _flash_share(context)):
         return 0
     minutes = max(1, floor_exact(hours * MINUTES_PER_HOUR / share))
-    return ceil_exact(Fraction(context.demand.disk_bytes, minutes * SECONDS_PER_MINUTE))
+    return ceil_exact(Fraction(context.demand.backup_bytes, minutes * SECONDS_PER_MINUTE))
 
 
 def restore_rate_rule(drive: Drive) -> str:

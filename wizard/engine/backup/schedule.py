@@ -35,7 +35,7 @@ def data_loss_by_interval(context: Context) -> dict[int, int]:
     gbps = answers.switch_gbps_stated or answers.pins.vm_gbps or limits.vm_gbps
     drives = max(2 * rules("backup.rate_chunk_hdd"), Fraction(required_restore_rate(limits.restore_hours, context)))
     rate = min(gbps * rules("backup.link_share") * GB / BITS_PER_BYTE, rules("backup.rate_ingest"), drives)
-    run = ceil_exact(context.demand.disk_bytes * answers.daily_change / rate / SECONDS_PER_MINUTE)
+    run = ceil_exact(context.demand.backup_bytes * answers.daily_change / rate / SECONDS_PER_MINUTE)
     intervals = backup_intervals(rules.whole("offsite.interval_minimum"), rules)
     return {interval: backup_sync_loss(interval, run, context).value(rules) for interval in intervals}
 

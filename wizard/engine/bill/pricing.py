@@ -25,7 +25,7 @@ from wizard.model.results.design import Design, SiteDesign
 from wizard.model.results.existing import ExistingAssessment
 from wizard.model.results.line_keys import line_keys
 from wizard.model.results.promised_figures import LICENCE_COST_PATH
-from wizard.model.results.windows_licensing import WindowsLicensing
+from wizard.model.results.windows_licensing import LicenceTransfer, WindowsLicensing
 from wizard.model.sales.selling_price import NO_EDIT, line_edits, markup_ratio, selling_price
 from wizard.model.values.calculation import Calculation, FormulaInputs, with_provenance
 from wizard.model.values.exchange import NO_RATES, MissingRate, MissingRateFault
@@ -269,6 +269,9 @@ class OfferPrices:
             per_host = repriced(windows.per_host_lines)
             per_vm = repriced(windows.per_vm_lines)
             windows = WindowsLicensing.of(windows.method, per_host, per_vm, design.price.years)
+        if (transfer := design.licence_transfer) is not None:
+            cases = repriced(transfer.additional_lines), repriced(transfer.all_lines)
+            design = replace(design, licence_transfer=LicenceTransfer.of(*cases, design.price.years))
         licences = repriced(design.separate_licences)
         switches = repriced(design.assumed_switches)
         return replace(design, separate_licences=licences, assumed_switches=switches, windows_licensing=windows)

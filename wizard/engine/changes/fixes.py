@@ -27,6 +27,7 @@ from wizard.model.labels.names import abbreviate_names, join_texts
 from wizard.model.labels.pin_table import describe_pin
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.parts.server_options import options_for
+from wizard.model.parts.topology import cluster_key
 from wizard.model.results.runway import Resource
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
@@ -82,13 +83,13 @@ def _describe(title: Text, changes: Sequence[Text], stages: tuple[Configuration,
 
 def _with_sites_of(proposed: Configuration, own: Configuration, context: Context) -> Configuration:
     """Return the hardware with one cluster for each site of the proposal: its own where it has one."""
-    if [cluster.site for cluster in proposed.clusters] == [cluster.site for cluster in own.clusters]:
+    if [cluster.key for cluster in proposed.clusters] == [cluster.key for cluster in own.clusters]:
         return own
-    main = context.answers.main_site.name
-    by_site = {cluster.site or main: cluster for cluster in own.clusters}
+    main = cluster_key(context.answers.main_site.name)
+    by_key = {cluster.key or main: cluster for cluster in own.clusters}
 
     def kept(cluster: ClusterConfiguration) -> ClusterConfiguration:
-        mine = by_site.get(cluster.site or main)
+        mine = by_key.get(cluster.key or main)
         if mine is None or mine.rooms != cluster.rooms:
             return cluster
         return mine.changed(site=cluster.site, replication=cluster.replication)
@@ -109,7 +110,7 @@ def _repair_clusters(
         if (repaired := repair(edit)) is None:
             return None, []
         configuration = repaired.configuration
-        site = edit.cluster.site
+        site = edit.cluster.key
         for pin in _NAMED_PINS:
             if (value := repaired.values.get(pin)) not in (None, edit.values.get(pin)):
                 text = describe_pin(pin, value, configuration.parts())
@@ -188,7 +189,7 @@ def _scaled_out(edit: ClusterEdit) -> ClusterEdit | None:
 
 def _as_proposed(edit: ClusterEdit, proposed: Configuration | None) -> ClusterEdit | None:
     for cluster in proposed.clusters if proposed else ():
-        if cluster.site == edit.cluster.site:
+        if cluster.key == edit.cluster.key:
             changed = edit.with_cluster(cluster)
             return changed.with_configuration(with_third_vote(changed.configuration, edit.project))
     return None

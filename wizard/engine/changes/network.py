@@ -22,6 +22,7 @@ from wizard.model.inputs.pins import PORT_PINS
 from wizard.model.labels.pin_table import describe_pin
 from wizard.model.parts.catalogue import ConfiguredPlatform
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
+from wizard.model.parts.topology import cluster_key
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
@@ -99,9 +100,9 @@ def _with_cabling(edit: ClusterEdit, cabling: Cabling) -> ClusterEdit:
 def with_backup_of(hardware: Configuration, earlier: Configuration, context: Context) -> Configuration:
     """Return hardware with the backup of other hardware, whose ports follow the VM network beside it."""
     hardware = hardware.changed(backup=earlier.backup)
-    central = (None, context.answers.headquarters.name)
-    before = next((cluster for cluster in earlier.clusters if cluster.site in central), None)
-    index = next((index for index, cluster in enumerate(hardware.clusters) if cluster.site in central), None)
+    central = (None, cluster_key(context.answers.headquarters.name))
+    before = next((cluster for cluster in earlier.clusters if cluster.key in central), None)
+    index = next((index for index, cluster in enumerate(hardware.clusters) if cluster.key in central), None)
     if before is None or index is None or before.groups == hardware.clusters[index].groups:
         return hardware
     edit = ClusterEdit.of(hardware, index, context)

@@ -243,7 +243,7 @@ def _values_to_keep(edit: ClusterEdit, topology: Topology) -> dict[str, object]:
 
 def with_searched_cluster(edit: ClusterEdit, found: ClusterConfiguration) -> ClusterEdit:
     """Return the edit with a cluster from the search in place of its own, and the shared machines adapted to it."""
-    found = found.changed(site=edit.cluster.site, replication=edit.cluster.replication)
+    found = found.changed(site=edit.cluster.site, name=edit.cluster.name, replication=edit.cluster.replication)
     changed = with_backup_ports(edit.with_cluster(found), edit)
     changed = changed.with_cluster(connect_cluster(found, changed.context, changed.backup))
     return changed.with_configuration(with_third_vote(changed.configuration, changed.project))

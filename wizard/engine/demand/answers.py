@@ -11,9 +11,10 @@ from typing import Literal
 from wizard.engine.demand.guests import GuestSummary, summarise_guests
 from wizard.engine.demand.media import GuestsByMedium, average_write_share, classify_by_medium
 from wizard.engine.demand.size_doubts import NO_SIZE_DOUBTS, SizeDoubts
+from wizard.model.inputs.licence_moves import LicensedToday
 from wizard.model.inputs.licences import Licences
 from wizard.model.inputs.pins import BACKUP_PINS, Pins
-from wizard.model.inputs.project import Backup, ExternalStorage, Keep, Site, SiteLink
+from wizard.model.inputs.project import Backup, ExternalStorage, FurtherCluster, Keep, Site, SiteLink
 from wizard.model.inputs.standard import DesignStandard, LoweredRules
 from wizard.model.inputs.workload import GuestGroup, Obstacle
 from wizard.model.parts.topology import Topology
@@ -136,6 +137,20 @@ class Answers:
     """False for a site of a fleet, which buys them once for all sites."""
     is_standby: bool = False
     """Whether these are the answers for a standby site, which keeps only some rules of the standard."""
+    licensed_today: tuple[LicensedToday, ...] = ()
+    """The licences that move. They lower what is priced, but no search counts them, so that it prefers fewer cores."""
+    further_clusters: tuple[FurtherCluster, ...] = ()
+    """The clusters beside the main one of their site. The answers for one cluster have none."""
+
+    @property
+    def needs_further_clusters(self) -> bool:
+        """Whether some guests run apart from the main cluster of their site."""
+        return bool(self.further_clusters) and any(group.cluster for group in self.groups)
+
+    @property
+    def may_form_fleet(self) -> bool:
+        """Whether the project has places for several clusters."""
+        return len(self.sites) > 1 or bool(self.further_clusters)
 
     @property
     def groups(self) -> tuple[GuestGroup, ...]:
@@ -186,9 +201,8 @@ class Answers:
     def has_pins(self, names: tuple[str, ...]) -> bool:
         """Return whether the project or one of its sites sets any of these pins."""
         has_backup_pin = any(getattr(self, name) is not None for name in names if name in BACKUP_PINS)
-        return has_backup_pin or any(
-            pins.pinned(names) for pins in (self.pins, *(site.preferences for site in self.sites))
-        )
+        own_pins = [site.preferences for site in self.sites] + [one.preferences for one in self.further_clusters]
+        return has_backup_pin or any(pins.pinned(names) for pins in (self.pins, *own_pins))
 
     def with_groups(self, groups: tuple[GuestGroup, ...], rules: Rulebook) -> Answers:
         """Return the answers for other guests."""

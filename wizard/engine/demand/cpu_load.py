@@ -21,6 +21,9 @@ from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import percent_to_share
 
+_RATIO_RULE = "measured.vcpus_per_core"
+_SAMPLE_RATIO_RULE = "measured.sample_vcpus_per_core"
+
 LOAD_CORES_FORMULA = Formula("min(vcpus, busy * (1 + reserve)) * old_core / new_core")
 """A vCPU never uses more than one core."""
 VCPUS_PER_CORE_FORMULA = Formula("min(most, vcpus / (load + others / ratio))")
@@ -54,7 +57,7 @@ class CorePlan(NamedTuple):
 def plan_cores(answers: Answers, ledger: Ledger) -> CorePlan:
     """Return the vCPUs per core for the groups without their own ratio.
 
-    Sized by usage, the load decides, up to rule ``measured.vcpus_per_core``. Sized by allocation, it decides only if it
+    Sized by usage, the load decides, up to :func:`ratio_limit_rule`. Sized by allocation, it decides only if it
     needs more cores than the planned ratio gives.
     """
     load = answers.guests.cpu_load
@@ -79,14 +82,24 @@ def plan_cores(answers: Answers, ledger: Ledger) -> CorePlan:
     )
     ratio = answers.vcpus_per_core
     if is_by_usage or cores > use.vcpus / ratio:
-        ratio = _record_ratio(load.vcpus, others, cores, answers, ledger)
+        limit = ratio_limit_rule(use if is_by_usage else None, rules)
+        ratio = _record_ratio(load.vcpus, others, cores, limit, answers, ledger)
     if not load.points:
         return CorePlan(ratio, load_cores=cores)
     planned = load.vcpus / ratio - others / answers.vcpus_per_core
     return CorePlan(ratio, CoreSpeed(reference * cores / planned, points / use.vcpus_busy), cores)
 
 
-def _record_ratio(vcpus: int, others: int, load_cores: Fraction, answers: Answers, ledger: Ledger) -> Fraction:
+def ratio_limit_rule(use: MeasuredUse | None, rules: Rulebook) -> str:
+    """Return the rule for the most vCPUs per core. A project's own general limit also holds for a single sample."""
+    changed = {rule.id for rule in rules.changed}
+    is_overruled = _RATIO_RULE in changed and _SAMPLE_RATIO_RULE not in changed
+    return _SAMPLE_RATIO_RULE if use is not None and use.is_sample and not is_overruled else _RATIO_RULE
+
+
+def _record_ratio(
+    vcpus: int, others: int, load_cores: Fraction, limit: str, answers: Answers, ledger: Ledger
+) -> Fraction:
     inputs = {
         "vcpus": (vcpus, "vcpus"),
         "load": (load_cores, "cores"),
@@ -95,7 +108,7 @@ def _record_ratio(vcpus: int, others: int, load_cores: Fraction, answers: Answer
     }
     title = Text("vCPUs per core, by measured usage")
     return ledger.record_fraction(
-        "demand.vcpus_per_core", title, VCPUS_PER_CORE_FORMULA, "vcpus/core", inputs, most="measured.vcpus_per_core"
+        "demand.vcpus_per_core", title, VCPUS_PER_CORE_FORMULA, "vcpus/core", inputs, most=limit
     )
 
 

@@ -16,11 +16,12 @@ from wizard.engine.demand.media import GuestsByMedium, average_write_share, clas
 from wizard.engine.demand.sites import overall_topology, resolve_sites, stated_rpo
 from wizard.engine.demand.size_doubts import find_size_doubts
 from wizard.engine.demand.usage_sizing import describe_usage_sizing, has_usage, size_by_usage
+from wizard.model.inputs.licence_moves import licensed_today
 from wizard.model.inputs.mail_gateways import mail_gateway_groups
 from wizard.model.inputs.pins import BACKUP_PINS, CLUSTER_PINS
 from wizard.model.inputs.project import Availability, Backup, Existing, Keep, Project, Site
 from wizard.model.inputs.revisions import existing_as_sized, keeps_hardware_without_standard
-from wizard.model.inputs.site_settings import default_site_name, with_site_settings_in_groups
+from wizard.model.inputs.site_settings import default_site_name, further_clusters, with_site_settings_in_groups
 from wizard.model.inputs.standard import (
     DEFAULT_STANDARD,
     NOTHING_LOWERED,
@@ -105,7 +106,8 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: LoweredRules = N
         shrink_memory=reserve is not None and workload.shrink_memory,
         obstacles=workload.obstacles,
         size_doubts=find_size_doubts(project, rules),
-        licences=project.licences,
+        licences=project.licences.model_copy(update={"windows_moves": None, "sql_moves": None}),
+        licensed_today=licensed_today(project),
         warranty=parse_warranty(project.offer.warranty),
         as_of=project.workload_date,
         growth=percent_to_share(
@@ -127,6 +129,7 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: LoweredRules = N
             _default_ratio_text(guests),
         ),
         **sites,
+        further_clusters=further_clusters(project),
         backup_wanted=bool(backup.wanted),
         keep=backup.keep or Keep(),
         daily_change=percent_to_share(Fraction(backup.daily_change_percent or 0)),

@@ -79,6 +79,8 @@ class GuestSummary:
     """Whether any group is to be erasure-coded."""
     with_gpu: tuple[GuestGroup, ...]
     """The groups that need a GPU. Those that stay off are among them, since a backup starts them."""
+    has_used_space: bool
+    """Whether any group states the space that it uses."""
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, GuestSummary) and hash(self) == hash(other) and self.groups == other.groups
@@ -138,6 +140,7 @@ def _summarise(groups: tuple[GuestGroup, ...]) -> GuestSummary:
         cpu_load=_sum_cpu_load(running) if any(map(attrgetter("measured"), running)) else None,
         asks_for_erasure="erasure" in map(attrgetter("protection"), groups),
         with_gpu=tuple(filter(attrgetter("gpu"), groups)),
+        has_used_space=any(group.disk_used is not None for group in groups),
     )
 
 

@@ -22,7 +22,7 @@ from wizard.model.results.assessment import DemandSummary, LargestGuest
 from wizard.model.values.calculation import traced_input
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
-from wizard.model.values.units import ceil_div, ceil_exact
+from wizard.model.values.units import ceil_div, ceil_exact, percent_to_share
 
 
 class GuestPortion(NamedTuple):
@@ -154,6 +154,13 @@ class Demand:
     restarts_manually: bool = False
     """Whether an administrator restarts the surviving guests instead of HA."""
     coded: CodedShare = NOTHING_CODED
+    used_bytes: int | None = None
+    """The used space with its reserve, if that is known to be less than ``disk_bytes``."""
+
+    @property
+    def backup_bytes(self) -> int:
+        """The data that a backup reads and a restore writes."""
+        return self.disk_bytes if self.used_bytes is None else self.used_bytes
 
     @property
     def expected_iops(self) -> int:
@@ -278,7 +285,21 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
         disk=disk,
         coded=coded,
         assumed_iops=_record_assumed_iops(answers, ledger),
+        used_bytes=_record_used_bytes(answers, ledger),
     )
+
+
+def _record_used_bytes(answers: Answers, ledger: Ledger) -> int | None:
+    """Return the used space with its reserve at the horizon; None if the disks are planned no larger than that."""
+    if not answers.guests.has_used_space:
+        return None
+    stated = answers.reserve_stated
+    factor = 1 + percent_to_share(ledger.rules("default.reserve_percent") if stated is None else stated)
+    today = sum(
+        group.count * (group.disk if group.disk_used is None else min(group.disk, ceil_exact(group.disk_used * factor)))
+        for group in answers.groups
+    )
+    return _record_grown_total("used_bytes", today, answers, ledger) if today < answers.guests.disk_bytes else None
 
 
 def _coded_share(guests: GuestSummary, answers: Answers, rules: Rulebook) -> CodedShare:
@@ -359,6 +380,7 @@ _TITLES = {
     "vcpus": (Text("vCPUs at the end of the planning period"), "vcpus"),
     "memory_bytes": (Text("VM memory at the end of the planning period"), "bytes"),
     "disk_bytes": (Text("VM disks at the end of the planning period"), "bytes"),
+    "used_bytes": (Text("Used space with its headroom at the end of the planning period"), "bytes"),
     "iops": (Text("IOPS at the end of the planning period"), "iops"),
 }
 
@@ -372,7 +394,7 @@ _MEDIUM_TITLES = {
 def _record_grown_total(name: str, today: int, answers: Answers, ledger: Ledger, medium: str | None = None) -> int:
     title, unit = _TITLES[name]
     growth = traced_input(answers.growth, "share", "growth")
-    if name == "disk_bytes" and answers.own_data_growth is not None:
+    if name in ("disk_bytes", "used_bytes") and answers.own_data_growth is not None:
         growth = traced_input(answers.own_data_growth, "share", "data_growth")
     years = traced_input(answers.years, "years", "years")
     inputs = {"today": (today, unit), "growth": growth, "years": years}

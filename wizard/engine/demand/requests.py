@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
+from typing import NamedTuple
 
 from wizard.engine.demand.answers import Answers, max_nodes_per_site
 from wizard.engine.demand.context import Context, build_context
@@ -12,12 +13,13 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.sites import groups_by_site, stated_rpo, takeover_sites, with_joined_rooms
 from wizard.engine.demand.size_doubts import NO_SIZE_DOUBTS
 from wizard.model.inputs.licences import Licences
-from wizard.model.inputs.project import Existing, Site
+from wizard.model.inputs.pins import Pins
+from wizard.model.inputs.project import Existing, ExternalStorage, FurtherCluster, Site
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.parts.node_group import NodeGroup
-from wizard.model.parts.servers import Server
-from wizard.model.parts.topology import ClusterRole, Topology
+from wizard.model.parts.servers import Placed, Server
+from wizard.model.parts.topology import ClusterRole, Topology, cluster_key
 from wizard.model.values.faults import InputFault
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
@@ -61,7 +63,7 @@ class ClusterRequest:
     count: int = 1
     """Number of identical branches."""
     is_central: bool = True
-    """Whether the backup servers are at its site."""
+    """Whether the backup servers are connected to its switches, at its site."""
     takes_over: bool = False
     """Whether it starts the guests of a lost site."""
     needs_servers: bool = True
@@ -74,14 +76,31 @@ class ClusterRequest:
     """The servers to buy, if a vendor has configured them."""
     given: ClusterConfiguration | None = None
     """The whole cluster, if it is fixed or kept."""
+    further: FurtherCluster | None = None
+    """Its name and settings, if it stands beside the main cluster of its site."""
+
+    @property
+    def name(self) -> str | None:
+        """The name of a further cluster."""
+        return None if self.further is None else self.further.name
+
+    @property
+    def key(self) -> str | None:
+        """What identifies the cluster in a fleet; None for the only one."""
+        return None if self.site is None else cluster_key(self.site, self.name)
+
+    @property
+    def is_replicated(self) -> bool:
+        """Whether another site would take over some of its guests."""
+        return self.role != "standby" and any(group.standby for group in self.own_groups)
 
     @cached_property
     def workload_key(self) -> Hashable:
         """A key that is equal for branches that differ only in names, and therefore get the same cluster."""
         if self.role != "branch" or self.is_central or len(self.rooms) > 1:
-            return self.site
+            return self.key
         groups = tuple(group.model_copy(update={"site": None, "name": ""}) for group in self.answers.groups)
-        return groups, self.answers.pins, self.answers.rpo_stated
+        return groups, self.answers.pins, self.answers.rpo_stated, self.answers.storage
 
     def narrowed(self, topologies: Sequence[Topology]) -> ClusterRequest:
         """Return the request with only those of its topologies that are among these."""
@@ -89,7 +108,7 @@ class ClusterRequest:
 
     def alone_in(self, project: Answers) -> ClusterRequest:
         """Return the request as that of a project without other sites, which shares nothing with a fleet."""
-        shared = ("licences", "buys_gpu_licences", "quorum_host", "air_gapped", "mail_gateways")
+        shared = ("licences", "licensed_today", "buys_gpu_licences", "quorum_host", "air_gapped", "mail_gateways")
         answers = replace(self.answers, **{name: getattr(project, name) for name in shared})
         return replace(self, site=None, answers=answers)
 
@@ -102,7 +121,7 @@ class ClusterRequest:
 
 
 def plan_clusters(answers: Answers, rules: Rulebook, *, is_fleet: bool = True) -> tuple[ClusterRequest, ...]:
-    """Return the request of each site of a fleet, with joined rooms as one; otherwise that of the only cluster."""
+    """Return the request of each cluster of a fleet, with joined rooms as one site; otherwise that of the only one."""
     if not is_fleet:
         return (ClusterRequest(None, answers.sites, "main", answers, answers.groups),)
     return tuple(_fleet_requests(answers, rules))
@@ -110,33 +129,65 @@ def plan_clusters(answers: Answers, rules: Rulebook, *, is_fleet: bool = True) -
 
 def _fleet_requests(project: Answers, rules: Rulebook) -> Iterator[ClusterRequest]:
     sites = {site.name: site for site in project.sites}
-    targets = takeover_sites(project)
     for name, groups in groups_by_site(project).items():
-        site = sites[name]
-        names = project.rooms if name in project.rooms else (name,)
-        rooms = tuple(sites[room] for room in names)
-        role = _role(names, project)
-        own = groups_of_one_branch(groups, site.count)
-        takes_over = name in targets
-        is_central = project.headquarters.name in names
-        answers = project.with_groups(_with_guests_of_others(own, project) if takes_over else own, rules)
-        if project.guests.with_gpu and not answers.guests.with_gpu:  # the project's card is for the other sites
-            answers = replace(answers, shared_pins=answers.shared_pins.changed(gpu=None))
-        answers = _with_pins(_for_one_cluster(answers, rooms, role, is_central), rooms, role, rules)
-        yield ClusterRequest(
-            name,
-            rooms,
-            role,
-            answers,
-            own,
-            site.count,
-            is_central,
-            takes_over,
-            needs_servers=bool(answers.groups) or not project.groups,
-            topologies=tuple(
-                kind for kind in CLUSTER_TOPOLOGIES if len(rooms) > 1 or kind is not Topology.STRETCH_CEPH
-            ),
-        )
+        rooms = tuple(sites[room] for room in (project.rooms if name in project.rooms else (name,)))
+        names = [room.name for room in rooms]
+        further: dict[str, FurtherCluster] = {}
+        for cluster in project.further_clusters:
+            if cluster.site in names:
+                further.setdefault(cluster.name, cluster)
+        for settings in (None, *further.values()):
+            yield _cluster_request(project, _SiteClusters(rooms, groups, further), settings, rules)
+
+
+class _SiteClusters(NamedTuple):
+    """A site, or joined rooms, with all its guests and its further clusters by name."""
+
+    rooms: tuple[Site, ...]
+    groups: tuple[GuestGroup, ...]
+    further: Mapping[str, FurtherCluster]
+
+    def cluster_of(self, item: Placed) -> FurtherCluster | None:
+        """Return the further cluster of VMs or storage at this site; None for its main cluster."""
+        return self.further.get(item.cluster or "")
+
+
+def _cluster_request(
+    project: Answers, site: _SiteClusters, further: FurtherCluster | None, rules: Rulebook
+) -> ClusterRequest:
+    rooms = site.rooms
+    names = tuple(room.name for room in rooms)
+    role = _role(names, project) if further is None else "further"
+    groups = tuple(group for group in site.groups if site.cluster_of(group) is further) if site.further else site.groups
+    own = groups_of_one_branch(groups, rooms[0].count)
+    takes_over = further is None and names[0] in takeover_sites(project)
+    answers = project.with_groups(_with_guests_of_others(own, site.groups, project) if takes_over else own, rules)
+    if project.guests.with_gpu and not answers.guests.with_gpu:  # the project's card is for the other clusters
+        answers = replace(answers, shared_pins=answers.shared_pins.changed(gpu=None))
+    storage = tuple(one for one in _storage_in(names, project) if site.cluster_of(one) is further)
+    answers = replace(_for_one_cluster(answers, rooms, role), storage=storage)
+    own_pins = [room.preferences for room in rooms] if further is None else [further.preferences]
+    return ClusterRequest(
+        names[0],
+        rooms,
+        role,
+        _with_pins(answers, own_pins, role, rules),
+        own,
+        rooms[0].count,
+        is_central=further is None and project.headquarters.name in names,
+        takes_over=takes_over,
+        needs_servers=bool(answers.groups) or not project.groups,
+        topologies=tuple(kind for kind in CLUSTER_TOPOLOGIES if len(rooms) > 1 or kind is not Topology.STRETCH_CEPH),
+        further=further,
+    )
+
+
+def _storage_in(rooms: tuple[str, ...], project: Answers) -> Iterator[ExternalStorage]:
+    """Yield the storage systems in some rooms. One without a known site stands at headquarters."""
+    for storage in project.storage:
+        is_known = storage.site is not None and any(site.name == storage.site for site in project.sites)
+        if (storage.site if is_known else project.headquarters.name) in rooms:
+            yield storage
 
 
 def _role(names: tuple[str, ...], project: Answers) -> ClusterRole:
@@ -152,14 +203,17 @@ def groups_of_one_branch(groups: tuple[GuestGroup, ...], branches: int) -> tuple
     return tuple(group.model_copy(update={"count": ceil_div(group.count, branches)}) for group in groups)
 
 
-def _with_guests_of_others(own: tuple[GuestGroup, ...], project: Answers) -> tuple[GuestGroup, ...]:
-    """Return a site's guests with those that it takes over."""
+def _with_guests_of_others(
+    own: tuple[GuestGroup, ...], at_site: tuple[GuestGroup, ...], project: Answers
+) -> tuple[GuestGroup, ...]:
+    """Return a cluster's guests with those that it takes over from other sites."""
     local = set(map(id, own))
+    beside = set(map(id, at_site))
     counts = {site.name: site.count for site in project.sites}
     return tuple(
         as_taken_over(group, counts.get(group.site or "", 1))
         for group in project.groups
-        if group.standby or id(group) in local
+        if id(group) in local or (group.standby and id(group) not in beside)
     )
 
 
@@ -168,7 +222,7 @@ def as_taken_over(group: GuestGroup, branches: int) -> GuestGroup:
     return group.model_copy(update={"apart": None}) if group.apart and branches > 1 else group
 
 
-def _for_one_cluster(project: Answers, rooms: tuple[Site, ...], role: ClusterRole, is_central: bool) -> Answers:
+def _for_one_cluster(project: Answers, rooms: tuple[Site, ...], role: ClusterRole) -> Answers:
     """Return the answers without the other sites, and without what the fleet buys or reports once for all.
 
     If the project uses HA, a site without HA is bound only by its own RPO. The standby site has no spare node.
@@ -188,8 +242,9 @@ def _for_one_cluster(project: Answers, rooms: tuple[Site, ...], role: ClusterRol
         survive_site_loss=project.survive_site_loss and spans,
         site_rpo_minutes=None,
         site_rto_minutes=None,
-        storage=project.storage if is_central else (),
+        further_clusters=(),
         licences=Licences(windows=project.licences.windows, sql_enterprise=project.licences.sql_enterprise),
+        licensed_today=(),
         buys_gpu_licences=False,
         obstacles=(),
         size_doubts=NO_SIZE_DOUBTS,
@@ -210,13 +265,13 @@ def _for_one_cluster(project: Answers, rooms: tuple[Site, ...], role: ClusterRol
     return answers
 
 
-def _with_pins(answers: Answers, rooms: tuple[Site, ...], role: ClusterRole, rules: Rulebook) -> Answers:
+def _with_pins(answers: Answers, own_pins: Sequence[Pins], role: ClusterRole, rules: Rulebook) -> Answers:
     """Return the answers with a cluster's pins: those of the project that apply to its role, then its own."""
     pins = answers.shared_pins.inherited_by(role)
     if pins.topology is Topology.FLEET:
         pins = pins.changed(topology=None)
-    for room in reversed(rooms):
-        pins = pins.overridden_by(room.preferences)
+    for own in reversed(own_pins):
+        pins = pins.overridden_by(own)
     # A topology that was pinned for all sites together is reported as missed, but cannot be this cluster's.
     pinned = None if role == "main" and answers.pinned not in (None, Topology.FLEET) else pins.topology
     return replace(answers, pins=pins, shared_pins=pins, pinned=pinned, nodes_maximum=max_nodes_per_site(pins, rules))
@@ -251,9 +306,9 @@ def match_requests(
     configuration: Configuration, requests: Sequence[ClusterRequest], path: str = "configuration"
 ) -> tuple[ClusterRequest, ...]:
     """Return the one of these requests that each cluster answers; see :func:`requests_of`."""
-    by_site = {request.site: request for request in requests}
+    by_key = {request.key: request for request in requests}
     for number, cluster in enumerate(configuration.clusters):
-        if cluster.site not in by_site:
+        if cluster.key not in by_key:
             text = Text("{place}: “{name}” is not one of the sites with servers")
-            raise InputFault(text.filled(place=f"{path}.clusters.{number}.site", name=cluster.site or ""))
-    return tuple(by_site[cluster.site] for cluster in configuration.clusters)
+            raise InputFault(text.filled(place=f"{path}.clusters.{number}.site", name=cluster.key or ""))
+    return tuple(by_key[cluster.key] for cluster in configuration.clusters)

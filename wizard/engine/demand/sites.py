@@ -57,6 +57,8 @@ def overall_topology(answers: Answers) -> Topology | None:
     sites = answers.sites
     if pinned is Topology.STRETCH_CEPH:
         return Topology.FLEET if len(joinable_rooms(answers)) == ROOM_COUNTS[pinned] else pinned
+    if pinned is not None and answers.needs_further_clusters:
+        return Topology.FLEET
     if pinned is None or (answers.occupied == 1 and answers.standby is None):
         return pinned
     may_span_all_sites = answers.survive_site_loss and all(site.role == "data" for site in sites)
@@ -64,10 +66,11 @@ def overall_topology(answers: Answers) -> Topology | None:
 
 
 def joinable_rooms(answers: Answers) -> tuple[str, ...]:
-    """Return the data sites that one cluster of a fleet could span, beside its branches or standby site."""
+    """Return the data sites that one cluster of a fleet could span, beside its other clusters."""
     rooms = tuple(site.name for site in answers.sites if site.role == "data")
     has_guests = answers.main_site.role == "data"
-    return rooms if has_guests and len(rooms) in ROOM_COUNTS.values() and len(rooms) < len(answers.sites) else ()
+    has_other_clusters = len(rooms) < len(answers.sites) or answers.needs_further_clusters
+    return rooms if has_guests and len(rooms) in ROOM_COUNTS.values() and has_other_clusters else ()
 
 
 def with_joined_rooms(answers: Answers, rooms: tuple[str, ...]) -> Answers:
@@ -82,7 +85,9 @@ def without_branches(answers: Answers, rules: Rulebook) -> Answers:
     groups = tuple(group for group in answers.groups if group.site not in names)
     sites = tuple(site for site in answers.sites if site.name not in names)
     occupied = len({answers.headquarters.name if group.site is None else group.site for group in groups})
-    return replace(answers.with_groups(groups, rules), sites=sites, occupied=occupied).without_unused_ha()
+    further = tuple(cluster for cluster in answers.further_clusters if cluster.site not in names)
+    smaller = replace(answers.with_groups(groups, rules), sites=sites, occupied=occupied, further_clusters=further)
+    return smaller.without_unused_ha()
 
 
 def has_mutual_standby(answers: Answers) -> bool:

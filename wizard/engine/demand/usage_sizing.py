@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
-from wizard.engine.demand.cpu_load import cpu_reserve_percent
+from wizard.engine.demand.cpu_load import cpu_reserve_percent, ratio_limit_rule
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.inputs.workload import GuestGroup, Workload
 from wizard.model.values.rulebook import Rulebook
@@ -72,7 +72,7 @@ def describe_usage_sizing(
             "{most:vCPU|vCPUs} each.",
             period=use.period,
             reserve=cpu_reserve_percent(use, workload.reserve_percent, rules),
-            most=rules("measured.vcpus_per_core"),
+            most=rules(ratio_limit_rule(use, rules)),
         )
     if workload.shrink_memory is False or use is None or not use.memory_bytes:
         yield Text("Every VM keeps its memory.")

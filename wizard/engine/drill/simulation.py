@@ -19,6 +19,7 @@ from wizard.engine.drill.figures import compute_failure_figures, remaining_compu
 from wizard.engine.drill.outcome import ClusterSimulator, FailureOutcome
 from wizard.engine.drill.scenarios import FailureScenario, fleet_devices, fleet_scenarios, worst_case_scenarios
 from wizard.engine.drill.standby import StandbyFailover
+from wizard.engine.fleet.shared_switches import switch_devices
 from wizard.model.labels.names import ROLE_LABELS
 from wizard.model.parts.standby import MANUAL_FAILOVER_NOTICE
 from wizard.model.results.design import ClusterDesign, Design
@@ -36,6 +37,9 @@ from wizard.model.values.text import Text
 
 _QDEVICE = "qdevice"
 """A fleet has one QDevice for all clusters, so its key has no prefix."""
+
+
+_SITE_WIDE = ("site", "site-link", "power-feed")
 
 
 def build_cluster_models(design: Design, answers: Answers, rules: Rulebook) -> Iterator[tuple[str, ClusterModel]]:
@@ -77,12 +81,30 @@ class FailureDrill:
 
     @cached_property
     def _site_locations(self) -> dict[str | None, _SiteLocation]:
-        """The location of each site, by name."""
+        """The location of each site, by name, in the site's main cluster."""
         return {
             name: _SiteLocation(prefix, site)
-            for prefix, simulator in self._simulators.items()
+            for prefix, simulator in reversed(self._simulators.items())
             for site, name in enumerate(simulator.model.sites)
         }
+
+    @cached_property
+    def _twins(self) -> dict[str, list[str]]:
+        """The keys that a device has in all clusters of its site, if they share it: room, power, line or switch."""
+        hardware = dict(zip(self._simulators, self._design.configuration.clusters, strict=False))
+        sharing = {cluster.site for cluster in hardware.values() if cluster.name}
+        same: dict[tuple[str | None, str], list[str]] = {}
+        for prefix, cluster in hardware.items():
+            switches = switch_devices(cluster)
+            for device in fleet_devices(self._simulators[prefix].model) if cluster.site in sharing else ():
+                place = (cluster.site, device.key)
+                is_shared_switch = device.key in switches and (switches[device.key].shared or place not in same)
+                if is_shared_switch or device.what in _SITE_WIDE or device.key.startswith("lan/"):
+                    same.setdefault(place, []).append(prefix + device.key)
+        return {key: keys for keys in same.values() for key in keys}
+
+    def _is_same_site(self, prefix: str | None, other: str) -> bool:
+        return prefix is not None and self._clusters[prefix].site == self._clusters[other].site
 
     @cached_property
     def _backup_locations(self) -> dict[str, _SiteLocation | None]:
@@ -128,7 +150,7 @@ class FailureDrill:
         """Return whether cluster ``origin`` reaches a machine on the customer's switches at ``location``."""
         prefix, site = location or (None, 0)
         links = [f"{origin}site-link"] if site else []
-        if prefix != origin:
+        if not self._is_same_site(prefix, origin):
             links = [end + self._simulators[end].model.wan_link for end in (prefix, origin) if end is not None]
         if not failed.isdisjoint((key, *links)):
             return False
@@ -160,7 +182,8 @@ class FailureDrill:
         if any(cluster.rooms for cluster in self._design.clusters):
             return _QDEVICE, None
         is_fleet = bool(self._design.per_site)
-        return _QDEVICE, self._site_locations.get(self._answers.headquarters.name) if is_fleet else _SiteLocation("", 0)
+        headquarters = self._answers.headquarters.name or self._design.nodes[0].site
+        return _QDEVICE, self._site_locations.get(headquarters) if is_fleet else _SiteLocation("", 0)
 
     def _simulate_cluster(self, prefix: str, failed: DeviceKeys) -> FailureOutcome:
         simulator = self._simulators[prefix]
@@ -217,7 +240,7 @@ class FailureDrill:
         devices = [self.devices[key] for key in dict.fromkeys(keys)]
         if not self._simulators:
             return explain_backup_failure(devices, sum(group.count for group in self._answers.groups))
-        failed = frozenset(device.key for device in devices)
+        failed = frozenset(key for device in devices for key in self._twins.get(device.key, [device.key]))
         ledger = Ledger(self._rules)
         outcomes = {prefix: self._simulate_cluster(prefix, failed) for prefix in self._simulators}
         affected = [prefix for prefix, outcome in outcomes.items() if outcome.failed] or list(outcomes)
@@ -269,12 +292,13 @@ class FailureDrill:
         worst = explainer.outcome
         figures = explainer.figures
         keys = tuple(device.key for device in devices)
+        failed = [twin for key in keys for twin in self._twins.get(key, [key])]
         nodes = tuple(
             node
             for prefix, outcome in outcomes.items()
             for node in _guests_per_node(prefix, self._simulators[prefix], outcome)
         )
-        everywhere = list(self._with_other_branches(outcomes, frozenset(keys)))
+        everywhere = list(self._with_other_branches(outcomes, frozenset(failed)))
         guests, down = _count_guests(everywhere)
         cores, memory = remaining_compute([(simulator.model, outcome) for simulator, outcome in everywhere], ledger)
         critical_kinds = (
@@ -287,8 +311,8 @@ class FailureDrill:
         works = explainer.service_answer(guests, [outcome for _, outcome in everywhere])
         further = explainer.further_failure_answer(list(dict.fromkeys(critical_kinds)))
         offline = {
-            *keys,
-            *self._lost_backup_servers(frozenset(keys)),
+            *failed,
+            *self._lost_backup_servers(frozenset(failed)),
             *(prefix + key for prefix in outcomes for key in outcomes[prefix].off),
         }
         return Failure(

@@ -74,7 +74,8 @@ class StandbyFailover:
     def apply(self, failure: Failure, outcomes: Mapping[str, FailureOutcome], backups_survive: bool) -> Failure:
         """Return a failure as it ends after the failover, if a cluster has lost all its rooms and another is intact."""
         names = takeover_sites(self.answers)
-        targets = [prefix for prefix, model in self.models.items() if model.sites[0] in names]
+        clusters = zip(self.models, self.design.clusters, strict=True)
+        targets = [prefix for prefix, cluster in clusters if cluster.site in names and cluster.role != "further"]
         lost = [
             prefix for prefix, outcome in outcomes.items() if outcome.failed.issuperset(self.models[prefix].site_keys)
         ]

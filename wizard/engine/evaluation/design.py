@@ -69,7 +69,7 @@ from wizard.model.results.findings import Finding, Reason
 from wizard.model.results.location import MAIN_SITE, Location
 from wizard.model.results.pools import Storage
 from wizard.model.results.runway import ResourceRunway
-from wizard.model.results.windows_licensing import WindowsLicensing
+from wizard.model.results.windows_licensing import LicenceTransfer, WindowsLicensing
 from wizard.model.values.calculation import traced_input
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
@@ -317,6 +317,11 @@ def complete_design(
     parts = configuration.parts()
     planned = plan_licences(figures.per_site, context, ledger) if figures.nodes else PlannedLicences()
     licences = build_bill(planned.items, context)
+    transfer = None
+    if planned.additional_items is not None:
+        additional = build_bill(planned.additional_items, context)
+        transfer = LicenceTransfer.of(additional, licences, answers.subscription_years)
+        licences = additional if answers.licences.in_offer else licences
     currency = context.catalogue.currency
     licence_cost, licence_calculations = total_licences(licences, currency, answers.subscription_years)
     ledger.add_calculations(licence_calculations)
@@ -378,6 +383,7 @@ def complete_design(
         runway=runway,
         licence_cost_net=licence_cost,
         separate_licences=() if answers.licences.in_offer else licences,
+        licence_transfer=transfer,
         windows_licensing=_compare_windows_methods(planned, context),
         deviations=in_rule_order((*figures.deviations, *project_deviations(configuration, backup_design, context))),
     )

@@ -19,6 +19,7 @@ from wizard.engine.evaluation.standby import evaluate_site_failover, plan_takeov
 from wizard.engine.fleet.findings import as_standby_findings, check_fleet, merge_site_deviations, merge_site_findings
 from wizard.engine.fleet.replication import with_backup_sync
 from wizard.engine.fleet.shared_backup import backup_for
+from wizard.engine.fleet.shared_switches import on_shared_switches
 from wizard.engine.fleet.site_cache import cached_for_site, site_key
 from wizard.engine.licences.findings import LICENCE_FINDING_RULES
 from wizard.engine.licences.items import is_purchase_calculation
@@ -28,6 +29,7 @@ from wizard.model.parts.catalogue import ConfiguredPlatform
 from wizard.model.parts.configuration import BackupConfiguration, ClusterConfiguration, Configuration
 from wizard.model.results.bill import PartSource
 from wizard.model.results.design import Compute, Design, Quorum, Recovery, SiteDesign
+from wizard.model.results.location import MAIN_SITE
 from wizard.model.results.pools import PoolMedium, Storage, pool_sizes, with_pool_name
 from wizard.model.results.runway import ResourceRunway, months_until_full
 from wizard.model.values.calculation import with_site_prefix
@@ -45,14 +47,16 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
     if takeover is not None and takeover.method == "backup-sync" and backup is not None and backup.locations > 1:
         context = with_backup_sync(context)
     ledger = Ledger(context.rules)
-    per_site = tuple(_site_designs(configuration, requests, backup, context))
+    per_site, switch_faults = on_shared_switches(
+        configuration, tuple(site_designs(configuration, requests, backup, context)), context
+    )
     figures = _sum_sites(configuration, requests, per_site, context, ledger)
     fleet_findings = tuple(check_fleet(configuration, planned, per_site, context, ledger))
     gbps = _backup_link_gbps(per_site, requests, context)
-    has_branches = context.answers.standby is None or sum(one.count for one in planned if one.own_groups) > 1
+    has_branches = _has_branches(planned, context)
     backup_design = build_backup_design(backup, context, ledger, gbps, is_fleet=has_branches) if backup else None
     failover = evaluate_site_failover(takeover, figures.recovery, (backup, backup_design), context, ledger)
-    findings = (*failover.findings, *fleet_findings, *figures.findings)
+    findings = (*failover.findings, *switch_faults, *fleet_findings, *figures.findings)
     figures = figures._replace(recovery=failover.recovery, findings=findings, standby=failover.standby)
     design = complete_design(configuration, figures, backup, backup_design, context, ledger)
     site_calculations = (
@@ -62,6 +66,14 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
         if not is_purchase_calculation(calculation)
     )
     return replace(design, calculations=(*design.calculations, *site_calculations))
+
+
+def _has_branches(requests: Sequence[ClusterRequest], context: Context) -> bool:
+    """Return whether some VMs are backed up over a link between sites."""
+    sites = [request for request in requests if request.role != "further"]
+    if context.answers.standby is None:
+        return len(sites) > 1
+    return sum(request.count for request in sites if request.own_groups) > 1
 
 
 def _sum_sites(
@@ -112,14 +124,14 @@ def _backup_link_gbps(per_site: Sequence[SiteDesign], requests: Sequence[Cluster
     )
 
 
-def _site_designs(
+def site_designs(
     configuration: Configuration, requests: Sequence[ClusterRequest], backup: BackupPlan | None, context: Context
 ) -> Iterator[SiteDesign]:
     """Yield the design of each cluster. Sites with equal guests and hardware are evaluated once."""
     has_vote = context.answers.quorum_host or configuration.quorum_host is not None
     known: dict[object, list[tuple[ClusterConfiguration, Design]]] = {}
     for cluster, request in zip(configuration.clusters, requests, strict=True):
-        hardware = cluster.changed(site=None, replication=None)
+        hardware = cluster.unplaced()
         similar = known.setdefault(request.workload_key, [])
         if (design := next((design for other, design in similar if other == hardware), None)) is None:
             plan = backup_for(request, backup, context)
@@ -128,8 +140,8 @@ def _site_designs(
                 design = replace(design, findings=tuple(as_standby_findings(design.findings)))
             similar.append((hardware, design))
         if len(request.rooms) == 1 or cluster.rooms == 1:
-            design = replace(design, nodes=tuple(replace(nodes, site=request.site) for nodes in design.nodes))
-        yield SiteDesign(request.rooms[0].name, cluster.topology, design, request.count, request.role)
+            design = replace(design, nodes=tuple(replace(nodes, site=request.site or None) for nodes in design.nodes))
+        yield SiteDesign(request.rooms[0].name, cluster.topology, design, request.count, request.role, request.name)
 
 
 def evaluate_site(
@@ -184,7 +196,7 @@ class _SiteTotals(NamedTuple):
         each = with_site_prefix(value, number)
         if site.count == 1:
             return cast(int, each)
-        title = Text("{site}: {text}", site=site_label(site.site, site.count), text=title)
+        title = Text("{site}: {text}", site=site_label(site.key, site.count), text=title)
         inputs = {"each": (each, unit), "branches": (site.count, "")}
         return self.ledger.record_figure(key, title, "each * branches", unit, inputs)
 
@@ -216,9 +228,9 @@ def _site_items(per_site: Sequence[SiteDesign], configuration: Configuration, co
                     PartSource(("clusters", index, *source.path[2:]), source.machines * count, source.count, count)
                     for source in line.sources
                 ),
-                location=line.location or site.site,
+                location=line.location or site.site or MAIN_SITE,
                 location_count=count,
-                server=line.server and replace(line.server, count=line.server.count * count),
+                server=line.server and replace(line.server, count=line.server.count * count, cluster=site.cluster),
                 names_server=line.is_upgrade,
                 article=line.article,
             )
@@ -246,12 +258,12 @@ def _sum_compute(designs: Mapping[int, Design], totals: _SiteTotals) -> Compute:
         cores_needed=record_total("cores_needed", Text("Cores required by all VMs")),
         cores_available=record_total("cores_available", Text("Cores for VMs")),
         cores_after_failure=record_total_after_failure(
-            "cores_after_failure", Text("Cores after the planned failure, at sites with a failover reserve")
+            "cores_after_failure", Text("Cores after the planned failure, in clusters with a failover reserve")
         ),
         memory_needed_bytes=record_total("memory_needed_bytes", Text("Memory required by all VMs")),
         memory_available_bytes=record_total("memory_available_bytes", Text("Memory for VMs")),
         memory_after_failure_bytes=record_total_after_failure(
-            "memory_after_failure_bytes", Text("Memory after the planned failure, at sites with a failover reserve")
+            "memory_after_failure_bytes", Text("Memory after the planned failure, in clusters with a failover reserve")
         ),
         cores_needed_after_failure=record_total_after_failure(
             "cores_needed_after_failure", Text("Cores required by the surviving VMs")
@@ -301,7 +313,7 @@ def _sum_site_storage(sites: dict[int, Storage], medium: PoolMedium, totals: _Si
         nominal_bytes=record_total("nominal_bytes", Text("Raw capacity divided by the replica count")),
         usable_bytes=record_total("usable_bytes", Text("Usable capacity for VM data")),
         needed_bytes=record_total("needed_bytes", Text("VM data to be stored")),
-        limited_by=Text("each site has its own storage"),
+        limited_by=Text("each cluster has its own storage"),
         medium=medium,
         specified=all(storage.specified for storage in sites.values()),
     )
@@ -328,7 +340,7 @@ def _worst_recovery(designs: Mapping[int, Design], context: Context) -> Recovery
         max(known_losses) if len(known_losses) == len(losses) else None,
         max(known_times) if len(known_times) == len(times) else None,
         False,
-        sites[0].text if len(sites) == 1 else Text("Each site recovers independently; the worst case is shown."),
+        sites[0].text if len(sites) == 1 else Text("Each cluster recovers independently; the worst case is shown."),
         manual_restart=any(site.manual_restart for site in sites),
         shortfall=next((site.shortfall for site in sites if site.shortfall is not None), None),
     )

@@ -60,7 +60,8 @@ class ClusterSite:
         """Return the part of a fleet's site, whose calculations have this number."""
         design = site.design
         powers = [
-            (location.name or site.site, _with_site_provenance(location.power, number)) for location in design.locations
+            (location.name or site.site or MAIN_SITE, _with_site_provenance(location.power, number))
+            for location in design.locations
         ]
         uses_qdevice = design.quorum.qdevice and not design.quorum.tie_breaker
         is_existing = not design.storage.array
@@ -132,18 +133,20 @@ class LocationPlanner:
         return place
 
     def _add_cluster(self, cluster: ClusterSite) -> None:
+        role: LocationRole = "branch" if cluster.role == "further" else cluster.role
         for nodes in cluster.nodes:
             is_compute = nodes.role == "compute"
-            place = self._place(nodes.site, cluster.role if is_compute else "witness", cluster.count)
+            place = self._place(nodes.site, role if is_compute else "witness", cluster.count)
             place.machines.append(nodes)
             if is_compute:
-                place.racks = cluster.racks
-                place.has_existing_storage = cluster.has_existing_storage
+                place.racks = max(place.racks, cluster.racks)
+                place.has_existing_storage |= cluster.has_existing_storage
         for run in cluster.runs:
             self._place(run.site or cluster.rooms[0], "witness", cluster.count).runs.append(run)
         for name, power in cluster.powers:
             if (name, cluster.count) in self._places:
-                self._places[name, cluster.count].power = power
+                # The power of several clusters is summed from their items.
+                self._places[name, cluster.count].power = None if cluster.role == "further" else power
 
     @property
     def names(self) -> tuple[str, ...]:
@@ -186,12 +189,12 @@ class LocationPlanner:
             for nodes in (nodes for nodes in cluster.nodes if nodes.role == "tie-breaker"):
                 self._place(nodes.site, "witness", cluster.count).links.append(LocationLink("witness", tuple(rooms)))
             voters += [room for room in rooms if cluster.uses_qdevice and room != self._qdevice]
-            if backup is not None and self._main not in rooms and cluster.role != "standby":
+            if backup is not None and self._main not in rooms and cluster.role in ("main", "branch"):
                 copy = backup.offsite_copy
                 mbps = copy.mbps_needed if copy is not None and copy.mode == "many-to-one" else None
                 self._places[first, cluster.count].links.append(LocationLink("backup", (self._main,), mbps))
         if voters and (place := self._places.get((self._qdevice, 1))) is not None:
-            place.links.append(LocationLink("witness", tuple(voters)))
+            place.links.append(LocationLink("witness", tuple(dict.fromkeys(voters))))
         if standby is not None:
             self._add_replication_links(standby)
         if standby is None or standby.method != "backup-sync":

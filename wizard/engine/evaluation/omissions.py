@@ -62,7 +62,7 @@ def with_idle_servers_named(design: Design, context: Context) -> Design:
     if not design.per_site:
         return design
     idle = (
-        one.site for one in requests_of(design.configuration, context.answers, context.rules) if not one.needs_servers
+        one.key for one in requests_of(design.configuration, context.answers, context.rules) if not one.needs_servers
     )
     text = Text("{site} has no VMs, but its servers are fixed and still offered.")
     found = [context.seller_warning(IDLE_SERVERS_KEY, text.filled(site=site)) for site in idle]

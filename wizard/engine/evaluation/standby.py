@@ -67,9 +67,10 @@ def plan_takeover(
 ) -> Takeover | None:
     """Return the stored method, or else the first that the hardware allows; None if no site takes over."""
     clusters = [pair for pair in zip(configuration.clusters, requests, strict=True) if pair[1].takes_over]
-    if not clusters or not (sources := replicated_guests(context.answers)):
+    if not clusters or not replicated_guests(context.answers):
         return None
-    ends = {*sources, *(cluster.site for cluster, _ in clusters)}
+    sources = [request for request in requests if request.is_replicated]
+    ends = {request.key for request in requests if request.is_replicated or request.takes_over}
     stored = clusters[0][0].replication
     methods: list[ReplicationMethod] = ["backup-sync"]
     if context.answers.standby is not None:
@@ -77,7 +78,7 @@ def plan_takeover(
     for method in methods:
         if not (reasons := tuple(_violations(method, configuration, ends, context))):
             break
-    return Takeover(method, clusters, reasons, [request for request in requests if request.site in sources])
+    return Takeover(method, clusters, reasons, sources)
 
 
 def _violations(
@@ -88,10 +89,10 @@ def _violations(
         text = Text("Nothing is replicated to the standby hosts: this needs a backup server at each of 2 sites.")
         yield context.reason("fleet.failover", text)
     for cluster in configuration.clusters:
-        if cluster.site in ends and cluster.topology not in COMPATIBLE_TOPOLOGIES[method]:
+        if cluster.key in ends and cluster.topology not in COMPATIBLE_TOPOLOGIES[method]:
             text = Text("{method} does not work with the topology at {site}: {topology}.")
             values = {"method": REPLICATION_LABELS[method], "topology": TOPOLOGY_LABELS[cluster.topology]}
-            yield context.reason("fleet.failover", text.filled(site=cluster.site, **values))
+            yield context.reason("fleet.failover", text.filled(site=cluster.key, **values))
 
 
 def evaluate_site_failover(
@@ -124,7 +125,7 @@ def evaluate_site_failover(
     if reasons := (*takeover.violations, *link_violations(links, context)):
         return SiteFailover(standby, recovery, tuple(as_blockers(reasons)))
     demand = demand_of(groups, context)
-    restore = _record_restore(clusters, demand.disk_bytes, plan, context, ledger) if method == "backup-sync" else None
+    restore = _record_restore(clusters, demand.backup_bytes, plan, context, ledger) if method == "backup-sync" else None
     duration = start_duration(demand.grown_guests, restore)
     recovery = replace(
         recovery,

@@ -88,16 +88,17 @@ def _replaced_servers(sized: SizedLayout, context: Context) -> Iterator[Finding]
     for request, proposal in sized.clusters:
         if request.owned is not None and request.owned.is_unfit:
             for finding in check_unfit(request.owned, (), context):
-                yield replace(finding, text=Text("{site}: {reason}", site=request.site, reason=finding.text))
+                yield replace(finding, text=Text("{site}: {reason}", site=request.key, reason=finding.text))
         elif request.owned is not None and proposal.plan is None:
-            yield context.finding(Level.WARNING, "existing.nodes_beyond/site-replaced", text.filled(site=request.site))
+            yield context.finding(Level.WARNING, "existing.nodes_beyond/site-replaced", text.filled(site=request.key))
 
 
 def _servers(sized: SizedLayout, context: Context, *, owned: bool) -> Iterator[Server]:
     for request, proposal in sized.clusters:
         for group in proposal.cluster.groups if proposal.cluster else ():
             if group.owned == owned:
-                yield server_of_group(group, group.site or request.rooms[0].name or None, context.on.year)
+                server = server_of_group(group, group.site or request.rooms[0].name or None, context.on.year)
+                yield server.model_copy(update={"cluster": request.name})
 
 
 def _count_bought(components: Iterable[Component[Part] | None]) -> int:

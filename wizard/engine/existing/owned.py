@@ -50,8 +50,9 @@ class ExistingInputs:
 
     @cached_property
     def existing(self) -> Existing:
-        """The existing hardware without the servers to be retired."""
-        return _without_retired(self.stated, self.hardware)
+        """The existing hardware without the servers to be replaced or retired."""
+        reusable = tuple(server for server in self.stated.servers if server.reusable)
+        return _without_retired(self.stated.model_copy(update={"servers": reusable}), self.hardware)
 
     @property
     def has_nodes(self) -> bool:
@@ -119,7 +120,8 @@ def owned_layouts(inputs: ExistingInputs, search: ProjectSearch, *, has_failover
 def _inventory_layouts(context: Context, spans_rooms: bool, has_failover: bool) -> list[Layout]:
     answers = context.answers
     single = Layout.of(answers, context.rules, is_fleet=False)
-    if answers.occupied == 1 and answers.standby is None and not (spans_rooms and joinable_rooms(answers)):
+    is_one_cluster = answers.occupied == 1 and answers.standby is None and not answers.needs_further_clusters
+    if is_one_cluster and not (spans_rooms and joinable_rooms(answers)):
         return [single]
     is_separable = fleet_exclusion_reason(context, has_failover) is None
     fleets = [one for one in fleet_layouts(context, spans_rooms=spans_rooms) if one.answers.rooms or is_separable]
@@ -186,14 +188,16 @@ def _can_form(topology: Topology, count: int, rules: Rulebook) -> bool:
 
 
 def _equipment_of(request: ClusterRequest, items: Sequence[Equipment], context: Context) -> Iterator[Equipment]:
-    """Yield the servers or datastores at the sites of a request, each with the site that its own context knows."""
+    """Yield the servers or datastores of a request, each with the site that its own context knows."""
     answers: Answers = context.answers
     spans: bool = request.site is None or len(request.rooms) > 1
     known = {site.name for site in (*answers.sites, *answers.witnesses)} - {""}
     own = {site.name or None for site in (*request.rooms, *(answers.witnesses if spans else ()))}
+    further = {one.name for one in answers.further_clusters if request.site is not None and (one.site or None) in own}
     for item in items:
-        if (site := item.site if item.site in known else answers.main_site.name or None) in own:
-            yield item.model_copy(update={"site": site if spans else None})
+        site = item.site if item.site in known else answers.main_site.name or None
+        if site in own and (item.cluster if item.cluster in further else None) == request.name:
+            yield item.model_copy(update={"site": site if spans else None, "cluster": None})
 
 
 def owned_servers(stated: Existing, inputs: ExistingInputs, parts: Catalogue) -> OwnedServers:
@@ -220,10 +224,10 @@ def _with_built_clusters(
     owned = {}
     for request, cluster in zip(matched, built.clusters, strict=False):
         running = inputs.existing.model_copy(update={"servers": (), "topology": cluster.topology, "replication": None})
-        hardware = cluster.changed(site=None, replication=None)
-        owned[request.site] = OwnedServers(running, running, hardware, built.quorum_host is not None)
+        hardware = cluster.unplaced()
+        owned[request.key] = OwnedServers(running, running, hardware, built.quorum_host is not None)
     return tuple(
-        replace(one, owned=owned[one.site], needs_servers=True) if one.site in owned else one for one in requests
+        replace(one, owned=owned[one.key], needs_servers=True) if one.key in owned else one for one in requests
     )
 
 

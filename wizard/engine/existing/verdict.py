@@ -177,8 +177,8 @@ def _build_assessment(
     context = project.context
     cheapest = next(iter(extensions), None)
     clusters = cheapest.design.configuration.clusters if cheapest and cheapest.design else ()
-    extended = {cluster.site: cluster.topology for cluster in clusters}
-    best = [(*_best_unextended_plan(search, extended.get(search.request.site)), search) for search in searches]
+    extended = {cluster.key: cluster.topology for cluster in clusters}
+    best = [(*_best_unextended_plan(search, extended.get(search.request.key)), search) for search in searches]
     months, plan, search = min(best, key=lambda entry: entry[0])
     sufficient = plan is not None and plan.is_sufficient and not plan.needs_rebuild
     plans = [site_plan for _, site_plan, _ in best if site_plan is not None]
@@ -211,8 +211,8 @@ def _build_assessment(
     return ExistingAssessment(
         verdict="replace" if is_replaced else "enough" if sufficient else "extend",
         answer=qualify_answer(answer, plans) if months >= 0 and not has_ended(until, context.on) else answer,
-        because=Text("{site}: {reason}", site=search.request.site, reason=because)
-        if search.request.site and not sufficient
+        because=Text("{site}: {reason}", site=search.request.key, reason=because)
+        if search.request.key and not sufficient
         else because,
         topology=Topology.FLEET if len(searches) > 1 else None if plan is None else plan.hardware.topology,
         failures_tolerated=min(_tolerated_failures(site_plan) for _, site_plan, _ in best),

@@ -8,7 +8,7 @@ from typing import get_args
 
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
 from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.cpu_load import groups_with_host_load
+from wizard.engine.demand.cpu_load import groups_with_host_load, ratio_limit_rule
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.horizon import Demand, project_demand
 from wizard.engine.demand.ledger import Ledger
@@ -49,7 +49,7 @@ def priced_basis(runner: ScenarioRunner, basis: SizingBasis, rules: Rulebook) ->
     """Return the demand on a basis with its design."""
     project = runner.project
     design = runner.run(basis_scenario(project, basis)).design
-    licences = None if design is None or project.licences.in_offer else without_provenance(design.licence_cost_net)
+    licences = None if design is None or project.licences.in_offer else without_provenance(design.licences_to_buy_net)
     figures = summarise_design(design, runner.total)
     return replace(describe_basis(project, basis, rules), figures=figures, licence_cost_net=licences or None)
 
@@ -81,10 +81,12 @@ def _cores_with_reason(demand: Demand, answers: Answers, rules: Rulebook) -> tup
     def cores(demand: Demand) -> int:
         return int(CORES_NEEDED_FORMULA(vcpus=demand.weighted_vcpus, ratio=demand.vcpus_per_core))
 
-    if not answers.branches or answers.occupied == 1:
+    if (not answers.branches or answers.occupied == 1) and not answers.needs_further_clusters:
         return cores(demand), _cores_reason(demand, answers, rules)
     sites = ((one.count, one.answers.with_groups(one.own_groups, rules)) for one in plan_clusters(answers, rules))
-    return sum(count * cores(project_demand(own, Ledger(rules))) for count, own in sites), Text("The sum of all sites")
+    return sum(count * cores(project_demand(own, Ledger(rules))) for count, own in sites), Text(
+        "The sum of all clusters"
+    )
 
 
 def _cores_reason(demand: Demand, answers: Answers, rules: Rulebook) -> Text:
@@ -92,7 +94,7 @@ def _cores_reason(demand: Demand, answers: Answers, rules: Rulebook) -> Text:
     load = demand.load_cores
     if load is None or ratio == answers.vcpus_per_core:
         return Text("{n:vCPU|vCPUs}, {ratio} per core", n=int(demand.vcpus), ratio=ratio)
-    if ratio == rules("measured.vcpus_per_core"):
+    if ratio == rules(ratio_limit_rule(total_measured_use(answers.groups), rules)):
         return Text("At most {ratio:vCPU|vCPUs} per core; the load alone needs {n}", ratio=ratio, n=ceil_exact(load))
     return Text("The measured load with its headroom needs {n}", n=ceil_exact(load))
 

@@ -31,7 +31,8 @@ def check_fleet(
 ) -> Iterator[Finding]:
     """Yield the findings that concern the fleet as a whole."""
     rules = context.rules
-    yield _describe_failover(sites, context)
+    if len(context.answers.sites) > 1:
+        yield _describe_failover(sites, context)
     yield context.finding(
         Level.ADVICE,
         "fleet.manager_memory",
@@ -43,14 +44,16 @@ def check_fleet(
             disk=rules("fleet.manager_disk") / GB,
         ),
     )
-    equipped = {site.site for site in sites}
-    for name, groups in ((one.site, one.answers.groups) for one in requests if one.site not in equipped):
+    equipped = {site.key for site in sites}
+    idle_clusters = {request.key for request in requests if request.role == "further"}
+    for name, groups in ((one.key, one.answers.groups) for one in requests if one.key not in equipped):
         if groups:
             text = Text("{site} has {n:VM|VMs}, but no servers.", site=name, n=sum(group.count for group in groups))
             yield context.finding(Level.BLOCKER, "cluster.nodes_minimum", text)
             continue
-        text = Text("{site} has no VMs, so no VM nodes are planned there.", site=name)
-        yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
+        if name not in idle_clusters:
+            text = Text("{site} has no VMs, so no VM nodes are planned there.", site=name)
+            yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
     if configuration.quorum_host is not None:
         yield _check_shared_qdevice(sum(site.design.quorum.qdevice * site.count for site in sites), context)
     yield from _check_enterprise_repository(configuration, sites, context, ledger)
@@ -83,7 +86,7 @@ def _describe_failover(sites: Sequence[SiteDesign], context: Context) -> Finding
 
 def _check_shared_qdevice(clusters: int, context: Context) -> Finding:
     text = Text(
-        "One machine serves as the QDevice for all clusters (sites using it: {n}). Every node must be able to reach "
+        "One machine serves as the QDevice for all clusters that need one ({n}). Every node must be able to reach "
         "it on TCP port {port}, it must not be one of the nodes, and the clusters need unique names. Ideally, place "
         "it at a separate location.",
         n=clusters,
@@ -167,4 +170,6 @@ def merge_site_deviations(sites: tuple[SiteDesign, ...]) -> Iterator[Deviation]:
 def _at_sites(text: Text, sites: Sequence[SiteDesign], site_count: int) -> Text:
     if len(sites) < site_count or len(sites) == 1:
         return Text("{sites}: {text}", sites=abbreviate_names([cluster_label(site) for site in sites]), text=text)
+    if any(site.cluster for site in sites):
+        return Text("In each of the {n:cluster|clusters}: {text}", n=sum(site.count for site in sites), text=text)
     return Text("At each of the {n:site|sites}: {text}", n=sum(site.count for site in sites), text=text)

@@ -133,7 +133,8 @@ def _stated_mbps(site: str, method: ReplicationMethod, context: Context) -> Frac
 def _record_link(
     key: str, site: str, demand: Demand, replication: SiteReplication, context: Context, ledger: Ledger
 ) -> StandbyLink:
-    data = {"data": (int(demand.disk_bytes), "bytes")}
+    size = demand.backup_bytes if replication.method == "backup-sync" else demand.disk_bytes
+    data = {"data": (int(size), "bytes")}
     inputs = {**data, "change": (context.answers.daily_change, "share")}
     title = Text("Daily changes of the replicated VMs")
     daily = ledger.record_figure(f"{key}.daily_bytes", title, "ceil(data * change)", "bytes", inputs)

@@ -32,4 +32,6 @@ def backup_for(request: ClusterRequest, backup: BackupPlan | None, context: Cont
     if request.is_central:
         has_remote_copy = len(request.rooms) > 1 and context.answers.standby is not None
         return replace(backup, is_copy_remote=True) if has_remote_copy else backup
+    if any(room.name == context.answers.headquarters.name for room in request.rooms):
+        return replace(backup, is_on_other_switches=True)
     return replace(backup, remote=True, link_mbps=offsite_link_mbps("many-to-one", context))

@@ -40,9 +40,9 @@ def site_key(answers: Answers, plan: BackupPlan | None) -> Hashable:
     backup: Hashable = None
     if plan is not None and plan.server is not None:
         local = (plan.server.machine, plan.servers_per_location, plan.locations, plan.is_copy_remote, not plan.offsite)
-        backup = (plan.link_mbps,) if plan.remote else local, plan.interval_minutes
+        backup = (plan.link_mbps,) if plan.remote else local, plan.interval_minutes, plan.is_on_other_switches
     # The retention and the further copies of the backups do not affect a site's cluster.
     stated = answers.backup
-    is_remote = plan is not None and plan.remote
+    is_remote = plan is not None and (plan.remote or plan.is_on_other_switches)
     relevant = Backup(product=stated.product, qdevice=stated.qdevice, own_network=stated.own_network and not is_remote)
     return replace(answers, backup=relevant, keep=Keep(), offsite="none"), backup

@@ -73,8 +73,8 @@ def _layout_like(hardware: Configuration, layouts: Sequence[Layout]) -> Layout |
 
 
 def _holds_fixed_servers(layout: Layout, given: GivenParts) -> bool:
-    sites = {request.site or given.main_site for request in layout.requests}
-    return all(part.site in sites for part in given.fixed.sources if part.kind == "servers")
+    keys = {request.key or given.main_cluster for request in layout.requests}
+    return all(part.cluster in keys for part in given.fixed.sources if part.kind == "servers")
 
 
 def _size(layout: Layout, given: GivenParts, around: Surroundings) -> Design | None:
@@ -84,7 +84,8 @@ def _size(layout: Layout, given: GivenParts, around: Surroundings) -> Design | N
         backup = source.hardware.backup
         plan = resolve_backup(backup, search.context)
         search = replace(search, backup=plan, owned=search.owned.changed(backup=backup), keeps_backup=True)
-    search = replace(search, finish=lambda hardware: _joined(hardware, given, search))
+    fixed_switches = frozenset(part.cluster for part in given.fixed.sources if part.kind == "switches")
+    search = replace(search, finish=lambda hardware: _joined(hardware, given, search), fixed_switches=fixed_switches)
     # The replication method belongs to the standby site's servers, so it stays while it works.
     clusters = (request.given for request in layout.requests if request.given is not None)
     methods = [cluster.replication.method for cluster in clusters if cluster.replication]
@@ -94,11 +95,11 @@ def _size(layout: Layout, given: GivenParts, around: Surroundings) -> Design | N
 
 
 def _with_given_cluster(request: ClusterRequest, given: GivenParts, around: Surroundings) -> ClusterRequest:
-    servers = DesignPart("servers", request.site)
+    servers = DesignPart("servers", request.key)
     cluster = given.cluster(servers)
     if cluster is not None and (request.needs_servers or given.state(servers) == "fixed"):
         if request.site is None:
-            cluster = cluster.changed(site=None, replication=None)
+            cluster = cluster.unplaced()
         return replace(request, given=cluster, topologies=(cluster.topology,), needs_servers=True)
     # The only cluster is the recommended one, whose ranking has also weighed prices, rates and the budget.
     if request.site is None and (proposed := around.proposed()) is not None and not proposed.per_site:
@@ -110,7 +111,7 @@ def _joined(hardware: Configuration, given: GivenParts, search: ProjectSearch) -
     """Return assembled hardware in which the automatic parts suit the given ones."""
     hardware = _with_stored_small_machines(hardware, given)
     for index, cluster in enumerate(hardware.clusters):
-        servers, switches = cluster_parts(cluster.site)
+        servers, switches = cluster_parts(cluster.key)
         source = given.cluster(switches)
         if source is not None and source.groups == cluster.groups:
             own = cluster.changed(switch_sets=source.switch_sets, cables=source.cables)

@@ -19,14 +19,15 @@ from wizard.engine.choice.catalogue_cache import catalogue_cache_for
 from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts
 from wizard.model.inputs.pins import BACKUP_PINS, CLUSTER_PINS
-from wizard.model.inputs.project import Project, Site
-from wizard.model.inputs.site_settings import default_site_name
+from wizard.model.inputs.project import Existing, Project, Site
+from wizard.model.inputs.site_settings import default_site_name, further_clusters, with_main_clusters
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.parts.renaming import rename_configuration
+from wizard.model.parts.topology import cluster_key
 from wizard.model.values.rulebook import Rulebook
 
-_NOT_SIZED = ("name", "members", "site", "count")
+_NOT_SIZED = ("name", "members", "site", "cluster", "count")
 _VM_FIELDS = tuple(name for name in GuestGroup.model_fields if name not in _NOT_SIZED)
 _BACKED_UP_FIELDS = ("disk", "disk_used", "storage", "standby", "disks_only")
 _SITE_TARGETS = {"site_rpo_minutes", "site_rto_minutes"}
@@ -39,8 +40,9 @@ _EXISTING_BESIDE_SERVERS = {"ups", "quorum_host", "qdevice_on_storage", "switch_
 
 
 def requirement_digests(project: Project) -> dict[DesignPart, str]:
-    """Return the digest of each part that a project can have; its site is always named."""
+    """Return the digest of each part that a project can have; its cluster is always named."""
     main = project.main_site
+    further = further_clusters(project)
     vms = _VM_CACHE.get_or_compute(
         (project.workload.groups, default_site_name(project) or ""), lambda: _vm_digests(project)
     )
@@ -48,9 +50,16 @@ def requirement_digests(project: Project) -> dict[DesignPart, str]:
     shared = [growth, project.rules]
     digests = {BACKUP_PART: _digest(shared, _backup_requirements(project, vms))}
     for site in [site for site in project.sites if site.role != "witness"] or [Site(name=main)]:
-        servers, switches = cluster_parts(site.name)
+        servers, switches = cluster_parts(cluster_key(site.name))
         digests[servers] = _digest(shared, _server_requirements(project, site, vms, is_main=site.name == main))
         digests[switches] = _digest(project.rules, _switch_requirements(project, site, is_main=site.name == main))
+        for cluster in (cluster for cluster in further if cluster.site == site.name):
+            own_site = site.model_copy(update={"preferences": cluster.preferences})
+            own = _server_requirements(project, own_site, vms, is_main=site.name == main, cluster=cluster.name)
+            servers, switches = cluster_parts(cluster_key(site.name, cluster.name))
+            digests[servers] = _digest(shared, own)
+            own = _switch_requirements(project, own_site, is_main=False)
+            digests[switches] = _digest(project.rules, own, cluster.own_switches)
     return digests
 
 
@@ -70,6 +79,8 @@ class _SiteVms(NamedTuple):
 
     sized: str
     backed_up: str
+    by_cluster: Mapping[str | None, str]
+    """What sizes each cluster there; None is the main one."""
 
 
 _VM_CACHE = EqualityCache[tuple[tuple[GuestGroup, ...], str], dict[str, _SiteVms]](maxsize=4)
@@ -79,12 +90,18 @@ _VM_CACHE = EqualityCache[tuple[tuple[GuestGroup, ...], str], dict[str, _SiteVms
 def _vm_digests(project: Project) -> dict[str, _SiteVms]:
     default_site = default_site_name(project) or ""
     by_site: dict[str, list[GuestGroup]] = {}
-    for group in project.workload.groups:
+    for group in with_main_clusters(project).workload.groups:
         by_site.setdefault(group.site or default_site, []).append(group)
-    return {
-        site: _SiteVms(_counted(groups, _VM_FIELDS), _counted(groups, _BACKED_UP_FIELDS))
-        for site, groups in by_site.items()
-    }
+    return {site: _site_vms(groups) for site, groups in by_site.items()}
+
+
+def _site_vms(groups: list[GuestGroup]) -> _SiteVms:
+    sized = _counted(groups, _VM_FIELDS)
+    names = {group.cluster for group in groups}
+    by_cluster = dict.fromkeys(names, sized)
+    if len(names) > 1:
+        by_cluster = {name: _counted((one for one in groups if one.cluster == name), _VM_FIELDS) for name in names}
+    return _SiteVms(sized, _counted(groups, _BACKED_UP_FIELDS), by_cluster)
 
 
 def _counted(groups: Iterable[GuestGroup], fields: tuple[str, ...]) -> str:
@@ -103,7 +120,9 @@ def _counted(groups: Iterable[GuestGroup], fields: tuple[str, ...]) -> str:
     return _digest(sorted(kinds))
 
 
-def _server_requirements(project: Project, site: Site, vms: Mapping[str, _SiteVms], *, is_main: bool) -> object:
+def _server_requirements(
+    project: Project, site: Site, vms: Mapping[str, _SiteVms], *, is_main: bool, cluster: str | None = None
+) -> object:
     # A data site may form one cluster with the other data sites, and a standby site stands in for all.
     served = [site]
     if site.role != "branch":
@@ -113,11 +132,15 @@ def _server_requirements(project: Project, site: Site, vms: Mapping[str, _SiteVm
     is_standby = site.role == "standby"
     # Adding a standby site also answers whether a site may be lost, which asks nothing new of the other clusters.
     unrelated = set() if is_standby else _SITE_TARGETS | (set() if len(served) > 1 else {"survive_site_loss"})
+    served = [site if other.name == site.name else other for other in served]
+    sized = {
+        name: one.sized if is_standby else one.by_cluster.get(cluster, "") for name, one in vms.items() if name in names
+    }
     return {
-        "sites": [[_site_settings(other), vms[other.name].sized if other.name in vms else ""] for other in served],
+        "sites": [[_site_settings(other), sized.get(other.name, "")] for other in served],
         "links": [_stated(link, exclude={"between"}) for link in links],
         "availability": _stated(project.availability, exclude=unrelated),
-        "existing": _existing_at(project, names, is_main=is_main),
+        "existing": _existing_at(project, names, cluster, is_main=is_main),
         "preferences": _stated(project.preferences, include=_SERVER_PREFERENCES),
         "licences": _stated(project.licences, include={"windows", "sql_enterprise"}),
         "backup network": _stated(project.backup, include={"own_network"}) if is_main else {},
@@ -129,16 +152,28 @@ def _site_settings(site: Site) -> object:
     return [_stated(site, exclude={"name", "count", "preferences"}), _stated(site.preferences, exclude={"switch"})]
 
 
-def _existing_at(project: Project, sites: list[str], *, is_main: bool) -> object:
+def _existing_at(project: Project, sites: list[str], cluster: str | None, *, is_main: bool) -> object:
     existing = project.existing
     servers = (server for server in existing.servers if server.site in sites or (is_main and server.site is None))
+    servers = (server for server in servers if server.cluster == cluster)
     left_out = _EXISTING_BESIDE_SERVERS | {"servers", "datastores", "configuration"}
     delivered = existing.configuration and rename_configuration(existing.configuration, lambda _kind, _name: "")
     return [
-        _stated(existing, exclude=left_out),
-        [_stated(server, exclude={"name", "site"}) for server in servers if existing.keep_nodes or server.load],
+        _stated(_with_storage_at(existing, sites, cluster), exclude=left_out),
+        [
+            _stated(server, exclude={"name", "site", "cluster"})
+            for server in servers
+            if existing.keep_nodes or server.load
+        ],
         _stated(delivered),
     ]
+
+
+def _with_storage_at(existing: Existing, sites: list[str], cluster: str | None) -> Existing:
+    """Return the existing equipment without the storage systems that name another cluster's place."""
+    own = (one for one in existing.storage if one.site in (None, *sites) and one.cluster == cluster)
+    storage = tuple(one.model_copy(update={"site": None, "cluster": None}) for one in own)
+    return existing.model_copy(update={"storage": storage})
 
 
 def _switch_requirements(project: Project, site: Site, *, is_main: bool) -> object:

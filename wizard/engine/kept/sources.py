@@ -27,7 +27,7 @@ class GivenParts:
     """The parts of a project that are not searched. Their sites are always named."""
 
     sources: Mapping[DesignPart, Source]
-    main_site: str
+    main_cluster: str
     relaxed: LoweredRules | None = None
     """The rules that the budget had lowered when the hardware was kept; None if that no longer applies."""
 
@@ -36,15 +36,17 @@ class GivenParts:
 
     def state(self, part: DesignPart) -> PartState:
         """Return where a part's hardware comes from."""
-        source = self.sources.get(part.at(self.main_site))
+        source = self.sources.get(part.at(self.main_cluster))
         return "automatic" if source is None else source.state
 
     def cluster(self, part: DesignPart) -> ClusterConfiguration | None:
         """Return the cluster that has the given servers or switches; None if these are searched."""
-        part = part.at(self.main_site)
+        part = part.at(self.main_cluster)
         if (source := self.sources.get(part)) is None:
             return None
-        return next(cluster for cluster in source.hardware.clusters if (cluster.site or self.main_site) == part.site)
+        return next(
+            cluster for cluster in source.hardware.clusters if (cluster.key or self.main_cluster) == part.cluster
+        )
 
     @property
     def layout(self) -> Configuration | None:
@@ -63,7 +65,7 @@ class GivenParts:
 
 def given_parts(project: Project, catalogue_digest: str) -> GivenParts:
     """Return the parts that keep their hardware in a project."""
-    main = project.main_site
+    main = project.main_cluster
     stored = project.configuration
     sources = {part: Source("fixed", stored) for part in project.fixed_parts if stored is not None}
     kept_for = project.kept_for
@@ -91,10 +93,10 @@ def given_parts(project: Project, catalogue_digest: str) -> GivenParts:
     return _without_dependent_parts(GivenParts(sources, main, kept_for.relaxed if kept_for else None))
 
 
-def _hardware_of(part: DesignPart, hardware: Configuration, main_site: str) -> object:
+def _hardware_of(part: DesignPart, hardware: Configuration, main_cluster: str) -> object:
     if part.kind == "backup":
         return hardware.backup
-    cluster = next(cluster for cluster in hardware.clusters if (cluster.site or main_site) == part.site)
+    cluster = next(cluster for cluster in hardware.clusters if (cluster.key or main_cluster) == part.cluster)
     return cluster.switch_sets if part.kind == "switches" else cluster.changed(switch_sets=(), cables=())
 
 
@@ -125,8 +127,8 @@ def _sent_parts(
     sent_digests = requirement_digests(asked)
     # A part that was fixed then and is not now has been released, which asks for a new search.
     released = asked.fixed_parts
-    sent_main = asked.main_site
-    main = project.main_site
+    sent_main = asked.main_cluster
+    main = project.main_cluster
     for then, now in zip(parts_of(hardware), parts_of(renamed), strict=True):
         digest = sent_digests.get(then.at(sent_main))
         if digest is not None and digest == digests.get(now.at(main)) and then.at(sent_main) not in released:

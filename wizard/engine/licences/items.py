@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -14,6 +15,7 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.licences.calculator import (
     WINDOWS_METHODS,
     WINDOWS_PER_VM,
+    WINDOWS_STANDARD,
     ClusterCores,
     Edition,
     Hosts,
@@ -31,6 +33,7 @@ from wizard.model.results.promised_figures import LICENCE_COST_PATH
 from wizard.model.results.windows_licensing import WindowsMethod
 from wizard.model.values.calculation import Calculation, with_site_prefix
 from wizard.model.values.text import Text
+from wizard.model.values.units import ceil_div
 
 ASSURANCE_SUFFIX = "-assurance"
 _PACKS_KEY = "licences.packs"
@@ -88,6 +91,8 @@ class PlannedLicences(NamedTuple):
     windows_method: WindowsMethod | None = None
     per_host_items: Sequence[BillItem] = ()
     per_vm_items: Sequence[BillItem] = ()
+    additional_items: Sequence[BillItem] | None = None
+    """Those of ``items`` that today's licences do not cover; None unless some of these move."""
 
 
 def plan_licences(sites: Sequence[SiteDesign], context: Context, ledger: Ledger) -> PlannedLicences:
@@ -124,13 +129,34 @@ def plan_licences(sites: Sequence[SiteDesign], context: Context, ledger: Ledger)
         required[WINDOWS_PER_VM] = [clusters[0][WINDOWS_PER_VM]]
     findings = tuple(check_licences(required, calculator, context))
     items = _all_items(required, calculator, context, ledger)
+    additional = _additional_items(required, calculator, context) if context.answers.licensed_today else None
     if method is None or context.answers.spreads_windows_vms:
-        return PlannedLicences(items, findings)
+        return PlannedLicences(items, findings, additional_items=additional)
     per_host, per_vm = (
         _all_items(calculator.windows_cores(clusters, one), calculator, context, Ledger(context.rules))
         for one in ("per-host", "per-vm")
     )
-    return PlannedLicences(items, findings, method, per_host, per_vm)
+    return PlannedLicences(items, findings, method, per_host, per_vm, additional)
+
+
+def _additional_items(required: RequiredCores, calculator: LicenceCalculator, context: Context) -> list[BillItem]:
+    """Return what is bought if today's hosts and VMs are licensed by the same methods as the design."""
+    licences = context.answers.licences
+    owned = dict(licences.owned)
+    today = dict(context.answers.licensed_today)
+    for edition, cores in required.items():
+        if edition.software not in today:
+            continue
+        moved = sum(cores)
+        if edition in calculator.host_editions and (hosts := today[edition.software]):
+            described = (Hosts(one.number, one.sockets, ceil_div(one.cores, one.sockets)) for one in hosts)
+            moved = sum(calculator.host_formula(edition, one, 1).value(context.rules) for one in described)
+        owned[WINDOWS_STANDARD.key if edition is WINDOWS_PER_VM else edition.key] += int(moved)
+    with_today = licences.model_copy(update={"owned": licences.owned.model_copy(update=owned)})
+    context = replace(context, answers=replace(context.answers, licences=with_today))
+    items = _all_items(required, LicenceCalculator(context), context, Ledger(context.rules))
+    # Their calculations are not among those of the design.
+    return [replace(item, quantity=int(item.quantity)) for item in items]
 
 
 def _windows_method(required: RequiredCores) -> WindowsMethod | None:

@@ -47,6 +47,9 @@ def existing_inputs(project: Project, hardware: Hardware | None) -> ExistingInpu
     from wizard.model.inputs.known_hardware import Hardware
 
     existing = existing_as_sized(project).model_copy(update={"keep_nodes": False, "way": None})
+    if not project.existing.keep_nodes and not all(server.reusable for server in existing.servers):
+        servers = tuple(server.model_copy(update={"reusable": True}) for server in existing.servers)
+        existing = existing.model_copy(update={"servers": servers})
     backup = project.backup is not None and bool(project.backup.wanted)
     return ExistingInputs(existing, hardware or Hardware(), backup, project.preferences.subscription)
 

@@ -147,7 +147,7 @@ class PartsDesigner:
         backup = None if has_backup else plan_backup(cache)
         context = replace(cache.context, catalogue=proposer.catalogue)
         layouts = [Layout.of(answers, proposer.rules, is_fleet=False)]
-        if len(answers.sites) > 1:
+        if answers.may_form_fleet:
             stored = given.layout or NO_HARDWARE
             layouts += fleet_layouts(cache.context, spans_rooms=any(one.rooms > 1 for one in stored.clusters))
         if not self._extends(given):

@@ -62,7 +62,7 @@ def _with_part_states(
     if (design := assessment.chosen) is None:
         return assessment
     fixed = project.fixed_parts
-    main = project.main_site
+    main = project.main_cluster
     states = {
         part.name: "fixed" if part.at(main) in fixed else state_of(part) for part in parts_of(design.configuration)
     }

@@ -7,7 +7,9 @@ from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.inputs.pins import HARDWARE_PINS, NODE_PINS
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_with_kept_hardware
+from wizard.model.inputs.site_settings import further_clusters
 from wizard.model.parts.catalogue import Catalogue
+from wizard.model.parts.topology import cluster_key
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
@@ -17,6 +19,7 @@ def validate_project(project: Project) -> None:
     if not project.can_be_sized:
         raise InputFault(Text("workload.groups: there are no VMs to size"))
     _validate_part_names(project)
+    _validate_further_clusters(project)
     roles = [site.role for site in project.sites]
     if roles.count("standby") > 1:
         raise InputFault(Text("sites: only one site can be the standby site"))
@@ -33,10 +36,23 @@ def validate_project(project: Project) -> None:
             )
 
 
+def _validate_further_clusters(project: Project) -> None:
+    roles = {site.name: site.role for site in project.sites}
+    for cluster in further_clusters(project):
+        key = cluster_key(cluster.site or "", cluster.name)
+        if roles.get(cluster.site or "") == "standby":
+            text = Text("workload.groups: “{name}” cannot be a further cluster, because a standby site has only one")
+            raise InputFault(text.filled(name=key))
+        if key in roles or key == project.main_cluster:
+            text = Text("workload.groups: “{name}” already names a site or the main cluster", name=key)
+            raise InputFault(text)
+
+
 def _validate_part_names(project: Project) -> None:
-    sites = {None, *(site.name for site in project.sites)}
+    further = (cluster_key(cluster.site or "", cluster.name) for cluster in further_clusters(project))
+    sites = {None, project.main_cluster, *(site.name for site in project.sites), *further}
     for number, name in enumerate(project.automatic or ()):
-        if (site := DesignPart.named(name).site) not in sites:
+        if (site := DesignPart.named(name).cluster) not in sites:
             text = Text("{place}: “{name}” is not one of the sites with servers")
             raise InputFault(text.filled(place=f"automatic.{number}", name=site))
 
@@ -55,5 +71,9 @@ def with_possible_pins(project: Project, catalogue: Catalogue) -> Project:
         sites = tuple(
             site.model_copy(update={"preferences": site.preferences.changed(**for_sites)}) for site in project.sites
         )
-        return project.model_copy(update={"preferences": project.preferences.changed(**released), "sites": sites})
+        clusters = tuple(
+            one.model_copy(update={"preferences": one.preferences.changed(**for_sites)}) for one in project.clusters
+        )
+        preferences = project.preferences.changed(**released)
+        return project.model_copy(update={"preferences": preferences, "sites": sites, "clusters": clusters})
     return project

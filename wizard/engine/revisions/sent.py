@@ -333,7 +333,12 @@ def _without_licence_cost(design: Design) -> Design:
     """Return the design of a revision that stated no licence cost."""
     calculations = tuple(entry for entry in design.calculations if not is_purchase_calculation(entry))
     return replace(
-        design, licence_cost_net=ZERO, separate_licences=(), windows_licensing=None, calculations=calculations
+        design,
+        licence_cost_net=ZERO,
+        separate_licences=(),
+        windows_licensing=None,
+        licence_transfer=None,
+        calculations=calculations,
     )
 
 

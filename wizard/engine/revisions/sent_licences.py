@@ -27,6 +27,9 @@ def with_sent_licensing(context: Context, project: Project, *, is_unchanged: boo
     Release 0.2.0 licensed per host by default, and assumed evenly spread VMs. A new offer for the same hardware keeps
     the method and the count only if the licences were items.
     """
+    is_stated = project.licences.windows_moves or project.licences.sql_moves
+    if is_unchanged and context.answers.licensed_today and not is_stated:  # it was sent without that assumption
+        context = replace(context, answers=replace(context.answers, licensed_today=()))
     answers = context.answers
     revision = project.revisions[-1]
     sold = _windows_items(revision)

@@ -16,7 +16,6 @@ from wizard.engine.demand.requests import CLUSTER_TOPOLOGIES, ClusterRequest
 from wizard.engine.demand.sites import (
     has_mutual_standby,
     replicated_guests,
-    takeover_sites,
     with_joined_rooms,
     without_branches,
 )
@@ -88,8 +87,8 @@ def _keeping_main_cluster(layout: Layout, search: ProjectSearch, methods: Method
         return _best_method(layout, search, methods)
     reference = size_layout(*_without_branches(layout, search), methods)
     if reference.design is not None and reference.fits:
-        kept = {site.site: site.topology for site in reference.design.active_sites}
-        same = layout.changed(lambda one: one.narrowed([kept[one.site]]) if one.site in kept else one)
+        kept = {site.key: site.topology for site in reference.design.active_sites}
+        same = layout.changed(lambda one: one.narrowed([kept[one.key]]) if one.key in kept else one)
         standby = reference.design.standby
         keeps_standby = branches.isdisjoint(replicated_guests(layout.answers))
         attempts = [methods]
@@ -108,10 +107,10 @@ def _without_branches(layout: Layout, search: ProjectSearch) -> tuple[Layout, Pr
     answers = without_branches(search.context.answers, rules)
     context = replace(cache.context, answers=answers, catalogue=search.context.catalogue)
     smaller = Layout.of(with_joined_rooms(answers, layout.answers.rooms), rules)
-    requests = {one.site: one for one in layout.requests}
+    requests = {one.key: one for one in layout.requests}
 
     def as_before(new: ClusterRequest) -> ClusterRequest:
-        before = requests[new.site]
+        before = requests[new.key]
         return replace(before, answers=replace(new.answers, pins=before.answers.pins), needs_servers=new.needs_servers)
 
     backup = search.backup
@@ -142,10 +141,11 @@ def _best_method(layout: Layout, search: ProjectSearch, methods: Methods) -> Siz
 
 
 def _enlarges_branch(fleet: SizedLayout, search: ProjectSearch) -> bool:
-    """Return whether a branch has more nodes than it would have without the replication."""
+    """Return whether a branch or further cluster has more nodes than it would have without the replication."""
     for request, proposal in fleet.clusters:
         is_searched = not (request.owned or request.given or request.fixed_nodes)
-        if request.role != "branch" or not is_searched or proposal.cluster is None or len(request.rooms) > 1:
+        is_dependent = request.role in ("branch", "further") and len(request.rooms) == 1
+        if not (is_dependent and is_searched) or proposal.cluster is None:
             continue
         unbound = tuple(one for one in CLUSTER_TOPOLOGIES if one is not Topology.STRETCH_CEPH)
         alone = propose_cluster(replace(request, topologies=unbound), search).cluster
@@ -156,7 +156,7 @@ def _enlarges_branch(fleet: SizedLayout, search: ProjectSearch) -> bool:
 
 def _size_method(method: ReplicationMethod, layout: Layout, search: ProjectSearch) -> SizedLayout:
     context = replace(search.cache.context, answers=layout.answers)
-    ends = {*replicated_guests(layout.answers), *takeover_sites(layout.answers)}
+    ends = {request.key for request in layout.requests if request.is_replicated or request.takes_over}
     compatible = COMPATIBLE_TOPOLOGIES[method]
     reasons = (*_method_exclusions(method, context), *_topology_exclusions(layout, ends, compatible, context))
     if reasons:
@@ -170,7 +170,7 @@ def _size_method(method: ReplicationMethod, layout: Layout, search: ProjectSearc
         ):
             text = Text("This needs a backup server at both sites; none is planned.")
             return SizedLayout(None, (context.reason("backup.copies", text),))
-    requests = (request.narrowed(compatible) if request.site in ends else request for request in layout.requests)
+    requests = (request.narrowed(compatible) if request.key in ends else request for request in layout.requests)
     return size_clusters(requests, search, plan_replication(method, 0, context))
 
 
@@ -191,7 +191,7 @@ def _topology_exclusions(
         is_built = request.owned is not None and request.owned.built is not None
         pinned = None if is_built or request.given else request.answers.pinned
         topologies = request.topologies if pinned is None else (pinned,)
-        if request.site in ends and not any(topology in compatible for topology in topologies):
+        if request.key in ends and not any(topology in compatible for topology in topologies):
             text = Text("It does not work with the topology that the project specifies: {topology}.")
             yield context.reason("fleet.failover", text.filled(topology=TOPOLOGY_LABELS[topologies[0]]))
 
@@ -216,7 +216,7 @@ def plan_standby_backup(context: Context) -> BackupPlan | None:
     rate = 0
     if rto is not None:
         seconds = max(1, floor_exact(rto - context.rules("standby.decision_minutes"))) * SECONDS_PER_MINUTE
-        rate = ceil_div(demand_of(replicated_groups(context), context).disk_bytes, seconds)
+        rate = ceil_div(demand_of(replicated_groups(context), context).backup_bytes, seconds)
     plan = plan_backup(SearchCache(with_backup_sync(context)), rate)
     # A copy at a provider cannot restore at the standby site, so it comes on top of the second server.
     return plan and replace(plan, hosted=cheapest_hosted_backup(plan.stored.typical_bytes, context))

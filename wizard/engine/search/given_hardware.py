@@ -79,7 +79,7 @@ def pinned_layouts(search: ProjectSearch) -> list[Layout]:
     layouts = []
     if answers.pinned is not Topology.FLEET:
         layouts.append(Layout.of(answers, context.rules, is_fleet=False))
-    if answers.pinned in (None, Topology.FLEET) and len(answers.sites) > 1:
+    if answers.pinned in (None, Topology.FLEET) and answers.may_form_fleet:
         layouts.extend(fleet_layouts(context))
     return layouts
 
@@ -111,10 +111,8 @@ def _released(request: ClusterRequest, pins: tuple[str, ...]) -> ClusterRequest:
 
 def _size_like(reference: SizedLayout, layout: Layout, search: ProjectSearch) -> SizedLayout:
     """Size a layout with the reference's topologies as the preferred ones, and with its replication if possible."""
-    chosen = {
-        request.site: (proposal.cluster.topology,) for request, proposal in reference.clusters if proposal.cluster
-    }
-    layout = layout.changed(lambda one: replace(one, preferred=(*chosen.get(one.site, ()), *one.preferred)))
+    chosen = {request.key: (proposal.cluster.topology,) for request, proposal in reference.clusters if proposal.cluster}
+    layout = layout.changed(lambda one: replace(one, preferred=(*chosen.get(one.key, ()), *one.preferred)))
     if reference.design is None or (standby := reference.design.standby) is None:
         return size_layout(layout, search)
     same = size_layout(layout, search, [standby.method])

@@ -83,13 +83,14 @@ def size_clusters(
         if len(needed) > 1:
             report_progress(number / len(needed))
         has_own_hardware = request.owned or request.fixed_nodes or request.given
-        key = request.site if has_own_hardware else (request.workload_key, request.topologies, request.preferred)
+        key = request.key if has_own_hardware else (request.workload_key, request.topologies, request.preferred)
         if key not in known:
             known[key] = propose_cluster(request, search)
         if (cluster := (proposal := known[key]).cluster) is None:
-            return SizedLayout(None, prefix_reasons(request.site, proposal.reasons), proposal.candidates)
+            return SizedLayout(None, prefix_reasons(request.key, proposal.reasons), proposal.candidates)
         if request.site is not None:
-            cluster = cluster.changed(site=request.site, replication=replication if request.role == "standby" else None)
+            method = replication if request.role == "standby" else None
+            cluster = cluster.changed(site=request.site, name=request.name, replication=method)
         clusters.append((request, proposal._replace(cluster=cluster)))
     design = search.design_of([proposal for _, proposal in clusters])
     return SizedLayout(design, (), sum(proposal.candidates for proposal in known.values()), tuple(clusters))

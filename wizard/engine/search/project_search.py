@@ -15,6 +15,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.extension.plan import ExtensionPlan
 from wizard.engine.extension.search import ExtensionSearch
+from wizard.engine.search.switch_sharing import with_shared_switches
 from wizard.engine.topologies.quorum import has_qdevice_vote
 from wizard.model.inputs.project import ExtensionKind
 from wizard.model.parts.configuration import NO_HARDWARE, ClusterConfiguration, Configuration
@@ -65,6 +66,8 @@ class ProjectSearch:
     """Whether ``backup`` is given, so that not even a second site adds servers to it."""
     finish: Callable[[Configuration], Configuration] | None = None
     """Adapts assembled hardware to the parts that are given, before it is evaluated."""
+    fixed_switches: frozenset[str | None] = frozenset()
+    """The clusters whose switches the user has fixed."""
     extension_searches: dict[object, ExtensionSearch] = field(default_factory=dict)
     """The searches that were begun, which all variants of this search share."""
     _designs: list[tuple[Sequence[ClusterConfiguration], Design]] = field(default_factory=list, init=False)
@@ -80,6 +83,7 @@ class ProjectSearch:
             hardware = assemble(proposals, self)
             if self.finish is not None:
                 hardware = self.finish(hardware)
+            hardware = with_shared_switches(hardware, self.context, self.fixed_switches)
             design = evaluate(hardware, self.context, self.cache.placements)
             self._designs.append((clusters, design))
         return design
@@ -103,7 +107,7 @@ def connected_backup(
 ) -> BackupPlan | None:
     """Return the backup servers with ports for the switches of a new cluster at their site, else the existing."""
     central = (None, search.context.answers.headquarters.name)
-    local = next((cluster for cluster in clusters if cluster.site in central), None)
+    local = next((cluster for cluster in clusters if cluster.site in central and not cluster.name), None)
     if local is not None and local.rooms > 1 and search.context.answers.standby is None:
         backup = replace(backup, offsite=None)  # each room must be able to restore at full speed
     if local is None or any(group.owned for group in local.groups):

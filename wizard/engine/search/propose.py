@@ -177,7 +177,7 @@ def _first_ranked(judged: Iterable[JudgedTopology], near_tie: Fraction) -> Desig
 
 def extension_search(request: ClusterRequest, search: ProjectSearch) -> ExtensionSearch:
     """Return the search for extensions of a request's owned servers."""
-    key = request.site, len(request.rooms), request.topologies, request.answers.guests, request.answers.pins
+    key = request.key, len(request.rooms), request.topologies, request.answers.guests, request.answers.pins
     if key not in search.extension_searches:
         context = request.context_in(search.cache.context, has_vote=search.context.answers.quorum_host)
         limit = INFEASIBLE_CENTS if search.max_cents is None else search.max_cents

@@ -12,6 +12,7 @@ from wizard.engine.demand.sites import joinable_rooms, with_joined_rooms
 from wizard.engine.search.fleet import size_layout
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
+from wizard.engine.topologies.requirements import check_single_site
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import JudgedTopology
@@ -34,7 +35,7 @@ def size_fleet(cache: SearchCache, backup: BackupPlan | None, *, has_failover: b
     context = cache.context
     search = ProjectSearch.for_new_hardware(cache, backup)
     reasons: tuple[Reason, ...] = ()
-    if len(context.answers.sites) == 1:
+    if _has_one_place(context):
         return JudgedTopology(Topology.FLEET, Verdict.EXCLUDED, (_too_few_sites_reason(context),), None)
     for layout in fleet_layouts(context):
         if not layout.answers.rooms and (reason := fleet_exclusion_reason(context, has_failover)) is not None:
@@ -75,8 +76,10 @@ def _exclude_for_manual_failover(judged: JudgedTopology, context: Context) -> Ju
 def fleet_exclusion_reason(context: Context, has_failover: bool) -> Reason | None:
     """Return the reason why the requirements rule out a fleet, if they do."""
     answers = context.answers
-    if len(answers.sites) == 1:
+    if _has_one_place(context):
         return _too_few_sites_reason(context)
+    if len(answers.sites) == 1:
+        return check_single_site(context)
     relies_on_backup = answers.survive_site_loss and answers.standby is None
     if relies_on_backup and answers.backup.product:
         text = Text("The loss of 1 site must be tolerated; in a fleet, this would depend on {product}.")
@@ -94,6 +97,10 @@ def fleet_exclusion_reason(context: Context, has_failover: bool) -> Reason | Non
             ),
         )
     return None
+
+
+def _has_one_place(context: Context) -> bool:
+    return len(context.answers.sites) == 1 and not context.answers.needs_further_clusters
 
 
 def _too_few_sites_reason(context: Context) -> Reason:

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import erasure
+from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.catalogue import Connector, Medium
 from wizard.model.parts.erasure import Chunks
 from wizard.model.parts.topology import ROOM_COUNTS, Topology
@@ -176,7 +177,7 @@ class TopologySpec:
     def exclusion_reasons(self, context: Context) -> tuple[Reason, ...]:
         """Return the reasons why the requirements rule the topology out."""
         reason = self.erasure_reason(context) if context.answers.guests.asks_for_erasure else None
-        return self.own_exclusions(context) if reason is None else (reason, *self.own_exclusions(context))
+        return (*filter(None, (reason, _check_one_cluster(context))), *self.own_exclusions(context))
 
     def erasure_reason(self, context: Context) -> Reason | None:
         """Return why the topology cannot have the requested erasure coding."""
@@ -233,3 +234,12 @@ def _between_rooms(need: NetworkNeed, context: Context) -> NetworkNeed:
         links = context.rules.whole("network.replication_links")
         need = replace(need, links=links, fabric=Fabric.PAIR, redundancy="lacp", fallback="bond")
     return need if need.name == "production" else replace(need, uplink_targets=("site",))
+
+
+def _check_one_cluster(context: Context) -> Reason | None:
+    """Return a reason if some guests must run on a further cluster."""
+    if not context.answers.needs_further_clusters:
+        return None
+    names = abbreviate_names([cluster.name for cluster in context.answers.further_clusters])
+    text = Text("The VMs of {names} need a cluster of their own; this topology has only 1.", names=names)
+    return context.reason("cluster.nodes_minimum", text)

@@ -56,7 +56,7 @@ class _Origin(NamedTuple):
     """The state that a change started from, and the control that made it; ``direction`` is 0 for a chosen value."""
 
     state: EditState
-    site: str | None
+    cluster: str | None
     pin: str
     direction: int
 
@@ -68,7 +68,7 @@ class EditState:
     project: Project
     hardware: Configuration | None
     """None if the project has no design."""
-    site: str | None
+    cluster: str | None
     values: Mapping[str, Any]
     """The rows' values at that site, which are known before the design is evaluated."""
     required: Mapping[str, Text] = field(default_factory=dict)
@@ -120,10 +120,10 @@ class HardwareEditor:
         start = self._state_before(pin, 0) or self._state
         if not self._has_hardware_for(pin):
             project = with_pins(self.project, {pin: value}, self.scope)
-            return EditState(project, None, self.scope.site, {**start.values, pin: value})
+            return EditState(project, None, self.scope.cluster, {**start.values, pin: value})
         if value is None or value == start.values.get(pin):
             return start
-        is_automatic = self.scope.site is None and start.project.fixed_parts <= {BACKUP_PART}
+        is_automatic = self.scope.cluster is None and start.project.fixed_parts <= {BACKUP_PART}
         if pin == "topology" and is_automatic and (searched := self._with_searched_topology(start, value)) is not None:
             return searched
         return self._changed(start, pin, 0, partial(set_value, pin=pin, value=value, context=self._context))
@@ -161,9 +161,16 @@ class HardwareEditor:
         values = design_values(design, PinScope.of(design))
         reason = Text("needed for {asked}", asked=TOPOLOGY_LABELS[topology])
         changed = (name for name in NODE_PINS if name != "topology" and values.get(name) != start.values.get(name))
-        origin = _Origin(start, self.scope.site, "topology", 0)
+        origin = _Origin(start, self.scope.cluster, "topology", 0)
         return EditState(
-            project, project.configuration, self.scope.site, values, dict.fromkeys(changed, reason), (), origin, basis
+            project,
+            project.configuration,
+            self.scope.cluster,
+            values,
+            dict.fromkeys(changed, reason),
+            (),
+            origin,
+            basis,
         )
 
     def check_parts(self, pin: str) -> Iterator[tuple[str, Text | None]]:
@@ -183,15 +190,17 @@ class HardwareEditor:
     @cached_property
     def _state(self) -> EditState:
         last = self.last
-        site = self.scope.site
-        is_current = last is not None and last.project is self.project and last.site == site
+        cluster = self.scope.cluster
+        is_current = last is not None and last.project is self.project and last.cluster == cluster
         if last is not None and is_current and (last.hardware is not None or self.design is None):
             return last
         design = self.design or (self.sizer.size(self.project, self.on).chosen if self.project.can_be_sized else None)
         if design is None:
-            return EditState(self.project, None, site, {})
+            return EditState(self.project, None, cluster, {})
         basis = search_basis(self.project, design, self.sizer)
-        return EditState(self.project, offered_hardware(design), site, design_values(design, self.scope), basis=basis)
+        return EditState(
+            self.project, offered_hardware(design), cluster, design_values(design, self.scope), basis=basis
+        )
 
     def _has_hardware_for(self, pin: str) -> bool:
         hardware = self._state.hardware
@@ -200,7 +209,7 @@ class HardwareEditor:
     def _state_before(self, pin: str, direction: int) -> EditState | None:
         """Return the state before the last change, if that was made with this control in this direction."""
         origin = self._state.origin
-        return origin.state if origin is not None and origin[1:] == (self.scope.site, pin, direction) else None
+        return origin.state if origin is not None and origin[1:] == (self.scope.cluster, pin, direction) else None
 
     def _changed(
         self, start: EditState, pin: str, direction: int, change: Callable[[Configuration, int], ChangedHardware]
@@ -216,17 +225,17 @@ class HardwareEditor:
         if pin not in changeable_pins(before, index):
             raise InputFault(Text("These parts are owned or belong to a configured server, so they stay."))
         after = change(before, index)
-        site = before.clusters[index].site if before.clusters else None
+        site = before.clusters[index].key if before.clusters else None
         own = (pin, _SAME_PART.get(pin))
         required = {name: reason for name, reason in {**start.required, **after.required}.items() if name not in own}
         return EditState(
             with_hardware(project, before, after.configuration, self.scope, start.basis, [part_of_pin(pin, site)]),
             after.configuration,
-            self.scope.site,
+            self.scope.cluster,
             after.values if pin not in BACKUP_PINS else {**start.values, **after.values},
             required,
             tuple(_adjusted_parts(before, after.configuration)),
-            _Origin(start, self.scope.site, pin, direction),
+            _Origin(start, self.scope.cluster, pin, direction),
             start.basis,
         )
 

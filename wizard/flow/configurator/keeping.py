@@ -85,7 +85,7 @@ def changed_parts(before: Configuration, after: Configuration) -> list[DesignPar
     """Return the parts of some hardware that differ from those of an earlier state with the same clusters."""
     parts = [] if before.backup == after.backup else [BACKUP_PART]
     for old, new in zip(before.clusters, after.clusters, strict=False):
-        servers, switches = cluster_parts(new.site)
+        servers, switches = cluster_parts(new.key)
         if old.changed(switch_sets=(), cables=()) != new.changed(switch_sets=(), cables=()):
             parts.append(servers)
         elif old != new:
@@ -105,11 +105,11 @@ def with_hardware(
 
     See :func:`with_kept_hardware` for ``fix``.
     """
-    earlier = {cluster.site: index for index, cluster in enumerate(before.clusters)}
+    earlier = {cluster.key: index for index, cluster in enumerate(before.clusters)}
     for index, cluster in enumerate(after.clusters) if project.pinned else ():
-        if cluster.site in earlier:
-            own = scope._replace(site=cluster.site) if cluster.site else scope
-            old = _values(before, earlier[cluster.site])
+        if cluster.key in earlier:
+            own = scope._replace(cluster=cluster.key) if cluster.key else scope
+            old = _values(before, earlier[cluster.key])
             new = _values(after, index)
             pins = own.pins(project)
             missed = (name for name in pins.pinned() if old.get(name) != new.get(name))

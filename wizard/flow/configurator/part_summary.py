@@ -57,7 +57,7 @@ def shown_part(kind: DesignPartKind, design: Design, scope: PinScope) -> DesignP
     hardware = design.configuration
     if kind == "backup" or not hardware.clusters:
         return DesignPart(kind)
-    return DesignPart(kind, hardware.clusters[scope.index_in(hardware)].site)
+    return DesignPart(kind, hardware.clusters[scope.index_in(hardware)].key)
 
 
 def part_subtotals(design: Design) -> dict[DesignPart, Decimal]:
@@ -78,7 +78,9 @@ def _part_without_source(line: BillLine, design: Design) -> DesignPart:
     clusters = design.configuration.clusters
     if not clusters or line.group == "backup" or (line.server is not None and line.server.role == "backup"):
         return BACKUP_PART
-    return DesignPart("servers", next((one for one in clusters if one.site == line.location), clusters[0]).site)
+    name = line.server.cluster if line.server else None
+    own = (one for one in clusters if line.location in (one.site, None) and one.name == name)
+    return DesignPart("servers", next(own, clusters[0]).key)
 
 
 def describe_hardware_changes(before: Design, after: Design) -> list[Text]:
@@ -89,16 +91,16 @@ def describe_hardware_changes(before: Design, after: Design) -> list[Text]:
     pairs = [(0, 0)] if len(old.clusters) == len(new.clusters) == 1 else list(_same_sites(before, after))
     parts = old.parts() | new.parts()
     for first, second in pairs:
-        site = new.clusters[second].site if len(new.clusters) > 1 else None
+        site = new.clusters[second].key if len(new.clusters) > 1 else None
         values = _cluster_values(before, first), _cluster_values(after, second)
         if main_nodes(old.clusters[first]).owned != main_nodes(new.clusters[second]).owned:
             # One side describes the existing servers, and the other those that are added.
             values = _only_counts(values[0]), _only_counts(values[1])
         texts = _changed_values(*values, parts)
         changes.extend(Text("{site}: {reason}", site=site, reason=text) if site else text for text in texts)
-    if added := [one.site or "" for n, one in enumerate(new.clusters) if n not in {second for _, second in pairs}]:
+    if added := [one.key or "" for n, one in enumerate(new.clusters) if n not in {second for _, second in pairs}]:
         changes.append(Text("Servers added: {sites}", sites=abbreviate_names(added)))
-    if removed := [one.site or "" for n, one in enumerate(old.clusters) if n not in {first for first, _ in pairs}]:
+    if removed := [one.key or "" for n, one in enumerate(old.clusters) if n not in {first for first, _ in pairs}]:
         changes.append(Text("Servers removed: {sites}", sites=abbreviate_names(removed)))
     if old.backup is not None and new.backup is not None:
         changes.extend(_changed_values(backup_values(old), backup_values(new), parts))
@@ -114,14 +116,14 @@ def _same_sites(before: Design, after: Design) -> Iterator[tuple[int, int]]:
 
     def keys(design: Design) -> dict[str | None, int]:
         clusters = design.clusters if design.configuration.clusters else ()
-        return {None if one.role == "main" else one.site: index for index, one in enumerate(clusters)}
+        return {None if one.role == "main" else one.key: index for index, one in enumerate(clusters)}
 
     old = keys(before)
     return ((old[key], index) for key, index in keys(after).items() if key in old)
 
 
 def _cluster_values(design: Design, index: int) -> dict[str, Any]:
-    values = design_values(design, PinScope.of(design, design.configuration.clusters[index].site))
+    values = design_values(design, PinScope.of(design, design.configuration.clusters[index].key))
     return {name: value for name, value in values.items() if name not in BACKUP_PINS}
 
 
@@ -156,6 +158,6 @@ def parts_of_line(line: BillLine, hardware: Configuration) -> Iterator[DesignPar
             yield BACKUP_PART
         elif head == "clusters":
             kind: DesignPartKind = "switches" if rest[1] in ("switch_sets", "cables") else "servers"
-            yield DesignPart(kind, hardware.clusters[int(rest[0])].site)
+            yield DesignPart(kind, hardware.clusters[int(rest[0])].key)
         else:
-            yield DesignPart("servers", hardware.clusters[0].site)
+            yield DesignPart("servers", hardware.clusters[0].key)

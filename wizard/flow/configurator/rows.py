@@ -72,13 +72,13 @@ def shown_cluster(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> Clu
 def shown_site(design: Design, scope: PinScope) -> tuple[str | None, Design]:
     """Return the name and the design of the fleet's site that the rows describe; otherwise the design itself."""
     cluster = scope.cluster_of(design) if design.per_site else None
-    return (None, design) if cluster is None else (cluster.site, cluster.design)
+    return (None, design) if cluster is None else (cluster.key, cluster.design)
 
 
 def site_choices(design: Design | None) -> list[tuple[str, str]]:
     """Return the name and label of each site of a fleet that the rows can describe."""
     clusters = design.clusters if design is not None and design.per_site else ()
-    return [(one.site or "", " + ".join(one.rooms) or site_label(one.site or "", one.count)) for one in clusters]
+    return [(one.key or "", site_label(one.name, one.count)) for one in clusters]
 
 
 def design_values(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> dict[str, Any]:

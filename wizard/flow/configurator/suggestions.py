@@ -107,7 +107,7 @@ class OwnDesign:
             )
         if IDLE_SERVERS_KEY in findings:
             requests = requests_of(own, self.context.answers, self.context.rules)
-            idle = (part for one in requests if not one.needs_servers for part in cluster_parts(one.site))
+            idle = (part for one in requests if not one.needs_servers for part in cluster_parts(one.key))
             projects[IDLE_SERVERS_KEY] = release_parts(self.project, idle)
         for key, project in projects.items():
             if (total := self.total_of(project)) is not None:

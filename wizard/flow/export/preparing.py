@@ -8,7 +8,7 @@ from datetime import date
 from wizard.flow.export.bill_changes import with_changes_since_revision
 from wizard.flow.handover.schedule import estimate_schedule
 from wizard.flow.offer.defaults import running_defaults
-from wizard.flow.offer.yearly_costs import calculate_yearly_costs
+from wizard.flow.offer.yearly_costs import calculate_yearly_costs, has_alternative
 from wizard.flow.offers import make_offer
 from wizard.flow.results.comparison import compare_options, has_comparison
 from wizard.flow.scenarios.expansion import forecast_runway, plan_expansion
@@ -17,6 +17,7 @@ from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, Particulars
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
+from wizard.model.results.refresh import Refresh
 from wizard.model.results.scenario import SizeFunction
 from wizard.model.sales.offer import Offer, OfferView
 from wizard.model.stored.sent_result import stored_offer
@@ -79,6 +80,29 @@ def complete_offer(offer: Offer, full_project: Project, size: SizeFunction) -> O
     return _add_changes_and_expansion(offer, full_project, size)
 
 
+def with_business_case(offer: Offer, project: Project, size: SizeFunction) -> Offer:
+    """Return an offer with only what its costs need. An unconfirmed business case is added as ``costs.proposal``."""
+    if _is_stored(offer, project):
+        return offer
+    if not offer.draft:
+        return _add_changes_and_expansion(offer, project, size)
+    costs = project.offer.costs
+    refresh = None
+    if not costs.is_confirmed and has_alternative(offer, costs):
+        refresh = offer.assessment.refresh or size(project, offer.date, design_only=True, with_refresh=True).refresh
+    return _with_expansion_and_costs(offer, project, size, refresh)
+
+
+def _with_expansion_and_costs(offer: Offer, project: Project, size: SizeFunction, proposed: Refresh | None) -> Offer:
+    # In a tender, pricing an unrequested item would count as a variant bid.
+    if offer.sized.topology and not offer.sized.configuration.has_owned_nodes and offer.mode != "tender":
+        offer = replace(offer, expansion=plan_expansion(project, offer, size))
+    if offer.costs is None:
+        return offer
+    costs = calculate_yearly_costs(offer, project.offer.costs, running_defaults(), propose_with=proposed)
+    return replace(offer, costs=costs)
+
+
 def _is_stored(offer: Offer, project: Project) -> bool:
     return not offer.draft and stored_offer(project) is not None
 
@@ -97,12 +121,7 @@ def _add_changes_and_expansion(offer: Offer, project: Project, size: SizeFunctio
         are_costs_known = bool(offer.sized.nodes) and not (forecast and forecast.first)
         return replace(offer, expansion=forecast, costs=offer.costs if are_costs_known else None)
     offer = replace(with_remedies(offer, project, size), schedule=estimate_schedule(offer, project))
-    # In a tender, pricing an unrequested item would count as a variant bid.
-    if offer.sized.topology and not offer.sized.configuration.has_owned_nodes and offer.mode != "tender":
-        offer = replace(offer, expansion=plan_expansion(project, offer, size))
-    if offer.costs is not None:
-        costs = calculate_yearly_costs(offer, project.offer.costs, running_defaults(), propose=True)
-        offer = replace(offer, costs=costs)
+    offer = _with_expansion_and_costs(offer, project, size, None)
     if has_comparison(project) and offer.mode != "tender" and not offer.self_assessment:
         comparison = compare_options(project, size, offer.date, offer)
         offer = replace(offer, comparison=comparison if len(comparison.columns) > 1 else None)

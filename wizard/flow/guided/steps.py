@@ -20,7 +20,7 @@ from wizard.flow.project.site_layout import (
     site_names,
 )
 from wizard.flow.results.outcome import budget_shortfall, estimate_price, offered_solution, offered_solution_name
-from wizard.model.imported.vm_proposals import list_proposals
+from wizard.model.imported.vm_proposals import open_proposal_count
 from wizard.model.inputs.project import Keep, Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.inputs.workload import Workload
@@ -136,8 +136,8 @@ def _existing_summary(project: Project, assessment: Assessment | None) -> Text |
         return Text("{n:server|servers}", n=sum(server.count for server in project.existing.servers))
     if project.existing.keep_nodes:
         return Text("existing servers kept")
-    if project.existing.storage:
-        usable = sum(storage.usable for storage in project.existing.storage)
+    if project.existing.kept_storage:
+        usable = sum(storage.usable for storage in project.existing.kept_storage)
         return Text("{usable:size} existing", usable=usable)
     return Text("none entered")
 
@@ -190,10 +190,7 @@ def _workload_problems(project: Project, assessment: Assessment | None) -> list[
 
 
 def _today_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
-    if project.inventory is None or not project.uses_inventory:
-        return []
-    count = sum(proposal.is_open for proposal in list_proposals(project.inventory))
-    count += any(note.is_site_question for note in project.inventory.choice_notes)
+    count = open_proposal_count(project)
     return [StepProblem("inventory.choices", Text("{n:open question|open questions}", n=count))] if count else []
 
 
@@ -288,7 +285,7 @@ WIZARD_STEPS: tuple[WizardStep, ...] = (
         _existing_summary,
         _today_problems,
     ),
-    WizardStep(StepId.SITES, Text("Sites"), ("sites", "site_links"), _sites_summary, _site_problems),
+    WizardStep(StepId.SITES, Text("Sites"), ("sites", "site_links", "clusters"), _sites_summary, _site_problems),
     WizardStep(
         StepId.AVAILABILITY,
         Text("Availability and backup"),

@@ -142,9 +142,10 @@ def _design_for_site(offer: Offer, site: str | None) -> Design:
         return offer.sized
     clusters = offer.design.clusters
     designs = {one.label: one.cluster.design for one in cluster_instances(offer.design)}
-    designs |= {name: cluster.design for cluster in clusters for name in cluster.rooms or [cluster.site or ""]}
+    designs |= {room: one.design for one in clusters for room in one.rooms if one.role != "further"}
+    designs |= {one.name: one.design for one in clusters}
     if site is None or site not in designs:
-        labels = (f"{one.site} #1 … #{one.count}" if one.count > 1 else one.site or "" for one in clusters)
+        labels = (f"{one.key} #1 … #{one.count}" if one.count > 1 else one.key or "" for one in clusters)
         text = Text("Each site is a separate cluster. Specify the site these files belong to: {sites}")
         raise InputFault(text.filled(sites=", ".join(labels)))
     return designs[site]

@@ -18,9 +18,10 @@ from wizard.flow.sizing import Sizer
 from wizard.model.delivery.handover import Installation
 from wizard.model.delivery.vm_changes import CapacityCheck, Fit, VmChange, WorkloadChanges
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.site_settings import branch_count, default_site_name
+from wizard.model.inputs.site_settings import branch_count, default_site_name, further_clusters, with_main_clusters
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.names import abbreviate_names
+from wizard.model.parts.topology import cluster_key
 from wizard.model.results.design import Design
 from wizard.model.results.design_names import cluster_label
 from wizard.model.results.pools import stated_medium, with_pool_name
@@ -53,6 +54,7 @@ class CurrentVms:
             main_site=sold.main_site,
             standby=sold.standby,
             pinned=sold.pinned,
+            further_clusters=sold.further_clusters,
         )
 
 
@@ -68,11 +70,17 @@ def find_current_vms(sold: Project, current: Project, design: Design) -> Current
     groups = []
     stranded = []
     problems = dict[str | None, Text]()
-    for group in current.workload.groups:
+    further = {(cluster.site, cluster.name) for cluster in further_clusters(sold)}
+    for group in with_main_clusters(current).workload.groups:
         site = group.site or default
         if (sold_site := sold_names.get(site, site)) not in equipped:
             stranded.append(group.model_copy(update={"site": site}))
             problems[site] = Text("{site}: no node was sold for this site. Its VMs are in no list.", site=site or "")
+            continue
+        if group.cluster and (sold_site or "", group.cluster) not in further:
+            key = cluster_key(site or "", group.cluster)
+            stranded.append(group.model_copy(update={"site": site}))
+            problems[key] = Text("{site}: no node was sold for this cluster. Its VMs are in no list.", site=key)
             continue
         stays_unset = group.site is None and sold_site == default_site_name(sold)
         groups.append(group.model_copy(update={"site": None if stays_unset else sold_site}))

@@ -38,7 +38,10 @@ def plan_failovers(
     able = takeover_sites(answers)
     model_at = {cluster.location: model for cluster, model in zip(clusters, models, strict=False)}
     with_backup = {node_set.site for node_set in design.nodes if node_set.role == "backup"}
-    targets = sorted((c for c in clusters if c.site in able), key=lambda cluster: cluster.site not in with_backup)
+    targets = sorted(
+        (c for c in clusters if c.site in able and not c.is_further),
+        key=lambda cluster: cluster.site not in with_backup,
+    )
 
     def place(target: Installation, arriving: Sequence[Installation]) -> dict[int, Guest]:
         replicas = (
@@ -53,7 +56,7 @@ def plan_failovers(
     # The standby site has room for all sources at once, and keeps their replicas side by side.
     at_standby = next((place(target, sources) for target in targets if target.is_standby and sources), {})
     for source in sources:
-        target = next(cluster for cluster in targets if cluster is not source)
+        target = next(cluster for cluster in targets if cluster.site != source.site)
         placed = at_standby if target.is_standby else place(target, [source])
         pool = target.pools[0].name if target.pools else ""
         guests = (

@@ -26,6 +26,7 @@ from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.bill import NodeSet
 from wizard.model.results.cabling import CableRun
 from wizard.model.results.design import Design, Network
+from wizard.model.results.location import MAIN_SITE
 from wizard.model.values.text import Text
 
 _OFFSITE: Final = "offsite/"
@@ -60,7 +61,7 @@ class _MachineSlot:
 
 
 class MachinePlanner:
-    """Names the machines of a design. A location has one set of subnets; a cluster across sites is one."""
+    """Names the machines of a design. Each site, cluster across sites and further cluster has its own subnets."""
 
     def __init__(self, design: Design, answers: Answers, overrides: Mapping[str, str]) -> None:
         self._design = design
@@ -84,7 +85,9 @@ class MachinePlanner:
         if self._first_rooms and any(one.design.quorum.qdevice for one in design.clusters):
             locations[_WITNESS] = Text("Third site")
         for one in self._instances if design.per_site else ():
-            locations[self._location_key(one.cluster.site, one.branch)] = Text("{text}", text=one.label)
+            locations[self._location_key(one.cluster.site, one.branch, one.cluster.cluster)] = Text(
+                "{text}", text=one.label
+            )
         return locations
 
     def plan_installations(self, running: Sequence[RunningCluster | None]) -> list[Installation]:
@@ -124,11 +127,13 @@ class MachinePlanner:
         proposed = self._name_prefix[: 15 - len(suffix)]
         return self.allocator.unique_name(f"{location}cluster.name", title, "word", proposed + suffix)
 
-    def _location_key(self, site: str | None, branch: int = 1) -> str:
-        """Return the prefix of a site's keys. The first of identical branches has that of a single one."""
+    def _location_key(self, site: str | None, branch: int = 1, cluster: str | None = None) -> str:
+        """Return the key prefix of a site or further cluster. The first identical branch has that of a single one."""
         if not self._design.per_site:
             return ""
-        return f"site/{self._first_rooms.get(site or '', site)}/" if branch == 1 else f"branch-{branch}/{site}/"
+        name = "" if site in (None, MAIN_SITE) and not self._answers.sites[0].name else site
+        prefix = f"site/{self._first_rooms.get(name or '', name)}/" if branch == 1 else f"branch-{branch}/{name}/"
+        return prefix if cluster is None else f"{prefix}cluster/{cluster}/"
 
     def _backup_locations(self) -> Iterator[tuple[str, NodeSet]]:
         design = self._design
@@ -150,7 +155,7 @@ class MachinePlanner:
     def _plan_installation(self, instance: ClusterInstance, running: RunningCluster | None) -> Installation:
         design = instance.cluster.design
         hardware = self._design.configuration.clusters[instance.number - 1]
-        location = self._location_key(hardware.site, instance.branch)
+        location = self._location_key(hardware.site, instance.branch, hardware.name)
         is_repeated = instance.cluster.count > 1
         suffix = f"-s{instance.number}" + f"b{instance.branch}" * is_repeated
         name = self._cluster_name(location, suffix if location else "")

@@ -168,7 +168,7 @@ def _fill_clusters(
     ):
         if cluster.running is None:
             cluster = place_guests(cluster, model, assign_waves(guests, model.rules, planner.allocator))
-        if cluster.site == answers.headquarters.name:
+        if cluster.site == answers.headquarters.name and not cluster.is_further:
             for manager in (machine for machine in planner.machines if machine.role == "manager"):
                 cluster = place_manager(cluster, model, manager.name, lists.manager_id)
         yield cluster

@@ -6,11 +6,11 @@ import re
 from collections import Counter
 from collections.abc import Callable, Hashable, Sequence
 from fractions import Fraction
-from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
+from wizard.flow.inventory.places import Place
 from wizard.flow.inventory.planned_vms import PlannedVm, disk_size
-from wizard.importers.inventory.os_names import is_windows_server
+from wizard.model.imported.guest_software import software_of
 from wizard.model.imported.measured import round_up_hundredths, weakest_statistic
 from wizard.model.inputs.stored_inventory import SourceVm, StoredInventory
 from wizard.model.inputs.workload import GuestGroup, Measured
@@ -39,6 +39,7 @@ class GroupProfile(NamedTuple):
     software: tuple[str, ...]
     disks_only: bool
     site: str | None
+    cluster: str | None
     stopped: bool
     keeps_memory: bool
     ha: bool | None
@@ -62,17 +63,18 @@ class Grouping(NamedTuple):
 _VmsByGroup = dict[tuple[GroupProfile, int], list[SourceVm]]
 
 
-def profile_of(vm: PlannedVm, site: str | None, edits: Edits = ()) -> GroupProfile:
+def profile_of(vm: PlannedVm, place: Place, edits: Edits = ()) -> GroupProfile:
     """Return the fields that the import gives a VM's group, overridden by the user's edits."""
     source = vm.source
-    software = _software(vm.source.system, vm.sql_edition)
+    software = software_of(vm.source.system, vm.sql_edition)
     profile = GroupProfile(
         source.kind,
         vm.vcpus,
         vm.memory,
         software,
         vm.disks_only,
-        site,
+        place.site,
+        place.cluster,
         source.is_stopped,
         source.keeps_memory,
         source.ha,
@@ -83,17 +85,12 @@ def profile_of(vm: PlannedVm, site: str | None, edits: Edits = ()) -> GroupProfi
     return profile._replace(**own, edits=tuple(edit for edit in edits if edit[0] not in own))
 
 
-@lru_cache(maxsize=1024)
-def _software(system: str, sql_edition: str = "none") -> tuple[str, ...]:
-    return ("windows-server",) * is_windows_server(system) + (f"sql-server-{sql_edition}",) * (sql_edition != "none")
-
-
 def vms_of_unique_size(inventory: StoredInventory, *, is_averaged: bool) -> set[str]:
     """Return the VMs that give their name to their group; no import choice singles out others."""
     by_size: dict[tuple[object, ...], list[str]] = {}
     for vm in inventory.vms:
         disk = None if is_averaged else disk_size(vm, inventory.choices.storage)[0]
-        by_size.setdefault((vm.kind, vm.vcpus, vm.memory, _software(vm.system), disk), []).append(vm.name)
+        by_size.setdefault((vm.kind, vm.vcpus, vm.memory, software_of(vm.system), disk), []).append(vm.name)
     return {names[0] for names in by_size.values() if len(names) == 1}
 
 

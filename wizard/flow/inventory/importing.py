@@ -10,7 +10,8 @@ from typing import Final
 from wizard.flow.inventory.regrouping import with_inventory
 from wizard.flow.inventory.source_vms import MAX_NAME_LENGTH, as_import_note, as_source_vms
 from wizard.model.imported.inventory import Inventory
-from wizard.model.inputs.project import Existing, Hypervisor, Project
+from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.project import Existing, Project
 from wizard.model.inputs.stored_inventory import ImportNote, SourceDatastore, SourceHosts, StoredInventory
 from wizard.model.values.text import ENGLISH, Language, Text
 from wizard.model.values.units import GIB, MIB
@@ -73,12 +74,16 @@ def store_inventory(
         vms=(*earlier.vms, *vms),
         hosts=(*earlier.hosts, *_new_hosts(inventory, earlier)),
         datastores=(*earlier.datastores, *_new_datastores(inventory, earlier)),
+        exported_at=inventory.exported_at or earlier.exported_at,
     )
 
 
 def _new_hosts(inventory: Inventory, earlier: StoredInventory) -> list[SourceHosts]:
-    known = {(hosts.location, hosts.server.without_load()) for hosts in earlier.hosts}
-    return [hosts for hosts in inventory.located_servers if (hosts.location, hosts.server.without_load()) not in known]
+    def identity(hosts: SourceHosts) -> tuple[object, ...]:
+        return hosts.location, hosts.server.without_load().model_copy(update={"year": None})
+
+    known = set(map(identity, earlier.hosts))
+    return [hosts for hosts in inventory.located_servers if identity(hosts) not in known]
 
 
 def _new_datastores(inventory: Inventory, earlier: StoredInventory) -> list[SourceDatastore]:
@@ -111,8 +116,26 @@ def add_import(project: Project, inventory: Inventory, stored: StoredInventory, 
     """
     existing = merge_existing_servers(project.existing, inventory, append=bool(project.workload.groups))
     added = [hosts.server for hosts in _new_hosts(inventory, project.inventory or StoredInventory())]
+    project = with_contract(_with_open_licence_questions(project), inventory)
     project = with_inventory(project.model_copy(update={"existing": existing}), stored, language, added)
     return within_stored_limit(project)
+
+
+def _with_open_licence_questions(project: Project) -> Project:
+    """Return the project in which the licences of its first imported VMs are assumed to move, until it is known."""
+    if project.inventory is not None or project.licences.in_offer:
+        return project
+    stated = {f"licences.{name}": getattr(project.licences, name) for name in ("windows_moves", "sql_moves")}
+    return with_answers(project, {path: "assumed" for path, answer in stated.items() if answer is None})
+
+
+def with_contract(project: Project, inventory: Inventory) -> Project:
+    """Return the project with the edition, cores and end of today's contract, unless the user has entered them."""
+    if (contract := inventory.contract) is None:
+        return project
+    read = {"vmware_edition": contract.edition, "licensed_cores": contract.cores, "contract_until": contract.until}
+    unset = {name: value for name, value in read.items() if value and getattr(project.offer.costs, name) is None}
+    return with_answers(project, {f"offer.costs.{name}": value for name, value in unset.items()})
 
 
 def within_stored_limit(project: Project) -> Project:
@@ -173,12 +196,6 @@ def merge_existing_servers(existing: Existing, inventory: Inventory, *, append: 
     servers = (*kept, *(server for server in hosts if server.without_load() not in known))
     existing = existing.model_copy(update={"servers": servers})
     # A list of VMs from elsewhere says nothing about servers that the project already has.
-    if (names or not kept) and (hypervisor := _imported_hypervisor(inventory)):
-        existing = existing.model_copy(update={"hypervisor": hypervisor})
+    if (names or not kept) and inventory.hypervisor:
+        existing = existing.model_copy(update={"hypervisor": inventory.hypervisor})
     return merge_cluster(existing, inventory.cluster, first_disk_bytes(inventory)).existing
-
-
-def _imported_hypervisor(inventory: Inventory) -> Hypervisor | None:
-    if inventory.cluster.nodes:
-        return "proxmox"
-    return next((file.hypervisor for file in inventory.files if file.hypervisor), None)

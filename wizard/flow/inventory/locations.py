@@ -6,101 +6,52 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from wizard.flow.inventory.planned_vms import PlannedVm, Statement, disk_size
+from wizard.flow.inventory.places import MAIN_PLACE, Place, separate_sites
+from wizard.flow.inventory.planned_vms import PlannedVm, Statement
 from wizard.model.imported.measured import mean_load
+from wizard.model.imported.source_clusters import source_label
 from wizard.model.inputs.stored_inventory import (
     ExcludedLocation,
     Location,
-    SourceVm,
     StoredInventory,
 )
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.servers import Datastore, Equipment, Server
+from wizard.model.parts.servers import Datastore, Equipment, Server, server_model
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
 _MAX_NAMED_LOCATIONS = 6
 
 
-class LocationTotals(NamedTuple):
-    """The imported VMs of one source cluster, whether planned or not."""
-
-    location: Location
-    vms: int
-    vcpus: int
-    memory_bytes: int
-    disk_bytes: int
-    is_included: bool
-
-
-def location_totals(inventory: StoredInventory) -> list[LocationTotals]:
-    """Return the totals of each source cluster, by site; empty if there is only one."""
-    by_location: dict[Location, list[SourceVm]] = {}
-    for vm in inventory.vms:
-        by_location.setdefault(vm.location, []).append(vm)
-    excluded = {place.location for place in inventory.choices.excluded}
-    return [
-        LocationTotals(
-            location,
-            len(vms),
-            sum(vm.vcpus or 0 for vm in vms),
-            sum(vm.memory or 0 for vm in vms),
-            sum(disk_size(vm, inventory.choices.storage)[0] or 0 for vm in vms),
-            location not in excluded,
-        )
-        for location, vms in (sorted(by_location.items()) if len(by_location) > 1 else ())
-    ]
-
-
-def location_label(location: Location) -> Text:
-    """Return the display name of a source cluster."""
-    name = " / ".join(filter(None, location))
-    return Text("{place}", place=name) if name else Text("not stated")
-
-
-def locations_except(inventory: StoredInventory, names: Sequence[str]) -> list[Location]:
-    """Return the source clusters that none of the names selects: a site, a cluster or “site / cluster”.
+def locations_named(inventory: StoredInventory, name: str) -> list[Location]:
+    """Return the source clusters that a name selects: a site, a cluster or “site / cluster”.
 
     Raises
     ------
     InputFault
-        If a name selects nothing.
+        If it selects nothing.
     """
-    locations = sorted({vm.location for vm in inventory.vms})
-    labels = {location: (*location, " / ".join(location)) for location in locations}
-    others = set(locations)
-    for name in names:
-        selected = {location for location in locations if name.casefold() in map(str.casefold, labels[location])}
-        if not selected:
-            known = _list_places([location_label(location) for location in locations])
-            raise InputFault(Text("“{name}” is not a source site or cluster: {known}", name=name[:80], known=known))
-        others -= selected
-    return sorted(others)
+    locations = _all_locations(inventory)
+    selected = [one for one in locations if name.casefold() in map(str.casefold, (*one, " / ".join(one)))]
+    if not selected:
+        known = _list_places([source_label(location) for location in locations])
+        raise InputFault(Text("“{name}” is not a source site or cluster: {known}", name=name[:80], known=known))
+    return selected
+
+
+def locations_except(inventory: StoredInventory, names: Sequence[str]) -> list[Location]:
+    """Return the source clusters that none of the names selects; see :func:`locations_named`."""
+    selected = {location for name in names for location in locations_named(inventory, name)}
+    return [location for location in _all_locations(inventory) if location not in selected]
+
+
+def _all_locations(inventory: StoredInventory) -> list[Location]:
+    return sorted({vm.location for vm in inventory.vms} | {hosts.location for hosts in inventory.hosts})
 
 
 def as_excluded(locations: Iterable[Location]) -> tuple[ExcludedLocation, ...]:
     """Return source clusters as the import choices store them."""
     return tuple(ExcludedLocation(site=site, cluster=cluster) for site, cluster in locations)
-
-
-def separate_sites(vms: Iterable[PlannedVm]) -> dict[Location, str]:
-    """Return the site of each source cluster if they are planned separately, the site with the most memory first.
-
-    The source sites are kept; with only one, each cluster becomes a site. VMs without either run at the main site.
-    """
-    memory = Counter[Location]()
-    for vm in vms:
-        memory[vm.source.location] += vm.memory
-    has_several_sites = len({site for site, _ in memory if site}) > 1
-    names = {location: location.site if has_several_sites else location.cluster for location in memory}
-    by_name = Counter[str]()
-    for location, name in names.items():
-        by_name[name] += memory[location]
-    if len(by_name.keys() - {""}) < 2:
-        return {}
-    return {
-        location: names[location] for location in sorted(names, key=lambda key: -by_name[names[key]]) if names[location]
-    }
 
 
 def describe_locations(inventory: StoredInventory, vms: Sequence[PlannedVm]) -> Iterator[Statement]:
@@ -109,9 +60,9 @@ def describe_locations(inventory: StoredInventory, vms: Sequence[PlannedVm]) -> 
     if choices.excluded:
         excluded = {place.location for place in choices.excluded}
         count = sum(vm.location in excluded for vm in inventory.vms)
-        places = _list_places([location_label(place) for place in sorted(excluded)])
+        places = _list_places([source_label(place) for place in sorted(excluded)])
         yield Statement(Text("left out by choice: {places}, with {n:VM|VMs}", places=places, n=count))
-    if choices.sites != "separately" and (sites := dict.fromkeys(separate_sites(vms).values())):
+    if choices.sites != "separately" and not choices.targets and (sites := dict.fromkeys(separate_sites(vms).values())):
         places = _list_places([Text("{place}", place=site) for site in sites])
         text = Text("the VMs of {places} are planned together in one cluster", places=places)
         yield Statement(text, is_doubt=choices.sites is None, key="sites")
@@ -123,28 +74,29 @@ def _list_places(labels: Sequence[Text]) -> Text:
     return Text("{places} and {n} more", places=shown, n=more) if more > 0 else shown
 
 
-def planned_servers(inventory: StoredInventory, sites: Mapping[Location, str | None]) -> list[Server]:
-    """Return the imported hosts that count as existing servers, each at the site of its cluster's VMs."""
-    return list(_at_sites(((hosts.location, hosts.server) for hosts in inventory.hosts), inventory, sites))
+def planned_servers(inventory: StoredInventory, places: Mapping[Location, Place]) -> list[Server]:
+    """Return the imported hosts that count as existing servers, each at the place of its cluster's VMs."""
+    return list(_at_sites(((hosts.location, hosts.server) for hosts in inventory.hosts), inventory, places))
 
 
-def planned_datastores(inventory: StoredInventory, sites: Mapping[Location, str | None]) -> tuple[Datastore, ...]:
+def planned_datastores(inventory: StoredInventory, places: Mapping[Location, Place]) -> tuple[Datastore, ...]:
     """Return the imported datastores of the planned clusters, each at the site of its cluster's VMs."""
     datastores = inventory.datastores
     if inventory.choices.excluded:  # one that belongs to no single cluster also holds VMs that are not planned
         clusters = {vm.location for vm in inventory.vms}
         datastores = tuple(one for one in datastores if one.location in clusters)
-    return tuple(_at_sites(((one.location, one.datastore) for one in datastores), inventory, sites))
+    return tuple(_at_sites(((one.location, one.datastore) for one in datastores), inventory, places))
 
 
 def _at_sites(
-    equipment: Iterable[tuple[Location, Equipment]], inventory: StoredInventory, sites: Mapping[Location, str | None]
+    equipment: Iterable[tuple[Location, Equipment]], inventory: StoredInventory, places: Mapping[Location, Place]
 ) -> Iterator[Equipment]:
     excluded = {place.location for place in inventory.choices.excluded}
-    by_site = {location.site: site for location, site in sites.items() if location.site}
+    by_site = {location.site: Place(place.site) for location, place in reversed(list(places.items())) if location.site}
     for location, item in equipment:
         if location not in excluded:
-            yield item.model_copy(update={"site": sites.get(location) or by_site.get(location.site)})
+            place = places.get(location) or by_site.get(location.site, MAIN_PLACE)
+            yield item.model_copy(update=place._asdict())
 
 
 def replace_servers(servers: Sequence[Server], before: Sequence[Server], after: Sequence[Server]) -> tuple[Server, ...]:
@@ -152,37 +104,45 @@ def replace_servers(servers: Sequence[Server], before: Sequence[Server], after: 
 
     A model that the user has removed stays removed.
     """
-    old = _count_by_model(before)
-    new = _count_by_model(after)
-    if old == new:
+    new = _count_rows(after)
+    if _count_rows(before) == new:
         return tuple(servers)
-    imported = {model for model, _ in old}
-    templates = {_model_of(server): server for server in after if _model_of(server) not in imported}
-    templates |= {_model_of(server): server for server in servers if _model_of(server) in imported}
-    replaced = (
-        templates[model].model_copy(update={"count": count, "site": site} | _load_of(after, model, site))
-        for (model, site), count in new.items()
-        if model in templates
-    )
-    return (*(server for server in servers if _model_of(server) not in imported), *replaced)
+    imported = set(map(server_model, before))
+    templates = {server_model(server): server for server in after if server_model(server) not in imported}
+    own = [server for server in servers if server_model(server) in imported]
+    dated = {(server_model(server), server.year) for server in before if server.year}
+    # A year that belongs to one source cluster is no detail of the model.
+    templates |= {
+        server_model(one): one.model_copy(update={"year": None}) if (server_model(one), one.year) in dated else one
+        for one in own
+    }
+    by_place = {(server_model(server), Place(server.site, server.cluster)): server for server in own}
+
+    def replaced(row: _Row, count: int) -> Server:
+        template = templates[row.model]
+        is_reusable = by_place.get((row.model, row.place), template).reusable
+        load = mean_load([one.load for one in after if one.load and _row_of(one) == row for _ in range(one.count)])
+        fields = {"count": count, "year": row.year or template.year, "load": load or template.load}
+        return template.model_copy(update=fields | row.place._asdict() | {"reusable": is_reusable})
+
+    rows = (replaced(row, count) for row, count in new.items() if row.model in templates)
+    return (*(server for server in servers if server_model(server) not in imported), *rows)
 
 
-_ServerModel = tuple[object, ...]
+class _Row(NamedTuple):
+    """What the imported hosts in one row of the existing servers have in common."""
+
+    model: tuple[object, ...]
+    place: Place
+    year: int | None
 
 
-def _load_of(servers: Sequence[Server], model: _ServerModel, site: str | None) -> dict[str, object]:
-    """Return the field with the imported load of the hosts of a model at a site, if they have one."""
-    own = (server for server in servers if (_model_of(server), server.site) == (model, site))
-    load = mean_load([server.load for server in own if server.load for _ in range(server.count)])
-    return {"load": load} if load else {}
+def _row_of(server: Server) -> _Row:
+    return _Row(server_model(server), Place(server.site, server.cluster), server.year)
 
 
-def _model_of(server: Server) -> _ServerModel:
-    return server.name, server.cpu, server.cores, server.memory
-
-
-def _count_by_model(servers: Iterable[Server]) -> Counter[tuple[_ServerModel, str | None]]:
-    counts = Counter[tuple[_ServerModel, str | None]]()
+def _count_rows(servers: Iterable[Server]) -> Counter[_Row]:
+    counts = Counter[_Row]()
     for server in servers:
-        counts[_model_of(server), server.site] += server.count
+        counts[_row_of(server)] += server.count
     return counts

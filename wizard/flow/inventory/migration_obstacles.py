@@ -7,7 +7,8 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from functools import lru_cache
 from typing import Final, get_args
 
-from wizard.importers.inventory.os_names import is_legacy_os, is_windows_server
+from wizard.importers.inventory.os_names import is_legacy_os
+from wizard.model.imported.guest_software import is_windows_server
 from wizard.model.imported.inventory import MAX_PLAUSIBLE_GUEST_BYTES, Guest
 from wizard.model.inputs.stored_inventory import SourceVm, VmObstacle
 from wizard.model.inputs.workload import Obstacle, ObstacleKind

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from itertools import chain
@@ -23,17 +23,18 @@ from wizard.flow.inventory.locations import (
     planned_datastores,
     planned_servers,
     replace_servers,
-    separate_sites,
 )
 from wizard.flow.inventory.migration_obstacles import collect_obstacles
+from wizard.flow.inventory.places import MAIN_PLACE, Place, SourcePlace, assign_places, current_places, source_places
 from wizard.flow.inventory.planned_vms import PlannedVm, Statement, plan_vms
 from wizard.flow.inventory.source_vms import as_import_note
 from wizard.flow.project.answers import remove_sites, validated_copy
 from wizard.flow.project.site_layout import site_names
+from wizard.model.imported.source_clusters import chosen_targets, summarise_clusters
 from wizard.model.inputs.project import Project, Site
-from wizard.model.inputs.stored_inventory import ImportNote, Location, StoredInventory
+from wizard.model.inputs.stored_inventory import ImportNote, Location, SourceCluster, SourceHosts, StoredInventory
 from wizard.model.inputs.workload import GuestGroup
-from wizard.model.parts.servers import Server
+from wizard.model.parts.servers import Server, server_model
 from wizard.model.values.text import Language
 from wizard.persistence.rulebook import bundled_rulebook
 
@@ -50,8 +51,9 @@ class _UserEdits:
     """The VMs whose row was deleted, or that a lower count cut off."""
     own_groups: list[GuestGroup] = field(default_factory=list)
     """The rows entered by hand, and the VMs by which a count was raised."""
-    sites: dict[Location, str | None] = field(default_factory=dict)
-    """The site of each separately planned source cluster, which the user may have renamed or removed."""
+    sources: dict[Location, SourcePlace] = field(default_factory=dict)
+    places: dict[Location, Place] = field(default_factory=dict)
+    """The place of each of these source clusters, which the user may have renamed or removed."""
 
 
 def with_inventory(
@@ -70,28 +72,44 @@ def with_inventory(
     edits = _find_edits(project)
     inventory = with_vms_changed(inventory, edits.removed, excluded=True)
     vms, statements = plan_vms(inventory)
-    is_same_layout = (earlier.choices.sites == "separately") == (inventory.choices.sites == "separately")
-    sites = _assign_sites(project, vms, edits.sites) if inventory.choices.sites == "separately" else {}
-    by_vm = edits.by_vm if is_same_layout else {name: _without_site(own) for name, own in edits.by_vm.items()}
-    profiles = [(vm, profile_of(vm, sites.get(vm.source.location), by_vm.get(vm.source.name, ()))) for vm in vms]
+    if inventory.vms:
+        inventory = inventory.model_copy(update={"clusters": summarise_clusters(inventory)})
+    sources = source_places(inventory, vms)
+    current = {edits.sources[location]: place for location, place in edits.places.items()}
+    places = assign_places(project, sources, current)
+    by_vm = _without_earlier_places(edits.by_vm, earlier, inventory)
+    profiles = [
+        (vm, profile_of(vm, places.get(vm.source.location, MAIN_PLACE), by_vm.get(vm.source.name, ()))) for vm in vms
+    ]
     groups, average_disks = group_vms(profiles, inventory, language, _memory_shrinker(project))
     statements += describe_locations(inventory, vms)
     statements += [Statement(AVERAGED_DISKS_NOTE)] * bool(average_disks)
     notes = tuple(as_import_note(text, is_doubt=is_doubt, key=key) for text, is_doubt, key in statements)
     obstacles = collect_obstacles((vm.source for vm in vms), project.workload.obstacles, earlier.vms_by_name())
-    before = (*planned_servers(earlier, edits.sites), *added_servers)
-    servers = replace_servers(project.existing.servers, before, planned_servers(inventory, sites))
+    before = (*planned_servers(earlier, edits.places), *added_servers)
+    servers = replace_servers(project.existing.servers, before, planned_servers(inventory, places))
     has_datastores = earlier.datastores or inventory.datastores
-    datastores = planned_datastores(inventory, sites) if has_datastores else project.existing.datastores
+    datastores = planned_datastores(inventory, places) if has_datastores else project.existing.datastores
     derived = {"choice_notes": notes, "average_disks": average_disks} | _derived_averages(groups, by_vm)
+    if not inventory.choices.targets:
+        derived["clusters"] = _with_branches(inventory.clusters, sources)
     updated = validated_copy(
         project,
         inventory=inventory.model_copy(update=derived),
         workload=validated_copy(project.workload, groups=(*edits.own_groups, *groups), obstacles=obstacles),
         existing=project.existing.model_copy(update={"servers": servers, "datastores": datastores}),
-        sites=_with_new_sites(project, sites.values()),
+        sites=_with_planned_sites(project, inventory, sources, places, current),
     )
-    return _without_vacated_sites(updated, set(edits.sites.values()) - set(sites.values()), edits.sites)
+    vacated = {place.site for place in edits.places.values()} - {place.site for place in places.values()}
+    return _without_vacated_sites(updated, vacated, edits.places)
+
+
+def _with_branches(
+    clusters: Sequence[SourceCluster], sources: Mapping[Location, SourcePlace]
+) -> tuple[SourceCluster, ...]:
+    """Return the totals with the targets that the choice of separate sites amounts to."""
+    branches = {location for location, source in sources.items() if source.role == "branch"}
+    return tuple(one.model_copy(update={"target": "branch"}) if one.location in branches else one for one in clusters)
 
 
 def _memory_shrinker(project: Project) -> Callable[[int, int], int] | None:
@@ -122,6 +140,13 @@ def with_vm_choices(project: Project, names: Collection[str], language: Language
     """Return the project with the user's exceptions for these imported VMs, given as fields of ``SourceVm``."""
     current = with_inventory(project, project.inventory or StoredInventory(), language)
     return with_inventory(current, with_vms_changed(current.inventory or StoredInventory(), names, **choices), language)
+
+
+def planned_places(project: Project) -> dict[Location, Place]:
+    """Return the place in the project of each source cluster that has one of its own, or shares the main site's."""
+    inventory = project.inventory or StoredInventory()
+    is_one_cluster = not inventory.choices.targets and inventory.choices.sites != "separately"
+    return {} if is_one_cluster else _find_edits(project).places
 
 
 def with_own_rows(project: Project, names: Collection[str], language: Language) -> Project:
@@ -156,11 +181,17 @@ def with_vms_changed(inventory: StoredInventory, names: Collection[str], **field
 
 
 def with_exceptions_of(inventory: StoredInventory, earlier: StoredInventory) -> StoredInventory:
-    """Return an inventory that was read again with the user's choices for single VMs."""
+    """Return an inventory that was read again with the user's choices for single VMs, and the hosts' years."""
     fields = {"excluded", "plan", "sql_server", "keeps_memory"}
     choices = {vm.name: vm.model_dump(include=fields, exclude_defaults=True) for vm in earlier.vms}
     vms = tuple(vm.model_copy(update=own) if (own := choices.get(vm.name)) else vm for vm in inventory.vms)
-    return inventory.model_copy(update={"vms": vms})
+    years = {(hosts.location, server_model(hosts.server)): hosts.server.year for hosts in earlier.hosts}
+
+    def with_year(hosts: SourceHosts) -> SourceHosts:
+        year = years.get((hosts.location, server_model(hosts.server))) or hosts.server.year
+        return hosts.model_copy(update={"server": hosts.server.model_copy(update={"year": year})})
+
+    return inventory.model_copy(update={"vms": vms, "hosts": tuple(map(with_year, inventory.hosts))})
 
 
 def _find_edits(project: Project) -> _UserEdits:
@@ -177,16 +208,17 @@ def _find_edits(project: Project) -> _UserEdits:
         elif group.count > len(members):
             edits.own_groups.append(group.model_copy(update={"count": group.count - len(members), "members": ()}))
     edits.removed = planned.keys() - groups.keys()
-    if inventory.choices.sites == "separately":
-        edits.sites = _current_sites(planned, groups)
-    edits.by_vm = _find_changed_fields(
-        inventory, [(planned[name], group) for name, group in groups.items()], edits.sites
-    )
+    members_of = [(planned[name], group) for name, group in groups.items()]
+    edits.sources = source_places(inventory, planned.values())
+    if edits.sources:
+        located = [(vm.source.location, Place(group.site, group.cluster)) for vm, group in members_of]
+        edits.places = current_places(project, edits.sources, located)
+    edits.by_vm = _find_changed_fields(inventory, members_of, edits.places)
     return edits
 
 
 def _find_changed_fields(
-    inventory: StoredInventory, vms: Iterable[tuple[PlannedVm, GuestGroup]], sites: Mapping[Location, str | None]
+    inventory: StoredInventory, vms: Iterable[tuple[PlannedVm, GuestGroup]], places: Mapping[Location, Place]
 ) -> dict[str, Edits]:
     """Return, for each VM, the fields of its group that differ from what the import gives."""
     averages = set(inventory.average_disks)
@@ -196,7 +228,7 @@ def _find_changed_fields(
     known: dict[tuple[object, ...], Edits] = {}
     by_vm: dict[str, Edits] = {}
     for vm, group in vms:
-        profile = profile_of(vm, sites.get(vm.source.location))
+        profile = profile_of(vm, places.get(vm.source.location, MAIN_PLACE))
         name = vm.source.name
         is_same_disk = group.disk == vm.disk or group.disk in averages
         is_same_iops = group.iops is None if vm.source.iops is None else group.iops in iops
@@ -212,48 +244,65 @@ def _find_changed_fields(
     return by_vm
 
 
-def _without_site(edits: Edits) -> Edits:
-    return tuple(edit for edit in edits if edit[0] != "site")
+def _without_earlier_places(
+    edits: Mapping[str, Edits], earlier: StoredInventory, inventory: StoredInventory
+) -> Mapping[str, Edits]:
+    """Return the edits without site and cluster for the VMs whose source cluster has got another target."""
+    before = chosen_targets(earlier.choices)
+    after = chosen_targets(inventory.choices)
+    is_same_layout = (earlier.choices.sites == "separately") == (inventory.choices.sites == "separately")
+    if is_same_layout and before == after:
+        return edits
+    moved = {
+        vm.name
+        for vm in inventory.vms
+        if not is_same_layout or before.get(vm.location, "main") != after.get(vm.location, "main")
+    }
+    return {
+        name: tuple(edit for edit in own if edit[0] not in Place._fields) if name in moved else own
+        for name, own in edits.items()
+    }
 
 
-def _current_sites(planned: Mapping[str, PlannedVm], groups: Mapping[str, GuestGroup]) -> dict[Location, str | None]:
-    """Return the site at which most VMs of each separately planned source site now run."""
-    proposed = separate_sites(planned.values())
-    votes = Counter((proposed.get(planned[name].source.location), group.site) for name, group in groups.items())
-    current = {source: site for (source, site), _ in reversed(votes.most_common())}
-    return {location: current[source] for location, source in proposed.items() if source in current}
+def _with_planned_sites(
+    project: Project,
+    inventory: StoredInventory,
+    sources: Mapping[Location, SourcePlace],
+    places: Mapping[Location, Place],
+    current: Container[SourcePlace],
+) -> tuple[Site, ...]:
+    """Return the project's sites with the missing ones, and with the role of each new target.
 
-
-def _assign_sites(
-    project: Project, vms: Iterable[PlannedVm], current: Mapping[Location, str | None]
-) -> dict[Location, str | None]:
-    """Return the project's site for each source cluster. The largest takes a main site that has another name."""
-    proposed = separate_sites(vms)
-    names = {proposed[location]: site for location, site in current.items() if location in proposed}
-    main_sites = site_names(project, "data")
-    if proposed and not current and main_sites and main_sites[0] not in proposed.values():
-        names[next(iter(proposed.values()))] = main_sites[0]
-    return {location: names.get(source, source) for location, source in proposed.items()}
-
-
-def _with_new_sites(project: Project, names: Iterable[str | None]) -> tuple[Site, ...]:
-    """Return the project's sites and the missing ones: branches, and a main site if there is none."""
-    sites = list(project.sites)
-    existing = {site.name for site in project.sites}
-    for name in dict.fromkeys(names):
-        if name is not None and name not in existing:
-            sites.append(Site(name=name, role="branch" if any(site.role == "data" for site in sites) else "data"))
-    return tuple(sites)
+    A branch that runs on one host today gets no HA.
+    """
+    sites = {site.name: site for site in project.sites}
+    hosts = Counter[str | None]()
+    for one in inventory.hosts:
+        hosts[places.get(one.location, MAIN_PLACE).site] += one.server.count
+    has_targets = bool(inventory.choices.targets)
+    for location, source in sources.items():
+        name = places[location].site
+        site = sites.get(name or "")
+        if name is None or (site is not None and (not has_targets or source in current or site.role == source.role)):
+            continue
+        role = source.role
+        if not has_targets:
+            role = "branch" if any(other.role == "data" for other in sites.values()) else "data"
+        is_single = has_targets and role == "branch" and hosts[name] == 1
+        sites[name] = Site(name=name, role=role, ha=False if is_single else None)
+    return tuple(sites.values())
 
 
 def _without_vacated_sites(project: Project, vacated: Collection[str | None], sources: Iterable[Location]) -> Project:
     """Remove the sites that an import has created and no longer uses; the first branch replaces a main site."""
     occupied = {group.site for group in project.workload.groups}
     unused = [row for row, site in enumerate(project.sites) if site.name in vacated and site.name not in occupied]
-    has_own_layout = any(site.role in ("standby", "witness") for site in project.sites)
-    rows = {row for row in unused if project.sites[row].role == "branch" or not has_own_layout}
+    imported = set(chain.from_iterable(sources))
+    rows = {row for row in unused if project.sites[row].role == "branch"}
+    rows |= {row for row in unused if project.sites[row].role == "standby" and project.sites[row].name in imported}
+    if not any(site.role in ("standby", "witness") for row, site in enumerate(project.sites) if row not in rows):
+        rows = set(unused)
     if len(rows) == len(project.sites):  # a main site that the user has named stays
-        imported = set(chain.from_iterable(sources))
         rows = {row for row in rows if project.sites[row].role != "data" or project.sites[row].name in imported}
     if not rows:
         return project

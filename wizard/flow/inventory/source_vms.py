@@ -57,7 +57,7 @@ def _as_source_vm(guest: Guest, name: str, memory_factor: int, observations: dic
         "memory": guest.memory_bytes * memory_factor if guest.memory_bytes else None,
         "disk": guest.disk_bytes,
         "provisioned": guest.provisioned_bytes,
-        "used": guest.used_bytes,
+        "used": guest.data_bytes,
         "obstacles": guest_obstacles(guest),
         **observations,
     }

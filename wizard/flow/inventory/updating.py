@@ -4,7 +4,13 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from wizard.flow.inventory.importing import add_import, merge_existing_servers, store_inventory, within_stored_limit
+from wizard.flow.inventory.importing import (
+    add_import,
+    merge_existing_servers,
+    store_inventory,
+    with_contract,
+    within_stored_limit,
+)
 from wizard.flow.inventory.regrouping import with_exceptions_of, with_inventory
 from wizard.flow.inventory.source_vms import as_import_note
 from wizard.model.imported.inventory import Inventory
@@ -70,6 +76,7 @@ def update_from_import(project: Project, inventory: Inventory, choices: ImportCh
         "datastores": newer.datastores or earlier.datastores,
     }
     stored = newer.model_copy(update=fields)
+    project = with_contract(project, inventory)
     if newer.hosts and not earlier.hosts:
         return add_import(project, inventory, stored, language)
     # The hosts of other formats follow from the stored inventory, with what the user has entered for them.

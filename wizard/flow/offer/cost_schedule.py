@@ -54,21 +54,32 @@ def _remaining(amount: str, bought: str = "1", *, is_replaced: bool = False) -> 
     return _once(f"-{amount} * {left}", "months")
 
 
+def _renewal(amount: str, first: str) -> list[Payment]:
+    """Return a renewal, which covers fewer cores once there are new hosts."""
+    relief = f"-{amount} * (cores - refreshed_cores) / cores"
+    return [_yearly(amount, first), _yearly(relief, f"max({first}, refresh_month)")]
+
+
+def _refresh_of(share: str) -> list[Payment]:
+    """Return the purchases for the part of today's hardware that the offer does not replace."""
+    return [
+        _once(f"stay_hardware * {share}", "refresh_month"),
+        _once(f"stay_installation * {share}", "refresh_month"),
+        Payment("life", f"stay_hardware * {share}", "refresh_month + 12 * life"),
+    ]
+
+
 _KWH_PER_WATT = "24 * 365 / 1000 * pue"
-_REFRESH_END = "refresh_month - 1 + ceil(parallel_months / 2)"
-"""Without a change of platform, old and new hosts run side by side for half as long."""
+_REFRESH_END = "refresh_month - 1 + overlap_months"
+_AFTER_MIGRATION = "parallel_months + 1"
+_FORCED_MONTHS = "12 * ceil(max(parallel_months - contract_months, 0) / 12)"
+"""The renewal that moving must pay if the migration outlasts the contract."""
 _CONTRACT = _yearly("contract", "1", "contract_months")
-_FORCED_RENEWAL = _yearly(
-    "renewal", "contract_months + 1", "contract_months + 12 * ceil(max(parallel_months - contract_months, 0) / 12)"
-)
-_GROWTH = _once("growth_once", "growth_month")
-_RETIRED_WATTS = "max(today - kept_watts, 0)"
+_FORCED_RENEWAL = _yearly("renewal", "contract_months + 1", f"contract_months + {_FORCED_MONTHS}")
 
 _PURCHASES = (
     _RowPlan("hardware", Text("Hardware"), [_once("stay_hardware", "refresh_month")], [_once("hardware_once")]),
-    _RowPlan(
-        "services", Text("Services and training"), [_once("stay_services", "refresh_month")], [_once("services_once")]
-    ),
+    _RowPlan("services", Text("Services and training"), [], [_once("services_once")]),
     _RowPlan(
         "migration",
         Text("Installation and migration"),
@@ -79,19 +90,14 @@ _PURCHASES = (
     _RowPlan(
         "subscriptions",
         Text("Subscriptions"),
-        [_yearly("renewal", "contract_months + 1"), _yearly("stay_subscriptions")],
-        [_yearly("subscriptions_year"), _once("subscriptions_once")],
+        [*_renewal("renewal", "contract_months + 1"), _yearly("stay_subscriptions")],
+        [_yearly("subscriptions_year"), _once("subscriptions_once"), _yearly("stay_subscriptions * subscribed_share")],
     ),
-    _RowPlan(
-        "licences",
-        Text("Licences"),
-        [_yearly("stay_licences_year"), _once("stay_licences", "licence_month")],
-        [_yearly("licences_year"), _once("licences_once")],
-    ),
+    _RowPlan("licences", Text("Licences"), [], [_yearly("licences_year"), _once("licences_once")]),
     _RowPlan(
         "microsoft",
         Text("Microsoft licences"),
-        [_yearly("microsoft_year"), _once("microsoft_once", "licence_month")],
+        [_yearly("stay_microsoft_year", "refresh_month"), _once("stay_microsoft_once", "refresh_month")],
         [_yearly("microsoft_year"), _once("microsoft_once")],
     ),
 )
@@ -102,27 +108,27 @@ _OPERATION = (
         [_yearly("backup"), _yearly("kept_backup")],
         [_yearly("backup", "1", "parallel_months"), _yearly("kept_backup")],
     ),
-    _RowPlan(
-        "support",
-        Text("Support and maintenance"),
-        [_yearly("stay_support", "refresh_month")],
-        [_yearly("support_year")],
-    ),
+    _RowPlan("support", Text("Support and maintenance"), [], [_yearly("support_year")]),
     _RowPlan(
         "hosts",
         Text("Support for old hosts"),
         [_yearly("host_support", "1", _REFRESH_END)],
-        [_yearly("host_support", "1", "parallel_months")],
+        [
+            _yearly("host_support", "1", "parallel_months"),
+            _yearly("host_support * kept_host_share", _AFTER_MIGRATION, _REFRESH_END),
+            _yearly("kept", _AFTER_MIGRATION, _REFRESH_END),
+        ],
     ),
     _RowPlan(
         "energy",
         Text("Energy"),
+        [_energy("today", "1", _REFRESH_END), _energy("stay_watts", "refresh_month")],
         [
-            _energy(_RETIRED_WATTS, "1", _REFRESH_END),
-            _energy("kept_watts"),
-            _energy("(watts - kept_watts)", "refresh_month"),
+            _energy("today", "1", "parallel_months"),
+            _energy("(watts - kept_watts)"),
+            _energy("kept_watts", _AFTER_MIGRATION, _REFRESH_END),
+            _energy("stay_watts * kept_share", "refresh_month"),
         ],
-        [_energy(_RETIRED_WATTS, "1", "parallel_months"), _energy("watts")],
     ),
     _RowPlan(
         "replacement",
@@ -130,23 +136,47 @@ _OPERATION = (
         [Payment("life", "stay_hardware", "refresh_month + 12 * life")],
         [Payment("life", "hardware_once", "1 + 12 * life")],
     ),
-    _RowPlan("today", Text("Support for retained servers"), [_yearly("stay_kept")], [_yearly("kept")]),
     _RowPlan(
         "expansion",
         Text("Expansion for growth"),
-        [_GROWTH, _yearly("stay_growth", "growth_month"), _yearly("renewal * added_cores / cores", "growth_month")],
-        [_GROWTH, _yearly("growth_year", "growth_month")],
+        [_once("stay_growth_once", "stay_growth_month"), _yearly("renewal * added_cores / cores", "stay_growth_month")],
+        [_once("growth_once", "growth_month"), _yearly("growth_year", "growth_month")],
     ),
 )
+_OWN_COSTS = {
+    "energy": _RowPlan("energy", Text("Energy"), [], [_energy("watts")]),
+    "hosts": _RowPlan("today", Text("Support for retained servers"), [], [_yearly("kept")]),
+}
+"""The rows that differ if the offer is compared with nothing."""
+_RETAINED = _RowPlan("retained", Text("Replacing the retained hardware"), [], _refresh_of("kept_share"))
+_UNREPLACED = _RowPlan(
+    "unreplaced",
+    Text("Clusters and sites not replaced"),
+    [],
+    [
+        *_refresh_of("old_hardware_share"),
+        *_renewal("renewal * old_share", f"contract_months + {_FORCED_MONTHS} + 1"),
+        _yearly("stay_subscriptions * old_share"),
+        _yearly("backup * old_share", _AFTER_MIGRATION),
+        _yearly("host_support * old_share", _AFTER_MIGRATION, _REFRESH_END),
+        _energy("today * old_share", _AFTER_MIGRATION, _REFRESH_END),
+        _energy("stay_watts * old_hardware_share", "refresh_month"),
+    ],
+)
+_SHARES = ("kept_share", "old_hardware_share")
 _REMAINING = _RowPlan(
     "remaining",
     Text("Remaining value"),
     [
         _remaining("stay_hardware", "refresh_month", is_replaced=True),
-        _remaining("stay_licences", "licence_month"),
-        _remaining("microsoft_once", "licence_month"),
+        _remaining("stay_microsoft_once", "refresh_month"),
     ],
-    [_remaining("hardware_once", is_replaced=True), _remaining("licences_once"), _remaining("microsoft_once")],
+    [
+        _remaining("hardware_once", is_replaced=True),
+        _remaining("licences_once"),
+        _remaining("microsoft_once"),
+        *(_remaining(f"stay_hardware * {share}", "refresh_month", is_replaced=True) for share in _SHARES),
+    ],
 )
 
 
@@ -162,7 +192,8 @@ def calculate_costs(inputs: Mapping[str, CostInput], entered: Sequence[str] = ()
         # Rows that are empty for these dates stay, because a workbook's reader can change the dates.
         staying, moving = zip(*(pair for pair in pairs if any(row.payments for row in pair)), strict=True)
     else:
-        moving = tuple(row for plan in (*_PURCHASES, *_OPERATION) if (row := schedule.row(plan, plan.moving)).total)
+        plans = (_OWN_COSTS.get(plan.key, plan) for plan in (*_PURCHASES, *_OPERATION))
+        moving = tuple(row for plan in plans if (row := schedule.row(plan, plan.moving)).total)
     watts = inputs["watts"].value
     assert isinstance(watts, int)
     return YearlyCosts(
@@ -184,16 +215,25 @@ def calculate_costs(inputs: Mapping[str, CostInput], entered: Sequence[str] = ()
 
 def _case_plans(entered: Sequence[str]) -> Iterator[_RowPlan]:
     yield from _PURCHASES
-    remaining = list(_REMAINING.staying)
+    retained = list(_RETAINED.moving)
+    unreplaced = list(_UNREPLACED.moving)
+    left_staying = list(_REMAINING.staying)
+    left_moving = list(_REMAINING.moving)
+    cancelled = "max(contract_months, parallel_months)"
     for number, name in enumerate(entered, start=1):
         yearly = f"item{number}_year"
         once = f"item{number}_once"
         due = f"(12 * item{number}_due - 11)"
-        until_cancelled = _yearly(yearly, "1", "max(contract_months, parallel_months)")
-        yield _RowPlan("entered", Text("{name}", name=name), [_yearly(yearly), _once(once, due)], [until_cancelled])
-        remaining.append(_remaining(once, due))
+        staying = [_yearly(yearly), _once(once, due)]
+        yield _RowPlan("entered", Text("{name}", name=name), staying, [_yearly(yearly, "1", cancelled)])
+        retained.append(_once(f"{once} * kept_share", due))
+        unreplaced += (_once(f"{once} * old_hardware_share", due), _yearly(f"{yearly} * old_share", f"{cancelled} + 1"))
+        left_staying.append(_remaining(once, due))
+        left_moving += (_remaining(f"{once} * {share}", due) for share in _SHARES)
     yield from _OPERATION
-    yield _REMAINING._replace(staying=remaining)
+    yield _RETAINED._replace(moving=retained)
+    yield _UNREPLACED._replace(moving=unreplaced)
+    yield _REMAINING._replace(staying=left_staying, moving=left_moving)
 
 
 class _Schedule:

@@ -8,17 +8,17 @@ from datetime import date
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import branch_count
 from wizard.model.parts.node_group import existing_servers_of
-from wizard.model.parts.servers import ASSUMED_SOCKETS, Server, without_servers
+from wizard.model.parts.servers import ASSUMED_SOCKETS, Server
+from wizard.model.results.current_clusters import CurrentCluster
 from wizard.model.sales.offer import Offer
 from wizard.model.values.units import MONTHS_PER_YEAR, months_between
 from wizard.persistence.hardware import bundled_hardware
 
 
-def current_hosts(project: Project) -> tuple[Server, ...]:
-    """Return the hosts of all sites and identical branches, with their looked-up age and sockets."""
-    return tuple(
-        _in_all_branches(bundled_hardware().completed(host), project, host.site) for host in project.existing.servers
-    )
+def hosts_of(cluster: CurrentCluster) -> list[Server]:
+    """Return the hosts of all identical branches, with their looked-up age and sockets."""
+    completed = map(bundled_hardware().completed, cluster.servers)
+    return [host.model_copy(update={"count": host.count * cluster.count}) for host in completed]
 
 
 def kept_hosts(offer: Offer) -> list[Server]:
@@ -28,11 +28,6 @@ def kept_hosts(offer: Offer) -> list[Server]:
         for cluster in offer.design.configuration.clusters
         for host in existing_servers_of((*cluster.groups, cluster.tie_breaker))
     ]
-
-
-def replaced_hosts(offer: Offer, hosts: Sequence[Server]) -> tuple[Server, ...]:
-    """Return those of the current hosts that the offer replaces."""
-    return without_servers(hosts, kept_hosts(offer)) if offer.design.has_nodes else ()
 
 
 def _in_all_branches(host: Server, project: Project, site: str | None) -> Server:

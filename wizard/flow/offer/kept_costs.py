@@ -36,7 +36,7 @@ def kept_server_watts(offer: Offer) -> int | None:
     return sum(draws) if kept and len(draws) == len(kept) else None
 
 
-def kept_server_assumptions(offer: Offer, watts: int | None, *, has_contract: bool = False) -> Iterator[Text]:
+def kept_server_assumptions(offer: Offer, watts: int | None) -> Iterator[Text]:
     """Yield notes on which costs of the kept servers are included."""
     if not offer.design.keeps_servers:
         return
@@ -48,10 +48,7 @@ def kept_server_assumptions(offer: Offer, watts: int | None, *, has_contract: bo
         yield Text("The retained servers are included at {watts} W.", watts=watts)
     if costs.kept_support_net is None:
         yield Text("Their support costs are unknown and not included.")
-    if has_contract:
-        yield Text("Their replacement is not included.")
-    else:
-        yield Text("Their replacement and their existing subscriptions are not included.")
+    yield Text("Their replacement and their existing subscriptions are not included.")
     if until is not None and (until.year - costs.years, until.month) < (offer.date.year, offer.date.month):
         yield Text(
             "From {month}, growth exceeds the capacity offered; the resulting cost is not included in this comparison.",

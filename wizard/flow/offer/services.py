@@ -51,7 +51,9 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
         for days in _cluster_days(cluster, running, rules)
     )
     installation += sum(_backup_days(hardware.backup, project, rules))
-    rooms_with_ups = sum(cluster.rooms * branch_count(project, cluster.site) for cluster in hardware.clusters)
+    rooms_with_ups = sum(
+        cluster.rooms * branch_count(project, cluster.site) for cluster in hardware.clusters if not cluster.name
+    )
     installation += rules("services.ups_days") * rooms_with_ups * project.preferences.ups
     is_new_to_proxmox = any(running is None for _, running in clusters)
     if is_new_to_proxmox and project.backup_product and hardware.backup is None:
@@ -60,7 +62,7 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
         return {}
     rebuilt = [cluster for cluster, running in clusters if running is None or running.converts]
     rooms = (group.site for cluster in rebuilt if cluster.rooms > 1 for group in cluster.groups)
-    moved_sites = {*(cluster.site for cluster in rebuilt), *rooms}
+    moved_sites = {*(cluster.site or None for cluster in rebuilt), *rooms}
     main_site = next((site.name for site in project.sites if site.role == "data"), None)
     groups = with_site_settings_in_groups(project).workload.groups
     moved = [group for group in groups if {None, group.site or main_site} & moved_sites]

@@ -5,14 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from decimal import Decimal
+from functools import partial
 from typing import Any
 
 from wizard.engine.demand.ledger import build_calculation
 from wizard.flow.offer.case_inputs import CaseInputs
 from wizard.flow.offer.cost_schedule import calculate_costs
-from wizard.flow.offer.currency import convert_kwh_price
+from wizard.flow.offer.currency import convert_kwh_price, in_offer_currency
 from wizard.flow.offer.kept_costs import kept_server_assumptions, kept_server_watts
+from wizard.flow.offer.staying import Staying
 from wizard.model.inputs.offer_terms import RunningCosts
+from wizard.model.results.current_clusters import current_clusters
+from wizard.model.results.refresh import Refresh
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.running_costs import (
     ONE_OFF_COST_HEADINGS,
@@ -27,13 +31,14 @@ from wizard.model.values.calculation import Calculation, FormulaInputs, traced_i
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.model.values.units import HOURS_PER_DAY, MONTHS_PER_YEAR, months_between
+from wizard.persistence.rulebook import bundled_rulebook
 
 _DAYS_PER_YEAR = 365
 _WATTS_PER_KW = 1000
 
 
 def calculate_yearly_costs(
-    offer: Offer, costs: RunningCosts, defaults: Mapping[str, Any], *, propose: bool = False
+    offer: Offer, costs: RunningCosts, defaults: Mapping[str, Any], *, propose_with: Refresh | None = None
 ) -> YearlyCosts:
     """Calculate an offer's costs; with today's costs confirmed, as a business case.
 
@@ -48,29 +53,35 @@ def calculate_yearly_costs(
         The project's running-cost settings.
     defaults
         Values for unspecified settings (``running`` in the default offer terms).
-    propose
-        Whether to add an unconfirmed business case as ``proposal``.
+    propose_with
+        The refresh with which to add an unconfirmed business case as ``proposal``.
     """
-    inputs = _parameters(offer, costs, defaults) | _bill_inputs(offer) | _growth_inputs(offer, costs.years)
+    parameters = _parameters(offer, costs, defaults)
+    inputs = parameters | _power_inputs(offer, costs) | _bill_inputs(offer) | _growth_inputs(offer, costs.years)
     notes = (*_describe_parameters(inputs, offer.currency), *_describe_growth(offer, inputs))
 
-    def business_case() -> YearlyCosts:
-        today = CaseInputs(offer, costs, defaults, inputs)
-        result = calculate_costs(today.values, [item.name for item in costs.today])
-        case = result.case and replace(result.case, advice=today.advice(), assumed_purchase=today.assumed_purchase)
-        return _with_calculations(replace(result, case=case, assumptions=(*today.notes, *notes)), offer.currency)
+    def business_case(refresh: Refresh) -> YearlyCosts:
+        currencies = (offer.assessment.catalogue_currency or offer.currency, offer.currency)
+        convert = partial(in_offer_currency, offer)
+        staying = Staying(offer.project, costs, refresh, parameters, defaults, offer.date, currencies, convert)
+        both = CaseInputs(offer, staying, defaults, inputs)
+        result = calculate_costs(both.values, [item.name for item in costs.today])
+        case = result.case and replace(
+            result.case, advice=both.advice(), assumed_purchase=staying.purchase, exclusions=tuple(both.exclusions)
+        )
+        return _with_calculations(replace(result, case=case, assumptions=(*both.notes, *notes)), offer.currency)
 
     if costs.is_confirmed and offer.draft:
-        return business_case()
+        return business_case(offer.assessment.refresh or Refresh.unsized(current_clusters(offer.project)))
     result = replace(
         calculate_costs(inputs),
         assumptions=(*kept_server_assumptions(offer, kept_server_watts(offer)), *notes),
-        proposal=business_case() if propose and _has_alternative(offer, costs) else None,
+        proposal=None if propose_with is None else business_case(propose_with),
     )
     return _with_calculations(result, offer.currency)
 
 
-def _has_alternative(offer: Offer, costs: RunningCosts) -> bool:
+def has_alternative(offer: Offer, costs: RunningCosts) -> bool:
     """Return whether the customer has a system to stay with, other than the one that the offer extends."""
     existing = offer.project.existing
     design = offer.design
@@ -85,19 +96,25 @@ def _parameters(offer: Offer, costs: RunningCosts, defaults: Mapping[str, Any]) 
             return CostInput(value)
         return CostInput(ZERO, "missing") if default is None else CostInput(default, "estimated")
 
-    watts = offer.sized.power.typical_watts
-    kept_watts = kept_server_watts(offer)
-    inputs = {
+    return {
         "months": CostInput(costs.years * MONTHS_PER_YEAR),
-        # Without kept servers, use the figure itself so that it stays linked to its calculation.
-        "watts": CostInput(watts + kept_watts if kept_watts else watts, "estimated"),
         "price": entered_or(
             costs.kwh_price, convert_kwh_price(offer, Decimal(str(defaults["kwh_price"])), defaults["currency"])
         ),
         "pue": entered_or(costs.pue, Decimal(str(defaults["pue"]))),
         "rise": entered_or(costs.rise_percent, Decimal(str(defaults["rise_percent"]))),
-        "life": entered_or(costs.life_years, int(defaults["life_years"])),
+        "life": entered_or(
+            costs.life_years, bundled_rulebook().with_changes(offer.project.rules).whole("meeting.age_years")
+        ),
     }
+
+
+def _power_inputs(offer: Offer, costs: RunningCosts) -> dict[str, CostInput]:
+    """Return the power draw with that of the retained servers, and their support."""
+    watts = offer.sized.power.typical_watts
+    kept_watts = kept_server_watts(offer)
+    # Without kept servers, use the figure itself so that it stays linked to its calculation.
+    inputs = {"watts": CostInput(watts + kept_watts if kept_watts else watts, "estimated")}
     if offer.design.keeps_servers and costs.kept_support_net:
         inputs["kept"] = CostInput(costs.kept_support_net)
     return inputs

@@ -217,7 +217,7 @@ def _earlier_parts(
 
 
 def _fixed_parts(blocks: Sequence[QuoteBlock], design: Design) -> list[DesignPart]:
-    main = next((cluster.site for cluster in design.per_site if cluster.role == "main"), None)
+    main = next((cluster.key for cluster in design.per_site if cluster.role == "main"), None)
     parts = {"nodes": DesignPart("servers", main), "backup": BACKUP_PART}
     parts |= dict.fromkeys(_NETWORK_ROLES, DesignPart("switches", main))
     return [parts[block.role] for block in blocks if block.role in parts]

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from pydantic import BaseModel
+
 from wizard.flow.project.stored_hardware import without_part_marks, without_stored_hardware
 from wizard.flow.project.stored_names import rename_stored_hardware, renamed_part_marks
 from wizard.model.inputs.answers import get_answer as get_answer
@@ -9,6 +11,7 @@ from wizard.model.inputs.answers import is_answered as is_answered
 from wizard.model.inputs.answers import validated_copy as validated_copy
 from wizard.model.inputs.answers import with_answer as with_answer
 from wizard.model.inputs.project import Project, SiteLink
+from wizard.model.inputs.site_settings import default_site_name
 from wizard.model.sales.selling_price import with_renamed_location
 
 
@@ -22,7 +25,7 @@ def rename_site(project: Project, row: int, name: str) -> Project:
 
     project = rename_stored_hardware(project, lambda kind, stored: renamed(stored) if kind == "site" else stored)
     return validated_copy(
-        _reassign_servers(project, {old}, name),
+        _reassign_equipment(project, {old}, name),
         offer=with_renamed_location(project.offer, old, name),
         sites=(*project.sites[:row], site, *project.sites[row + 1 :]),
         site_links=tuple(
@@ -43,12 +46,15 @@ def rename_site(project: Project, row: int, name: str) -> Project:
 def remove_sites(project: Project, rows: set[int]) -> Project:
     """Return the project without the given sites, their links and their clusters; their guests lose their site."""
     removed = {project.sites[row].name for row in rows}
+    if len(removed) == len(project.sites) and _has_further_hardware(project):  # the clusters stay without a name
+        main = project.main_site
+        project = rename_stored_hardware(project, lambda kind, name: "" if (kind, name) == ("site", main) else name)
     project = _without_clusters_at(project, removed)
     groups = tuple(
         validated_copy(group, site=None) if group.site in removed else group for group in project.workload.groups
     )
     return validated_copy(
-        _reassign_servers(project, removed, None),
+        _reassign_equipment(project, removed, None),
         sites=tuple(site for site in project.sites if site.name not in removed),
         site_links=tuple(link for link in project.site_links if not removed.intersection(link.between)),
         workload=validated_copy(project.workload, groups=groups),
@@ -62,20 +68,44 @@ def _without_clusters_at(project: Project, sites: set[str]) -> Project:
     clusters = tuple(cluster for cluster in hardware.clusters if cluster.site not in sites)
     if not clusters:
         return without_stored_hardware(project)
-    project = without_part_marks(project, sites)
+    project = without_part_marks(project, {one.key for one in hardware.clusters if one.site in sites})
     if len(clusters) == 1:
-        clusters = (clusters[0].changed(site=None, replication=None),)
+        clusters = (clusters[0].unplaced(),)
         project = project.model_copy(update=renamed_part_marks(project, lambda _: None))
     return validated_copy(project, configuration=hardware.changed(clusters=clusters))
 
 
-def _reassign_servers(project: Project, sites: set[str], new_site: str | None) -> Project:
-    changes = {
-        name: tuple(validated_copy(item, site=new_site) if item.site in sites else item for item in items)
-        for name, items in (("servers", project.existing.servers), ("datastores", project.existing.datastores))
-        if any(item.site in sites for item in items)
-    }
-    return project.model_copy(update={"existing": validated_copy(project.existing, **changes)}) if changes else project
+def _has_further_hardware(project: Project) -> bool:
+    return project.configuration is not None and any(cluster.name for cluster in project.configuration.clusters)
+
+
+def with_hardware_at_named_site(project: Project) -> Project:
+    """Return the project in which several clusters that were stored without any site stand at its first one."""
+    stored = [project.configuration, project.existing.configuration]
+    stored += [option.configuration for option in project.options]
+    stored += [design.configuration for design in project.unnamed_designs]
+    clusters = (cluster for hardware in stored if hardware for cluster in hardware.clusters)
+    if not project.sites or all(cluster.site != "" for cluster in clusters):
+        return project
+    main = default_site_name(project) or ""
+    return rename_stored_hardware(project, lambda kind, name: main if (kind, name) == ("site", "") else name)
+
+
+def _reassign_equipment(project: Project, sites: set[str], new_site: str | None) -> Project:
+    """Return the project with the servers, storage and cluster settings of some sites at another one."""
+
+    def moved(owner: BaseModel, *names: str) -> dict[str, object]:
+        lists = {name: getattr(owner, name) for name in names}
+        return {
+            name: tuple(validated_copy(item, site=new_site) if item.site in sites else item for item in items)
+            for name, items in lists.items()
+            if any(item.site in sites for item in items)
+        }
+
+    changes = moved(project, "clusters")
+    if equipment := moved(project.existing, "servers", "datastores", "storage"):
+        changes["existing"] = validated_copy(project.existing, **equipment)
+    return project.model_copy(update=changes) if changes else project
 
 
 def propose_site_link(project: Project) -> SiteLink | None:

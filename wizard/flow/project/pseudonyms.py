@@ -10,17 +10,19 @@ from collections import Counter
 from typing import Final
 
 from wizard.flow.project.stored_names import rename_inventory, rename_options, rename_stored_hardware
-from wizard.importers.inventory.os_names import guess_role, is_windows_server
+from wizard.importers.inventory.os_names import guess_role
+from wizard.model.imported.guest_software import is_windows_server
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.inputs.project import Customer, Project
 from wizard.model.inputs.pseudonyms import NameKey
-from wizard.model.parts.renaming import Renamer, rename_server
+from wizard.model.parts.renaming import Renamer, rename_server, renamed_place
 from wizard.persistence.hardware import bundled_hardware
 
 _COPIED_FIELDS: Final = frozenset(
     {
         "format",
         "inventory",
+        "clusters",
         "licences",
         "availability",
         "existing",
@@ -96,7 +98,7 @@ def rename_all(project: Project, rename: Renamer) -> Project:
             update={
                 "name": rename("guest", group.name),
                 "members": tuple(rename("guest", name) for name in group.members),
-                "site": group.site and rename("site", group.site),
+                **renamed_place(group, rename),
                 "apart": group.apart and rename("apart", group.apart),
             }
         )
@@ -111,12 +113,17 @@ def rename_all(project: Project, rename: Renamer) -> Project:
         for link in project.site_links
     )
     servers = tuple(rename_server(server, rename) for server in project.existing.servers)
-    datastores = tuple(
-        one.model_copy(update={"site": one.site and rename("site", one.site)}) for one in project.existing.datastores
+    existing = project.existing
+    datastores = tuple(one.model_copy(update=renamed_place(one, rename)) for one in existing.datastores)
+    storage = tuple(one.model_copy(update=renamed_place(one, rename)) for one in existing.storage)
+    clusters = tuple(
+        one.model_copy(update={"name": rename("cluster", one.name), "site": one.site and rename("site", one.site)})
+        for one in project.clusters
     )
     renamed = project.model_copy(
         update={
-            "existing": project.existing.model_copy(update={"servers": servers, "datastores": datastores}),
+            "existing": existing.model_copy(update={"servers": servers, "datastores": datastores, "storage": storage}),
+            "clusters": clusters,
             "workload": workload.model_copy(update={"groups": groups, "obstacles": obstacles}),
             "sites": tuple(site.model_copy(update={"name": rename("site", site.name)}) for site in project.sites),
             "site_links": links,

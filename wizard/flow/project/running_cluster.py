@@ -30,7 +30,13 @@ def find_running_clusters(
         kept = _kept_nodes(cluster)
         own = existing
         sites = {site or main_site for site in _site_names(cluster)} if cluster.site is None else _site_names(cluster)
-        stated = [one for one in existing.servers if (one.site if one.site in known else main_site) in sites]
+        names = {other.name for other in hardware.clusters if other.site == cluster.site}
+        stated = [
+            one
+            for one in existing.servers
+            if (one.site if one.site in known else main_site) in sites
+            if (one.cluster if one.cluster in names else None) == cluster.name
+        ]
         if kept and cluster.site is not None:
             own = described_for(existing, kept, rules, is_first=cluster is first)
         if existing.servers or cluster.site is not None:
@@ -55,7 +61,7 @@ def _running_cluster(hardware: ClusterConfiguration, existing: Existing) -> Runn
         return None
     delivered = existing.configuration.clusters if existing.configuration else ()
     # A cluster that was delivered alone has no site, even if it is now part of a fleet.
-    current = next((one.topology for one in delivered if one.site in (hardware.site, None)), existing.topology)
+    current = next((one.topology for one in delivered if one.key in (hardware.key, None)), existing.topology)
     current = None if current is Topology.FLEET else current
     kept = _kept_nodes(hardware)
     converts = is_rebuild(

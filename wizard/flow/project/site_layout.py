@@ -7,7 +7,7 @@ from fractions import Fraction
 from itertools import combinations, count
 from typing import Final, Literal
 
-from wizard.flow.project.answers import remove_sites
+from wizard.flow.project.answers import remove_sites, with_hardware_at_named_site
 from wizard.model.inputs.answers import get_answer, validated_copy, with_answer, with_answers
 from wizard.model.inputs.pins import NO_PINS
 from wizard.model.inputs.project import Project, Site, SiteLink
@@ -72,6 +72,7 @@ def with_site_layout(
     roles = _plan_roles(project, layout, language, rooms, wanted=wanted)
     result = remove_sites(project, {row for row, site in enumerate(project.sites) if site.name not in roles})
     result = validated_copy(result, sites=tuple(_site_with_role(project, name, role) for name, role in roles.items()))
+    result = with_hardware_at_named_site(result)
     if layout == "single" or (layout == "standby" and not wanted):
         result = with_answers(result, dict.fromkeys(SITE_TARGET_PATHS))
     if result.sites in ((Site(name=unused_site_name((), language)),), (Site(name=_HEAD_OFFICE.render(language)),)):

@@ -21,7 +21,7 @@ def without_stored_hardware(project: Project) -> Project:
 
 def release_parts(project: Project, parts: Iterable[DesignPart]) -> Project:
     """Return the project in which some parts are searched again, and follow the answers."""
-    main = project.main_site
+    main = project.main_cluster
     released = {part.at(main) for part in parts}
     if (hardware := project.configuration) is None or not released:
         return project
@@ -69,7 +69,7 @@ def with_kept_hardware(
     """
     if project.configuration is not None and project.automatic is None:
         return validated_copy(project, configuration=hardware)
-    main = project.main_site
+    main = project.main_cluster
     fixed = project.fixed_parts | {part.at(main) for part in fix}
     automatic = [part for part in parts_of(hardware) if part.at(main) not in fixed]
     digests = requirement_digests(project)
@@ -83,11 +83,11 @@ def with_kept_hardware(
     return validated_copy(project, configuration=hardware, automatic=names, kept_for=kept_for)
 
 
-def without_part_marks(project: Project, sites: set[str]) -> Project:
-    """Return the project without the marks of the parts at some sites."""
+def without_part_marks(project: Project, clusters: set[str | None]) -> Project:
+    """Return the project without the marks of some clusters, given by their keys."""
 
     def stays(name: str) -> bool:
-        return DesignPart.named(name).site not in sites
+        return DesignPart.named(name).cluster not in clusters
 
     changes: dict[str, object] = {}
     if project.automatic is not None:

@@ -12,12 +12,14 @@ from wizard.model.inputs.project import ComparedDesign, DesignAnswers, DesignOpt
 from wizard.model.inputs.stored_inventory import (
     ExcludedLocation,
     ImportNote,
+    SourceCluster,
     SourceDatastore,
     SourceHosts,
     SourceVm,
     StoredInventory,
+    TargetChoice,
 )
-from wizard.model.parts.renaming import Renamer, rename_configuration, rename_server
+from wizard.model.parts.renaming import Renamer, rename_configuration, rename_server, renamed_place
 
 _Owner = TypeVar("_Owner", Project, Existing, DesignOption, UnnamedDesign)
 
@@ -28,9 +30,12 @@ def rename_stored_hardware(project: Project, rename: Renamer) -> Project:
     def renamed(owner: _Owner) -> _Owner:
         if owner.configuration is None:
             return owner
-        changes: dict[str, object] = {"configuration": rename_configuration(owner.configuration, rename)}
+        hardware = rename_configuration(owner.configuration, rename)
+        pairs = zip(owner.configuration.clusters, hardware.clusters, strict=True)
+        keys = {old.key: new.key for old, new in pairs}
+        changes: dict[str, object] = {"configuration": hardware}
         if not isinstance(owner, Existing):
-            changes |= renamed_part_marks(owner, lambda site: rename("site", site))
+            changes |= renamed_part_marks(owner, lambda key: keys.get(key) or rename("site", key))
         if (answers := getattr(owner, "answers", None)) is not None:
             changes["answers"] = _rename_answers(answers, rename)
         return owner.model_copy(update=changes)
@@ -48,11 +53,11 @@ def rename_stored_hardware(project: Project, rename: Renamer) -> Project:
 def renamed_part_marks(
     owner: Project | DesignOption | UnnamedDesign, rename: Callable[[str], str | None]
 ) -> dict[str, object]:
-    """Return the marks of some stored hardware with other site names, by field."""
+    """Return the marks of some stored hardware with other cluster keys, by field."""
 
     def renamed(name: str) -> str:
         part = DesignPart.named(name)
-        return name if part.site is None else part._replace(site=rename(part.site)).name
+        return name if part.cluster is None else part._replace(cluster=rename(part.cluster)).name
 
     marks: dict[str, object] = {}
     if owner.automatic is not None:
@@ -68,7 +73,7 @@ def _rename_answers(answers: DesignAnswers, rename: Renamer) -> DesignAnswers:
     sites = tuple(one.model_copy(update={"name": site(one.name)}) for one in answers.sites)
     links = tuple(link.model_copy(update={"between": tuple(map(site, link.between))}) for link in answers.site_links)
     groups = tuple(
-        group.model_copy(update={"site": site(group.site or ""), "apart": group.apart and rename("apart", group.apart)})
+        group.model_copy(update={**renamed_place(group, rename), "apart": group.apart and rename("apart", group.apart)})
         for group in answers.site_groups
     )
     backup = answers.backup
@@ -80,7 +85,9 @@ def _rename_answers(answers: DesignAnswers, rename: Renamer) -> DesignAnswers:
 def rename_inventory(inventory: StoredInventory, rename: Renamer) -> StoredInventory:
     """Rename everything that an inventory has taken from its files, apart from the figures."""
 
-    def location(item: SourceVm | SourceHosts | SourceDatastore | ExcludedLocation) -> dict[str, object]:
+    def location(
+        item: SourceVm | SourceHosts | SourceDatastore | ExcludedLocation | TargetChoice | SourceCluster,
+    ) -> dict[str, object]:
         return {"site": rename("site", item.site), "cluster": rename("cluster", item.cluster)}
 
     def renamed_vm(vm: SourceVm) -> SourceVm:
@@ -101,9 +108,16 @@ def rename_inventory(inventory: StoredInventory, rename: Renamer) -> StoredInven
         )
 
     excluded = tuple(place.model_copy(update=location(place)) for place in inventory.choices.excluded)
+    targets = tuple(choice.model_copy(update=location(choice)) for choice in inventory.choices.targets)
+
+    def renamed_cluster(cluster: SourceCluster) -> SourceCluster:
+        servers = tuple(rename_server(server, rename) for server in cluster.servers)
+        return cluster.model_copy(update={"servers": servers, **location(cluster)})
+
     return StoredInventory(
+        clusters=tuple(map(renamed_cluster, inventory.clusters)),
         files=tuple(rename("file", name) for name in inventory.files),
-        choices=inventory.choices.model_copy(update={"excluded": excluded}),
+        choices=inventory.choices.model_copy(update={"excluded": excluded, "targets": targets}),
         average_disks=inventory.average_disks,
         derived_used=inventory.derived_used,
         derived_iops=inventory.derived_iops,

@@ -70,7 +70,7 @@ def _row_specs(offers: Sequence[Offer], offered: Offer | None) -> Iterator[_RowS
     yield "backup", Text("Backup / full restore"), _describe_backup_times
     yield "power", Text("Typical power"), _describe_power
     yield "checks", Text("Checks"), _describe_checks
-    is_separate = any(offer.sized.separate_licences for offer in offers)
+    is_separate = any(offer.sized.licences_to_buy for offer in offers)
     yield "licences", Text("Licences, not included") if is_separate else Text("Licences, included"), _licence_cost
     yield "price", Text("Net total, {n:year|years}", n=offers[0].years), _total
     yield "difference", Text("Price difference"), partial(_price_difference, offered)
@@ -235,8 +235,8 @@ def _describe_checks(offer: Offer) -> Text:
 
 def _licence_cost(offer: Offer) -> _Value:
     """Return the cost of Windows Server and SQL Server licences, unless a package price hides it."""
-    if separate := offer.sized.separate_licences:
-        return _ON_REQUEST if any(line.at_cost for line in separate) else offer.sized.licence_cost_net or None
+    if separate := offer.sized.licences_to_buy:
+        return _ON_REQUEST if any(line.at_cost for line in separate) else offer.sized.licences_to_buy_net or None
     if offer.project.offer.package_price or offer.at_cost:
         return None
     once = offer.shared("once")

@@ -112,7 +112,7 @@ def _sites_of(hardware: Configuration) -> Iterator[Site]:
             yield from (Site(name=room) for room in dict.fromkeys(group.site for group in cluster.groups) if room)
         elif cluster.replication is not None and cluster.site is not None:
             yield Site(name=cluster.site, role="standby")
-        elif cluster.site is not None:
+        elif cluster.site and not cluster.name:
             yield Site(name=cluster.site, role="branch" if number else "data")
         if cluster.tie_breaker is not None and cluster.tie_breaker.site is not None:
             yield Site(name=cluster.tie_breaker.site, role="witness")

@@ -37,7 +37,7 @@ def select_standard(project: Project, standard: DesignStandard) -> Project:
 def _stored_fields(project: Project, design: Design) -> dict[str, Any]:
     """Return what a project keeps of a design: its hardware, with the standard and the pins that produced it."""
     by_site = {site.name: site.preferences for site in project.sites}
-    site_pins = tuple(by_site.get(cluster.site or "", NO_PINS) for cluster in design.clusters)
+    site_pins = tuple(by_site.get(cluster.key or cluster.site or "", NO_PINS) for cluster in design.clusters)
     fields = {
         "configuration": design.configuration,
         "preferences": project.preferences,
@@ -128,7 +128,7 @@ def select_option(project: Project, option: DesignOption | UnnamedDesign) -> Pro
     It shares the other answers, such as a UPS or the subscription level.
     """
     project = with_answers_of(project, option)
-    sites = [cluster.site or main_site_name(project) for cluster in option.configuration.clusters]
+    sites = [cluster.key or main_site_name(project) for cluster in option.configuration.clusters]
     by_site = {name: pins for name, pins in zip(sites, option.site_pins, strict=False) if pins != NO_PINS}
     changes: dict[str, object] = {
         f"sites.{row}.preferences": by_site.get(site.name)

@@ -58,6 +58,8 @@ def describe_layout_result(project: Project, assessment: Assessment) -> tuple[Te
             cluster.topology for cluster in design.clusters for _ in range(cluster.count * max(1, len(cluster.rooms)))
         )
         text = Text("{topology}: {n:site|sites}.")
+        if design.has_further_clusters:
+            text = Text("{topology}: {n:cluster|clusters}.")
         summary = join_texts((text.filled(topology=TOPOLOGY_LABELS[kind], n=n) for kind, n in counts.items()), " ")
     if design.standby is not None and (links := design.standby.links):
         summary = Text(

@@ -159,11 +159,12 @@ def _comparison_rows(
     end: Text, warranty: Text, solution: Extension | Design, work: Text
 ) -> tuple[tuple[Text, Text], ...]:
     design = solution if isinstance(solution, Design) else solution.design
-    licences = Text("{net:estimate} {currency}", net=solution.licence_cost_net, currency=solution.price.currency)
+    net = solution.licence_cost_net if design is None else design.licences_to_buy_net
+    licences = Text("{net:estimate} {currency}", net=net, currency=solution.price.currency)
     topology = Text("unknown") if solution.topology is None else TOPOLOGY_LABELS[solution.topology]
     return (
         (Text("Topology"), topology),
-        *([(Text("Plus licences"), licences)] if design is not None and design.separate_licences else []),
+        *([(Text("Plus licences"), licences)] if design is not None and design.licences_to_buy else []),
         (Text("Sufficient until"), end),
         (Text("Warranty"), warranty),
         (Text("Backup"), Text("not included") if solution.backup is None else Text("included")),

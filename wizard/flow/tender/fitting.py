@@ -119,7 +119,7 @@ class _Trial:
     def topologies(self) -> dict[str | None, Topology]:
         """The topology of each cluster, by its site."""
         clusters = () if self.design is None else self.design.configuration.clusters
-        return {cluster.site: cluster.topology for cluster in clusters}
+        return {cluster.key: cluster.topology for cluster in clusters}
 
 
 class _Concessions(NamedTuple):

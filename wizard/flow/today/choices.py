@@ -11,7 +11,7 @@ from wizard.engine.explore.bases import basis_scenario, can_size_by_usage, descr
 from wizard.engine.licences.calculator import SQL_ENTERPRISE, SQL_STANDARD, per_vm_formulas
 from wizard.flow.inventory.regrouping import with_choices
 from wizard.model.imported.vm_proposals import PROPOSED_ANSWERS, VmProposal, list_proposals
-from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.results.exploration import BasisOption, SizingBasis
@@ -33,9 +33,21 @@ def project_proposals(project: Project) -> list[VmProposal]:
 
 
 def with_proposals_accepted(project: Project, language: Language) -> Project:
-    """Return the project with the open proposals about what moves accepted. The licence question stays open."""
-    subjects = {proposal.subject for proposal in project_proposals(project) if proposal.is_open} - {"sql_server"}
+    """Return the project with the open proposals accepted. Whether the licences move stays an open question."""
+    subjects = {proposal.subject for proposal in project_proposals(project) if proposal.is_open}
+    if "sql_server" in subjects:
+        project = _with_open_sql_question(project)
     return with_choices(project, language, **{str(subject): PROPOSED_ANSWERS[subject] for subject in subjects})
+
+
+def with_sql_edition(project: Project, language: Language, edition: str) -> Project:
+    """Return the project with an edition for its likely SQL Server VMs, which says nothing about their licences."""
+    return with_choices(_with_open_sql_question(project), language, sql_server=edition)
+
+
+def _with_open_sql_question(project: Project) -> Project:
+    """Without a stated answer, a stored edition means that the licences are bought."""
+    return with_answer(project, "licences.sql_moves", project.licences.sql_moves or "assumed")
 
 
 def with_sql_answer(project: Project, language: Language, edition: str, *, is_owned: bool) -> Project:
@@ -52,7 +64,10 @@ def with_sql_answer(project: Project, language: Language, edition: str, *, is_ow
         cores = {key: max(cores[key], needed[key]) for key in needed}
     elif edition != "none" and all(cores[key] >= needed[key] for key in needed):
         cores = {key: 0 if needed[key] else cores[key] for key in needed}
-    return with_answers(project, {f"licences.owned.{key}": n for key, n in cores.items() if n != owned[key]})
+    changes: dict[str, object] = {f"licences.owned.{key}": n for key, n in cores.items() if n != owned[key]}
+    if edition != "none":
+        changes["licences.sql_moves"] = "yes" if is_owned else "no"
+    return with_answers(project, changes)
 
 
 def owns_sql_licences(project: Project) -> bool:

@@ -8,51 +8,74 @@ from datetime import date
 from fractions import Fraction
 from typing import NamedTuple
 
-from wizard.flow.inventory.locations import location_label
-from wizard.model.imported.vm_proposals import included_vms
+from wizard.model.imported.source_clusters import is_recovery, propose_targets, vm_count
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import default_site_name
-from wizard.model.inputs.stored_inventory import Location, StoredInventory
+from wizard.model.inputs.stored_inventory import ClusterTarget, Location
 from wizard.model.labels.names import join_texts
+from wizard.model.parts.servers import Server
+from wizard.model.results.current_clusters import current_clusters
 from wizard.model.results.estate import Estate, project_estate, sum_estate
 from wizard.model.results.loads import used_share
 from wizard.model.values.text import Text
 from wizard.persistence.hardware import bundled_hardware
 
-Place = Location | str | None
-"""A source cluster, a site of the project, or None for everything."""
+_WEEKDAYS = (
+    Text("Monday"),
+    Text("Tuesday"),
+    Text("Wednesday"),
+    Text("Thursday"),
+    Text("Friday"),
+    Text("Saturday"),
+    Text("Sunday"),
+)
 
 
-def list_places(project: Project) -> list[tuple[Place, Text]]:
-    """Return the source clusters, or else the sites with hosts, with their names; nothing if there is only one."""
-    sources = sorted({vm.location for vm in included_vms(project.inventory or StoredInventory())})
-    if len(sources) > 1:
-        return [(location, location_label(location)) for location in sources]
+def list_sites(project: Project) -> list[str]:
+    """Return the sites with hosts; nothing if there is only one."""
     sites = dict.fromkeys(server.site or default_site_name(project) or "" for server in project.existing.servers)
-    return [(site, Text("{place}", place=site)) for site in sites if site] if len(project.sites) > 1 else []
+    return [site for site in sites if site] if len(project.sites) > 1 else []
 
 
-def estate_at(project: Project, place: Place) -> Estate:
-    """Return what runs at a place; of identical branches, at one."""
-    existing = project.existing
-    groups = project.workload.groups
-    inventory = project.inventory or StoredInventory()
-    if place is None:
+def estate_at(project: Project, site: str | None) -> Estate:
+    """Return what runs at a site, or at all; of identical branches, at one."""
+    if site is None:
         return project_estate(project)
-    if isinstance(place, str):
-        sites = (place, None) if place == default_site_name(project) else (place,)
-        return sum_estate(
-            (server for server in existing.servers if server.site in sites),
-            (datastore for datastore in existing.datastores if datastore.site in sites),
-            (group for group in groups if group.site in sites),
-        )
-    names = {vm.name for vm in inventory.vms if vm.location == place}
-    counts = ((group, len(names.intersection(group.members[: group.count]))) for group in groups)
+    sites = (site, None) if site == default_site_name(project) else (site,)
     return sum_estate(
-        (hosts.server for hosts in inventory.hosts if hosts.location == place),
-        (one.datastore for one in inventory.datastores if one.location == place),
-        (group.model_copy(update={"count": count}) for group, count in counts if count),
+        (server for server in project.existing.servers if server.site in sites),
+        (datastore for datastore in project.existing.datastores if datastore.site in sites),
+        (group for group in project.workload.groups if group.site in sites),
     )
+
+
+class SourceRow(NamedTuple):
+    """A source cluster as the plan lists it."""
+
+    location: Location
+    servers: tuple[Server, ...]
+    vms: Text
+    loads: tuple[Fraction | None, Fraction | None]
+    """Of its processors and its memory."""
+    target: ClusterTarget
+    proposed: ClusterTarget
+    reason: Text
+    is_last_main: bool
+
+
+def source_rows(project: Project) -> list[SourceRow]:
+    """Return the source clusters, the largest first; nothing if there is only one."""
+    proposals = propose_targets(project.inventory) if project.inventory and project.uses_inventory else []
+    mains = [one.cluster for one in proposals if one.cluster.target == "main" and vm_count(one.cluster)]
+    rows = []
+    for (cluster, proposed, reason), current in zip(proposals, current_clusters(project), strict=False):
+        estate = sum_estate(current.servers, (), ())
+        vms = Text("{n}", n=vm_count(cluster))
+        vms = Text("{n:replica|replicas}", n=cluster.replicas) if is_recovery(cluster) else vms
+        loads = (estate.cpu_share, estate.memory_share)
+        is_last = mains == [cluster]
+        rows.append(SourceRow(cluster.location, current.servers, vms, loads, cluster.target, proposed, reason, is_last))
+    return rows
 
 
 class EstateFigure(NamedTuple):
@@ -122,3 +145,13 @@ def describe_moves(project: Project) -> Text:
         stopped=counts[True],
         excluded=max(0, total - counts.total()),
     )
+
+
+def describe_export_time(project: Project) -> Text | None:
+    """Return when a single sample of the load was taken, since a quiet hour understates it."""
+    moment = project.inventory.exported_at if project.inventory else None
+    loads = [server.load for server in project.existing.servers if server.load]
+    if moment is None or not any(load.statistic == "snapshot" for load in loads):
+        return None
+    text = Text("The load is one sample, taken on {weekday}, {day}, at {time}.")
+    return text.filled(weekday=_WEEKDAYS[moment.weekday()], day=moment.date(), time=f"{moment:%H:%M}")

@@ -1,4 +1,4 @@
-"""The prices of both sizing bases and of each proposal. Each needs an assessment, so they arrive one by one."""
+"""The prices of the ways, the sizing bases and the proposals. Each needs an assessment, so they arrive one by one."""
 
 from __future__ import annotations
 
@@ -14,9 +14,12 @@ from wizard.flow.inventory.regrouping import with_choices
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import offered_total
 from wizard.flow.today.choices import project_proposals, project_rules, with_basis
+from wizard.flow.today.hardware_ways import PlannedCluster
+from wizard.flow.today.way_prices import WayPrice, price_way
 from wizard.model.imported.vm_proposals import PROPOSED_ANSWERS, Subject, VmProposal
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_with_kept_hardware
+from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.model.results.exploration import BasisOption, SizingBasis
 from wizard.model.results.scenario import ScenarioRunner, SizeFunction, design_sizer, feasible_design
 from wizard.model.values.faults import InputFault
@@ -27,6 +30,7 @@ from wizard.model.values.text import Language
 class TodayPrices:
     """The prices that are known so far."""
 
+    ways: Mapping[HardwareWay, WayPrice] = field(default_factory=dict)
     bases: Mapping[SizingBasis, BasisOption] = field(default_factory=dict)
     effects: Mapping[Subject, Decimal | None] = field(default_factory=dict)
     """What each answer, or else the proposal, adds to the price; None if one side has no design."""
@@ -37,15 +41,21 @@ def has_fixed_hardware(project: Project) -> bool:
     return project.has_fixed_servers or revision_with_kept_hardware(project) is not None
 
 
-def today_prices(project: Project, size: SizeFunction, on: date, language: Language) -> Iterator[TodayPrices]:
-    """Yield ever more prices. ``language`` is that of the groups' names."""
+def today_prices(
+    project: Project, size: SizeFunction, on: date, language: Language, cluster: PlannedCluster | None = None
+) -> Iterator[TodayPrices]:
+    """Yield ever more prices, first those of the ways of ``cluster``. ``language`` is that of the groups' names."""
     if not project.workload.groups:
         return
+    prices = TodayPrices()
+    if cluster is not None:
+        for way in sorted(cluster.ways, key=lambda way: way != cluster.way):
+            price = price_way(project, cluster, way, size, on, with_costs=True)
+            yield (prices := replace(prices, ways={**prices.ways, way: price}))
     if has_fixed_hardware(project):
         project = with_next_revision(project, "size-again")
     total = partial(offered_total, project, on)
     rules = project_rules(project)
-    prices = TodayPrices()
     runner = ScenarioRunner(project, design_sizer(size, on), total=total, keeps_budget=True)
     bases: tuple[SizingBasis, ...] = ("allocated", "measured") if can_size_by_usage(project, rules) else ()
     for basis in bases:

@@ -19,6 +19,8 @@ def _adjust_rows(sheet: MachineTable, audit: ImportAudit) -> None:
         if state := _NUMBERED_STATES.get(machine.texts.get("power", "")):
             machine.texts["power"] = state
     _apply_dynamic_memory(sheet, audit)
+    if not any(machine.amounts.get("disk") for machine in sheet.machines):
+        audit.add("info", "", Text("Get-VM does not list disks: enter their size"))
 
 
 def _apply_dynamic_memory(sheet: MachineTable, audit: ImportAudit) -> None:
@@ -55,10 +57,13 @@ FORMAT = build_tool_format(
             "most_memory": ("MemoryMaximum",),
             "assigned_memory": ("MemoryAssigned",),
             "dynamic": ("DynamicMemoryEnabled",),
-            "host": ("ComputerName",),
+            "host": ("ComputerName", "Host Name"),
         },
-        units={"memory": "B", "most_memory": "B", "assigned_memory": "B"},
+        units={"memory": "B", "most_memory": "B", "assigned_memory": "B", "disk": "B", "used": "B"},
         is_scripted=True,
+        extra_sheets=(
+            (("VMName", "VhdType", "Size"), {"name": ("VMName",), "disk": ("Size",), "used": ("FileSize",)}),
+        ),
         other_headings=(
             "SizeOfSystemFiles",
             "LowMemoryMappedIoSpace",
@@ -68,6 +73,5 @@ FORMAT = build_tool_format(
         ),
         postprocess=_adjust_rows,
     ),
-    missing_data=Text("Get-VM does not list disks: enter their size"),
     extensions=("csv",),
 )

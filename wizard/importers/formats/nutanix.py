@@ -23,8 +23,12 @@ FORMAT = build_tool_format(
             "host": ("Host", "Host Name"),
             "os": ("Guest OS",),
         },
-        units={"memory": "MiB", "disk": "MiB", "used": "MiB"},
+        units=dict.fromkeys(("memory", "disk", "used", "file_systems", "file_systems_used"), "MiB"),
         extra_sheets=(
+            (
+                ("MOID", "Path", "Consumed"),
+                _KEY_COLUMNS | {"file_systems": ("Capacity",), "file_systems_used": ("Consumed",)},
+            ),
             (("MOID", "vCPUs"), _KEY_COLUMNS | {"vcpus": ("vCPUs",), "cpu_use": _LOAD_HEADINGS}),
             (("MOID", "Size"), _KEY_COLUMNS | {"memory": ("Size",), "memory_use": _LOAD_HEADINGS}),
             *((("MOID", "VM Name", heading), _KEY_COLUMNS) for heading in ("95th Percentile IOPS", "Guest OS")),
@@ -48,5 +52,5 @@ FORMAT = build_tool_format(
         datastore_signature=("Datastore Name", "Datastore Type", "Capacity"),
     ),
     extensions=("xlsx",),
-    sheets=frozenset({"vinfo", "vcpu", "vmemory", "vmlist", "vhosts", "metadata", "datastore"}),
+    sheets=frozenset({"vinfo", "vcpu", "vmemory", "vpartition", "vmlist", "vhosts", "metadata", "datastore"}),
 )

@@ -256,7 +256,8 @@ def _assign_name_column(columns: ColumnDetection) -> None:
     unique = [column for column in free if columns.sample_cells(column) and all_distinct(columns.sample_cells(column))]
     texts = [column for column in unique if columns.accepts_field("name", column)]
     # Machine names may be plain numbers.
-    named = [column for column in texts or unique if _is_name_heading(columns.table.header[column])]
+    numbers = [column for column in unique if not split_unit(columns.heading(column)).unit]
+    named = [column for column in texts or numbers if _is_name_heading(columns.table.header[column])]
     candidates = named or (texts if has_letter_header(columns.table) else [])
     if len(candidates) == 1:
         columns.assign(candidates[0], "name", Text("unique in every row"), ColumnCertainty.LIKELY)

@@ -15,6 +15,7 @@ from wizard.importers.inventory.datastores import DatastoreKind, ImportedDatasto
 from wizard.importers.inventory.guests import host_lookup_name, location_name
 from wizard.importers.inventory.merging import AuditLevel, ImportAudit
 from wizard.model.inputs.stored_inventory import Location
+from wizard.model.parts.servers import ArrayAccess
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB, MIB, TIB
 
@@ -96,7 +97,8 @@ def _parse_datastore(sheet: FieldSheet, row: SheetRow) -> ImportedDatastore | No
         is_named = bool(name and (hosts or kind != "local"))
         key = f"{folded('vcenter')} {name} {'' if is_named else row.number}"
     location = Location(*(location_name(sheet.text(row, field) or "") for field in ("site", "cluster")))
-    return ImportedDatastore(key, has_url, kind, capacity, used and min(used, capacity), hosts, location)
+    access: ArrayAccess | None = "nfs" if folded("type").startswith("nfs") else None
+    return ImportedDatastore(key, has_url, kind, capacity, used and min(used, capacity), hosts, location, access)
 
 
 def _classify(type_name: str, name: str, *, has_one_host: bool) -> DatastoreKind:

@@ -10,7 +10,7 @@ from typing import Final, Literal
 from wizard.importers.inventory.hosts import ImportedHost, locate_hosts
 from wizard.model.imported.inventory import Guest
 from wizard.model.inputs.stored_inventory import Location, SourceDatastore
-from wizard.model.parts.servers import Datastore
+from wizard.model.parts.servers import ArrayAccess, Datastore
 
 DatastoreKind = Literal["shared", "local", "hyper-converged"]
 _NOWHERE: Final = Location("", "")
@@ -30,6 +30,7 @@ class ImportedDatastore:
     hosts: frozenset[str]
     """The hosts that mount it, as in ``ImportedHost.lookup_name``."""
     location: Location = _NOWHERE
+    access: ArrayAccess | None = None
 
 
 def locate_datastores(
@@ -40,11 +41,14 @@ def locate_datastores(
     by_host = {host.casefold(): Location(site, cluster) for host, site, cluster in places}
     by_host.update(zip((host.lookup_name for host in hosts), locate_hosts(hosts, guests), strict=True))
     known = {Location(site, cluster) for _, site, cluster in places} or set(by_host.values())
+    access = {host.lookup_name: host.array_access for host in hosts if host.array_access}
     located = []
     for datastore in datastores:
         votes = Counter(by_host[host] for host in sorted(datastore.hosts) if host in by_host)
         location = max(votes, key=votes.__getitem__) if votes else _common_location(known, datastore.location)
-        located.append(replace(datastore, location=location))
+        adapters = Counter(access[host] for host in sorted(datastore.hosts) if host in access)
+        block_access = adapters.most_common(1)[0][0] if adapters and datastore.kind == "shared" else None
+        located.append(replace(datastore, location=location, access=datastore.access or block_access))
     return located
 
 
@@ -59,15 +63,15 @@ def _common_location(known: set[Location], stated: Location) -> Location:
 def sum_datastores(datastores: Iterable[ImportedDatastore]) -> tuple[SourceDatastore, ...]:
     """Return the totals; of a datastore that is listed several times, the first entry counts."""
     by_key: dict[str, list[ImportedDatastore]] = {}
-    groups: dict[tuple[Location, DatastoreKind], list[ImportedDatastore]] = {}
+    groups: dict[tuple[Location, DatastoreKind, ArrayAccess | None], list[ImportedDatastore]] = {}
     for datastore in datastores:
         namesakes = by_key.setdefault(datastore.key, [])
         if not any(_is_same(datastore, other) for other in namesakes):
             namesakes.append(datastore)
-            groups.setdefault((datastore.location, datastore.kind), []).append(datastore)
+            groups.setdefault((datastore.location, datastore.kind, datastore.access), []).append(datastore)
     return tuple(
         SourceDatastore(site=location.site, cluster=location.cluster, datastore=_total(kind, members))
-        for (location, kind), members in groups.items()
+        for (location, kind, _), members in groups.items()
     )
 
 
@@ -80,4 +84,5 @@ def _is_same(first: ImportedDatastore, second: ImportedDatastore) -> bool:
 def _total(kind: DatastoreKind, members: Sequence[ImportedDatastore]) -> Datastore:
     used = [member.used for member in members if member.used is not None]
     capacity = sum(member.capacity for member in members)
-    return Datastore(kind=kind, capacity=capacity, used=sum(used) if len(used) == len(members) else None)
+    total_used = sum(used) if len(used) == len(members) else None
+    return Datastore(kind=kind, capacity=capacity, used=total_used, access=members[0].access)

@@ -46,6 +46,8 @@ LOAD_FIELDS: Final = {**dict.fromkeys(PERCENT_FIELDS, "%"), "iops": "IOPS"}
 SIZE_FIELDS: Final = frozenset(
     {
         "memory",
+        "file_systems",
+        "file_systems_used",
         "disk",
         "used",
         "provisioned",

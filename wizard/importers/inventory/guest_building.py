@@ -77,6 +77,8 @@ def _build_guest(machine: MachineRow, digest: str) -> ImportedGuest:
         provisioned_bytes=rounded.get(provisioned),
         used_bytes=used,
         disk_bytes=rounded.get("disk"),
+        file_system_bytes=rounded.get("file_systems"),
+        file_system_used_bytes=rounded.get("file_systems_used"),
         os=sanitise_name(texts.get("os", "")) or None,
         site=location_name(texts.get("site", "")) or None,
         cluster=location_name(texts.get("cluster", "")) or None,

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
+from typing import Final
 
 from wizard.importers.inventory.equipment import MAX_SOCKETS, MAX_THREADS, round_up_to_gib
 from wizard.model.imported.inventory import Guest
 from wizard.model.imported.measured import mean_load
 from wizard.model.inputs.stored_inventory import Location, SourceHosts
-from wizard.model.parts.servers import HostLoad, Server, ServerDrives, ServerPorts, Statistic
+from wizard.model.parts.servers import ArrayAccess, HostLoad, Server, ServerDrives, ServerPorts, Statistic
+
+VIRTUAL_MODEL: Final = re.compile(r"virtu|vmware|qemu|kvm|standard pc", re.IGNORECASE)
 
 
 @dataclass(frozen=True)
@@ -33,6 +37,8 @@ class ImportedHost:
     load: HostLoad | None = None
     lookup_name: str = ""
     """The name or address by which other sheets refer to it."""
+    array_access: ArrayAccess | None = None
+    """How it reaches block storage."""
 
 
 def build_host_load(

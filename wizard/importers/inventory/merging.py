@@ -13,7 +13,8 @@ from wizard.importers.columns.cells import FieldSheet, format_row_numbers
 from wizard.importers.columns.rows import RunningTotals
 from wizard.importers.inventory.cluster import describe_missing_reports, merge_cluster
 from wizard.importers.inventory.datastores import ImportedDatastore, locate_datastores, sum_datastores
-from wizard.importers.inventory.hosts import ImportedHost, group_hosts, group_hosts_by_location
+from wizard.importers.inventory.hosts import VIRTUAL_MODEL, ImportedHost, group_hosts, group_hosts_by_location
+from wizard.importers.inventory.platform import parse_times
 from wizard.model.imported.cluster_report import Cluster
 from wizard.model.imported.column_meanings import TableInterpretation
 from wizard.model.imported.inventory import (
@@ -22,6 +23,7 @@ from wizard.model.imported.inventory import (
     Guest,
     Hosts,
     Inventory,
+    PlatformContract,
     SourceFile,
     Totals,
     list_questions,
@@ -117,6 +119,7 @@ class InventoryPart:
     """The detected column mappings, for tables whose headings alone do not determine them."""
     cluster: Cluster = field(default_factory=Cluster)
     datastores: tuple[ImportedDatastore, ...] = ()
+    contract: PlatformContract | None = None
 
 
 def hashed_key(*parts: str) -> str:
@@ -138,7 +141,9 @@ def merge_parts(parts: Sequence[InventoryPart], language: Language = ENGLISH) ->
     _note_removed_guests(kept, notes)
     found_hosts = _deduplicate_hosts(kept, notes)
     sized = [imported for imported in guests if imported.excluded is None]
+    found_hosts = found_hosts and _without_virtual_hosts(found_hosts, guests, notes)
     _note_duplicate_names(sized, notes)
+    _note_outside_data(sized, notes)
     notes = [note for part in kept for note in part.notes] + notes
     cluster = sum((part.cluster for part in kept), Cluster())
     nodes, assumptions = merge_cluster(Existing(), cluster)
@@ -156,6 +161,9 @@ def merge_parts(parts: Sequence[InventoryPart], language: Language = ENGLISH) ->
         located_servers=group_hosts_by_location(found_hosts or (), [imported.guest for imported in guests]),
         datastores=_merge_datastores(kept, notes),
         cluster=cluster,
+        hypervisor="proxmox" if cluster.nodes else next(filter(None, (part.file.hypervisor for part in kept)), None),
+        contract=next(filter(None, (part.contract for part in _newest_first(kept))), None),
+        exported_at=max((times[0] for part in kept if len(times := parse_times(part.created)) == 1), default=None),
         audit=tuple(replace(note, where=note.where or all_files).as_entry(language) for note in notes),
         guests=tuple(imported.guest for imported in sized),
         questions=list_questions(tables, language),
@@ -267,6 +275,32 @@ def _note_duplicate_names(guests: Sequence[ImportedGuest], notes: list[AuditNote
             names=join_first(duplicates),
         )
         notes.append(AuditNote("warning", text, ""))
+
+
+def _note_outside_data(guests: Sequence[ImportedGuest], notes: list[AuditNote]) -> None:
+    if outside := [imported.guest for imported in guests if imported.guest.has_outside_data]:
+        text = Text(
+            "file systems exceed the virtual disks by {size:size} in {n:VM|VMs} ({names}): such volumes are not "
+            "planned, so add them to the disks if they move",
+            size=sum((guest.file_system_bytes or 0) - (guest.disk_bytes or 0) for guest in outside),
+            n=len(outside),
+            names=join_first([guest.name for guest in outside]),
+        )
+        notes.append(AuditNote("warning", text, ""))
+
+
+def _without_virtual_hosts(
+    hosts: tuple[ImportedHost, ...], guests: Sequence[ImportedGuest], notes: list[AuditNote]
+) -> tuple[ImportedHost, ...]:
+    """Leave out the hosts that are VMs themselves and run none, such as a vSAN witness."""
+    virtual = [host for host in hosts if VIRTUAL_MODEL.search(host.model)]
+    in_use = {(imported.guest.host or "").casefold() for imported in guests} if virtual else set()
+    idle = {host.key for host in virtual if host.name.casefold() not in in_use}
+    if not idle or len(virtual) == len(hosts):
+        return hosts
+    text = Text("virtual hosts without VMs, such as a vSAN witness, left out: {count}", count=len(idle))
+    notes.append(AuditNote("info", text, ""))
+    return tuple(host for host in hosts if host.key not in idle)
 
 
 def _deduplicate_hosts(parts: Sequence[InventoryPart], notes: list[AuditNote]) -> tuple[ImportedHost, ...] | None:

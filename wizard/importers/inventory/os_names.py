@@ -1,4 +1,4 @@
-"""Classify operating systems (licensed per core, outdated) and guest roles by name."""
+"""Classify outdated operating systems and guest roles by name."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from typing import Final, Literal
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.importers.columns.amounts import is_unknown
+from wizard.model.imported.guest_software import is_windows_server
 
 _PATTERNS: Final = tomllib.loads((asset_folder(AssetKind.RESOURCES) / "guest_systems.toml").read_text(encoding="utf-8"))
 _ROLE_PATTERNS: Final[Mapping[str, re.Pattern[str]]] = {
@@ -26,18 +27,6 @@ _SQL_EDITION: Final = re.compile(
 )
 _VERSION_NUMBER: Final = re.compile(r"(?<![\dx])(?!(?:32|64)\b)\d", re.IGNORECASE)
 """A number other than that of “64-bit” or “x86”."""
-
-
-@lru_cache(maxsize=1024)
-def is_windows_server(system: str) -> bool:
-    """Whether an operating system is Windows Server.
-
-    Examples
-    --------
-    >>> [is_windows_server(f"Microsoft Windows {name} (64-bit)") for name in ("Server 2022", "10")]
-    [True, False]
-    """
-    return _GUEST_PATTERNS["windows_server"].search(system) is not None
 
 
 @lru_cache(maxsize=1024)

@@ -11,6 +11,7 @@ from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import SHEET_KEYWORDS, heading_words, split_unit
 from wizard.importers.inventory.detected_columns import ColumnDetection
 from wizard.importers.inventory.disk_columns import sample_sizes
+from wizard.importers.inventory.hosts import VIRTUAL_MODEL
 from wizard.importers.inventory.merging import ImportAudit
 from wizard.importers.inventory.overrides import sheet_answer
 from wizard.model.imported.column_meanings import (
@@ -26,7 +27,6 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
 
 _HOST_NAME: Final = re.compile(r"(?<![a-z])(esxi?|hv|hyper-?v|pve|proxmox|xen|kvm|v?host)(?![a-z])", re.IGNORECASE)
-_VIRTUAL_MODEL: Final = re.compile(r"virtu|vmware|qemu|kvm|standard pc", re.IGNORECASE)
 _STORAGE_TYPES: Final = frozenset({"vmfs", "vmfs5", "vmfs6", "nfs", "nfs41", "vsan", "vvol", "iscsi", "csvfs"})
 _MIN_HOST_MEMORY: Final = 96 * GIB
 """A list in which every machine has this much is unlikely to be one of VMs."""
@@ -129,7 +129,7 @@ def _count_host_signs(columns: ColumnDetection, others: Sequence[ColumnDetection
         if split_unit(heading).stem in SHEET_KEYWORDS["hardware"] and columns.sample_cells(column)
     ]
     is_virtual = bool((_field_words(columns, "vcpus") | _field_words(columns, "memory")) & SHEET_KEYWORDS["vms"])
-    is_virtual |= any(_VIRTUAL_MODEL.search(str(cell)) for column in hardware for cell in columns.sample_cells(column))
+    is_virtual |= any(VIRTUAL_MODEL.search(str(cell)) for column in hardware for cell in columns.sample_cells(column))
     memory = [size for column in columns.columns_for("memory") for size in sample_sizes(columns, column) if size]
     is_large = min(memory, default=0) >= _MIN_HOST_MEMORY
     if is_virtual and not (has_title and is_large):

@@ -315,6 +315,11 @@ class Installation:
     """The planned failure that its guests do not survive, if there is one."""
 
     @property
+    def is_further(self) -> bool:
+        """Whether it stands beside the main cluster of its site."""
+        return self.hardware is not None and self.hardware.name is not None
+
+    @property
     def has_guest_list(self) -> bool:
         """Whether the handover lists its guests, and has the script that protects them."""
         return self.running is None and (

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from datetime import date, datetime
+from fractions import Fraction
 from typing import Literal
 
 from pydantic import BaseModel, ConfigDict, Field, InstanceOf
@@ -11,14 +13,27 @@ from pydantic.json_schema import SkipJsonSchema
 from wizard.model.imported.cluster_report import Cluster
 from wizard.model.imported.column_meanings import TableInterpretation
 from wizard.model.imported.measured import MeasuredUse
+from wizard.model.inputs.offer_terms import VmwareEdition
 from wizard.model.inputs.project import Hypervisor
-from wizard.model.inputs.stored_inventory import Firmware, SourceDatastore, SourceHosts, VmObstacle
+from wizard.model.inputs.stored_inventory import (
+    ClusterTarget,
+    Firmware,
+    HardwareWay,
+    SourceDatastore,
+    SourceHosts,
+    VmObstacle,
+)
 from wizard.model.parts.servers import Server, Statistic
 from wizard.model.values.text import Language, Text
-from wizard.model.values.units import TIB, Exact
+from wizard.model.values.units import GIB, TIB, Exact
 
 MAX_PLAUSIBLE_GUEST_BYTES = 100 * TIB
 """A guest with more storage is more likely a data error than real; some files list petabytes per guest."""
+
+
+_COVER_TOLERANCE = Fraction(1, 10)
+"""Swap and boot partitions are in no list of file systems, and bind mounts may be in it twice."""
+_MIN_OUTSIDE_BYTES = 20 * GIB
 
 
 class _FrozenModel(BaseModel):
@@ -61,6 +76,28 @@ class Guest(_FrozenModel):
     """Annotations and other free text about the guest. It may contain secrets, so no project stores it."""
     ha: bool | None = None
     """False if the list says that the guest needs no HA."""
+    file_system_bytes: int | None = None
+    """Capacity of the file systems that the guest reports."""
+    file_system_used_bytes: int | None = None
+
+    @property
+    def has_outside_data(self) -> bool:
+        """Whether the guest has file systems that are not on its virtual disks, such as iSCSI volumes."""
+        excess = (self.file_system_bytes or 0) - (self.disk_bytes or 0)
+        tolerance = max(_MIN_OUTSIDE_BYTES, int((self.disk_bytes or 0) * _COVER_TOLERANCE))
+        return bool(self.disk_bytes) and excess > tolerance
+
+    @property
+    def data_bytes(self) -> int | None:
+        """The space in use: by the guest's file systems if they cover its disks, else as the platform reports it.
+
+        The platform also counts the empty part of thick disks, and the copies of vSAN.
+        """
+        disks = self.disk_bytes
+        is_covered = bool(disks) and (self.file_system_bytes or 0) >= (disks or 0) * (1 - _COVER_TOLERANCE)
+        if is_covered and self.file_system_used_bytes and not self.has_outside_data:
+            return self.file_system_used_bytes
+        return self.used_bytes
 
 
 class Totals(_FrozenModel):
@@ -160,6 +197,44 @@ def list_questions(tables: Iterable[TableInterpretation], language: Language) ->
     )
 
 
+class PlatformContract(_FrozenModel):
+    """What an export says about the licences of today's platform. It never has their keys."""
+
+    edition: VmwareEdition | None = None
+    cores: int | None = None
+    """The licensed cores that are in use."""
+    until: date | None = None
+    """The day on which the first licence expires."""
+
+
+class ImportTarget(_FrozenModel):
+    """Where the VMs of one source cluster go. The proposal applies only once it is accepted."""
+
+    source: str
+    """Its site and cluster, as ``--target`` takes them."""
+    hosts: int
+    vms: int
+    proposed: ClusterTarget
+    reason: str
+    answer: ClusterTarget | None
+
+
+class ImportHardware(_FrozenModel):
+    """What of today's hardware one planned cluster keeps."""
+
+    cluster: str
+    proposed: HardwareWay
+    reason: str
+    answer: HardwareWay | None
+
+
+class ImportPlan(_FrozenModel):
+    """The plan for today's clusters. An estate with one cluster has no targets."""
+
+    targets: tuple[ImportTarget, ...] = ()
+    hardware: tuple[ImportHardware, ...] = ()
+
+
 class SourceFile(_FrozenModel):
     """An imported file."""
 
@@ -182,6 +257,12 @@ class Inventory(_FrozenModel):
     questions: tuple[ImportQuestion, ...] = ()
     """The questions that the import has answered with the most likely reading."""
     proposals: tuple[ImportProposal, ...] = ()
+    plan: ImportPlan = ImportPlan()
+    hypervisor: Hypervisor | None = None
+    """Today's platform, if a file names it."""
+    contract: PlatformContract | None = None
+    exported_at: SkipJsonSchema[datetime | None] = Field(default=None, exclude=True)
+    """The local time of the newest export that states one."""
     servers: tuple[Server, ...] = ()
     """The hosts whose cores and memory are known, with identical ones grouped."""
     located_servers: SkipJsonSchema[tuple[SourceHosts, ...]] = Field(default=(), exclude=True)

@@ -59,6 +59,11 @@ class MeasuredUse:
         """The statistic and the measurement period as text."""
         return describe_measurement(self.statistic, self.days)
 
+    @property
+    def is_sample(self) -> bool:
+        """Whether some of the load was measured at a single point in time."""
+        return self.days == 0 or self.statistic == "snapshot"
+
     def covers_peaks(self, rules: Rulebook) -> bool:
         """Return whether statistic and period are good enough to include the busiest days."""
         return self.statistic not in ("snapshot", "average") and (self.days or 0) >= rules("measured.days")

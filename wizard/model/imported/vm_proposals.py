@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Final, Literal
 
+from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import (
     ImportChoices,
     OpenProposal,
@@ -166,3 +167,16 @@ def describe_answers(inventory: StoredInventory) -> Iterator[Text]:
             yield text.filled(vms=_TITLES[proposal.subject].filled(n=count))
     if exceptions := sum(bool(vm.plan or vm.sql_server) for vm in inventory.vms if not vm.excluded):
         yield Text("VMs with a choice of their own: {count}", count=exceptions)
+
+
+def is_plan_open(project: Project) -> bool:
+    """Return whether there are several source clusters, and nothing says where they go."""
+    notes = project.inventory.choice_notes if project.inventory else ()
+    return any(note.is_site_question and note.is_doubt for note in notes)
+
+
+def open_proposal_count(project: Project) -> int:
+    """Return the number of proposals about VMs without an answer. The targets count as one."""
+    if project.inventory is None or not project.uses_inventory:
+        return 0
+    return sum(proposal.is_open for proposal in list_proposals(project.inventory)) + is_plan_open(project)

@@ -21,44 +21,44 @@ Only ``fixed`` hardware stays when its requirements change.
 
 
 class DesignPart(NamedTuple):
-    """A part of a design. ``site`` is that of its cluster in a fleet.
+    """A part of a design. ``cluster`` is the key of its cluster in a fleet.
 
     Examples
     --------
     >>> DesignPart("servers", "Cork").name, DesignPart.named("backup")
-    ('servers@Cork', DesignPart(kind='backup', site=None))
+    ('servers@Cork', DesignPart(kind='backup', cluster=None))
     """
 
     kind: DesignPartKind
-    site: str | None = None
+    cluster: str | None = None
 
     @classmethod
     def named(cls, name: str) -> DesignPart:
         """Return the part that a project file names."""
-        kind, _, site = name.partition("@")
-        return cls(cast(DesignPartKind, kind), site or None)
+        kind, _, cluster = name.partition("@")
+        return cls(cast(DesignPartKind, kind), cluster or None)
 
     @property
     def name(self) -> str:
         """The name in a project file."""
-        return self.kind if self.site is None else f"{self.kind}@{self.site}"
+        return self.kind if self.cluster is None else f"{self.kind}@{self.cluster}"
 
-    def at(self, main_site: str) -> DesignPart:
-        """Return the part with its site named, so that it stays the same when the only cluster joins a fleet."""
-        return self if self.kind == "backup" else self._replace(site=self.site or main_site)
+    def at(self, main_cluster: str) -> DesignPart:
+        """Return the part with its cluster named, so that it stays the same when the only cluster joins a fleet."""
+        return self if self.kind == "backup" else self._replace(cluster=self.cluster or main_cluster)
 
 
 BACKUP_PART: Final = DesignPart("backup")
 
 
-def cluster_parts(site: str | None) -> tuple[DesignPart, DesignPart]:
+def cluster_parts(cluster: str | None) -> tuple[DesignPart, DesignPart]:
     """Return the servers and the switches of a cluster."""
-    return DesignPart("servers", site), DesignPart("switches", site)
+    return DesignPart("servers", cluster), DesignPart("switches", cluster)
 
 
 def parts_of(configuration: Configuration) -> tuple[DesignPart, ...]:
     """Return the parts of some hardware. Having no backup or no switches is a decision too, so they always count."""
-    return (*(part for cluster in configuration.clusters for part in cluster_parts(cluster.site)), BACKUP_PART)
+    return (*(part for cluster in configuration.clusters for part in cluster_parts(cluster.key)), BACKUP_PART)
 
 
 class KeptFor(InputModel):
@@ -79,8 +79,8 @@ class KeptFor(InputModel):
         return LoweredRules(self.waived, self.reduced)
 
 
-def part_of_pin(pin: str, site: str | None) -> DesignPart:
+def part_of_pin(pin: str, cluster: str | None) -> DesignPart:
     """Return the part of a design that a value belongs to."""
     if pin in BACKUP_PINS:
         return BACKUP_PART
-    return DesignPart("switches" if pin == "switch" else "servers", site)
+    return DesignPart("switches" if pin == "switch" else "servers", cluster)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from operator import not_
 from typing import Annotated, Literal
 
 from pydantic import Field
@@ -10,6 +11,16 @@ from wizard.model.values.input_model import InputModel
 
 Software = Literal["windows-server", "sql-server-standard", "sql-server-enterprise"]
 CoreCount = Annotated[int, Field(ge=0, le=10_000_000)]
+
+
+Product = Literal["windows", "sql"]
+LicenceMove = Literal["assumed", "yes", "no"]
+"""Whether today's licences move with the VMs. ``assumed`` counts as ``yes``, but remains an open question."""
+
+
+def product_of(software: Software) -> Product:
+    """Return the product that an edition belongs to."""
+    return "windows" if software == "windows-server" else "sql"
 
 
 class OwnedLicences(InputModel):
@@ -35,5 +46,13 @@ class Licences(InputModel):
     """How SQL Server Enterprise is licensed, always with Software Assurance. The Standard edition is per VM."""
     owned: OwnedLicences = OwnedLicences()
     """Licences that need not be bought."""
+    windows_moves: LicenceMove | None = Field(default=None, exclude_if=not_)
+    """Whether today's licensed cores of Windows Server move, so that only additional ones are priced.
+
+    ``owned`` cores take its place. Default: ``assumed`` if the project describes what runs today and ``in_offer`` is
+    false; otherwise ``no``.
+    """
+    sql_moves: LicenceMove | None = Field(default=None, exclude_if=not_)
+    """The same for SQL Server. An edition in ``inventory.choices`` makes the default ``no``."""
     in_offer: bool = False
     """Whether the licences are items of the offer and count against the budget. Otherwise they are stated beside it."""

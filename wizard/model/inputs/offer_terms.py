@@ -268,6 +268,9 @@ class CostItem(_FrozenModel):
     """Year in which the one-off amount is due, for example for a replacement."""
 
 
+VmwareEdition = Literal["standard", "vvf", "vcf"]
+
+
 class RunningCosts(_FrozenModel):
     """Parameters of the multi-year cost calculation. Unset fields use defaults, which the offer states."""
 
@@ -283,7 +286,7 @@ class RunningCosts(_FrozenModel):
     rise_percent: Annotated[TwoPlaceDecimal, Field(ge=0, le=50)] | None = None
     """Yearly increase of all recurring costs, in percent. Default: see ``templates/offer/terms.toml``."""
     life_years: Annotated[int, Field(ge=1, le=20)] | None = None
-    """Number of years after which the hardware is replaced. Default: see ``templates/offer/terms.toml``."""
+    """Service life of today's and of new hardware, in years. Default: rule ``meeting.age_years``."""
     today: Annotated[tuple[CostItem, ...], Field(max_length=100)] = ()
     """Costs of keeping the current system.
 
@@ -304,14 +307,16 @@ class RunningCosts(_FrozenModel):
     """Last day of that contract. Default: see ``templates/offer/terms.toml``."""
     renewal_net: CostAmount | None = None
     """Yearly price in the renewal quote. Default: for VMware, an estimate per core."""
-    vmware_edition: Literal["standard", "vvf", "vcf"] | None = None
+    vmware_edition: VmwareEdition | None = None
     """The edition for that estimate: vSphere Standard, vSphere Foundation or Cloud Foundation."""
     licensed_cores: Annotated[int, Field(ge=1, le=10_000_000)] | None = None
     """Cores that VMware bills after the renewal, including any minimum order. Default: derived from the hosts."""
     refresh_on: datetime.date | None = None
     """Date on which the hosts are replaced if the customer stays. Default: derived from their age."""
+    refresh_net: CostAmount | None = Field(default=None, exclude_if=lambda net: net is None)
+    """Price of the hosts, storage and backup hardware that staying then buys. Default: sized for today's VMs."""
     host_support_net: CostAmount | None = None
-    """Yearly support cost of all hosts that are replaced. Default: an estimate per host."""
+    """Yearly support cost of today's hosts, apart from ``kept_support_net``. Default: an estimate per host."""
     backup_net: CostAmount | None = None
     """Yearly cost of the current backup software. If unset, it is shown as missing."""
     migration_net: CostAmount | None = None
@@ -340,6 +345,7 @@ BUSINESS_CASE_FIELDS = (
     "vmware_edition",
     "licensed_cores",
     "refresh_on",
+    "refresh_net",
     "host_support_net",
     "backup_net",
     "migration_net",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 from operator import not_
-from typing import Annotated, Literal
+from typing import Annotated, Final, Literal
 
 from pydantic import Field, field_validator, model_validator
 
@@ -19,14 +19,14 @@ from wizard.model.inputs.tender import MAX_ANSWERS, TenderAnswer, TenderSection
 from wizard.model.inputs.workload import GuestGroup, Percent, Workload
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.servers import Datastore, Server
-from wizard.model.parts.topology import Topology
+from wizard.model.parts.topology import Topology, cluster_key
 from wizard.model.parts.ups import UpsUnits
 from wizard.model.values.exchange import CurrencyCode
 from wizard.model.values.input_model import InputModel, Name
 from wizard.model.values.money import Money
 from wizard.model.values.units import CapacitySize, Exact
 
-PROJECT_FORMAT = "rackwright-project/1"
+PROJECT_FORMAT: Final = "rackwright-project/1"
 
 
 def _is_none(value: object) -> bool:
@@ -89,6 +89,19 @@ class Site(InputModel):
         if self.preferences.topology is Topology.FLEET:
             raise ValueError("preferences.topology: a site cannot be a fleet")
         return self
+
+
+class FurtherCluster(InputModel):
+    """Settings of a cluster beside its site's main one. It exists as soon as a VM group names it."""
+
+    name: Annotated[Name, Field(min_length=1)]
+    """As in the ``cluster`` of its VM groups."""
+    site: Name | None = None
+    """Name of its entry in ``sites``. Default: the first data site."""
+    own_switches: bool = False
+    """Whether it gets switches of its own, even if those that are bought for the site have enough free ports."""
+    preferences: Pins = NO_PINS
+    """Its pins, which override those of the project."""
 
 
 class SiteLink(InputModel):
@@ -156,6 +169,12 @@ class ExternalStorage(InputModel):
     """Whether the system mirrors its data synchronously across both data sites and fails over by itself."""
     other_data: CapacitySize | None = None
     """Space used by data other than VM disks. Default: none."""
+    site: Name | None = Field(default=None, exclude_if=not_)
+    """Name of the entry in ``sites`` where it stands. Default: the first data site."""
+    cluster: Name | None = Field(default=None, exclude_if=not_)
+    """Name of the further cluster there that uses it. Default: the site's main cluster."""
+    keep: bool = Field(default=True, exclude_if=bool)
+    """False if it is replaced, so that no design uses it."""
 
 
 class CephPool(InputModel):
@@ -218,6 +237,11 @@ class Existing(InputModel):
     """Space currently used by VM disks, excluding Ceph's replicas."""
     storage_fill_percent: Percent | None = None
     """Fill level of the fullest storage with VM disks, in percent."""
+
+    @property
+    def kept_storage(self) -> tuple[ExternalStorage, ...]:
+        """The storage systems that a design may use."""
+        return tuple(system for system in self.storage if system.keep)
 
     @property
     def runs_proxmox(self) -> bool:
@@ -429,6 +453,8 @@ class Project(InputModel):
     """How Windows Server and SQL Server are licensed."""
     sites: tuple[Site, ...] = Field(default=(), max_length=1000)
     """The sites. If empty, everything is planned at a single site."""
+    clusters: tuple[FurtherCluster, ...] = Field(default=(), max_length=1000, exclude_if=not_)
+    """Settings of the further clusters that the VM groups name."""
     site_links: tuple[SiteLink, ...] = ()
     """Network links between the sites."""
     availability: Availability | None = None
@@ -449,7 +475,8 @@ class Project(InputModel):
     automatic: Annotated[tuple[PartName, ...], Field(max_length=2001)] | None = Field(default=None, exclude_if=_is_none)
     """The parts of ``configuration`` that follow the answers: ``servers``, ``switches`` and ``backup``.
 
-    ``servers@Cork`` names one cluster of a fleet. New sites are always automatic, and a fixed part that lacks something
+    ``servers@Cork`` or ``servers@Cork / DMZ`` names one cluster of a fleet.
+    New sites are always automatic, and a fixed part that lacks something
     requested blocks sending. If unset, all is fixed, and what it lacks is only a warning.
     """
     kept_for: KeptFor | None = Field(default=None, exclude_if=not_)
@@ -535,12 +562,17 @@ class Project(InputModel):
         return next((site for site in hosts if site.name in occupied), hosts[0]).name
 
     @property
+    def main_cluster(self) -> str:
+        """The key that the only cluster has once it joins a fleet."""
+        return cluster_key(self.main_site)
+
+    @property
     def fixed_parts(self) -> frozenset[DesignPart]:
-        """The parts of ``configuration`` that do not follow the answers, each with its site named."""
+        """The parts of ``configuration`` that do not follow the answers, each with its cluster named."""
         if self.configuration is None:
             return frozenset()
         automatic = set(self.automatic or ())
-        main = self.main_site
+        main = self.main_cluster
         stored = (part.at(main) for part in parts_of(self.configuration))
         return frozenset(part for part in stored if automatic.isdisjoint((part.kind, part.name)))
 
@@ -557,9 +589,11 @@ class Project(InputModel):
 
     @property
     def pins_by_path(self) -> dict[str, Pins]:
-        """The pins of the project, and of each site that has any, by their field path."""
+        """The pins of the project, and of each site or further cluster that has any, by their field path."""
         sites = {f"sites.{number}.preferences": site.preferences for number, site in enumerate(self.sites)}
-        return {"preferences": self.preferences} | {path: pins for path, pins in sites.items() if pins != NO_PINS}
+        further = {f"clusters.{number}.preferences": one.preferences for number, one in enumerate(self.clusters)}
+        own = {path: pins for path, pins in (sites | further).items() if pins != NO_PINS}
+        return {"preferences": self.preferences} | own
 
     @property
     def uses_inventory(self) -> bool:
@@ -598,6 +632,9 @@ class Project(InputModel):
         for index, group in enumerate(self.workload.groups):
             if group.site is not None and group.site not in names:
                 raise ValueError(f'workload.groups.{index}.site: "{group.site[:40]}" is not one of the sites')
+        for index, cluster in enumerate(self.clusters):
+            if cluster.site is not None and cluster.site not in names:
+                raise ValueError(f'clusters.{index}.site: "{cluster.site[:40]}" is not one of the sites')
         for index, link in enumerate(self.site_links):
             for end in link.between:
                 if end not in names:

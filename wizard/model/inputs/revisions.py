@@ -79,9 +79,12 @@ def keeps_hardware_without_standard(project: Project) -> bool:
 
 def existing_as_sized(project: Project) -> Existing:
     """Return the existing hardware for sizing. Releases without design standards never planned a reinstallation."""
-    if project.existing.needs_reinstallation and keeps_hardware_without_standard(project):
-        return project.existing.model_copy(update={"hypervisor": "proxmox"})
-    return project.existing
+    existing = project.existing
+    if existing.kept_storage != existing.storage:
+        existing = existing.model_copy(update={"storage": existing.kept_storage})
+    if existing.needs_reinstallation and keeps_hardware_without_standard(project):
+        return existing.model_copy(update={"hypervisor": "proxmox"})
+    return existing
 
 
 def project_as_sent(project: Project, revision: Revision) -> Project:

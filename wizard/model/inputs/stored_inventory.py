@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
+from datetime import datetime
+from operator import not_
 from typing import Annotated, Final, Literal, NamedTuple
 
 from pydantic import Field
 
-from wizard.model.inputs.workload import Count, Measured, ObstacleKind
+from wizard.model.inputs.workload import Count, GuestGroup, Measured, ObstacleKind
 from wizard.model.parts.servers import Datastore, Server
 from wizard.model.values.input_model import InputModel, Name
 from wizard.model.values.text import Text, Translations
@@ -18,6 +20,10 @@ PoweredOffChoice = Literal["size", "disks-only", "exclude"]
 SqlEdition = Literal["standard", "enterprise", "none"]
 """The SQL Server licence that a VM needs; ``none`` is also right for the free editions."""
 SiteChoice = Literal["together", "separately"]
+ClusterTarget = Literal["main", "own", "standby", "branch", "exclude"]
+"""Where a source cluster goes: into the main cluster, a further one, the standby site or a branch, or nowhere."""
+HardwareWay = Literal["keep", "new-servers", "new"]
+"""Whether a planned cluster keeps today's servers and array, only the array, or nothing."""
 Power = Literal["on", "off", "suspended"]
 Firmware = Literal["bios", "uefi"]
 OpenProposal = Literal["open-replicas", "open-appliances", "open-powered-off", "open-sql-server"]
@@ -126,6 +132,26 @@ class ExcludedLocation(_Located):
     """A source cluster whose VMs and hosts are left out."""
 
 
+class TargetChoice(_Located):
+    """The target of one source cluster."""
+
+    target: Literal["main", "own", "standby", "branch"]
+    """The main cluster, a further cluster at the same site, the standby site or a branch."""
+
+
+class SourceCluster(_Located):
+    """The totals of one source cluster without any names, whatever is planned for its VMs."""
+
+    target: ClusterTarget = "main"
+    """Where its VMs go."""
+    groups: Annotated[tuple[GuestGroup, ...], Field(max_length=10_000)] = ()
+    """Its VMs, with the average memory and disks of those that have the same vCPUs and software."""
+    replicas: Count = 0
+    """How many of them are replicas."""
+    servers: Annotated[tuple[Server, ...], Field(max_length=10_000)] = ()
+    """Its hosts."""
+
+
 class ImportChoices(InputModel):
     """How the imported VMs are counted."""
 
@@ -143,6 +169,8 @@ class ImportChoices(InputModel):
     """The licence of likely SQL Server VMs; ``stated`` is the annotated edition, else Standard. Default: none yet."""
     sites: SiteChoice | None = None
     """Whether all VMs run at one site, or each source site (with only one, each cluster) gets its own. Default: one."""
+    targets: Annotated[tuple[TargetChoice, ...], Field(max_length=10_000)] = Field(default=(), exclude_if=not_)
+    """The target of each source cluster, in place of ``sites``. One that is not listed joins the main cluster."""
     excluded: Annotated[tuple[ExcludedLocation, ...], Field(max_length=10_000)] = ()
     """The source clusters that are left out."""
     assumed_vcpus: Annotated[int, Field(ge=1, le=100_000)] | None = None
@@ -216,6 +244,10 @@ class StoredInventory(InputModel):
     """The hosts."""
     datastores: Annotated[tuple[SourceDatastore, ...], Field(max_length=10_000)] = ()
     """The datastores."""
+    clusters: Annotated[tuple[SourceCluster, ...], Field(max_length=10_000)] = Field(default=(), exclude_if=not_)
+    """The totals of each source cluster, largest first. The cost of staying starts from them."""
+    exported_at: datetime | None = Field(default=None, exclude_if=not_)
+    """The local time of the export, at which a single sample of the load was taken."""
 
     def vms_by_name(self) -> dict[str, SourceVm]:
         """Return the VMs by their unique name."""
@@ -232,6 +264,6 @@ class StoredInventory(InputModel):
         return sum(note.is_doubt and not note.is_site_question for note in self.assumptions)
 
     def without_names(self) -> StoredInventory:
-        """Return only the assumptions, without any VM, host or file."""
+        """Return only the assumptions and the totals of the clusters, without any VM or file."""
         notes = (note.model_copy(update={"names": (), "where": ""}) for note in self.assumptions)
-        return StoredInventory(choice_notes=tuple(notes))
+        return StoredInventory(choice_notes=tuple(notes), clusters=self.clusters)

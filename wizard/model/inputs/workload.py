@@ -83,7 +83,7 @@ class GuestGroup(InputModel):
     disk: CapacitySize
     """Total size of the virtual disks per VM."""
     disk_used: CapacitySize | None = None
-    """Space in use per VM, which applies if ``workload.size_by`` is ``measured``."""
+    """Space in use per VM. It sizes the backup and, if ``workload.size_by`` is ``measured``, the storage."""
     iops: Count | None = None
     """I/O operations per second per VM. If unset, the group adds no I/O load."""
     write_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
@@ -102,6 +102,11 @@ class GuestGroup(InputModel):
     """Whether the VMs restart on another node after a node failure. Default: ``availability.ha``."""
     site: Name | None = None
     """Name of the entry in ``sites`` where the VMs run. Default: the first data site."""
+    cluster: Annotated[Name, Field(min_length=1)] | None = Field(default=None, exclude_if=not_)
+    """Name of a further cluster at that site, such as ``DMZ``. Default: the site's main cluster.
+
+    If all VMs of a site name a cluster, the first one is its main cluster.
+    """
     standby: bool = True
     """False if the VMs are not replicated to the standby site and do not run there after the loss of their own."""
     apart: Annotated[Name, Field(min_length=1)] | None = None

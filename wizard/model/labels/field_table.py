@@ -56,6 +56,7 @@ _MINUTES: Final = FieldUnit("min", Text("minutes"), Text("{value:number} min"))
 _HOURS: Final = FieldUnit("h", Text("hours"), Text("{value:number} h"))
 _DAYS: Final = FieldUnit("days", Text("days"), Text("{value:day|days}"))
 _YEARS: Final = FieldUnit("years", Text("years"), Text("{value:year|years}"))
+_LICENCE_MOVES: Final = {"assumed": Text("assumed to move"), "yes": Text("move"), "no": Text("do not move")}
 _CORES: Final = FieldUnit("cores", Text("cores"), Text("{value:core|cores}"))
 
 _UNKNOWN: Final = Text("unknown")
@@ -149,6 +150,8 @@ _WORKLOAD: Final = (
         choices={"per-vm": Text("per VM"), "per-host": Text("per host")},
         short_label=Text("SQL Server licensing"),
     ),
+    FieldSpec("licences.windows_moves", Text("Today’s Windows licences"), choices=_LICENCE_MOVES),
+    FieldSpec("licences.sql_moves", Text("Today’s SQL Server licences"), choices=_LICENCE_MOVES),
     FieldSpec("licences.owned", Text("Licences owned")),
     FieldSpec("licences.owned.windows_standard", Text("Windows Standard owned"), unit=_CORES),
     FieldSpec("licences.owned.windows_datacenter", Text("Windows Datacenter owned"), unit=_CORES),
@@ -546,6 +549,7 @@ _OFFER: Final = (
     FieldSpec("offer.set_aside", Text("Accepted warnings")),
     FieldSpec("tender", Text("Buyer’s requirements")),
     FieldSpec("tender_sections", Text("Sections of the buyer’s list")),
+    FieldSpec("clusters", Text("Further clusters")),
     FieldSpec("handover", Text("Names, addresses and migration waves")),
 )
 FIELDS: Final[Mapping[str, FieldSpec]] = {

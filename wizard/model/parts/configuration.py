@@ -37,7 +37,7 @@ from wizard.model.parts.node_group import (
     total_count,
 )
 from wizard.model.parts.standby import SiteReplication
-from wizard.model.parts.topology import ROOM_COUNTS, SHARED_FAMILY, Topology
+from wizard.model.parts.topology import ROOM_COUNTS, SHARED_FAMILY, Topology, cluster_key
 from wizard.model.values.input_model import InputModel, Name
 
 MAX_NODES = 256
@@ -108,6 +108,8 @@ class SwitchSet(_Changeable):
     """The type of the ports that connect the switches to each other."""
     peer_gbps: int | None = None
     """The speed of those ports in Gbit/s."""
+    shared: bool = Field(default=False, exclude_if=not_)
+    """Whether these are the switches of an earlier cluster at the same site. They are then listed as owned."""
 
     @property
     def model(self) -> Switch:
@@ -146,7 +148,9 @@ class ClusterConfiguration(_Changeable):
     topology: Topology
     """The topology; any but ``fleet``."""
     site: Name | None = None
-    """Name of the cluster's site in a fleet."""
+    """Name of the cluster's site in a fleet; empty if the project names no sites."""
+    name: Name | None = Field(default=None, exclude_if=not_)
+    """Name of a further cluster at that site."""
     groups: Annotated[tuple[NodeGroup, ...], Field(min_length=1, max_length=MAX_NODES)]
     """The nodes that run VMs. In a cluster that spans nearby sites, each group has a ``site``."""
     copies: Annotated[int, Field(ge=1, le=100)] = 1
@@ -186,6 +190,15 @@ class ClusterConfiguration(_Changeable):
         if self.topology is Topology.STRETCH_CEPH and self.rooms == 1:
             raise ValueError("groups: a stretch cluster needs two sites with the same number of nodes")
         return self
+
+    @property
+    def key(self) -> str | None:
+        """What identifies it in a fleet; None for the only cluster."""
+        return None if self.site is None else cluster_key(self.site, self.name)
+
+    def unplaced(self) -> Self:
+        """Return the hardware without its place in a fleet."""
+        return self.changed(site=None, name=None, replication=None)
 
     @property
     def nodes(self) -> int:
@@ -337,7 +350,7 @@ class Configuration(_Changeable):
     """All hardware of a design. Without clusters, it is a backup server for nodes that are not described."""
 
     clusters: Annotated[tuple[ClusterConfiguration, ...], Field(max_length=1000)] = ()
-    """One cluster, or for a fleet one with a ``site`` for each site that has VMs."""
+    """One cluster, or for a fleet one with a ``site`` for each site that has VMs and each further cluster."""
     quorum_host: QuorumHosts | None = None
     """The machine for the QDevice, unless ``existing.quorum_host`` provides one."""
     quorum_cable: Cables | None = None
@@ -351,9 +364,9 @@ class Configuration(_Changeable):
 
     @model_validator(mode="after")
     def _validate_sites(self) -> Self:
-        sites = [cluster.site for cluster in self.clusters]
-        if len(sites) > 1 and (None in sites or len(set(sites)) < len(sites)):
-            raise ValueError("clusters: each cluster of a fleet needs its own site")
+        keys = [cluster.key for cluster in self.clusters]
+        if len(keys) > 1 and (None in keys or len(set(keys)) < len(keys)):
+            raise ValueError("clusters: each cluster of a fleet needs its own site or name")
         return self
 
     @property

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.node_group import NodeGroup
-from wizard.model.parts.servers import Server
+from wizard.model.parts.servers import Placed, Server
 
 Renamer = Callable[[str, str], str]
 """Returns the replacement for a name; the first argument is the kind of object named."""
@@ -14,9 +14,15 @@ Renamer = Callable[[str, str], str]
 
 def rename_server(server: Server, rename: Renamer) -> Server:
     """Return a server with its name and its site renamed."""
-    return server.model_copy(
-        update={"name": rename("server", server.name), "site": server.site and rename("site", server.site)}
-    )
+    return server.model_copy(update={"name": rename("server", server.name), **renamed_place(server, rename)})
+
+
+def renamed_place(item: Placed, rename: Renamer) -> dict[str, str | None]:
+    """Return the renamed ``site`` and ``cluster`` of servers, storage or VMs."""
+    return {
+        "site": item.site and rename("site", item.site),
+        "cluster": item.cluster and rename("cluster", item.cluster),
+    }
 
 
 def rename_configuration(configuration: Configuration, rename: Renamer) -> Configuration:
@@ -26,7 +32,8 @@ def rename_configuration(configuration: Configuration, rename: Renamer) -> Confi
 
     clusters = tuple(
         cluster.changed(
-            site=cluster.site and rename("site", cluster.site),
+            site=None if cluster.site is None else rename("site", cluster.site),
+            name=cluster.name and rename("cluster", cluster.name),
             groups=tuple(map(renamed, cluster.groups)),
             tie_breaker=cluster.tie_breaker and renamed(cluster.tie_breaker),
         )

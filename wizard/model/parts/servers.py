@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable
 from datetime import date
-from typing import Annotated, Literal, TypeVar
+from operator import not_
+from typing import Annotated, Literal, Protocol, TypeVar
 
 from pydantic import Field
 
@@ -15,6 +16,8 @@ from wizard.model.values.units import CapacitySize, Exact
 
 Statistic = Literal["snapshot", "average", "p95", "peak"]
 """What a measured load is: one sample, or the average, 95th percentile or peak of a period."""
+
+ArrayAccess = Literal["nfs", "iscsi", "fc", "sas"]
 
 ASSUMED_SOCKETS = 2
 """The processors of a server whose number is not known; see ``Server.sockets``."""
@@ -66,6 +69,10 @@ class Datastore(InputModel):
     """Space in use."""
     site: Name | None = None
     """Name of the entry in ``sites`` where the storage is located."""
+    cluster: Name | None = Field(default=None, exclude_if=not_)
+    """Name of the further cluster there that may reuse it. Default: the site's main cluster."""
+    access: ArrayAccess | None = Field(default=None, exclude_if=not_)
+    """How the hosts reach a ``shared`` one, if that is known."""
 
 
 class Server(InputModel):
@@ -77,6 +84,10 @@ class Server(InputModel):
     """Number of identical servers."""
     site: Name | None = None
     """Name of the entry in ``sites`` where the servers are located."""
+    cluster: Name | None = Field(default=None, exclude_if=not_)
+    """Name of the further cluster there that may reuse them. Default: the site's main cluster."""
+    reusable: bool = Field(default=True, exclude_if=bool)
+    """False if they are replaced although ``keep_nodes`` keeps the servers of other clusters."""
     cpu: Name | None = None
     """Processor model, such as ``Xeon Gold 6230``."""
     sockets: Annotated[int, Field(ge=1, le=64)] | None = None
@@ -117,6 +128,16 @@ class Server(InputModel):
         return self.model_copy(update={"load": None})
 
 
+class Placed(Protocol):
+    """Servers, storage or VMs that name their site and their further cluster."""
+
+    @property
+    def site(self) -> str | None: ...
+
+    @property
+    def cluster(self) -> str | None: ...
+
+
 Equipment = TypeVar("Equipment", Server, Datastore)
 
 
@@ -144,3 +165,8 @@ def without_servers(servers: Iterable[Server], removed: Iterable[Server]) -> tup
         counts[key] -= taken
         left += [server.model_copy(update={"count": server.count - taken})] * (taken < server.count)
     return tuple(left)
+
+
+def server_model(server: Server) -> tuple[object, ...]:
+    """Return what tells imported hosts apart, whichever details the user adds to them."""
+    return server.name, server.cpu, server.cores, server.memory

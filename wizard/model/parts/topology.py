@@ -38,4 +38,19 @@ ROOM_COUNTS = {
 """The number of nearby sites that one cluster of a topology can span, with equally many nodes at each."""
 
 
-ClusterRole = Literal["main", "branch", "standby"]
+ClusterRole = Literal["main", "further", "branch", "standby"]
+"""A ``further`` cluster stands at a site beside that site's main cluster."""
+
+UNNAMED_CLUSTER = "Cluster 1"
+"""The main cluster of a project without sites, beside further ones. It is the same in every language."""
+
+
+def cluster_key(site: str, name: str | None = None) -> str:
+    """Return what identifies and labels a cluster: its site and, for a further cluster, its name.
+
+    Examples
+    --------
+    >>> cluster_key("Cork"), cluster_key("Cork", "DMZ"), cluster_key("", "DMZ"), cluster_key("")
+    ('Cork', 'Cork / DMZ', 'DMZ', 'Cluster 1')
+    """
+    return " / ".join(filter(None, (site, name))) or UNNAMED_CLUSTER

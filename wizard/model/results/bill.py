@@ -148,6 +148,8 @@ class ServerType:
     """Whether the customer has the machines, so that the block lists only what is added to them."""
     index: int = 0
     """Tells apart the types at one location that are otherwise equal."""
+    cluster: str | None = None
+    """The further cluster that they form."""
 
     @property
     def label(self) -> Text:
@@ -159,7 +161,8 @@ class ServerType:
     @property
     def role_name(self) -> Text:
         """What one of the machines is for."""
-        return _SERVER_ROLES[self.role]
+        role = _SERVER_ROLES[self.role]
+        return role if self.cluster is None else Text("{role} ({cluster})", role=role, cluster=self.cluster)
 
     @property
     def title(self) -> Text:

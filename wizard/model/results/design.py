@@ -14,7 +14,7 @@ from pydantic import Field, SerializerFunctionWrapHandler, computed_field, field
 from wizard.model.inputs.standard import Deviation
 from wizard.model.parts.configuration import NO_HARDWARE, Configuration
 from wizard.model.parts.standby import Standby
-from wizard.model.parts.topology import SHARED_FAMILY, ClusterRole, Topology
+from wizard.model.parts.topology import SHARED_FAMILY, ClusterRole, Topology, cluster_key
 from wizard.model.parts.ups import UPS_HEADING
 from wizard.model.results.backup import BackupDesign
 from wizard.model.results.bill import BillLine, DesignPrice, DriveSet, NodeSet, Power
@@ -25,7 +25,7 @@ from wizard.model.results.gpu import GpuFigures
 from wizard.model.results.location import Location
 from wizard.model.results.pools import Storage
 from wizard.model.results.runway import ResourceRunway, first_limit
-from wizard.model.results.windows_licensing import WindowsLicensing
+from wizard.model.results.windows_licensing import LicenceTransfer, WindowsLicensing
 from wizard.model.values.calculation import Calculation
 from wizard.model.values.judgement import Level
 from wizard.model.values.money import ZERO, Money, to_cents
@@ -224,7 +224,10 @@ class Design:
     backup_product: str = ""
     """The customer's backup product, which takes the place of ``backup``. Its protection and speed are unknown."""
     licence_cost_net: Money = ZERO
-    """Cost of the Windows Server and SQL Server licences to buy over the years of the offer, in the bill or not."""
+    """Cost of the Windows Server and SQL Server licences to buy over the years of the offer, in the bill or not.
+
+    For those beside the bill, it does not assume that today's licences move; see ``licence_transfer``.
+    """
     gpu: GpuFigures | None = None
     """The graphics cards; null without any. For a fleet, they are in the site designs."""
     separate_licences: tuple[BillLine, ...] = ()
@@ -239,6 +242,8 @@ class Design:
     """Every site and room with what it must provide, in the order of the bill. Empty in an older stored result."""
     windows_licensing: WindowsLicensing | None = None
     """Null without Windows Server, and for a revision that was sent without this comparison."""
+    licence_transfer: LicenceTransfer | None = None
+    """Null unless some of today's licences move."""
     assumed_switches: tuple[BillLine, ...] = ()
     """What a switch pair for the VMs would cost, if the design relies on existing switches of unknown speed."""
     array_support_share: Exact = Fraction(0)
@@ -262,15 +267,14 @@ class Design:
     def clusters(self) -> tuple[ClusterDesign, ...]:
         """Every cluster; a list of one for a single cluster, and empty for a backup server alone."""
         if self.per_site or self.topology is None:
-            return tuple(
-                site.design._as_cluster(site.site, site.topology, site.role, site.count) for site in self.per_site
-            )
+            return tuple(site.as_cluster() for site in self.per_site)
         site = next((nodes.site for nodes in self.nodes if nodes.role == "compute"), None)
-        return (self._as_cluster(site, self.topology, "main", 1),)
+        return (ClusterDesign(site, "main", 1, self.rooms, self.topology, self.cluster_nodes, self),)
 
-    def _as_cluster(self, site: str | None, topology: Topology, role: ClusterRole, count: int) -> ClusterDesign:
-        nodes = tuple(nodes for nodes in self.nodes if nodes.role in ("compute", "tie-breaker"))
-        return ClusterDesign(site, role, count, self.rooms, topology, nodes, self)
+    @property
+    def cluster_nodes(self) -> tuple[NodeSet, ...]:
+        """The machines that are members of a cluster."""
+        return tuple(nodes for nodes in self.nodes if nodes.role in ("compute", "tie-breaker"))
 
     @property
     def gpu_clusters(self) -> list[tuple[int, Text, GpuFigures]]:
@@ -309,7 +313,12 @@ class Design:
     def active_site_count(self) -> int:
         """Number of sites that run VMs in normal operation, including each room and each identical branch."""
         active = (cluster for cluster in self.clusters if not self.is_standby_site(cluster.site))
-        return sum(cluster.count * max(1, len(cluster.rooms)) for cluster in active)
+        return sum(cluster.count * max(1, len(cluster.rooms)) for cluster in active if cluster.role != "further")
+
+    @property
+    def has_further_clusters(self) -> bool:
+        """Whether a site has several clusters."""
+        return any(site.cluster for site in self.per_site)
 
     @property
     def active_sites(self) -> tuple[SiteDesign, ...]:
@@ -324,7 +333,7 @@ class Design:
 
     @property
     def is_fleet(self) -> bool:
-        """Whether several sites run VMs without sharing capacity, so that their loads must not be summed."""
+        """Whether several clusters run VMs without sharing capacity, so that their loads must not be summed."""
         return sum(site.count for site in self.active_sites) > 1
 
     @property
@@ -356,7 +365,20 @@ class Design:
         """The bill, and the licences whose cost is stated beside it."""
         windows = self.windows_licensing
         methods = (*windows.per_host_lines, *windows.per_vm_lines) if windows else ()
-        return (*self.bill, *self.separate_licences, *methods)
+        transferable = self.licence_transfer.all_lines if self.licence_transfer else ()
+        return (*self.bill, *self.separate_licences, *methods, *transferable)
+
+    @property
+    def licences_to_buy(self) -> tuple[BillLine, ...]:
+        """The licences beside the bill that today's do not cover."""
+        transfer = self.licence_transfer
+        return transfer.additional_lines if transfer and self.separate_licences else self.separate_licences
+
+    @property
+    def licences_to_buy_net(self) -> Decimal:
+        """The cost of the licences that today's do not cover, in the bill or not."""
+        transfer = self.licence_transfer
+        return transfer.additional_net if transfer and self.separate_licences else self.licence_cost_net
 
     @property
     def comparison_net(self) -> Decimal:
@@ -441,7 +463,7 @@ class Design:
 
 @dataclass(frozen=True, slots=True)
 class SiteDesign:
-    """The design and topology of one site of a fleet."""
+    """The design and topology of one cluster of a fleet."""
 
     site: str
     """Name of the site; for a cluster that spans rooms, of the first room."""
@@ -450,6 +472,19 @@ class SiteDesign:
     count: int = 1
     """Number of identical branches. ``design`` describes one of them."""
     role: ClusterRole = "branch"
+    cluster: str | None = None
+    """Name of a further cluster at the site."""
+
+    @property
+    def key(self) -> str:
+        """What identifies the cluster in its fleet."""
+        return cluster_key(self.site, self.cluster)
+
+    def as_cluster(self) -> ClusterDesign:
+        """Return the cluster as ``Design.clusters`` lists it."""
+        design = self.design
+        shape = (design.rooms, self.topology, design.cluster_nodes)
+        return ClusterDesign(self.site or None, self.role, self.count, *shape, design, self.cluster, self.key)
 
 
 @dataclass(frozen=True, slots=True)
@@ -459,7 +494,10 @@ class ClusterDesign:
     site: str | None
     """Name of its site, or of the first of its rooms; null if the project names none."""
     role: ClusterRole
-    """``main`` for the main site, ``standby`` for the standby site, and ``branch`` for every other one."""
+    """``main`` for the main site, ``standby`` for the standby site, and ``branch`` for every other one.
+
+    A cluster beside its site's main one is ``further``.
+    """
     count: int
     """Number of identical branches. ``nodes`` are the machines of one of them."""
     rooms: tuple[str, ...]
@@ -468,8 +506,14 @@ class ClusterDesign:
     nodes: tuple[NodeSet, ...]
     design: Annotated[Design, Field(exclude=True)]
     """Its own figures. Those of the only cluster are the whole design."""
+    cluster: str | None = None
+    """Name of a further cluster; null for the main cluster of a site."""
+    key: Annotated[str | None, Field(exclude=True)] = None
+    """What identifies it in a fleet; None for the only cluster."""
 
     @property
     def name(self) -> str:
-        """The name of its site, or those of its rooms."""
-        return " + ".join(self.rooms) or self.site or ""
+        """The name of its site or those of its rooms, with that of a further cluster."""
+        if self.rooms:
+            return cluster_key(" + ".join(self.rooms), self.cluster)
+        return self.key or self.site or ""

@@ -26,9 +26,11 @@ def design_label(design: Design) -> Text:
 def _fleet_label(design: Design) -> Text:
     if rooms := design.failover_rooms:
         return Text("Several clusters, one across {n:room|rooms}", n=len(rooms))
+    if design.has_further_clusters and design.active_site_count == 1:
+        return Text("{n:cluster|clusters} at one site", n=len(design.active_sites))
     return TOPOLOGY_LABELS[Topology.FLEET]
 
 
 def cluster_label(site: SiteDesign) -> str:
     """Return the name of a fleet's cluster: its rooms, or its site with the number of identical branches."""
-    return " + ".join(site.design.rooms) or site_label(site.site, site.count)
+    return site_label(site.as_cluster().name, site.count)

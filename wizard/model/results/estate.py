@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from math import ceil
@@ -16,6 +16,7 @@ from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.names import abbreviate_names, join_texts
 from wizard.model.parts.servers import Datastore, Server
 from wizard.model.results.assessment import Assessment
+from wizard.model.results.current_clusters import CurrentCluster, current_clusters
 from wizard.model.results.design import Design
 from wizard.model.results.loads import used_share
 from wizard.model.results.pools import describe_pools, stated_pools
@@ -40,6 +41,8 @@ class Estate:
     used_bytes: int | None
     measurement: Text | None
     """How the CPU load was measured."""
+    data_bytes: int | None = None
+    """What the VMs store, without the platform's copies and the empty part of thick disks."""
 
     @property
     def hosts(self) -> int:
@@ -77,6 +80,7 @@ def sum_estate(servers: Iterable[Server], datastores: Iterable[Datastore], group
         memory_share=_host_memory_share(servers) or vm_share,
         used_bytes=_used_bytes(datastores, groups),
         measurement=describe_measurement(load.statistic, load.days) if load else use.period if use else None,
+        data_bytes=_used_bytes((), groups),
     )
 
 
@@ -173,7 +177,22 @@ def _compared_figures(project: Project, design: Design) -> Iterator[ComparedFigu
     vcpus = sum(group.count * group.vcpus for group in groups if not group.disks_only)
     cores = _describe_cores(today.cores, today.vcpus)
     memory = Text("{size:size}", size=today.memory_bytes)
+    yield from _compared_layout(current_clusters(project), design)
     yield from _with_proposal((today.models, cores, memory, _describe_storage(today)), design, vcpus)
+
+
+def _compared_layout(clusters: Sequence[CurrentCluster], design: Design) -> Iterator[ComparedFigure]:
+    """Yield the number of clusters and sites, unless there is and will be only one."""
+    planned = [cluster for cluster in clusters if cluster.target != "exclude"]
+    today = sum(cluster.count for cluster in planned)
+    proposed = sum(cluster.count for cluster in design.clusters)
+    if today > 1 or proposed > 1:
+        text = Text("{n:number} at {sites:site|sites}")
+        sites = sum({cluster.site: cluster.count for cluster in planned if cluster.site}.values()) or 1
+        sites_after = design.active_site_count + bool(design.standby_nodes)
+        yield ComparedFigure(
+            Text("Clusters"), text.filled(n=today, sites=sites), text.filled(n=proposed, sites=sites_after)
+        )
 
 
 def _describe_cores(cores: int, vcpus: int) -> Text:
@@ -183,6 +202,10 @@ def _describe_cores(cores: int, vcpus: int) -> Text:
 
 
 def _describe_storage(estate: Estate) -> Text | None:
-    parts = [Text("{size:size}", size=estate.storage_bytes)] * bool(estate.storage_bytes)
-    parts += [Text("{size:size} used", size=estate.used_bytes)] * (estate.used_bytes is not None)
+    """Return the VMs' data if it is known, since today's capacity may be raw while the proposed one is usable."""
+    if estate.data_bytes is not None:
+        return Text("{size:size} of data", size=estate.data_bytes)
+    parts = [Text("{size:size}", size=estate.storage_bytes)] if estate.storage_bytes else []
+    if estate.used_bytes is not None:
+        parts.append(Text("{size:size} used", size=estate.used_bytes))
     return join_texts(parts) if parts else None

@@ -19,13 +19,26 @@ LICENCE_CAVEAT = Text("The licence count is subject to confirmation; client acce
 
 def separate_licence_note(design: Design | None, format_money: MoneyFormatter) -> Text | None:
     """Return the cost of the licences that a design's price omits; None if there are none."""
-    if design is None or not design.separate_licences:
+    if design is None or not design.licences_to_buy:
         return None
-    amount = format_money(design.licence_cost_net)
+    amount = format_money(design.licences_to_buy_net)
+    if design.licence_transfer is not None:
+        return Text("Plus an estimated {amount} for Microsoft licences beyond today’s.", amount=amount)
     if any(line.per == "year" for line in design.separate_licences):
         text = Text("Plus an estimated {amount} for Microsoft licences over {years:year|years}.")
         return text.filled(amount=amount, years=design.price.years)
     return Text("Plus an estimated {amount} for Microsoft licences.", amount=amount)
+
+
+def transfer_note(design: Design, format_money: MoneyFormatter) -> Text | None:
+    """Return what the licences cost if none of today's can be used; None if the price does not count on any."""
+    if (transfer := design.licence_transfer) is None or transfer.additional_net == transfer.if_none_moves_net:
+        return None
+    text = Text(
+        "Today’s Microsoft licences are counted as moving with the VMs. If none can, new ones cost an estimated "
+        "{amount} over {years:year|years}."
+    )
+    return text.filled(amount=format_money(transfer.if_none_moves_net), years=design.price.years)
 
 
 def term_net(line: BillLine, design: Design) -> Decimal:
@@ -48,8 +61,8 @@ def windows_method_note(design: Design | None, format_money: MoneyFormatter) -> 
         return None
     if windows.method == "mixed":
         text = Text(
-            "Each site licenses Windows Server by its cheaper method; all per host would cost an estimated {per_host}, "
-            "all per VM {per_vm}."
+            "Each cluster licenses Windows Server by its cheaper method; all per host would cost an estimated "
+            "{per_host}, all per VM {per_vm}."
         )
     elif _has_licence_items(design):
         text = Text("Windows Server is licensed per VM; per host, it would cost an estimated {per_host}.")
@@ -72,9 +85,10 @@ def licence_note(design: Design, format_money: MoneyFormatter, *, with_methods: 
     note = separate_licence_note(design, format_money)
     if _has_licence_items(design):
         note = Text("Microsoft licences are listed as items.")
-    if note is None:
+    transfer = transfer_note(design, format_money) if with_methods else None
+    if note is None and transfer is None:
         return None
-    methods = windows_method_note(design, format_money) if with_methods else None
+    methods = transfer or (windows_method_note(design, format_money) if with_methods else None)
     is_per_vm = design.windows_licensing is not None and design.windows_licensing.method != "per-host"
     condition = Text("Licensing per VM needs Software Assurance, also for the CALs.") if is_per_vm else None
     return join_texts(filter(None, (note, methods, LICENCE_CAVEAT, condition)), " ")

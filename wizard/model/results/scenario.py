@@ -30,12 +30,14 @@ class SizeFunction(Protocol):
         /,
         *,
         design_only: bool = False,
+        with_refresh: bool = False,
         adding: Any = None,
         admitted: Container[str] = (),
     ) -> Assessment:
         """With ``design_only``, skip whatever cannot change the chosen design; ``adding`` changes its hardware.
 
-        ``admitted`` are example parts to search as if they were the vendor's own.
+        ``admitted`` are example parts to search as if they were the vendor's own. ``with_refresh`` also sizes the
+        hardware of staying when the offer shows no business case.
         """
 
 

@@ -1,4 +1,4 @@
-"""How a design licenses Windows Server, and what each method would cost on its hardware."""
+"""What each method of licensing Windows Server would cost a design, and what today's licences leave to buy."""
 
 from __future__ import annotations
 
@@ -35,6 +35,24 @@ class WindowsLicensing:
         per_host = tuple(per_host)
         per_vm = tuple(per_vm)
         return cls(method, _total_net(per_host, years), _total_net(per_vm, years), per_host, per_vm)
+
+
+@dataclass(frozen=True, slots=True)
+class LicenceTransfer:
+    """The cost of the Microsoft licences over the years of the offer, with and without those of today."""
+
+    additional_net: Money
+    """For the cores beyond those that are licensed today."""
+    if_none_moves_net: Money
+    additional_lines: Annotated[tuple[BillLine, ...], Field(exclude=True)] = field(default=(), repr=False)
+    all_lines: Annotated[tuple[BillLine, ...], Field(exclude=True)] = field(default=(), repr=False)
+
+    @classmethod
+    def of(cls, additional: Iterable[BillLine], all_lines: Iterable[BillLine], years: int) -> LicenceTransfer:
+        """Return the record for the items of both cases."""
+        additional = tuple(additional)
+        all_lines = tuple(all_lines)
+        return cls(_total_net(additional, years), _total_net(all_lines, years), additional, all_lines)
 
 
 def _total_net(lines: Iterable[BillLine], years: int) -> Decimal:

@@ -29,8 +29,10 @@ CostKey = Literal[
     "backup",
     "hosts",
     "entered",
+    "retained",
+    "unreplaced",
 ]
-"""``today`` is the support of retained servers, ``hosts`` that of replaced ones, ``entered`` a row of the user."""
+"""``today`` is the support of retained servers, ``hosts`` that of the old ones, ``entered`` a row of the user."""
 CostBasis = Literal["quoted", "estimated", "missing"]
 """How certain an amount is. ``quoted`` includes what the user entered; ``missing`` means wholly or partly unknown."""
 ONE_OFF_COST_HEADINGS: Mapping[CostKey, tuple[str, ...]] = {
@@ -122,6 +124,8 @@ class BusinessCase:
     """What to consider if moving does not pay."""
     assumed_purchase: Text | None = None
     """The hardware that staying is assumed to buy, on which the saving depends most."""
+    exclusions: tuple[Text, ...] = ()
+    """What the offer does not replace, and is therefore no saving."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -113,3 +113,8 @@ def round_to_digits(amount: Decimal, digits: int) -> Decimal:
 
 
 Markup = Annotated[TwoPlaceDecimal, Field(ge=0, le=10_000)]
+
+
+def round_to_thousands(amount: Decimal) -> int:
+    """Round an estimate as an offer states it."""
+    return round_to_whole(amount / 1000) * 1000

@@ -40,7 +40,7 @@ class RowEditing(QObject):
         """The change that produced the shown cluster, if it was made here."""
         last = self._last
         session = self.session
-        if last is None or last.site != session.pin_scope.site or last.hardware is None:
+        if last is None or last.cluster != session.pin_scope.cluster or last.hardware is None:
             return None
         return last if last.project is session.project or last.hardware == session.project.configuration else None
 

@@ -211,7 +211,7 @@ class HardwareCard(Card):
         session = self._session
         scope = self._session.pin_scope
         if design is not None:
-            self._show_sites(site_choices(design), scope.site)
+            self._show_sites(site_choices(design), scope.cluster)
         self._show_values(design)
         details = row_details(design, scope)
         for key, label in self._details.items():
@@ -255,7 +255,7 @@ class HardwareCard(Card):
             state = assessment.part_states.get(part.name, "automatic")
             if is_unchanged_since_sent(project):
                 state = "sent"
-            if part.at(project.main_site) in project.fixed_parts:
+            if part.at(project.main_cluster) in project.fixed_parts:
                 state = "fixed"
             elif state == "fixed":
                 state = "automatic"
@@ -325,7 +325,7 @@ class HardwareCard(Card):
 
     def _on_site_chosen(self) -> None:
         self._drop_drafts()
-        self._session.pin_scope = self._session.pin_scope._replace(site=self.site_combo.currentData())
+        self._session.pin_scope = self._session.pin_scope._replace(cluster=self.site_combo.currentData())
         self.site_selected.emit()
 
     def _on_release(self) -> None:

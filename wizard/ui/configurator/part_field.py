@@ -60,7 +60,7 @@ class PartField(FormField):
         self._names = session.services.part_names(i18n.current_language())[kind]
         self._picker: PartPicker | None = None
         self._checked_project: Project | None = None
-        self._checked_site: str | None = None
+        self._checked_cluster: str | None = None
         self._exclusion_reasons: dict[str, Text | None] = {}
         """Filled by the worker thread that checks the parts; the picker shows the results so far."""
         self.combo = PartComboBox()
@@ -96,7 +96,7 @@ class PartField(FormField):
         currency = session.assessment.currency if session.assessment is not None else session.services.currency()
         parts = session.services.offered_parts(session.project, self._kind)
         self._picker.open_at(self.combo, parts, self.value(), Formatter(i18n.current_language(), currency), search_text)
-        if self._checked_project is not session.project or self._checked_site != session.pin_scope.site:
+        if self._checked_project is not session.project or self._checked_cluster != session.pin_scope.cluster:
             self._start_fit_check()
         self._update_picker()
 
@@ -105,7 +105,7 @@ class PartField(FormField):
         kind = self._kind
         reasons = dict[str, Text | None]()
         self._checked_project = session.project
-        self._checked_site = session.pin_scope.site
+        self._checked_cluster = session.pin_scope.cluster
         self._exclusion_reasons, editor = reasons, self._editing.editor()
 
         def check_parts() -> dict[str, Text | None]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Protocol
 
@@ -45,19 +46,19 @@ class _ImportRequest:
     updates: bool = False
     """Whether the list is a newer state of the imported VMs."""
 
-    def apply(self, project: Project, inventory: Inventory, language: Language) -> Project:
+    def apply(self, project: Project, inventory: Inventory, language: Language, on: date) -> Project:
         from wizard.flow.inventory.importing import add_import, store_inventory, without_vms
         from wizard.flow.inventory.regrouping import with_exceptions_of
+        from wizard.flow.today.plan import with_first_plan, without_plan
 
         if self.updates:
             from wizard.flow.inventory.updating import update_from_import
 
             return update_from_import(project, inventory, self.choices, language)
         stored = store_inventory(inventory, self.earlier).model_copy(update={"choices": self.choices})
-        if self.replaces:
-            project = without_vms(project, language)
-        stored = with_exceptions_of(stored, project.inventory or StoredInventory())
-        return add_import(project, inventory, stored, language)
+        base = without_vms(without_plan(project), language) if self.replaces else project
+        stored = with_exceptions_of(stored, base.inventory or StoredInventory())
+        return with_first_plan(add_import(base, inventory, stored, language), base, language, on)
 
 
 class FileWorker(Protocol):
@@ -194,7 +195,7 @@ class InventoryCommands(QObject):
 
         def build() -> Project | MissingFigureFault:
             try:
-                return request.apply(project, inventory, language)
+                return request.apply(project, inventory, language, session.services.today())
             except MissingFigureFault as fault:
                 return fault
 

@@ -54,6 +54,10 @@ def _may_have_stopped_vms(project: Project) -> bool:
     return project.inventory is not None or any(map(attrgetter("disks_only"), project.workload.groups))
 
 
+def _may_have_used_space(project: Project) -> bool:
+    return project.workload.size_by == "measured" or any(map(attrgetter("disk_used"), project.workload.groups))
+
+
 def _has_standby(project: Project) -> bool:
     return bool(site_names(project, "standby"))
 
@@ -88,6 +92,7 @@ def guest_columns() -> tuple[EditableColumn, ...]:
             is_visible=_may_have_stopped_vms,
         ),
         EditableColumn("site", Text("Site"), TextCodec(), 120, options=_site_options, is_visible=_has_sites),
+        EditableColumn("cluster", Text("Own cluster"), TextCodec(optional=True), 110),
         EditableColumn("standby", Text("Standby"), TextCodec(), 88, options=_yes_no_options, is_visible=_has_standby),
         EditableColumn(
             "disk_used",
@@ -96,7 +101,7 @@ def guest_columns() -> tuple[EditableColumn, ...]:
             104,
             numeric=True,
             format_short=_format_short_size,
-            is_visible=lambda project: project.workload.size_by == "measured",
+            is_visible=_may_have_used_space,
         ),
         EditableColumn(
             "software",

@@ -6,11 +6,11 @@ from typing import Final
 
 from wizard.flow.project.answers import get_answer, with_answer
 from wizard.model.imported.measured import STATISTIC_LABELS
-from wizard.model.inputs.project import Project
 from wizard.model.parts.servers import Server
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
-from wizard.ui.models.columns import CellOption, EditableColumn
+from wizard.ui.inventory.place_columns import PLACE_COLUMNS
+from wizard.ui.models.columns import EditableColumn
 from wizard.ui.state.session import Session
 from wizard.ui.text.equipment import DrivesCodec, PortsCodec
 from wizard.ui.text.i18n import tr
@@ -50,18 +50,12 @@ _BACKUP_ACCESSOR: Final = ValueAccessor(
 )
 
 
-def _site_options(project: Project) -> list[CellOption]:
-    return [(None, tr("unknown")), *((site.name, site.name) for site in project.sites)]
-
-
 _COLUMNS: Final = (
     EditableColumn("name", Text("Model or name"), TextCodec()),
     EditableColumn("count", Text("Count"), _INTEGER_ENTRY, 76, numeric=True),
     EditableColumn("cores", Text("Cores / server"), _INTEGER_ENTRY, 120, numeric=True),
     EditableColumn("memory", Text("Memory / server"), GUEST_SIZE_CODEC, 136, numeric=True),
-    EditableColumn(
-        "site", Text("Site"), TextCodec(), 96, options=_site_options, is_visible=lambda project: bool(project.sites)
-    ),
+    *PLACE_COLUMNS,
 )
 
 

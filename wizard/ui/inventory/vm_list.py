@@ -6,9 +6,9 @@ from functools import partial
 
 from PySide6.QtWidgets import QHBoxLayout
 
-from wizard.flow.inventory.locations import location_label
 from wizard.flow.inventory.regrouping import with_own_rows
 from wizard.flow.inventory.vm_search import ListedVm, VmSearch
+from wizard.model.imported.source_clusters import source_label
 from wizard.model.inputs.stored_inventory import POWER_LABELS, Location
 from wizard.model.values.text import Text
 from wizard.ui.inventory.regroup import apply_regrouping
@@ -23,7 +23,7 @@ from wizard.ui.widgets.tables.table import RowsTable
 
 
 def _describe_source(row: ListedVm) -> str:
-    return "–" if row.vm.location == Location("", "") else localise(location_label(row.vm.location))
+    return "–" if row.vm.location == Location("", "") else localise(source_label(row.vm.location))
 
 
 def _columns() -> tuple[RecordColumn[ListedVm], ...]:

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from wizard.flow.offer.case_inputs import month_date
 from wizard.flow.offer.currency import entered_currency
+from wizard.flow.offer.staying import month_date
+from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.offer_terms import CostItem
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.running_costs import YearlyCosts
@@ -16,7 +17,7 @@ from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import DateCodec, DecimalCodec, FieldCodec, MoneyCodec, NumberCodec, TextCodec
-from wizard.ui.widgets.fields.form import ChoiceField, LineField
+from wizard.ui.widgets.fields.form import CheckField, ChoiceField, LineField, ValueAccessor
 from wizard.ui.widgets.tables.table import RowsTable
 
 
@@ -36,6 +37,7 @@ _SPECS: Final[Mapping[str, _Spec]] = {
     "contract_net": _Spec(Text("Current contract"), MoneyCodec(), _PER_YEAR, ("contract",)),
     "contract_until": _Spec(Text("Contract ends on"), DateCodec(), None, ("contract_months",)),
     "refresh_on": _Spec(Text("New hosts due on"), DateCodec(), None, ("refresh_month",)),
+    "refresh_net": _Spec(Text("Price of the new hardware"), MoneyCodec(), Text("{currency}"), ("stay_hardware",)),
     "backup_net": _Spec(Text("Current backup software"), MoneyCodec(), _PER_YEAR, ("backup", "kept_backup")),
     "host_support_net": _Spec(Text("Support for old hosts"), MoneyCodec(), _PER_YEAR, ("host_support",)),
     "kept_support_net": _Spec(Text("Support for retained servers"), MoneyCodec(), _PER_YEAR),
@@ -69,7 +71,7 @@ class CostField(LineField):
         if used is None or used.basis != "estimated":
             self.set_placeholder(tr("missing") if used and used.basis == "missing" else "")
         elif isinstance(self.entry, DateCodec):
-            self.set_placeholder(f"≈ {self.entry.to_text(month_date(offer, used.value), i18n.current_language())}")
+            self.set_placeholder(f"≈ {self.entry.to_text(month_date(offer.date, used.value), i18n.current_language())}")
         else:
             self.set_placeholder(f"≈ {i18n.current_language().number(used.value, 4)}")
 
@@ -97,3 +99,12 @@ def create_entered_rows_table(session: Session) -> RowsTable:
         lambda: CostItem(name=tr("Licences and support")),
         allow_paste=True,
     )
+
+
+def create_confirmation_field(session: Session) -> CheckField:
+    """Create the checkbox that puts the business case into the offer."""
+    path = "offer.costs.confirmed"
+    accessor = ValueAccessor(
+        lambda project: project.offer.costs.is_confirmed, lambda project, value: with_answer(project, path, value)
+    )
+    return CheckField(session, path, Text("Confirm today’s costs and show in the offer"), accessor=accessor)

@@ -12,11 +12,13 @@ from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
 
 from wizard.flow.offer.articles import missing_order_details
 from wizard.flow.offer.grid import all_rows, confirm_shown_prices, grid_rows, include_accessories
+from wizard.flow.offer.open_questions import with_licence_answer
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offer.tax_question import check_tax, tax_choices
 from wizard.flow.prices.edits import extend_prices
 from wizard.flow.prices.row_prices import DEFAULT_PRICE_VALID_DAYS
 from wizard.flow.scenarios.price_gaps import PriceGap, find_price_gap
+from wizard.model.inputs.licence_moves import open_licence_questions
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
@@ -126,6 +128,9 @@ class QuickAnswers(QWidget):
         if any(not (line.own or line.price_entered) for line in offer.expired_lines):
             text = Text("Extend prices by {n:day|days}", n=DEFAULT_PRICE_VALID_DAYS)
             yield _Answer("extend-prices", text, partial(self._extend_prices, text))
+        if open_licence_questions(self._session.project):
+            yield self._edit("licences-move", Text("Today’s licences move"), partial(with_licence_answer, moves=True))
+            yield self._edit("licences-new", Text("Buy all licences"), partial(with_licence_answer, moves=False))
         if any(check_tax(offer)):
             for number, (text, terms) in enumerate(tax_choices(offer)):
                 yield self._edit(f"tax-{number}", text, partial(change_terms, **terms))

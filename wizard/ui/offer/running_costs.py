@@ -15,14 +15,18 @@ from wizard.documents.drawings.payback import payback_scene
 from wizard.documents.formatting import Formatter
 from wizard.documents.offer.business_case import CASE_TITLE, case_conditions, case_headline, case_notes, case_table
 from wizard.documents.offer.running_costs import running_cost_notes, yearly_cost_table
-from wizard.flow.project.answers import with_answer
-from wizard.model.inputs.project import Project
+from wizard.flow.export.preparing import with_business_case
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.running_costs import YearlyCosts
 from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.models.records import RecordColumn
-from wizard.ui.offer.cost_inputs import CostField, create_edition_field, create_entered_rows_table
+from wizard.ui.offer.cost_inputs import (
+    CostField,
+    create_confirmation_field,
+    create_edition_field,
+    create_entered_rows_table,
+)
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.runtime.worker import WorkResult
@@ -30,7 +34,7 @@ from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card, create_label
-from wizard.ui.widgets.fields.form import CheckField, FieldGrid, ValueAccessor
+from wizard.ui.widgets.fields.form import FieldGrid
 from wizard.ui.widgets.fields.project_fields import FoldedSection
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.tables.records import RecordsTable
@@ -38,7 +42,6 @@ from wizard.ui.widgets.tables.records import RecordsTable
 _CELL_PADDING: Final = 22
 _MIN_AMOUNT_WIDTH: Final = 72
 _MIN_NAME_WIDTH: Final = 124
-_CONFIRMED_PATH: Final = "offer.costs.confirmed"
 
 
 class RunningCostsTab(OfferTab):
@@ -81,12 +84,9 @@ class RunningCostsTab(OfferTab):
         self.headline = create_label(tr("Calculating …"), "heading", wrap=True)
         self.conditions = create_label("", "caption", wrap=True)
         self.chart = SceneWidget(tr("Multi-year costs"))
-        accessor = ValueAccessor(lambda project: project.offer.costs.is_confirmed, _with_confirmation)
-        confirm = CheckField(
-            self.session, _CONFIRMED_PATH, Text("Confirm today’s costs and show in the offer"), accessor=accessor
-        )
+        confirm = create_confirmation_field(self.session)
         self.register_refreshable(confirm)
-        grid = self._build_grid("renewal_net", "contract_until", "backup_net", "refresh_on")
+        grid = self._build_grid("renewal_net", "contract_until", "backup_net", "refresh_on", "refresh_net")
         for widget in (self.headline, self.conditions, self.chart, grid, confirm):
             card.add(widget)
         return card
@@ -128,7 +128,7 @@ class RunningCostsTab(OfferTab):
 
     def show_offer(self, displayed: DisplayedOffer) -> None:
         """Compute the costs in the background: the documents' record, which needs the next expansion."""
-        complete = self.session.services.complete_offer
+        size = self.session.services.size
         project = self.session.assessed_project or self.session.project
         if (request := (displayed.offer, project.offer.costs)) == self._request:
             return
@@ -136,7 +136,7 @@ class RunningCostsTab(OfferTab):
         # Grey out the old figures until the new ones arrive.
         for widget in (self.headline, self.conditions):
             widget.setEnabled(False)
-        self.session.costs_worker.submit(lambda: complete(displayed.offer, project))
+        self.session.costs_worker.submit(lambda: with_business_case(displayed.offer, project, size))
 
     def _set_result_visible(self, *, visible: bool) -> None:
         for widget in (self.headline, self.conditions, self.chart, self.amounts):
@@ -200,7 +200,3 @@ class RunningCostsTab(OfferTab):
 
 def _cell_text(column: int, row: Row) -> str:
     return format_cell(row.cells[column], "money", i18n.current_language())
-
-
-def _with_confirmation(project: Project, confirmed: bool) -> Project:
-    return with_answer(project, _CONFIRMED_PATH, confirmed)

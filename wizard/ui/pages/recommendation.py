@@ -162,7 +162,7 @@ class RecommendationPage(Page):
         assessment = self.session.assessment
         design = assessment.chosen if assessment else None
         if design is not None:
-            session.pin_scope = PinScope.of(design, session.pin_scope.site)
+            session.pin_scope = PinScope.of(design, session.pin_scope.cluster)
         with suspend_layout(not_none(self.widget())):
             self.hardware.show_design(design)
             if assessment is None or assessment is not self._shown:

@@ -11,12 +11,15 @@ from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QWidget
 
 from wizard.flow.guided.steps import StepId
+from wizard.flow.today.hardware_ways import planned_clusters
+from wizard.flow.today.plan import with_open_proposals_accepted
 from wizard.flow.today.prices import TodayPrices, today_prices
+from wizard.model.imported.vm_proposals import open_proposal_count
 from wizard.model.inputs.stored_inventory import StoredInventory
 from wizard.model.results.assessment import Assessment
 from wizard.model.values.text import Text
+from wizard.ui.inventory.regroup import apply_regrouping
 from wizard.ui.inventory.servers import ExistingServersCard
-from wizard.ui.inventory.source_sites import SourceSites
 from wizard.ui.pages.page import Page
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -24,9 +27,11 @@ from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, tr
 from wizard.ui.today.bases import SizingBases
+from wizard.ui.today.cluster_switches import ClusterSwitches
 from wizard.ui.today.estate import EstateCard
 from wizard.ui.today.moves import MovesCard
-from wizard.ui.today.storage import create_storage_table
+from wizard.ui.today.storage import ImportedDatastores, create_storage_table
+from wizard.ui.today.ways import HardwareWays, StayingCard
 from wizard.ui.widgets.base import (
     create_button,
 )
@@ -51,40 +56,50 @@ class TodayPage(Page):
         super().__init__(session, Text("What runs today?"), Text("{nothing}", nothing=""))
         self.set_lead("")
         self.column.setSpacing(_GAP)
-        self.pricer = BackgroundPricer(session, session.today_worker, partial(_prices, session), TodayPrices(), self)
+        self.pricer = BackgroundPricer(session, session.today_worker, self._prices, TodayPrices(), self)
         self.pricer.priced.connect(self._show_prices)
         session.assessed.connect(self._show_result)
         self._doubts = create_button("", "link", name="import-doubts")
         self._doubts.clicked.connect(partial(self.step_requested.emit, StepId.WORKLOAD))
         import_button = create_button(tr("Import inventory …"), "link", name="import-today")
         import_button.clicked.connect(self.import_requested)
-        for button in (self._doubts, import_button):
+        self.accept_button = create_button("", "link", name="accept-proposals")
+        self.accept_button.clicked.connect(self._on_accept)
+        for button in (self.accept_button, self._doubts, import_button):
             self.title_row.addWidget(button)
 
     @property
     def initial_focus(self) -> QWidget | None:
         """The button that accepts the proposals, while there are any."""
-        return self.moves.accept_button if self.moves.accept_button.isVisible() else None
+        return self.accept_button if self.accept_button.isVisible() else None
 
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the estate and the decisions about it, then the editors for servers, storage and network."""
         session = self.session
-        self.sites = SourceSites(session)
         self.estate = EstateCard(session)
         self.dim_while_outdated(self.estate.verdict)
+        self.ways = HardwareWays(session)
+        self.ways.cluster_selected.connect(self._on_cluster_selected)
+        self.staying = StayingCard(session)
+        self.staying.change_button.clicked.connect(self._open_business_case)
         self.moves = MovesCard(session)
         self.bases = SizingBases(session)
-        for card in (self.estate, self.sites, self.moves, self.bases, ExistingServersCard(session)):
+        for card in (self.estate, self.ways, self.staying, self.moves, self.bases, ExistingServersCard(session)):
             self.register_refreshable(card)
             yield card
         self.table = create_storage_table(session)
         array = FoldedSection(tr("Buy a storage system"), "new-array", ProjectFields(session, "preferences.array"))
-        yield self.create_card(tr("Existing storage"), self.table, array)
-        network = FoldedSection(tr("Switches and QDevice"), "network", ProjectFields(session, *_NETWORK_PATHS))
+        yield self.create_card(tr("Existing storage"), ImportedDatastores(session), self.table, array)
+        fields = ProjectFields(session, *_NETWORK_PATHS)
+        network = FoldedSection(tr("Switches and QDevice"), "network", fields, ClusterSwitches(session))
         yield self.create_card("", network)
 
     def refresh_in_steps(self) -> WorkSteps:
         """Show the project, and the results that are known for it."""
+        proposals = open_proposal_count(self.session.project)
+        self.accept_button.setText(tr("Accept {n:proposal|proposals}", n=proposals))
+        self.accept_button.setAccessibleName(self.accept_button.text())
+        self.accept_button.setVisible(bool(proposals))
         doubts = (self.session.project.inventory or StoredInventory()).points_to_check
         self._doubts.setText(tr("Import: {n:point|points} to check", n=doubts))
         self._doubts.setAccessibleName(self._doubts.text())
@@ -97,12 +112,35 @@ class TodayPage(Page):
         if self.is_built:
             self.estate.show_verdict()
             self.refresh_dimmers()
-            self.pricer.set_wanted(self.isVisible() and not (self.bases.isHidden() and self.moves.isHidden()))
+            self.pricer.set_wanted(self.isVisible() and not self.bases.isHidden())
 
     def _show_prices(self) -> None:
         prices = self.pricer.prices if self.pricer.is_current else TodayPrices()
+        self.ways.show_prices(prices)
+        self.staying.show_prices(prices, self.ways.cluster)
         self.moves.show_prices(prices)
         self.bases.show_prices(prices)
+
+    def _prices(self, assessment: Assessment) -> Iterator[TodayPrices]:
+        services = self.session.services
+        project = self.session.project
+        clusters = planned_clusters(project)
+        shown = self.ways.cluster
+        cluster = next((one for one in clusters if shown and one.place == shown.place), next(iter(clusters), None))
+        return today_prices(project, services.size, services.today(), current_language(), cluster)
+
+    def _on_cluster_selected(self) -> None:
+        self.pricer.discard()
+        self._show_prices()
+        self._show_result()
+
+    def _on_accept(self) -> None:
+        self.focusNextChild()  # the button disappears
+        apply_regrouping(self.session, with_open_proposals_accepted, Text("Accept proposals"))
+
+    def _open_business_case(self) -> None:
+        self.session.offer_tab = "running"
+        self.step_requested.emit(StepId.OFFER)
 
     @guard_exceptions
     def showEvent(self, event: QShowEvent) -> None:
@@ -115,7 +153,3 @@ class TodayPage(Page):
         """Stop calculating them."""
         super().hideEvent(event)
         self.pricer.set_wanted(False)
-
-
-def _prices(session: Session, assessment: Assessment) -> Iterator[TodayPrices]:
-    return today_prices(session.project, session.services.size, session.services.today(), current_language())

@@ -237,7 +237,7 @@ class SizingPanel(ScrollArea):
             notes = [describe_choice(assessment) if assessment.configured else None, verdict_summary(assessment)]
             if (design := assessment.chosen) is not None:
                 notes += design.missed_requirements or (describe_site_recovery(design),)
-                notes.append(Text("Loads are those of the fullest site.") if design.is_fleet else None)
+                notes.append(Text("Loads are those of the fullest cluster.") if design.is_fleet else None)
             self.message.setText(" ".join(localise(note) for note in notes if note is not None))
         elif assessment is not None:
             self.topology.setText(tr("No topology fits"))

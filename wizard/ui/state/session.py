@@ -19,6 +19,7 @@ from wizard.flow.guided.field_paths import describe_field_error
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.offer.currency import describe_conversion, entered_currency, with_entered_currency
 from wizard.flow.ordering import DEFAULT_ORDER
+from wizard.flow.project.answers import with_hardware_at_named_site
 from wizard.flow.project.history import UndoHistory
 from wizard.flow.project.text_edits import is_text_edit
 from wizard.flow.results.outcome import offered_solution
@@ -158,6 +159,8 @@ class Session(Undoable[Project, str], QObject):
         """Make ``project`` the current one; consecutive edits with the same ``key`` form one undo step."""
         before = self.project
         self.conversion_note = None
+        if project.sites and not before.sites:
+            project = with_hardware_at_named_site(project)
         if project.offer != before.offer or project.rules != before.rules:
             project = with_entered_currency(project, entered_currency(before) or self.services.currency())
         if project.offer != before.offer and self.assessment is not None and self.assessed_project is not None:

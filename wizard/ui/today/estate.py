@@ -1,4 +1,4 @@
-"""The hosts, their load and the verdict on reusing them."""
+"""The hosts or the plan for their clusters, their load and the verdict on reusing them."""
 
 from __future__ import annotations
 
@@ -6,12 +6,12 @@ from fractions import Fraction
 from typing import Final
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.today.overview import EstateFigure, Place, estate_at, estate_figures, list_places
-from wizard.model.values.text import Text
+from wizard.flow.today.overview import EstateFigure, describe_export_time, estate_at, estate_figures, list_sites
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
+from wizard.ui.today.plan_table import PlanTable, PurchaseYear
 from wizard.ui.widgets.base import (
     Card,
     ComboBox,
@@ -33,7 +33,7 @@ class _FigureView(QWidget):
         self._value = create_label("", "figure", wrap=True)
         self._bar = LoadBar(marks_limit=False)
         self._note = create_label("", "caption", wrap=True)
-        column = QVBoxLayout(self)
+        self.column = column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(1)
         for widget in (self._label, self._value, self._bar, self._note):
@@ -58,17 +58,29 @@ class EstateCard(Card):
         self.setObjectName("estate")
         self.setAccessibleName(tr("What runs today?"))
         self.body.setSpacing(6)
-        self._places: list[tuple[Place, Text]] = []
+        self._sites: list[str | None] = []
+        self.plan = PlanTable(session)
+        self.add(self.plan)
         self.place = ComboBox()
-        self.place.setAccessibleName(tr("Site / cluster"))
+        self.place.setAccessibleName(tr("Site"))
         self.place.setMinimumContentsLength(24)
         self.place.activated.connect(self.refresh)
         self.body.addWidget(self.place, 0, Qt.AlignmentFlag.AlignLeft)
-        columns = ResponsiveColumns(_FIGURES, _MIN_FIGURE_WIDTH, gaps=(24, 8))
+        self._columns = ResponsiveColumns(_FIGURES, _MIN_FIGURE_WIDTH, gaps=(24, 8))
         self._figures = [_FigureView() for _ in range(_FIGURES)]
         for figure in self._figures:
-            columns.add(figure)
-        self.add(columns)
+            self._columns.add(figure)
+        self.year = PurchaseYear(session)
+        self._bought = QWidget()
+        bought = QHBoxLayout(self._bought)
+        bought.setContentsMargins(0, 0, 0, 0)
+        bought.addWidget(create_label(tr("Bought"), "caption"))
+        bought.addWidget(self.year)
+        bought.addStretch(1)
+        self._figures[0].column.insertWidget(2, self._bought)
+        self.add(self._columns)
+        self._moment = create_label("", "caption", wrap=True)
+        self.add(self._moment)
         self.verdict = QWidget()
         self._answer, self._reason = (create_label("", role, wrap=True) for role in ("label", "caption"))
         self._reason.setAlignment(Qt.AlignmentFlag.AlignTop)
@@ -83,16 +95,25 @@ class EstateCard(Card):
         self.add(self.verdict)
 
     def refresh(self) -> None:
-        """Show the totals of the selected place."""
+        """Show the plan for several source clusters, or else the totals of the selected site."""
         project = self._session.project
         self.setVisible(bool(project.workload.groups or project.existing.servers))
         self.verdict.setVisible(bool(project.workload.groups and project.existing.servers))
-        if (places := [(None, Text("All sites")), *list_places(project)]) != self._places:
-            self._places = places
+        self.plan.refresh()
+        moment = describe_export_time(project)
+        self._moment.setText(localise(moment))
+        self._moment.setVisible(moment is not None)
+        if (sites := [None, *list_sites(project)]) != self._sites:
+            self._sites = sites
             self.place.clear()
-            self.place.addItems([localise(label) for _, label in places])
-        self.place.setVisible(len(places) > 1)
-        estate = estate_at(project, places[self.place.currentIndex()][0])
+            self.place.addItems([site or tr("All sites") for site in sites])
+        self.place.setVisible(len(sites) > 1 and not self.plan.rows)
+        self._columns.setVisible(not self.plan.rows)
+        if self.plan.rows:
+            return
+        estate = estate_at(project, sites[self.place.currentIndex()])
+        self._bought.setVisible(bool(project.inventory and project.inventory.hosts))
+        self.year.show_servers(estate.servers)
         for view, figure in zip(self._figures, estate_figures(estate, self._session.services.today()), strict=True):
             view.show_figure(figure)
 

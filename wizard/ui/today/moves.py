@@ -10,10 +10,16 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.inventory.regrouping import with_choices
-from wizard.flow.today.choices import owns_sql_licences, project_proposals, with_proposals_accepted, with_sql_answer
+from wizard.flow.today.choices import (
+    owns_sql_licences,
+    project_proposals,
+    with_sql_answer,
+    with_sql_edition,
+)
 from wizard.flow.today.overview import describe_moves
 from wizard.flow.today.prices import TodayPrices
 from wizard.model.imported.vm_proposals import EDITION_NAMES, PLAN_LABELS, PROPOSED_ANSWERS, Subject, VmProposal
+from wizard.model.inputs.licence_moves import licence_move
 from wizard.model.values.text import Text
 from wizard.ui.inventory.regroup import apply_regrouping
 from wizard.ui.inventory.vm_exceptions import VmExceptions
@@ -130,7 +136,10 @@ class SqlServerRow(ProposalRow):
     def selected_answer(self) -> str | None:
         if self.proposal.answer in (None, "none"):
             return self.proposal.answer
-        return "owned" if owns_sql_licences(self._session.project) else "buy"
+        project = self._session.project
+        if owns_sql_licences(project):
+            return "owned"
+        return {"assumed": None, "yes": "owned", "no": "buy"}[licence_move(project, "sql")]
 
     def apply_answer(self, answer: str) -> None:
         edition = "none" if answer == "none" else self.edition.currentData()
@@ -138,7 +147,11 @@ class SqlServerRow(ProposalRow):
         apply_regrouping(self._session, change, self.proposal.title)
 
     def _on_edition(self) -> None:
-        self.apply_answer("owned" if self.selected_answer() == "owned" else "buy")
+        if (answer := self.selected_answer()) in ("owned", "buy"):
+            self.apply_answer(answer)
+        else:
+            change = partial(with_sql_edition, edition=self.edition.currentData())
+            apply_regrouping(self._session, change, self.proposal.title)
 
 
 class MovesCard(Card):
@@ -150,13 +163,7 @@ class MovesCard(Card):
         self.setObjectName("moves")
         self.body.setSpacing(5)
         self._summary = create_label("", "caption", wrap=True)
-        self.accept_button = create_button(tr("Accept proposals"), "link", name="accept-proposals")
-        self.accept_button.clicked.connect(self._on_accept)
-        policy = self.accept_button.sizePolicy()
-        policy.setRetainSizeWhenHidden(True)
-        self.accept_button.setSizePolicy(policy)
         self.header.addWidget(self._summary, 5)
-        self.header.addWidget(self.accept_button)
         self.header.addWidget(create_label(tr("Price effect"), "caption"))
         plans = {str(plan): label for plan, label in PLAN_LABELS.items()}
         self.rows = {
@@ -176,7 +183,6 @@ class MovesCard(Card):
         proposals = {proposal.subject: proposal for proposal in project_proposals(project)}
         self.setVisible(bool(proposals))
         self._summary.setText(localise(describe_moves(project)))
-        self.accept_button.setVisible(any(one.is_open and one.subject != "sql_server" for one in proposals.values()))
         for subject, row in self.rows.items():
             row.setVisible(subject in proposals)
             row.show_proposal(proposals.get(subject) or VmProposal(subject, (), None))
@@ -200,7 +206,3 @@ class MovesCard(Card):
         for row in self.rows.values():
             set_checked_silently(row.count, row.count is self.sender() and row.count.isChecked())
         self._show_vms()
-
-    def _on_accept(self) -> None:
-        self.focusNextChild()  # the button disappears
-        apply_regrouping(self._session, with_proposals_accepted, Text("Accept proposals"))

@@ -7,7 +7,7 @@ from collections.abc import Collection
 from functools import partial
 from typing import Final, get_args
 
-from wizard.model.inputs.licences import Software
+from wizard.model.inputs.licences import Software, product_of
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.results.licence_notes import windows_method_note
@@ -18,6 +18,7 @@ from wizard.ui.widgets.base import Card, create_label
 from wizard.ui.widgets.fields.project_fields import ProjectFields, create_field
 from wizard.ui.widgets.results.price import format_amount
 
+_PRODUCT_BY_PATH: Final = {"licences.windows_moves": "windows", "licences.sql_moves": "sql"}
 _SOFTWARE_BY_PATH: Final[dict[str, Software]] = {
     "licences.windows": "windows-server",
     "licences.owned.windows_standard": "windows-server",
@@ -67,7 +68,7 @@ class LicencesCard(Card):
         super().__init__(tr("Microsoft licences"), tr("Their cost counts in the choice of hardware."))
         self._session = session
         self.setObjectName("licences")
-        self._grid = ProjectFields(session, *_SOFTWARE_BY_PATH, columns=3)
+        self._grid = ProjectFields(session, *_PRODUCT_BY_PATH, *_SOFTWARE_BY_PATH, columns=3)
         self._in_offer = create_field(session, "licences.in_offer")
         self.add(self._grid)
         self.comparison = create_label(wrap=True)
@@ -85,6 +86,8 @@ class LicencesCard(Card):
         self._grid.refresh()
         for path, software in _SOFTWARE_BY_PATH.items():
             self._grid.fields[path].setVisible(software in used)
+        for path, product in _PRODUCT_BY_PATH.items():
+            self._grid.fields[path].setVisible(any(product_of(name) == product for name in used))
         self.show_comparison()
 
     def show_comparison(self) -> None:

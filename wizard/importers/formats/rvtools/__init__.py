@@ -14,7 +14,7 @@ from typing import Any
 from wizard.importers.columns.cells import FieldSheet, normalise_heading
 from wizard.importers.columns.headings import heading_variants
 from wizard.importers.files.tables import ImportSource
-from wizard.importers.formats.rvtools import checks, hosts, migration, rows, storage
+from wizard.importers.formats.rvtools import checks, hosts, licences, migration, rows, storage
 from wizard.importers.formats.rvtools.columns import (
     convert_to_mib,
     detect_vinfo_columns,
@@ -62,8 +62,8 @@ from wizard.model.values.text import Text
 
 _NAME = "RVTools"
 _UNUSED_SHEET = re.compile(
-    r"(tab)?(v(cd|floppy|tools|source|rp|cluster|hba|network|sc_?(vmk)?"
-    r"|multipath|license|fileinfo|health)|d?v(switch|port))",
+    r"(tab)?(v(cd|floppy|tools|source|rp|cluster|network|sc_?(vmk)?"
+    r"|multipath|fileinfo|health)|d?v(switch|port))",
     re.IGNORECASE,
 )
 """The names of the other sheets that RVTools writes."""
@@ -79,6 +79,8 @@ _FIELDS_BY_SHEET: Mapping[str, Mapping[str, tuple[str, ...]]] = {
     "vdatastore": DATASTORE_COLUMNS,
     "vhost": hosts.VHOST,
     "vnic": PORT_COLUMNS,
+    "vhba": hosts.VHBA,
+    "vlicense": licences.VLICENSE,
     "vusb": migration.VUSB,
     "vnetwork": migration.VNETWORK,
     "vmetadata": _METADATA_FIELDS,
@@ -173,6 +175,7 @@ def read_source(source: ImportSource) -> InventoryPart:
     found_hosts = _read_other_sheets(sheets, records, sized, audit)
     _add_notes_and_loads(columns, records, audit)
     datastores = read_datastores(sheets["vdatastore"], audit) if "vdatastore" in sheets else ()
+    contract = licences.read_contract(sheets["vlicense"], audit) if "vlicense" in sheets else None
     checks.check_plausibility(sized, audit)
     columns.questions += checks.unit_questions(sized, columns)
     _account_for_rest(source, columns, sized, audit)
@@ -189,6 +192,7 @@ def read_source(source: ImportSource) -> InventoryPart:
         guests=guests,
         hosts=found_hosts,
         datastores=datastores,
+        contract=contract,
         notes=tuple(audit.notes),
         tables=(summarise_vinfo(columns, len(sized)),),
     )
@@ -280,7 +284,7 @@ def _read_host_sheet(
 ) -> tuple[ImportedHost, ...] | None:
     if "vhost" not in sheets:
         return None
-    found_hosts = hosts.read_hosts(sheets["vhost"], sheets.get("vnic"), audit)
+    found_hosts = hosts.read_hosts(sheets["vhost"], sheets.get("vnic"), audit, sheets.get("vhba"))
     if found_hosts:
         hosts.note_missing_hosts(sheets["vhost"], sized, audit)
     return found_hosts
@@ -325,6 +329,8 @@ def _build_guest(record: VmRecord, digest: str) -> ImportedGuest:
         provisioned_bytes=record.provisioned,
         used_bytes=storage.used_bytes(record),
         disk_bytes=storage.disk_bytes(record),
+        file_system_bytes=record.partitions,
+        file_system_used_bytes=record.consumed,
         os=record.os,
         site=location_name(record.datacenter) or None,
         cluster=location_name(record.cluster) or None,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from wizard.importers.columns.cells import FieldSheet, Number, SheetRow, parse_bool
+from wizard.importers.columns.cells import FieldSheet, Number, SheetRow, normalise_heading, parse_bool
 from wizard.importers.formats.rvtools.rows import VmRecord, mib_to_bytes
 from wizard.importers.inventory.detected_columns import PERCENT_FIELDS, ColumnDetection
 from wizard.importers.inventory.equipment import read_host_ports
@@ -14,7 +14,7 @@ from wizard.importers.inventory.hosts import ImportedHost, build_host_load
 from wizard.importers.inventory.merging import ImportAudit, hashed_key
 from wizard.importers.inventory.utilisation import read_percentages
 from wizard.model.imported.column_meanings import REASON_HEADING, ColumnCertainty
-from wizard.model.parts.servers import HostLoad
+from wizard.model.parts.servers import ArrayAccess, HostLoad
 from wizard.model.values.text import Text
 
 VHOST = {
@@ -35,11 +35,16 @@ VHOST = {
     "memory_use": ("memoryusage%", "overallmemoryusage"),
     "version": ("esxversion", "esxiversion", "fullname"),
 }
+VHBA = {"host": ("host",), "type": ("type",), "status": ("status",)}
+_ADAPTER_TYPES: dict[str, ArrayAccess] = {"fibrechannel": "fc", "iscsi": "iscsi"}
+"""In order of preference. A SAS adapter proves nothing, since local drives use one too."""
 _BYTES_THRESHOLD = 1 << 27
 """A host with that many MiB would have 128 TiB of memory; some exports write bytes here."""
 
 
-def read_hosts(sheet: FieldSheet, adapters: FieldSheet | None, audit: ImportAudit) -> tuple[ImportedHost, ...]:
+def read_hosts(
+    sheet: FieldSheet, adapters: FieldSheet | None, audit: ImportAudit, storage_adapters: FieldSheet | None = None
+) -> tuple[ImportedHost, ...]:
     """Return every listed host, including those without guests or in maintenance mode."""
     hosts: list[ImportedHost] = []
     ports = (
@@ -47,17 +52,15 @@ def read_hosts(sheet: FieldSheet, adapters: FieldSheet | None, audit: ImportAudi
         if adapters
         else {}
     )
+    access = _read_array_access(storage_adapters) if storage_adapters else {}
     notes: dict[str, list[int]] = {name: [] for name in _NOTE_TEXTS}
     for row, load in zip(sheet, _read_loads(sheet, audit), strict=True):
         name = sheet.text(row, "name")
         if name is None:
             continue
         host = _parse_host(sheet, row, name, notes)
-        hosts.append(
-            replace(
-                host, load=load, ports=ports.get(host.key) or ports.get(hashed_key("host", "", name.casefold()), ())
-            )
-        )
+        own_ports = ports.get(host.key) or ports.get(hashed_key("host", "", name.casefold()), ())
+        hosts.append(replace(host, load=load, ports=own_ports, array_access=access.get(host.lookup_name)))
         if parse_bool(sheet.cell(row, "maintenance")):
             notes["maintenance"].append(row.number)
     for kind, rows in notes.items():
@@ -68,6 +71,17 @@ def read_hosts(sheet: FieldSheet, adapters: FieldSheet | None, audit: ImportAudi
         text = Text("“{heading}” is left out: processors are compared by model and cores, not by clock speed")
         audit.add("info", "vHost", text.filled(heading=sheet.heading("speed")))
     return tuple(hosts)
+
+
+def _read_array_access(sheet: FieldSheet) -> dict[str, ArrayAccess]:
+    """Return how each host reaches block storage, by its adapters that have a link."""
+    found: dict[str, ArrayAccess] = {}
+    for adapter, access in _ADAPTER_TYPES.items():
+        for row in sheet:
+            is_connected = (sheet.text(row, "status") or "online").casefold() == "online"
+            if is_connected and normalise_heading(sheet.text(row, "type") or "").startswith(adapter):
+                found.setdefault(host_lookup_name(sheet.text(row, "host") or ""), access)
+    return found
 
 
 def _read_loads(sheet: FieldSheet, audit: ImportAudit) -> list[HostLoad | None]:

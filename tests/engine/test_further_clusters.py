@@ -1,0 +1,47 @@
+"""Several clusters at one site share its backup and, unless the user separates them, its switches."""
+
+import pytest
+
+from tests.support.deals import deal_of
+from wizard.flow.results.drill import with_drill_results
+from wizard.model.values.faults import InputFault
+
+
+def switches(deal):
+    sets = (one for cluster in deal.hardware.clusters for one in cluster.switch_sets if not one.shared)
+    return sum(switches.count for one in sets for switches in one.switches)
+
+
+def test_each_cluster_has_its_own_vms_and_the_site_one_backup():
+    design = deal_of(30, "DMZ").design
+    assert [(one.cluster, one.role) for one in design.clusters] == [(None, "main"), ("DMZ", "further")]
+    assert design.configuration.backup.server_count == 1
+    assert design.active_site_count == 1
+
+
+def test_separate_switches_add_a_pair():
+    shared = deal_of(120, "SQL cluster")
+    separate = deal_of(120, "SQL cluster", clusters__0__own_switches=True)
+    assert (switches(shared), switches(separate)) == (2, 4)
+
+
+def test_a_change_by_hand_stays_in_its_cluster():
+    deal = deal_of(30, "SQL cluster")
+    main, further = deal.design.clusters
+    deal.plus("nodes_per_site", further.key)
+    nodes = [cluster.nodes for cluster in deal.hardware.clusters]
+    assert nodes == [sum(one.count for one in main.nodes), sum(one.count for one in further.nodes) + 1]
+
+
+def test_the_drill_covers_each_cluster():
+    deal = deal_of(30, "SQL cluster")
+    design = with_drill_results(deal.project, deal.assessment).chosen
+    assert {key.partition(":")[0] for scenario in design.failures for key in scenario.devices} >= {"1", "2"}
+
+
+def test_a_standby_site_has_only_one_cluster():
+    deal = deal_of(30, "standby")
+    standby = next(site.name for site in deal.project.sites if site.role == "standby")
+    lab = deal.project.workload.groups[0].model_copy(update={"site": standby, "cluster": "Lab", "count": 1})
+    with pytest.raises((InputFault, ValueError), match="standby site has only one"):
+        deal.answer({"workload.groups": (*deal.project.workload.groups, lab, lab.model_copy(update={"cluster": None}))})

@@ -1,0 +1,32 @@
+"""The licences of VMs that run today move with them until the user says otherwise."""
+
+import pytest
+
+from tests.support.deals import Deal
+from tests.support.estates import example_estate
+from tests.support.importers.imported_projects import draft_project
+from wizard.flow.offer.open_questions import check_open_questions, with_licence_answer
+from wizard.flow.today.choices import with_proposals_accepted
+from wizard.model.values.text import ENGLISH
+
+
+@pytest.fixture(scope="module")
+def project():
+    return with_proposals_accepted(draft_project(example_estate()), ENGLISH)
+
+
+def test_an_open_question_prices_only_additional_cores(project):
+    deal = Deal(project)
+    assert deal.design.licences_to_buy_net < deal.design.licence_cost_net / 10
+    [question] = check_open_questions(deal.offer)
+    assert "licences of Windows Server and SQL Server move?" in str(question.text)
+
+
+@pytest.mark.parametrize("moves", [True, False])
+def test_the_answer_changes_neither_the_hardware_nor_the_full_cost(project, moves):
+    assumed = Deal(project)
+    answered = Deal(with_licence_answer(project, moves=moves))
+    assert (answered.hardware, answered.design.licence_cost_net) == (assumed.hardware, assumed.design.licence_cost_net)
+    expected = assumed.design.licences_to_buy_net if moves else assumed.design.licence_cost_net
+    assert answered.design.licences_to_buy_net == expected
+    assert not list(check_open_questions(answered.offer))

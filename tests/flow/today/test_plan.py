@@ -1,0 +1,217 @@
+"""Each source cluster gets a target and a way, and one cost of staying stands against every offer."""
+
+import random
+from collections import Counter
+from functools import cache
+from typing import get_args
+
+import pytest
+
+from tests.support.days import DAY
+from tests.support.deals import SIZER, Deal
+from tests.support.estates import estate_of_clusters, example_estate, hosts
+from tests.support.importers.imported_projects import draft_project
+from tests.support.property_runs import example_count
+from wizard.flow.inventory.places import MAIN_PLACE, Place
+from wizard.flow.inventory.regrouping import with_choices
+from wizard.flow.today.choices import with_basis
+from wizard.flow.today.hardware_ways import planned_clusters, propose_way, with_way
+from wizard.flow.today.plan import (
+    current_targets,
+    with_first_plan,
+    with_proposals_followed,
+    with_purchase_year,
+    with_targets,
+)
+from wizard.flow.today.way_facts import unlisted_datastores
+from wizard.flow.today.way_prices import describe_cheaper_ways, price_way
+from wizard.model.imported.source_clusters import propose_targets
+from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.project import PROJECT_FORMAT, ExternalStorage, Project
+from wizard.model.inputs.stored_inventory import ClusterTarget, Location
+from wizard.model.results.current_clusters import current_clusters, plan_changes
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import ENGLISH
+from wizard.model.values.units import TIB
+from wizard.persistence.projects import project_text
+
+EMPTY = Project(format=PROJECT_FORMAT)
+PROD = Location("HQ", "Prod")
+TEST = Location("HQ", "Test")
+DMZ = Location("HQ", "DMZ")
+RECOVERY = Location("Riverside", "Recovery")
+LINE = Location("Plant", "Line")
+CONFIRMED = {"offer.costs.confirmed": True}
+
+
+@cache
+def planned(year=None):
+    return with_first_plan(draft_project(estate_of_clusters(year)), EMPTY, ENGLISH, DAY)
+
+
+def single(year, count=4):
+    """Return the estate with one cluster, whose array holds its VMs."""
+    project = draft_project(example_estate(hosts(count=count).model_copy(update={"year": year})))
+    return with_choices(project, ENGLISH, storage="used", powered_off="exclude")
+
+
+def ways(project):
+    return {cluster.name: cluster.way for cluster in planned_clusters(project)}
+
+
+def changes(project):
+    design = SIZER.size(project, DAY, design_only=True).chosen
+    return [str(text) for text in plan_changes(current_clusters(project), design).describe()]
+
+
+def test_each_source_cluster_gets_a_target_with_a_reason():
+    proposals = {one.cluster.location: one for one in propose_targets(planned().inventory)}
+    expected = {PROD: "main", TEST: "main", DMZ: "own", RECOVERY: "standby", LINE: "branch"}
+    assert {location: one.target for location, one in proposals.items()} == expected
+    assert current_targets(planned().inventory) == expected
+    assert str(proposals[RECOVERY].reason) == "10 of its 10 VMs are replicas."
+    assert [(site.name, site.role, site.ha) for site in planned().sites] == [
+        ("HQ", "data", None),
+        ("Riverside", "standby", None),
+        ("Plant", "branch", False),
+    ]
+    assert not propose_targets(single(2024).inventory)
+
+
+def test_the_offer_names_what_is_merged_given_up_or_left_out():
+    assert changes(planned()) == ["The clusters Prod and Test become one."]
+    reduced = with_targets(planned(), {RECOVERY: "main", DMZ: "exclude"}, ENGLISH)
+    assert changes(reduced)[1:] == [
+        "The site Riverside is given up.",
+        "Today’s disaster recovery is not replaced.",
+        "Not part of this offer: DMZ.",
+    ]
+
+
+def test_the_main_cluster_cannot_be_emptied():
+    with pytest.raises(InputFault, match="main cluster"):
+        with_targets(planned(), {PROD: "own", TEST: "exclude"}, ENGLISH)
+
+
+@pytest.mark.parametrize("seed", range(example_count(12)))
+def test_every_vm_is_in_exactly_one_target_or_left_out(seed):
+    dice = random.Random(seed)
+    project = planned(dice.choice([None, 2025]))
+    for _ in range(4):
+        source = dice.choice([TEST, DMZ, RECOVERY, LINE])
+        project = with_targets(project, {source: dice.choice(get_args(ClusterTarget))}, ENGLISH)
+        project = Project.model_validate_json(project_text(project))
+        targets = current_targets(project.inventory)
+        roles = {site.name: site.role for site in project.sites}
+        placed = [(name, group) for group in project.workload.groups for name in group.members]
+        moving = [vm for vm in project.inventory.vms if targets[vm.location] != "exclude" and not vm.looks_like]
+        assert Counter(name for name, _ in placed) == Counter(vm.name for vm in moving)
+        for vm, group in ((vm, dict(placed)[vm.name]) for vm in moving):
+            found = "own" if group.cluster else {"data": "main"}.get(role := roles.get(group.site, "data"), role)
+            assert found == targets[vm.location]
+        kept = sum(one.server.count for one in project.inventory.hosts if targets[one.location] != "exclude")
+        assert sum(server.count for server in project.existing.servers) == kept
+
+
+@pytest.mark.parametrize(
+    ("year", "count", "way"),
+    [(2022, 4, "keep"), (2021, 4, "new-servers"), (2019, 4, "new"), (None, 4, "new"), (2025, 3, "new-servers")],
+)
+def test_the_way_is_proposed_by_age_and_capacity(year, count, way):
+    project = single(year, count)
+    assert propose_way(planned_clusters(project)[0], project, DAY).way == way
+
+
+def test_a_datastore_is_owned_storage_only_while_it_is_kept():
+    project = single(2024)
+    assert (project.existing.storage, [place for _, place in unlisted_datastores(project)]) == ((), [MAIN_PLACE])
+    kept = with_way(project, MAIN_PLACE, "keep")
+    assert (len(kept.existing.storage), kept.existing.keep_nodes, kept.backup.wanted) == (1, True, True)
+    assert not list(unlisted_datastores(kept))
+    assert with_way(kept, MAIN_PLACE, "new").existing == project.existing
+
+
+def test_a_typed_array_outlasts_the_choice_of_new_hardware():
+    array = ExternalStorage(kind="nfs", usable=40 * TIB, redundant=True)
+    project = with_way(with_answers(single(2024), {"existing.storage": (array,)}), MAIN_PLACE, "new")
+    assert not SIZER.size(project, DAY, design_only=True).chosen.storage.existing
+    assert with_way(project, MAIN_PLACE, "new-servers").existing.storage == (array,)
+
+
+def test_the_first_plan_leaves_the_users_answers_alone():
+    before = with_answers(EMPTY, {"preferences.topology": "hci-ceph"})
+    assert ways(with_first_plan(single(2024), before, ENGLISH, DAY)) == {"main": "new"}
+    assert ways(with_first_plan(single(2024), EMPTY, ENGLISH, DAY)) == {"main": "keep"}
+
+
+def test_the_purchase_year_moves_only_a_way_that_was_proposed():
+    def dated(project):
+        return with_proposals_followed(with_purchase_year(project, DMZ, 2025, ENGLISH), project, DAY)
+
+    assert (ways(dated(planned()))["DMZ"], ways(dated(planned()))["main"]) == ("keep", "new")
+    assert ways(dated(with_way(planned(), Place(None, "DMZ"), "new-servers")))["DMZ"] == "new-servers"
+
+
+def test_a_cluster_takes_its_way_to_a_new_target():
+    merged = with_targets(planned(2025), {DMZ: "main"}, ENGLISH)
+    assert [one.usable / TIB for one in merged.existing.storage if one.site is None] == [34]
+    assert ways(with_targets(merged, {DMZ: "own"}, ENGLISH)) == ways(planned(2025))
+
+
+def test_each_way_includes_backup_and_a_cheaper_one_is_named():
+    project = single(2024)
+    [cluster] = planned_clusters(project)
+    prices = [price_way(project, cluster, way, SIZER.size, DAY, with_costs=True) for way in cluster.ways]
+    assert prices[0].total_net < prices[1].total_net < prices[2].total_net
+    assert all(price.design.backup for price in prices)
+    assert len({price.costs.today_total for price in prices}) == 1
+    [hint] = describe_cheaper_ways(project, SIZER.size(project, DAY), SIZER.size, DAY)
+    assert "“Keep servers and array” would cost" in str(hint)
+
+
+@pytest.mark.slow
+def test_clusters_can_go_different_ways():
+    project = with_way(planned(), Place(None, "DMZ"), "keep")
+    design = SIZER.size(project, DAY).chosen
+    assert [one.key for one in design.clusters if one.design.keeps_servers] == ["HQ / DMZ"]
+
+
+OFFER_CHANGES = [
+    lambda deal: deal.answer({"preferences.standard": "economy"}),
+    lambda deal: deal.answer({"preferences.standard": "performance"}),
+    lambda deal: deal.answer({"backup.wanted": False}),
+    lambda deal: deal.answer({"preferences.ups": True, "preferences.subscription": "premium"}),
+    lambda deal: deal.answer({"licences.in_offer": True}),
+    lambda deal: deal.terms(discount_percent=12),
+    lambda deal: deal.apply(with_basis(deal.project, ENGLISH, "measured")),
+    lambda deal: deal.apply(with_way(deal.project, MAIN_PLACE, "keep")),
+    lambda deal: deal.apply(with_way(deal.project, MAIN_PLACE, "new-servers")),
+    lambda deal: deal.apply(with_targets(deal.project, {DMZ: "exclude"}, ENGLISH)),
+    lambda deal: deal.apply(with_targets(deal.project, {LINE: "main", RECOVERY: "exclude"}, ENGLISH)),
+    lambda deal: deal.apply(with_choices(deal.project, ENGLISH, storage="used")),
+]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(example_count(6)))
+def test_staying_costs_the_same_for_every_offer(seed):
+    dice = random.Random(seed)
+    deal = Deal(with_answers(planned(dice.choice([None, 2022, 2025])), CONFIRMED))
+    staying = deal.offer.costs.case.staying
+    for change in dice.sample(OFFER_CHANGES, 4):
+        assert change(deal).offer.costs.case.staying == staying
+
+
+def test_a_change_by_hand_leaves_staying_alone():
+    deal = Deal(with_answers(single(2020), CONFIRMED))
+    before = deal.offer.costs
+    after = deal.plus("nodes_per_site").offer.costs
+    assert (after.today_total, after.total > before.total) == (before.today_total, True)
+
+
+@pytest.mark.slow
+def test_what_is_left_out_also_costs_on_the_moving_side():
+    project = with_answers(with_targets(planned(), {DMZ: "exclude"}, ENGLISH), CONFIRMED)
+    costs = Deal(project).offer.costs
+    assert next(row.total for row in costs.rows if row.key == "unreplaced") > 0
+    assert "DMZ" in str(costs.case.exclusions[0])

@@ -1,0 +1,41 @@
+"""The questions about today's estate that change an offer and have no answer yet."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from wizard.model.imported.vm_proposals import list_proposals
+from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.licence_moves import open_licence_questions
+from wizard.model.inputs.licences import Product
+from wizard.model.inputs.project import Project
+from wizard.model.labels.names import join_with_and
+from wizard.model.sales.offer import Offer, Remark
+from wizard.model.values.text import Text
+
+_PRODUCT_NAMES: Final[dict[Product, str]] = {"windows": "Windows Server", "sql": "SQL Server"}
+
+
+def check_open_questions(offer: Offer) -> Iterator[Remark]:
+    """Yield a note for the licences that are assumed to move, and for each proposal of the import that is open."""
+    project = offer.project
+    if not offer.draft or offer.self_assessment:
+        return
+    transfer = offer.design.licence_transfer
+    if transfer is not None and (products := open_licence_questions(project)):
+        names = join_with_and([Text("{name}", name=_PRODUCT_NAMES[product]) for product in products])
+        text = Text(
+            "Open question: do today’s licences of {products} move? The offer assumes so. If none do, they cost about "
+            "{net:estimate} {currency}."
+        )
+        yield Remark("note", text.filled(products=names, net=transfer.if_none_moves_net, currency=offer.currency))
+    for proposal in list_proposals(project.inventory) if project.inventory else ():
+        if proposal.is_open:
+            yield Remark("note", Text("Open question: {vms}. {why}", vms=proposal.title, why=proposal.reason))
+
+
+def with_licence_answer(project: Project, *, moves: bool) -> Project:
+    """Return the project with its open licence questions answered."""
+    answer = "yes" if moves else "no"
+    return with_answers(project, {f"licences.{product}_moves": answer for product in open_licence_questions(project)})

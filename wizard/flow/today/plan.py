@@ -1,0 +1,144 @@
+"""The plan for today's clusters: where the VMs of each one go, and when its hosts were bought."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+
+from wizard.flow.inventory.locations import as_excluded
+from wizard.flow.inventory.places import MAIN_PLACE, Place
+from wizard.flow.inventory.regrouping import planned_places, with_choices, with_inventory
+from wizard.flow.today.choices import with_proposals_accepted
+from wizard.flow.today.hardware_ways import imported_arrays, planned_clusters, propose_way, with_ways
+from wizard.model.imported.source_clusters import chosen_targets, propose_targets, source_clusters, vm_count
+from wizard.model.imported.vm_proposals import is_plan_open
+from wizard.model.inputs.answers import validated_copy, with_answers
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.site_settings import default_site_name
+from wizard.model.inputs.stored_inventory import ClusterTarget, HardwareWay, Location, StoredInventory, TargetChoice
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Language, Text
+
+
+def current_targets(inventory: StoredInventory) -> dict[Location, ClusterTarget]:
+    """Return the target that each source cluster has now, whether or not the user chose it."""
+    return {cluster.location: cluster.target for cluster in source_clusters(inventory)}
+
+
+def with_proposed_targets(project: Project, language: Language) -> Project:
+    """Return the project with the proposed target for each source cluster that has none."""
+    inventory = project.inventory or StoredInventory()
+    proposed = {proposal.cluster.location: proposal.target for proposal in propose_targets(inventory)}
+    if not proposed or inventory.choices.sites is not None:
+        return project
+    return with_targets(project, proposed | chosen_targets(inventory.choices), language)
+
+
+def with_proposed_ways(project: Project, on: date) -> Project:
+    """Return the project in which each planned cluster keeps the hardware that is proposed for it."""
+    ways = {cluster.place: propose_way(cluster, project, on).way for cluster in planned_clusters(project)}
+    return with_ways(project, ways) if ways else project
+
+
+def with_first_plan(project: Project, before: Project, language: Language, on: date) -> Project:
+    """Return a project after its first import with the proposed plan, where the user had not decided before."""
+    if before.uses_inventory or before.revisions or before.has_fixed_servers:
+        return project
+    if len(before.sites) < 2:
+        project = with_proposed_targets(project, language)
+    existing = before.existing
+    is_decided = existing.storage or existing.keep_nodes or before.pinned - {"vendor"}
+    return project if is_decided else with_proposed_ways(project, on)
+
+
+def with_targets(project: Project, changed: Mapping[Location, ClusterTarget], language: Language) -> Project:
+    """Return the project with other targets for some source clusters. Each takes its way along to a new place.
+
+    Raises
+    ------
+    InputFault
+        If no VMs remain for the main cluster.
+    """
+    inventory = project.inventory or StoredInventory()
+    targets = current_targets(inventory) | dict(changed)
+    if not any(targets[one.location] == "main" and vm_count(one) for one in source_clusters(inventory)):
+        raise InputFault(Text("At least one cluster with VMs must go to the main cluster."))
+    ways = {cluster.place: cluster.way for cluster in planned_clusters(project)}
+    is_reusing = set(ways.values()) - {"new"}
+    sources = _places_by_source(project) if is_reusing else {}
+    planned = with_choices(_without_imported_arrays(project), language, **_as_choices(targets, inventory))
+    if not is_reusing:
+        return planned
+    carried = {
+        place: ways.get(sources.get(source, place), "new") for source, place in _places_by_source(planned).items()
+    }
+    wanted = {one: ways.get(one.place) or carried.get(one.place, "new") for one in planned_clusters(planned)}
+    return with_ways(planned, {one.place: way if way in one.ways else "new" for one, way in wanted.items()})
+
+
+def _as_choices(targets: Mapping[Location, ClusterTarget], inventory: StoredInventory) -> dict[str, object]:
+    choices: dict[str, object] = {
+        "sites": None,
+        "excluded": as_excluded(location for location, target in targets.items() if target == "exclude"),
+        "targets": tuple(
+            TargetChoice(site=location.site, cluster=location.cluster, target=target)
+            for location, target in targets.items()
+            if target != "exclude"
+        ),
+    }
+    has_replicas = any(one.replicas for one in source_clusters(inventory) if targets[one.location] == "standby")
+    if has_replicas and inventory.choices.replicas is None:
+        choices["replicas"] = "exclude"  # the standby site gets its own replicas
+    return choices
+
+
+def _places_by_source(project: Project) -> dict[Location, Place]:
+    """Return the place of each planned source cluster, in which the main site has no name."""
+    main = default_site_name(project)
+    places = planned_places(project)
+    targets = current_targets(project.inventory or StoredInventory())
+    planned = {location: places.get(location, MAIN_PLACE) for location in targets if targets[location] != "exclude"}
+    return {location: place._replace(site=None) if place.site == main else place for location, place in planned.items()}
+
+
+def _without_imported_arrays(project: Project) -> Project:
+    """Remove the arrays that follow from the datastores, unless the user has edited them."""
+    imported = imported_arrays(project)
+    storage = tuple(array for array in project.existing.storage if array not in imported)
+    return project.model_copy(update={"existing": project.existing.model_copy(update={"storage": storage})})
+
+
+def with_purchase_year(project: Project, source: Location | None, year: int | None, language: Language) -> Project:
+    """Return the project with the year of the imported hosts of one source cluster, or of all."""
+    inventory = project.inventory or StoredInventory()
+    hosts = tuple(
+        one.model_copy(update={"server": validated_copy(one.server, year=year)})
+        if source in (None, one.location)
+        else one
+        for one in inventory.hosts
+    )
+    return with_inventory(project, inventory.model_copy(update={"hosts": hosts}), language)
+
+
+def with_proposals_followed(project: Project, before: Project, on: date) -> Project:
+    """Return a changed project in which the clusters that had their proposed way have the one proposed now."""
+    following = {one.place for one in planned_clusters(before) if one.way == propose_way(one, before, on).way}
+    ways: dict[Place, HardwareWay] = {}
+    for cluster in planned_clusters(project):
+        if cluster.place in following and (way := propose_way(cluster, project, on).way) != cluster.way:
+            ways[cluster.place] = way
+    is_decided = project.revisions or project.has_fixed_servers
+    return with_ways(project, ways) if ways and not is_decided else project
+
+
+def with_open_proposals_accepted(project: Project, language: Language) -> Project:
+    """Return the project with all of them accepted."""
+    planned = with_proposed_targets(project, language) if is_plan_open(project) else project
+    return with_proposals_accepted(planned, language)
+
+
+def without_plan(project: Project) -> Project:
+    """Return the project without the hardware that it keeps of an import, which another import is to replace."""
+    project = _without_imported_arrays(project)
+    has_hosts = project.inventory is not None and bool(project.inventory.hosts) and not project.existing.runs_proxmox
+    return with_answers(project, {"existing.keep_nodes": None, "existing.way": None}) if has_hosts else project

@@ -1,0 +1,93 @@
+"""The price of each way of reusing a cluster's hardware, and how it compares with staying."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from wizard.flow.export.preparing import with_business_case
+from wizard.flow.offers import make_offer, offered_total
+from wizard.flow.today.hardware_ways import PlannedCluster, planned_clusters, with_way
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.site_settings import default_site_name
+from wizard.model.inputs.stored_inventory import HardwareWay
+from wizard.model.results.assessment import Assessment
+from wizard.model.results.design import Design
+from wizard.model.results.scenario import SizeFunction, feasible_design
+from wizard.model.sales.running_costs import YearlyCosts
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+
+
+@dataclass(frozen=True, slots=True)
+class WayPrice:
+    """The whole offer if one cluster goes a way."""
+
+    total_net: Decimal | None = None
+    """None if the way has no design."""
+    design: Design | None = None
+    """That of the one cluster."""
+    costs: YearlyCosts | None = None
+    """The business case, confirmed or not."""
+    obstacle: Text | None = None
+
+
+def price_way(
+    project: Project, cluster: PlannedCluster, way: HardwareWay, size: SizeFunction, on: date, *, with_costs: bool
+) -> WayPrice:
+    """Return the price of a way. If the sizing falls back on new hardware, that is no price of this way."""
+    project = project if way == cluster.way else with_way(project, cluster.place, way)
+    try:
+        assessment = size(project, on, design_only=True, with_refresh=with_costs)
+    except InputFault as fault:
+        return WayPrice(obstacle=fault.faults[0])
+    design = feasible_design(assessment)
+    own = None if design is None else _design_of(cluster, design, project)
+    if design is None or own is None or (way == "keep" and not own.keeps_servers):
+        return WayPrice(obstacle=_obstacle(assessment, way))
+    if way == "new-servers" and not own.storage.existing:
+        return WayPrice(obstacle=Text("No design can use the array."))
+    costs = _business_case(project, assessment, size, on) if with_costs else None
+    return WayPrice(offered_total(project, on, design), own, costs)
+
+
+def _design_of(cluster: PlannedCluster, design: Design, project: Project) -> Design | None:
+    sites = {cluster.place.site or default_site_name(project), cluster.place.site}
+    own = (one for one in design.clusters if one.cluster == cluster.place.cluster and sites & {one.site, *one.rooms})
+    return next((one.design for one in own), None)
+
+
+def _obstacle(assessment: Assessment, way: HardwareWay) -> Text:
+    if assessment.chosen is not None and assessment.chosen.blockers:
+        return assessment.chosen.blockers[0].text
+    return assessment.existing.because if way == "keep" and assessment.existing else assessment.recommendation
+
+
+def _business_case(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> YearlyCosts | None:
+    with suppress(InputFault):
+        offer = make_offer(project, assessment, on=on, view="internal", size=size)
+        if (costs := with_business_case(offer, project, size).costs) is not None:
+            return costs if costs.case is not None else costs.proposal
+    return None
+
+
+def describe_cheaper_ways(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> Iterator[Text]:
+    """Yield for each cluster the cheapest way that keeps more than the chosen one, if it lowers the price."""
+    if (design := feasible_design(assessment)) is None or project.has_fixed_servers:
+        return
+    total = offered_total(project, on, design)
+    clusters = planned_clusters(project)
+    for cluster in clusters:
+        others = cluster.ways[: cluster.ways.index(cluster.way)]
+        prices = ((price_way(project, cluster, way, size, on, with_costs=False).total_net, way) for way in others)
+        cheaper = [(price, way) for price, way in prices if price is not None and price < total]
+        if cheaper:
+            price, way = min(cheaper)
+            title = cluster.title(way)
+            if len(clusters) > 1:
+                title = Text("{location}: {text}", location=cluster.label, text=title)
+            text = Text("Cheaper, but not chosen: “{way}” would cost {amount:estimate} {currency}.")
+            yield text.filled(way=title, amount=price, currency=assessment.currency)

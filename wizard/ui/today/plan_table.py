@@ -1,0 +1,196 @@
+"""Today's clusters, each with its purchase year, its load and its target."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QLabel, QWidget
+
+from wizard.flow.today.overview import SourceRow, source_rows
+from wizard.flow.today.plan import with_proposals_followed, with_purchase_year, with_targets
+from wizard.model.imported.source_clusters import TARGET_LABELS, source_label
+from wizard.model.imported.vm_proposals import is_plan_open
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.stored_inventory import ClusterTarget, Location
+from wizard.model.parts.servers import Server
+from wizard.model.values.text import Language, Text
+from wizard.ui.inventory.regroup import apply_regrouping
+from wizard.ui.runtime.exception_guard import guard_exceptions
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import current_language, localise, tr
+from wizard.ui.widgets.base import ComboBox, create_button, create_label, set_checked_silently
+from wizard.ui.widgets.results.figure_button import ElidedLabel
+
+_FIRST_ROWS: Final = 8
+_YEARS_BACK: Final = 20
+_YEAR_COLUMN: Final = 2
+_MIN_NAME_WIDTH: Final = 90
+_WIDE: Final = 1020
+"""From this width the targets fit beside the figures."""
+_HEADINGS: Final = (Text("Cluster"), Text("Hosts"), Text("Bought"), Text("VMs"), Text("CPU load"), Text("Memory load"))
+
+
+class PurchaseYear(ComboBox):
+    """The year in which the imported hosts of a source cluster, or of all, were bought."""
+
+    def __init__(self, session: Session, source: Location | None = None) -> None:
+        super().__init__()
+        self._session = session
+        self._source = source
+        self.setObjectName("purchase-year")
+        name = tr("Year of purchase")
+        self.setAccessibleName(name if source is None else f"{localise(source_label(source))}: {name}")
+        self.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
+        self.activated.connect(self._on_activated)
+
+    def show_servers(self, servers: Sequence[Server]) -> None:
+        """Show the year of the oldest hosts, if all have one."""
+        now = self._session.services.today().year
+        year = min((server.year or 0 for server in servers), default=0) or None
+        self.clear()
+        self.addItem("?", None)
+        for choice in sorted({*range(now - _YEARS_BACK, now + 1), year or now}, reverse=True):
+            self.addItem(str(choice), choice)
+        self.setCurrentIndex(max(0, self.findData(year)))
+        self.setEnabled(bool(servers))
+
+    def _on_activated(self) -> None:
+        def change(project: Project, *, language: Language) -> Project:
+            dated = with_purchase_year(project, self._source, self.currentData(), language)
+            return with_proposals_followed(dated, project, self._session.services.today())
+
+        apply_regrouping(self._session, change, Text("Year of purchase"))
+
+
+class _ClusterRow:
+    """The widgets of one source cluster."""
+
+    def __init__(self, session: Session, location: Location) -> None:
+        self._session = session
+        self._location = location
+        name = localise(source_label(location))
+        self.name = create_label(name, "label", widget=ElidedLabel())
+        self.name.setMinimumWidth(_MIN_NAME_WIDTH)
+        self.year = PurchaseYear(session, location)
+        self.figures = [create_label("", "amount") for _ in range(4)]
+        self.reason = create_label("", "caption", wrap=True)
+        self.reason.setContentsMargins(0, 0, 0, 6)
+        self.targets = QWidget()
+        buttons = QHBoxLayout(self.targets)
+        buttons.setContentsMargins(0, 0, 0, 0)
+        buttons.setSpacing(2)
+        self.buttons = {}
+        for target, label in TARGET_LABELS.items():
+            button = self.buttons[target] = create_button(localise(label), "choice", name=f"target-{target}")
+            button.setAccessibleName(f"{name}: {button.text()}")
+            button.setCheckable(True)
+            button.toggled.connect(partial(self._on_toggled, target))
+            buttons.addWidget(button)
+        self._target: ClusterTarget | None = None
+
+    @property
+    def cells(self) -> tuple[QWidget, ...]:
+        """The widgets under the headings."""
+        return (self.name, self.figures[0], self.year, *self.figures[1:])
+
+    def show_row(self, row: SourceRow, *, is_open: bool) -> None:
+        language = current_language()
+        hosts = sum(server.count for server in row.servers)
+        shares = ("–" if share is None else tr("{share:percent}", share=round(share, 2)) for share in row.loads)
+        for label, text in zip(self.figures, (language.number(hosts), localise(row.vms), *shares), strict=True):
+            label.setText(text)
+        self.year.show_servers(row.servers)
+        self._target = None if is_open else row.target
+        for target, button in self.buttons.items():
+            set_checked_silently(button, target == self._target)
+            button.setEnabled(target == "main" or not row.is_last_main)
+        proposal = Text("Proposed: {target}. {reason}", target=TARGET_LABELS[row.proposed], reason=row.reason)
+        self.reason.setText(localise(row.reason if row.proposed == self._target else proposal))
+
+    def _on_toggled(self, target: ClusterTarget, _checked: bool) -> None:
+        set_checked_silently(self.buttons[target], True)
+        if target != self._target:
+            apply_regrouping(self._session, partial(with_targets, changed={self._location: target}), Text("Target"))
+
+
+class PlanTable(QWidget):
+    """Shown if the imported VMs come from several clusters."""
+
+    path = "inventory.choices"
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self.setObjectName("plan")
+        self.rows: dict[Location, _ClusterRow] = {}
+        self._headings: list[QLabel] = [
+            create_label(localise(text), "caption") for text in (*_HEADINGS, Text("Target"))
+        ]
+        self._more = create_button("", "link", name="all-clusters")
+        self._more.setCheckable(True)
+        self._more.toggled.connect(self.refresh)
+        self._grid = QGridLayout(self)
+        self._grid.setContentsMargins(0, 0, 0, 0)
+        self._grid.setHorizontalSpacing(12)
+        self._grid.setVerticalSpacing(1)
+        self._grid.setColumnStretch(0, 1)
+        self._grid.setSizeConstraint(QGridLayout.SizeConstraint.SetNoConstraint)
+        self._is_wide = False
+
+    def refresh(self) -> None:
+        """Show the project's source clusters, the largest first."""
+        project = self._session.project
+        every = source_rows(project)
+        shown = {row.location: row for row in (every if self._more.isChecked() else every[:_FIRST_ROWS])}
+        self.setVisible(bool(shown))
+        if list(shown) != list(self.rows):
+            for old in self.rows.values():
+                for widget in (*old.cells, old.targets, old.reason):
+                    widget.hide()
+                    widget.deleteLater()
+            self.rows = {location: _ClusterRow(self._session, location) for location in shown}
+            self._arrange()
+        for location, row in shown.items():
+            self.rows[location].show_row(row, is_open=is_plan_open(project))
+        self._more.setText(tr("Show all {n:cluster|clusters}", n=len(every)))
+        self._more.setAccessibleName(self._more.text())
+        self._more.setVisible(len(every) > _FIRST_ROWS)
+
+    def _arrange(self) -> None:
+        grid = self._grid
+        right = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
+        last = len(_HEADINGS)
+        while grid.count():
+            grid.takeAt(0)
+        for column, heading in enumerate(self._headings):
+            grid.addWidget(
+                heading,
+                0,
+                column,
+                right if 0 < column < last and column != _YEAR_COLUMN else Qt.AlignmentFlag.AlignLeft,
+            )
+        self._headings[last].setVisible(self._is_wide)
+        for number, row in enumerate(self.rows.values()):
+            top = 1 + 3 * number
+            grid.addWidget(row.name, top, 0)
+            for column, cell in enumerate(row.cells[1:], start=1):
+                grid.addWidget(cell, top, column, right)
+            grid.addWidget(row.targets, *((top, last, 1, 1) if self._is_wide else (top + 1, 0, 1, last)))
+            grid.addWidget(row.reason, top + 2, *((last, 1, 1) if self._is_wide else (0, 1, last)))
+        grid.addWidget(self._more, 1 + 3 * len(self.rows), 0, 1, last, Qt.AlignmentFlag.AlignLeft)
+
+    def minimumSizeHint(self) -> QSize:
+        """Allow the narrow arrangement while the wide one is shown."""
+        return QSize(0, super().minimumSizeHint().height())
+
+    @guard_exceptions
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Put the targets below the figures if they do not fit beside them."""
+        super().resizeEvent(event)
+        if self._is_wide != (self.width() >= _WIDE):
+            self._is_wide = not self._is_wide
+            self._arrange()

@@ -1,0 +1,193 @@
+"""The ways of reusing a cluster's hardware side by side, and the cost of staying that they are compared with."""
+
+from __future__ import annotations
+
+from typing import Final, get_args
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.today.hardware_ways import PlannedCluster, planned_clusters, propose_way, with_way
+from wizard.flow.today.prices import TodayPrices
+from wizard.flow.today.way_facts import compare_with_staying, describe_staying, describe_way
+from wizard.flow.today.way_prices import WayPrice
+from wizard.model.inputs.stored_inventory import HardwareWay
+from wizard.model.values.text import Text
+from wizard.ui.offer.cost_inputs import create_confirmation_field
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import (
+    Card,
+    ComboBox,
+    create_button,
+    create_label,
+    create_separator,
+    set_checked_silently,
+    set_style_property,
+)
+from wizard.ui.widgets.responsive_columns import ResponsiveColumns
+
+_MIN_CARD_WIDTH: Final = 320
+_FACTS: Final = 2
+
+
+class WayCard(Card):
+    """One way: the price of the whole offer, the cluster's hardware, and the difference from staying."""
+
+    def __init__(self, session: Session, way: HardwareWay) -> None:
+        super().__init__()
+        self._session = session
+        self._way = way
+        self._cluster: PlannedCluster | None = None
+        self.body.setSpacing(5)
+        self.button = create_button("", "choice", name=f"way-{way}")
+        self.button.setCheckable(True)
+        self.button.toggled.connect(self._on_toggled)
+        self.price = create_label("", "figure")
+        self._facts = [(create_label("", "quiet"), create_label("", "", wrap=True)) for _ in range(_FACTS)]
+        grid = QGridLayout()
+        grid.setVerticalSpacing(2)
+        grid.setHorizontalSpacing(12)
+        grid.setColumnStretch(1, 1)
+        for row, labels in enumerate(((create_label(tr("Whole offer"), "quiet"), self.price), *self._facts)):
+            for column, label in enumerate(labels):
+                grid.addWidget(label, row, column)
+        self.outcome = create_label("", "label", wrap=True)
+        self.add(self.button)
+        self.body.addLayout(grid)
+        self.body.addStretch(1)
+        self.add(create_separator())
+        self.add(self.outcome)
+
+    def show_way(self, cluster: PlannedCluster, price: WayPrice | None, currency: str) -> None:
+        """Show the way, with its price once that is known."""
+        self._cluster = cluster
+        self.button.setText(localise(cluster.title(self._way)))
+        self.button.setAccessibleName(self.button.text())
+        set_checked_silently(self.button, cluster.way == self._way)
+        set_style_property(self, "chosen", cluster.way == self._way)
+        for labels, texts in zip(self._facts, describe_way(cluster, self._way, price), strict=True):
+            for label, text in zip(labels, texts, strict=True):
+                label.setText(localise(text))
+        total = "…"
+        outcome = "…"
+        if price is not None:
+            known = price.total_net is not None
+            total = (
+                tr("{amount:estimate} {currency}", amount=price.total_net, currency=currency)
+                if known
+                else tr("no design")
+            )
+            outcome = localise(compare_with_staying(price.costs, currency) if price.costs else price.obstacle)
+        self.price.setText(total)
+        self.outcome.setText(outcome)
+        set_style_property(self.outcome, "role", "caption" if price and price.obstacle else "label")
+        self.button.setAccessibleDescription(f"{total}, {outcome}")
+
+    def _on_toggled(self) -> None:
+        set_checked_silently(self.button, True)
+        if (cluster := self._cluster) is not None and cluster.way != self._way:
+            changed = with_way(self._session.project, cluster.place, self._way)
+            self._session.apply_change(changed, cluster.title(self._way))
+
+
+class HardwareWays(QWidget):
+    """The ways of one planned cluster; hidden if nothing can be reused."""
+
+    cluster_selected = Signal()
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self._clusters: list[PlannedCluster] = []
+        self._heading = create_label("", "heading")
+        self.selector = ComboBox()
+        self.selector.setAccessibleName(tr("Hardware for"))
+        self.selector.setMinimumContentsLength(30)
+        self.selector.activated.connect(self._on_selected)
+        self._reason = create_label("", "caption", wrap=True)
+        header = QHBoxLayout()
+        header.addWidget(self._heading)
+        header.addWidget(self.selector)
+        header.addWidget(self._reason, 1)
+        self.cards = {way: WayCard(session, way) for way in get_args(HardwareWay)}
+        columns = ResponsiveColumns(len(self.cards), _MIN_CARD_WIDTH, gaps=(10, 10), fill=True)
+        for card in self.cards.values():
+            columns.add(card)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addLayout(header)
+        column.addWidget(columns)
+
+    @property
+    def cluster(self) -> PlannedCluster | None:
+        """The cluster whose ways are shown."""
+        return self._clusters[max(0, self.selector.currentIndex())] if self._clusters else None
+
+    def refresh(self) -> None:
+        """Show the project's clusters; :meth:`show_prices` fills the cards."""
+        project = self._session.project
+        selected = self.cluster
+        self._clusters = planned_clusters(project)
+        places = [cluster.place for cluster in self._clusters]
+        self.selector.clear()
+        for one in self._clusters:
+            self.selector.addItem(tr("{location}: {text}", location=one.label, text=one.title(one.way)))
+        self.selector.setCurrentIndex(places.index(selected.place) if selected and selected.place in places else 0)
+        self.setVisible(bool(places))
+        self.selector.setVisible(len(places) > 1)
+        self._heading.setText(tr("Hardware for") if len(places) > 1 else tr("Hardware"))
+        if (cluster := self.cluster) is not None:
+            way, reason = propose_way(cluster, project, self._session.services.today())
+            proposal = Text("Proposed: {target}. {reason}", target=cluster.title(way), reason=reason)
+            self._reason.setText(localise(reason if way == cluster.way else proposal))
+            for way, card in self.cards.items():
+                card.setVisible(way in cluster.ways)
+
+    def show_prices(self, prices: TodayPrices) -> None:
+        """Show each way with its price, if that is known."""
+        currency = self._session.assessment.currency if self._session.assessment else ""
+        if (cluster := self.cluster) is not None:
+            for way in cluster.ways:
+                self.cards[way].show_way(cluster, prices.ways.get(way), currency)
+
+    def _on_selected(self) -> None:
+        self.refresh()
+        self.cluster_selected.emit()
+
+
+class StayingCard(Card):
+    """The one cost of staying, and whether the offer shows it."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self.setObjectName("staying")
+        self.body.setSpacing(4)
+        self.total = create_label("", "heading", wrap=True)
+        self.notes = create_label("", "caption", wrap=True)
+        self.change_button = create_button(tr("Change …"), "link", name="change-staying")
+        self.confirmation = create_confirmation_field(session)
+        self.header.addWidget(self.total, 1)
+        self.header.addWidget(self.change_button, 0, Qt.AlignmentFlag.AlignTop)
+        self.body.addLayout(self.header)
+        self.add(self.notes)
+        self.add(self.confirmation)
+        self.hide()
+
+    def refresh(self) -> None:
+        """Show whether the costs are confirmed."""
+        self.confirmation.refresh()
+
+    def show_prices(self, prices: TodayPrices, cluster: PlannedCluster | None) -> None:
+        """Show the cost once a way is priced. Until then the earlier one stays, greyed out, so that nothing moves."""
+        costs = next((price.costs for price in prices.ways.values() if price.costs), None)
+        self.setVisible(cluster is not None and (costs is not None or len(prices.ways) < len(cluster.ways)))
+        self.total.setEnabled(costs is not None)
+        self.notes.setEnabled(costs is not None)
+        if costs is not None and self._session.assessment is not None:
+            title, notes = describe_staying(costs, self._session.assessment.currency)
+            self.total.setText(localise(title))
+            self.notes.setText(" ".join(map(localise, notes)))
+        elif not self.total.text():
+            self.total.setText(tr("Calculating …"))
