@@ -60,7 +60,7 @@ def test_sites_that_stand_in_for_each_other_state_storage_per_site():
     assert "usable per site" in text
     assert "adds up all sites" not in text
     assert "decides on failover" not in text
-    assert "adds up all sites" in text_of(offer_with({}, "branches"))
+    assert "adds up all clusters" in text_of(offer_with({}, "branches"))
     assert "decides on failover" in text_of(offer_with({}, "rooms"))
 
 

@@ -2,14 +2,16 @@
 
 import random
 from collections import Counter
+from dataclasses import replace
 from functools import cache
 from typing import get_args
 
 import pytest
 
 from tests.support.days import DAY
-from tests.support.deals import SIZER, Deal
+from tests.support.deals import SIZER, Deal, own_price_sizer
 from tests.support.estates import estate_of_clusters, example_estate, hosts
+from tests.support.features import FEATURES, project_with
 from tests.support.importers.imported_projects import draft_project
 from tests.support.property_runs import example_count
 from wizard.flow.inventory.places import MAIN_PLACE, Place
@@ -158,8 +160,9 @@ def test_a_cluster_takes_its_way_to_a_new_target():
     assert ways(with_targets(merged, {DMZ: "own"}, ENGLISH)) == ways(planned(2025))
 
 
-def test_each_way_includes_backup_and_a_cheaper_one_is_named():
-    project = single(2024)
+@pytest.mark.parametrize("offsite", ["none", "one-way"])
+def test_each_way_includes_backup_and_a_cheaper_one_is_named(offsite):
+    project = with_answers(single(2024), {"backup.offsite": offsite})
     [cluster] = planned_clusters(project)
     prices = [price_way(project, cluster, way, SIZER.size, DAY, with_costs=True) for way in cluster.ways]
     assert prices[0].total_net < prices[1].total_net < prices[2].total_net
@@ -215,3 +218,22 @@ def test_what_is_left_out_also_costs_on_the_moving_side():
     costs = Deal(project).offer.costs
     assert next(row.total for row in costs.rows if row.key == "unreplaced") > 0
     assert "DMZ" in str(costs.case.exclusions[0])
+
+
+def test_a_gap_in_the_price_list_does_not_discard_the_kept_array():
+    own = own_price_sizer(1).catalogue
+    example_adapters = [SIZER.catalogue.parts[one.id] if one.ports.connector == "FC" else one for one in own.adapters]
+    sizer = replace(SIZER, catalogue=own.model_copy(update={"adapters": tuple(example_adapters)}))
+    project = with_answers(single(2021), {"existing.storage": (ExternalStorage(kind="fc", usable=40 * TIB),)})
+    assessment = sizer.size(project, DAY)
+    assert (assessment.chosen.storage.existing, assessment.unpriced_kinds) == (True, ("adapters",))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("feature", FEATURES)
+def test_the_chosen_way_of_each_cluster_has_the_price_of_the_offer(feature):
+    project = project_with("vmware", feature) if feature != "vmware" else project_with(feature)
+    deal = Deal(with_answers(project, {"existing.keep_nodes": None}))
+    for cluster in planned_clusters(deal.project) if deal.design and not deal.design.blockers else ():
+        price = price_way(deal.project, cluster, cluster.way, SIZER.size, DAY, with_costs=False)
+        assert price.total_net == deal.total or (cluster.way == "new-servers" and price.obstacle)

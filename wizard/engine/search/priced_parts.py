@@ -16,6 +16,7 @@ from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.parts.catalogue import Catalogue
+from wizard.model.results.assessment import JudgedTopology
 
 _SERVER_LISTS: Final = ("platforms", "cpus", "memory", "drives")
 """A vendor with own parts in each of these lists has a range from which whole servers are built."""
@@ -106,17 +107,29 @@ def restrict_to_priced_parts(
 def _fewest_unpriced_parts(proposal: Proposal, proposer: Proposer) -> MissingParts:
     """Return the unpriced parts of the pinned topology, or else of the best one among those with the fewest kinds."""
     pinned = [topology for topology in proposal.judged if topology.id is proposal.answers.pinned and topology.design]
-    candidates = pinned or sorted(proposal.judged, key=lambda topology: topology.rank or 0)
+    candidates = pinned or sorted(
+        _on_existing_storage(proposal) or proposal.judged, key=lambda topology: topology.rank or 0
+    )
     designs = [one.design for one in candidates if one.design]
     complete = [design for design in designs if not has_omissions(design)] or designs
     return min(map(proposer.unpriced_parts, complete), key=len, default={})
 
 
-def _shortcomings(proposal: Proposal) -> tuple[bool, bool, bool]:
-    """Return whether a proposal lacks a design, the pinned topology, and something that was requested."""
+def _shortcomings(proposal: Proposal) -> tuple[bool, bool, bool, bool]:
+    """Return whether a proposal lacks a design, the pinned topology, a request, and a use for the kept storage."""
     design = proposal.best.design if proposal.best else None
+    answers = proposal.answers
     return (
         proposal.best is None,
-        proposal.answers.pinned not in (None, proposal.recommended),
+        answers.pinned not in (None, proposal.recommended),
         design is not None and has_omissions(design),
+        bool(answers.storage) and answers.pinned is None and not _on_existing_storage(proposal),
     )
+
+
+def _on_existing_storage(proposal: Proposal) -> list[JudgedTopology]:
+    return [
+        topology
+        for topology in proposal.judged
+        if topology.design and any(cluster.design.storage.existing for cluster in topology.design.clusters)
+    ]

@@ -55,9 +55,12 @@ def price_way(
 
 
 def _design_of(cluster: PlannedCluster, design: Design, project: Project) -> Design | None:
-    sites = {cluster.place.site or default_site_name(project), cluster.place.site}
-    own = (one for one in design.clusters if one.cluster == cluster.place.cluster and sites & {one.site, *one.rooms})
-    return next((one.design for one in own), None)
+    site, name = cluster.place
+    named = [one for one in design.clusters if one.cluster == name]
+    if site is not None:
+        return next((one.design for one in named if site in (one.site, *one.rooms)), None)
+    elsewhere = {other.name for other in project.sites} - {default_site_name(project)}
+    return next((one.design for one in named if one.site not in elsewhere or one.role == "main"), None)
 
 
 def _obstacle(assessment: Assessment, way: HardwareWay) -> Text:
