@@ -5,21 +5,41 @@ from pathlib import Path
 
 import pytest
 
+from tests.support import tutorial
 from tests.support.ceph_accuracy import accuracy_report_lines
+from tests.support.deals import Deal
+from tests.support.examples import EXAMPLES, assess_example
 from wizard.cli import main
+from wizard.flow.guided.guide_search import split_sections
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.values.judgement import Level
+from wizard.model.values.text import ENGLISH
+from wizard.ui.help.guide import GUIDE_PAGES
 
 ROOT = Path(__file__).parents[1]
-PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").glob("*.md"))]
+PAGES = [*sorted(ROOT.glob("*.md")), *sorted((ROOT / "docs").rglob("*.md"))]
 
 
 def read_page(name):
     return (ROOT / name).read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
-def test_links_lead_to_files(page):
-    targets = re.findall(r"\]\((?!http|#)([^)#]+)", read_page(page))
-    assert [target for target in targets if not (page.parent / target).exists()] == []
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
+def test_links_lead_to_files_and_headings(page):
+    def leads_somewhere(link):
+        name, _, anchor = link.partition("#")
+        target = page.parent / name if name else page
+        return target.exists() and (
+            not anchor or anchor in {one.anchor for one in split_sections("", read_page(target))}
+        )
+
+    assert [link for link in re.findall(r"\]\((?!http)([^)]+)\)", read_page(page)) if not leads_somewhere(link)] == []
+
+
+def test_the_contents_list_every_page_in_the_order_of_the_window():
+    listed = re.findall(r"\]\(([\w-]+)\.md\)", read_page("docs/README.md"))
+    assert sorted([*listed, "README"]) == sorted(path.stem for path in (ROOT / "docs").glob("*.md"))
+    assert [page for page in listed if page in GUIDE_PAGES] == list(GUIDE_PAGES)[:-2]
 
 
 @pytest.mark.parametrize("page", ["CONTRIBUTING.md", "docs/architecture.md"])
@@ -39,3 +59,18 @@ def test_the_api_example_writes_an_offer(tmp_path, monkeypatch):
 
 def test_the_ceph_accuracy_is_current():
     assert [line for line in accuracy_report_lines() if line not in read_page("docs/measurements.md")] == []
+
+
+@pytest.mark.slow
+def test_the_tutorial_ends_with_an_offer_that_can_be_sent(tmp_path):
+    sizer = bundled_sizer(tutorial.load_prices(tmp_path))
+    project = tutorial.with_further_answers(tutorial.after_today(ENGLISH))
+    deal = Deal(tutorial.completed(project, sizer, ENGLISH), sizer)
+    assert (deal.offer.sendable, deal.design.storage.is_ceph, deal.assessment.unpriced_kinds) == (True, True, ())
+    assert deal.offer.costs.case is not None
+
+
+@pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
+def test_no_example_lacks_a_backup_copy(path):
+    keys = {finding.key for finding in assess_example(path)[1].chosen.findings if finding.level is not Level.ADVICE}
+    assert not [key for key in keys if key.startswith(("backup.copies", "backup.media_kinds", "backup.offsite_copies"))]

@@ -12,7 +12,7 @@ from wizard.cli import main
 from wizard.persistence.rulebook import bundled_rulebook
 
 PAGE = (Path(__file__).parents[1] / "docs" / "sizing.md").read_text(encoding="utf-8")
-EXAMPLE = PAGE.partition("## Worked example")[2]
+EXAMPLE = PAGE.partition("## Worked example")[2].partition("\n## ")[0]
 PROSE = " ".join(EXAMPLE.split())
 ROWS = {
     cells[0].strip("`"): cells[1:]

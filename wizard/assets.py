@@ -12,6 +12,7 @@ class AssetKind(StrEnum):
 
     RESOURCES = "resources"
     TEMPLATES = "templates"
+    MANUAL = "docs"
 
 
 @cache

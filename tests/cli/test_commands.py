@@ -14,7 +14,7 @@ from wizard import __version__
 from wizard.model.parts.topology import Topology
 
 EXAMPLES = sorted(Path("templates/examples").glob("*.json"))
-PROJECT = Path("templates/examples/vmware-replacement.json")
+PROJECT = Path("tests/data/deals/vmware-replacement.json")
 
 
 def run_process(*args):

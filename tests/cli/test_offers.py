@@ -6,8 +6,8 @@ from decimal import Decimal
 
 import pytest
 
+from tests.support.paths import DEALS
 from tests.support.prices.purchases import with_purchase_prices
-from wizard.assets import AssetKind, asset_folder
 from wizard.cli import main
 from wizard.persistence.catalogues import bundled_catalogue, write_catalogue
 from wizard.persistence.settings import update_settings
@@ -22,7 +22,7 @@ def run(tmp_path, monkeypatch, capsys):
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "settings"))
 
     def run_command(command_line, customer="Example Shop", **terms):
-        project = json.loads((asset_folder(AssetKind.TEMPLATES) / "examples" / "branch-shop.json").read_bytes())
+        project = json.loads((DEALS / "branch-shop.json").read_bytes())
         project |= {"offer": {"vendor": "Example Systems", **terms}, "customer": {"name": customer, "language": "en"}}
         (tmp_path / "project.json").write_text(json.dumps(project))
         return main([*command_line.split(), "project.json", "--on", "2026-11-22"]), *capsys.readouterr()

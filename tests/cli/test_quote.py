@@ -17,7 +17,7 @@ from wizard.persistence.settings import FOLDER_VARIABLE, read_settings, write_se
 pytestmark = pytest.mark.slow
 
 
-SHOP = "templates/examples/branch-shop.json"
+SHOP = "tests/data/deals/branch-shop.json"
 
 
 def run_quote(out: Path, *options: str) -> int:

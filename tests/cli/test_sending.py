@@ -34,7 +34,7 @@ from wizard.persistence.faults import SaveFault
 from wizard.persistence.projects import read_project, write_project
 from wizard.persistence.settings import FOLDER_VARIABLE
 
-SHOP = Path("templates/examples/branch-shop.json")
+SHOP = Path("tests/data/deals/branch-shop.json")
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ import pypdfium2
 import pytest
 
 from tests.support.heavy_tools import need_file
-from wizard.assets import AssetKind, asset_folder
+from tests.support.paths import DEALS
 from wizard.cli import main
 from wizard.documents import fonts, system_fonts
 
@@ -28,7 +28,7 @@ def font_folder(tmp_path, monkeypatch):
 
 
 def quote_first_page(tmp_path, name):
-    project = json.loads((asset_folder(AssetKind.TEMPLATES) / "examples" / "branch-shop.json").read_bytes())
+    project = json.loads((DEALS / "branch-shop.json").read_bytes())
     project["customer"] = {"name": name, "language": "en"}
     (tmp_path / "project.json").write_text(json.dumps(project))
     assert main(["quote", str(tmp_path / "project.json"), "--out", str(tmp_path / "out"), "--formats", "pdf"]) == 0

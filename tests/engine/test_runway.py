@@ -36,7 +36,7 @@ def full_offer(project):
 )
 def test_backup_server_is_the_first_limit_of_an_example(name, month):
     """The date is that of the last whole month before the backups fill the server."""
-    example = read_project(Path(f"templates/examples/{name}.json"))
+    example = read_project(Path(f"tests/data/deals/{name}.json"))
     offer = full_offer(with_answer(example, "preferences.waived", ("bays", "capacity")))
     backup = offer.sized.backup
     limit = first_limit(offer.sized.runway)

@@ -16,7 +16,7 @@ from wizard.persistence.projects import read_project
 
 @pytest.fixture(scope="module")
 def offer():
-    project = read_project(Path("templates/examples/branch-shop.json"))
+    project = read_project(Path("tests/data/deals/branch-shop.json"))
     return make_offer(project, bundled_sizer().size(project, DAY), on=DAY)
 
 

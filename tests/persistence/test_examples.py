@@ -38,7 +38,8 @@ def test_vmware_replacement() -> None:
     assert project.customer.name == "Musterwerk GmbH"
     assert sum(group.count for group in project.workload.groups) == 100
     assert len(project.workload.groups) > 3
-    assert project.budget.net == 250_000
+    assert project.budget.net == 300_000
+    assert (project.existing.hypervisor, project.existing.servers[0].count) == ("vmware", 6)
 
 
 def test_branch_shop_is_one_node_without_ha() -> None:

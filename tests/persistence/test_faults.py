@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from wizard.assets import AssetKind, asset_folder
+from tests.support.paths import DEALS
 from wizard.model.inputs.project import PROJECT_FORMAT
 from wizard.model.values.faults import FileFault, sanitise_line
 from wizard.persistence.faults import MAX_SHOWN_FAULTS
@@ -211,9 +211,7 @@ JSON_VALUES = st.recursive(
 def test_no_value_in_any_field_causes_a_traceback(
     place: int, value: object, tmp_path_factory: pytest.TempPathFactory
 ) -> None:
-    data: dict[str, Any] = json.loads(
-        (asset_folder(AssetKind.TEMPLATES) / "examples" / "two-sites.json").read_text(encoding="utf-8")
-    )
+    data: dict[str, Any] = json.loads((DEALS / "two-sites.json").read_text(encoding="utf-8"))
     locations = [(data, key) for key in data]
     for parent in data.values():
         for child in parent if isinstance(parent, list) else [parent]:

@@ -17,14 +17,13 @@ from PySide6.QtWidgets import QAbstractScrollArea, QLineEdit, QPlainTextEdit, QT
 from pytestqt.qtbot import QtBot
 
 from tests.support.heavy_tools import need_screen_reader
-from tests.support.paths import SUPPORT
+from tests.support.paths import DEALS, SUPPORT
 from tests.support.ui.person import Person
-from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.steps import StepId
 from wizard.ui.guided.question import QuestionCard
 from wizard.ui.widgets.scroll import ScrollArea, ScrollPage
 
-EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"
+EXAMPLE = DEALS / "vmware-replacement.json"
 OpenWindow = Callable[..., Person]
 
 

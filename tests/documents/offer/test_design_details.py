@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from tests.support.days import DAY
-from tests.support.documents.example_documents import PATHS
 from tests.support.examples import assess_example
+from tests.support.paths import DEALS
 from wizard.documents import fonts
 from wizard.documents.blocks import Figure
 from wizard.documents.drawings.scene import Label, Rect
@@ -25,7 +25,7 @@ from wizard.persistence.projects import read_project
 
 
 def example_source(name: str, code: str = "en") -> DocumentSource:
-    return offer_source(make_offer(*assess_example(PATHS[name]), on=DAY), language(code))
+    return offer_source(make_offer(*assess_example(DEALS / f"{name}.json"), on=DAY), language(code))
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
@@ -49,7 +49,7 @@ def test_device_names_are_untruncated_and_clear_of_ports(name: str, code: str) -
 
 def test_storage_system_has_specifications_only_if_purchased() -> None:
     for name, units, drives in (("fleet", 2, 13), ("san-reuse", None, 0)):
-        project = with_answer(read_project(PATHS[name]), "preferences.topology", "cluster-shared")
+        project = with_answer(read_project(DEALS / f"{name}.json"), "preferences.topology", "cluster-shared")
         source = offer_source(make_offer(project, bundled_sizer().size(project, DAY), on=DAY), language("en"))
         devices = build_topology_graph(source.offer.design, source.formatter).sites[0].devices
         assert [(device.units, device.drives) for device in devices if "array" in device.keys] == [(units, drives)]

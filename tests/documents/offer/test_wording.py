@@ -13,6 +13,7 @@ from tests.support.documents import sample
 from tests.support.documents.example_documents import PATHS, document_texts, example_document
 from tests.support.documents.reading import workbook_cells
 from tests.support.examples import assess_example
+from tests.support.paths import DEALS
 from wizard.documents import fonts
 from wizard.documents.blocks import (
     Derivation,
@@ -154,7 +155,7 @@ def test_catalogue_label_appears_only_in_the_internal_view(code: str) -> None:
 def test_offer_lists_exclusions_and_customer_prerequisites() -> None:
     texts = document_texts(example_document("vmware-replacement"))
     assert any("Installation and migration" in text for text in texts)
-    project, assessment = assess_example(PATHS["vmware-replacement"])
+    project, assessment = assess_example(DEALS / "vmware-replacement.json")
     custom_positions = [OwnPosition(id="work", text="Installation", quantity=Decimal(1), unit_net=Decimal("900.00"))]
     project = project.model_copy(
         update={"offer": project.offer.model_copy(update={"positions": tuple(custom_positions)})}
@@ -254,12 +255,12 @@ def test_assumption_values_are_translated() -> None:
 
 
 def test_names_of_adjacent_machines_are_not_truncated() -> None:
-    project, assessment = assess_example(PATHS["fleet"])
+    project, assessment = assess_example(DEALS / "fleet.json")
     design = make_offer(project, assessment, on=DAY).design
     scene = topology_scene(design, Formatter(ENGLISH, "EUR"), fonts.measure_label)
     texts = {shape.text for shape in scene.shapes if isinstance(shape, Label)}
     assert {"Node 1", "Node 2", "Backup server"} <= texts
-    project, _ = assess_example(PATHS["san-reuse"])
+    project, _ = assess_example(DEALS / "san-reuse.json")
     project = with_answer(project, "preferences.nodes_per_site", 5)
     source = offer_source(make_offer(project, bundled_sizer().size(project, DAY), on=DAY), ENGLISH)
     figure = next(block for block in cabling_chapter(source) if isinstance(block, Figure))
@@ -268,7 +269,7 @@ def test_names_of_adjacent_machines_are_not_truncated() -> None:
 
 
 def test_identical_fleet_racks_are_drawn_once() -> None:
-    project, assessment = assess_example(PATHS["fleet"])
+    project, assessment = assess_example(DEALS / "fleet.json")
     document = offer_document(make_offer(project, assessment, on=DAY), ENGLISH)
     alt_text = next(
         block.alternative for block in document.blocks if isinstance(block, Figure) and "rack" in block.caption

@@ -10,7 +10,7 @@ from pydantic import BaseModel
 
 from tests.support.days import DAY
 from tests.support.engine.chosen_designs import project_of
-from wizard.assets import AssetKind, asset_folder
+from tests.support.paths import DEALS
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.configurator.hardware_edits import (
     buy_part_again,
@@ -36,7 +36,7 @@ GIB = 2**30
 
 
 def example(name):
-    project = read_project(asset_folder(AssetKind.TEMPLATES) / "examples" / f"{name}.json")
+    project = read_project(DEALS / f"{name}.json")
     return change_terms(project, vendor="Example Systems")
 
 

@@ -28,7 +28,7 @@ MAX_WORK_SHARE = 0.15
 @pytest.fixture(scope="module")
 def long_offer() -> Offer:
     """Return an offer of about fifty pages."""
-    project = read_project(Path("templates/examples/fleet.json"))
+    project = read_project(Path("tests/data/deals/fleet.json"))
     return make_offer(project, bundled_sizer().size(project, DAY), on=DAY)
 
 

@@ -226,7 +226,7 @@ def imported_sizer(folder, markup):
 
 
 def binding_project():
-    project = read_project(Path("templates/examples/vmware-replacement.json"))
+    project = read_project(Path("tests/data/deals/vmware-replacement.json"))
     return positions.change_terms(project, mode="binding", vendor="Haus & Co")
 
 
@@ -257,7 +257,7 @@ def test_accepted_proposals_without_a_markup_give_no_customer_file(tmp_path):
 def test_cost_of_a_configured_server_stays_with_the_vendor(tmp_path, state):
     sizer = sizer_with_secrets()
     server = recognise(quote(unit_net=PURCHASE, markup_percent=MARKUP, source="GeheimList.xlsx"), sizer.catalogue)
-    project = positions.change_terms(read_project(Path("templates/examples/small-company-ha.json")), vendor="Haus & Co")
+    project = positions.change_terms(read_project(Path("tests/data/deals/small-company-ha.json")), vendor="Haus & Co")
     project = with_quoted_nodes(project, server, sizer, DAY)
     if state == "sent":
         project, _ = send(project, sizer, tmp_path / "sent", ("csv",))

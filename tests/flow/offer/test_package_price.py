@@ -32,7 +32,7 @@ SIZER = Sizer(with_purchase_prices(bundled_catalogue(), 7), bundled_rulebook())
 
 
 def build_sent_offer(name, *, package):
-    project = read_project(Path(f"templates/examples/{name}.json"))
+    project = read_project(Path(f"tests/data/deals/{name}.json"))
     project = positions.add_position(project, "Work", unit_net=Decimal("1234.57"))
     project = positions.add_position(project, "Care", unit_net=Decimal("765.43"), per="year")
     project = positions.add_position(project, "Nights", unit_net=Decimal("2345.61"), kind="alternative", base="own-1")

@@ -17,7 +17,7 @@ from wizard.model.values.text import Text
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project, write_project
 
-PROJECT = read_project(Path("templates/examples/small-company-ha.json"))
+PROJECT = read_project(Path("tests/data/deals/small-company-ha.json"))
 SIZER = bundled_sizer()
 ASSESSMENT = SIZER.size(PROJECT, DAY)
 D = Decimal

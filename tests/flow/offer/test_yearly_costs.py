@@ -38,7 +38,7 @@ def cost_row(offer, key):
     return next(row for row in offer.costs.rows if row.key == key)
 
 
-PROJECT = read_project(Path("templates/examples/small-company-ha.json"))
+PROJECT = read_project(Path("tests/data/deals/small-company-ha.json"))
 
 
 @pytest.mark.slow

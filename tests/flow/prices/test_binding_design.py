@@ -30,7 +30,7 @@ from wizard.persistence.rulebook import bundled_rulebook
 
 pytestmark = pytest.mark.slow
 BUNDLED = bundled_catalogue()
-QUOTE = change_terms(read_project(Path("templates/examples/small-company-ha.json")), vendor="Haus & Co")
+QUOTE = change_terms(read_project(Path("tests/data/deals/small-company-ha.json")), vendor="Haus & Co")
 BINDING = change_terms(QUOTE, mode="binding")
 
 

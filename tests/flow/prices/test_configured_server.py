@@ -94,7 +94,7 @@ CARDS = {
 def link_speeds(cards, topology, **existing):
     contents = (*CONTENTS[:4], *((count, CARDS[gbps]) for gbps, count in cards.items()))
     server = recognise(quote(count=3, contents=contents), SIZER.catalogue)
-    base = read_project(Path("templates/examples/small-company-ha.json"))
+    base = read_project(Path("tests/data/deals/small-company-ha.json"))
     base = Project.model_validate(base.model_dump(mode="json", exclude_unset=True) | {"existing": existing})
     project = with_quoted_nodes(base, server, SIZER, DAY, topology)
     return {link.network: link.gbps for link in project.configuration.clusters[0].groups[-1].connections}
@@ -207,6 +207,6 @@ def test_bid_judges_drives_by_their_type_and_not_by_their_name():
 
 @pytest.mark.parametrize("example", sorted(path.stem for path in Path("templates/examples").glob("*.json")))
 def test_any_project_can_take_a_configured_server(example):
-    if '"rackwright-project/' in Path(f"templates/examples/{example}.json").read_text(encoding="utf-8"):
+    if '"rackwright-project/' in Path(f"tests/data/deals/{example}.json").read_text(encoding="utf-8"):
         offer = offer_of(configured(example, count=4))
         assert sum(line.quantity for line in offer.lines if line.part.startswith("quoted-")) == 4

@@ -29,7 +29,7 @@ LIST_HEADER = "Beispiel Distribution, KW 47\n\nArt.-Nr.;Hersteller;Herstellernr.
 
 
 def binding_example(name="branch-shop"):
-    return positions.change_terms(read_project(Path(f"templates/examples/{name}.json")), mode="binding", vendor="Haus")
+    return positions.change_terms(read_project(Path(f"tests/data/deals/{name}.json")), mode="binding", vendor="Haus")
 
 
 def build_offer_for(project, catalogue=CATALOGUE):

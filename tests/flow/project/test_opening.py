@@ -17,7 +17,7 @@ from wizard.model.values.text import ENGLISH
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
 
-SHOP = Path("templates/examples/branch-shop.json")
+SHOP = Path("tests/data/deals/branch-shop.json")
 
 
 @pytest.fixture(scope="module")

@@ -18,7 +18,7 @@ from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 
 pytestmark = pytest.mark.slow
-SERVERS = read_project(Path("templates/examples/server-check.json"))
+SERVERS = read_project(Path("tests/data/deals/server-check.json"))
 LATER = date(2028, 2, 1)
 
 

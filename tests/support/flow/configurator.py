@@ -3,7 +3,7 @@
 from functools import cache
 
 from tests.support.days import DAY
-from tests.support.paths import ROOT
+from tests.support.paths import DEALS
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import PinScope, with_pins
 from wizard.flow.configurator.rows import design_values
@@ -12,7 +12,7 @@ from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.persistence.projects import read_project
 
-EXAMPLES = ROOT / "templates" / "examples"
+EXAMPLES = DEALS
 
 
 def example(name="vmware-replacement", **pins):

@@ -13,7 +13,7 @@ SIZER = bundled_sizer()
 
 
 def example(name="small-company-ha"):
-    return read_project(Path(f"templates/examples/{name}.json"))
+    return read_project(Path(f"tests/data/deals/{name}.json"))
 
 
 def with_option(project, name, sizer=SIZER, **pins):

@@ -16,7 +16,7 @@ SIZER = bundled_sizer()
 
 
 def example_with_answers(name: str = "branch-shop", answers: dict[str, object] | None = None) -> Project:
-    project = read_project(Path(f"templates/examples/{name}.json"))
+    project = read_project(Path(f"tests/data/deals/{name}.json"))
     for path, value in {"offer.vendor": "Haus & Co", **(answers or {})}.items():
         project = with_answer(project, path, value)
     return project

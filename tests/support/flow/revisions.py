@@ -13,7 +13,7 @@ from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 
 SIZER = bundled_sizer()
-PROJECT = positions.change_terms(read_project(Path("templates/examples/small-company-ha.json")), vendor="Haus & Co")
+PROJECT = positions.change_terms(read_project(Path("tests/data/deals/small-company-ha.json")), vendor="Haus & Co")
 
 
 def offer_on(project, on, **options):

@@ -64,7 +64,7 @@ def sizer_with_secrets():
 
 @cache
 def project_with_secrets():
-    project = read_project(Path("templates/examples/small-company-ha.json"))
+    project = read_project(Path("tests/data/deals/small-company-ha.json"))
     first = make_offer(project, sizer_with_secrets().size(project, DAY), on=DAY).lines[0]
     project = positions.change_position(
         project, first, purchase_net=PURCHASE, markup_percent=MARKUP, price_source="SecretDistributor"

@@ -5,7 +5,7 @@ from datetime import timedelta
 from functools import cache
 
 from tests.support.days import DAY
-from tests.support.paths import DATA, ROOT
+from tests.support.paths import DATA, DEALS
 from wizard.documents.handover.folder import handover_files
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.handover.plan import build_handover_plan
@@ -17,7 +17,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import project_text, read_project
 
-EXAMPLES = {path.stem: path for path in sorted((ROOT / "templates" / "examples").glob("*.json"))}
+EXAMPLES = {path.stem: path for path in sorted((DEALS).glob("*.json"))}
 RELEASES = DATA / "releases"
 SIZER = bundled_sizer()
 LATER = DAY + timedelta(days=3)

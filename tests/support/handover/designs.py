@@ -5,7 +5,7 @@ import re
 from functools import cache
 
 from tests.support.days import DAY
-from tests.support.paths import ROOT
+from tests.support.paths import DEALS
 from wizard.documents.handover.folder import handover_text_files
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.offers import make_offer
@@ -13,7 +13,7 @@ from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 
-EXAMPLES = ROOT / "templates" / "examples"
+EXAMPLES = DEALS
 HOSTILE_NAME = "EVIL'\"; $(x) `x` {{ 1 }} <b>|\n```\n# é"
 _VMS = {"name": f"={HOSTILE_NAME}", "count": 12, "vcpus": 2, "memory": "8 GiB", "disk": "100 GiB"}
 _CONTAINER_PAIR = {**_VMS, "count": 2, "apart": HOSTILE_NAME, "kind": "container"}

@@ -14,5 +14,5 @@ SIZER = bundled_sizer()
 
 @cache
 def example_with_offer(name="two-sites"):
-    project = read_project(Path(f"templates/examples/{name}.json"))
+    project = read_project(Path(f"tests/data/deals/{name}.json"))
     return project, find_sold_offer(project, SIZER, DAY).offer

@@ -24,7 +24,7 @@ def with_quoted_nodes(project, server, sizer, on, topology=None):
 
 
 def configured(example="small-company-ha", topology=None, **changes):
-    project = read_project(Path(f"templates/examples/{example}.json"))
+    project = read_project(Path(f"tests/data/deals/{example}.json"))
     return with_quoted_nodes(project, recognise(quote(**changes), SIZER.catalogue), SIZER, DAY, topology)
 
 

@@ -12,7 +12,7 @@ from wizard.flow.sizing import bundled_sizer
 from wizard.persistence.projects import read_project
 
 SIZER = bundled_sizer()
-PROJECT = read_project(Path("templates/examples/vmware-replacement.json"))
+PROJECT = read_project(Path("tests/data/deals/vmware-replacement.json"))
 OFFER = build_full_offer(PROJECT, SIZER.size(PROJECT, DAY), SIZER.size, on=DAY)
 ROWS = (
     ("1.1", "A", "Mindestens 3 Server für die Virtualisierung"),

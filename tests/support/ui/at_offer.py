@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QPushButton
 
+from tests.support.paths import DEALS
 from tests.support.ui.person import Person
-from wizard.assets import AssetKind, asset_folder
 from wizard.ui.offer.review import ReviewTab
 from wizard.ui.pages.offer import REVIEW, OfferPage
 
-EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "branch-shop.json"
+EXAMPLE = DEALS / "branch-shop.json"
 
 
 def current_offer_page(person: Person) -> OfferPage:

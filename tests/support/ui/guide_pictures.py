@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import os
 import tempfile
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from typing import Final, cast
+from unittest import mock
 
 import pypdfium2
 from PIL import Image
@@ -15,9 +18,8 @@ from PySide6.QtCore import QPoint, QRect
 from PySide6.QtGui import QImage, QPixmap
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QWidget
 
+from tests.support import tutorial
 from tests.support.documents import sample
-from tests.support.estates import example_estate
-from tests.support.importers.imported_projects import draft_project
 from tests.support.ui import fakes
 from tests.support.ui.person import displayed_text, wait_for_pending_steps
 from tests.support.ui.screenshots import dispose_window, wait_for_assessment
@@ -32,7 +34,7 @@ from wizard.flow.inventory.from_totals import WorkloadTotals, with_totals
 from wizard.flow.inventory.pasting import PastedTable
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.project.answers import validated_copy
-from wizard.flow.project.examples import PROJECT_TEMPLATES, project_from_template
+from wizard.flow.project.examples import PROJECT_TEMPLATES, project_from_template, sample_files
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
@@ -46,52 +48,21 @@ from wizard.ui.theme import Theme, ThemeMode
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.graphics.zoom import ZoomView
 
-GUIDE_PICTURES_FOLDER: Final = asset_folder(AssetKind.RESOURCES) / "guide" / "pictures"
-README_PICTURE: Final = asset_folder(AssetKind.RESOURCES) / "screenshots" / "recommendation.png"
-OFFER_PICTURE: Final = README_PICTURE.with_name("offer.png")
+GUIDE_PICTURES_FOLDER: Final = asset_folder(AssetKind.MANUAL) / "pictures"
+README_PICTURE: Final = GUIDE_PICTURES_FOLDER / "window.png"
+SAMPLES_FOLDER: Final = asset_folder(AssetKind.MANUAL) / "samples"
 _WIDTH: Final = 700
 """Maximum width that the guide displays without scaling."""
 _TOOL_WIDTH: Final = 1000
 _WINDOW_SIZE: Final = (940, 900)
 """Narrow enough that a page is as wide as a picture."""
+_WIDE_WINDOW_SIZE: Final = (1366, 768)
 _COLOURS = 48
 _README_COLOURS = 256
 _PRICING_TIMEOUT_MS: Final = 120_000
-_COMPANIES: Final = {
-    "en": ("Fantasia Metal Works Ltd", "Example Systems Ltd"),
-    "de": ("Musterwerk GmbH", "Systemhaus Beispiel GmbH"),
-}
 _SERVERS: Final = {
     "en": "DC01\t2\t8 GB\t80 GB\nFILE01\t4\t16 GB\t2.4 TB\nERP-DB\t8\t96 GB\t900 GB\n",
     "de": "DC01\t2\t8 GB\t80 GB\nFILE01\t4\t16 GB\t2,4 TB\nERP-DB\t8\t96 GB\t900 GB\n",
-}
-_PRICES: Final = {
-    "en": """Part number;Description;List price;Currency;Valid until
-epyc-4245p;AMD EPYC 4245P;239.00;EUR;2026-12-31
-ram-udimm-48;DDR5 UDIMM 48 GB;929.00;EUR;2026-12-31
-AB-4711;Rail kit;59.00;EUR;2026-12-31
-boot-m2-480gb;M.2 480 GB;;EUR;2026-12-31
-""",
-    "de": """Artikelnummer;Bezeichnung;Listenpreis;Währung;Gültig bis
-epyc-4245p;AMD EPYC 4245P;239,00;EUR;31.12.2026
-ram-udimm-48;DDR5 UDIMM 48 GB;929,00;EUR;31.12.2026
-AB-4711;Einbauschienen;59,00;EUR;31.12.2026
-boot-m2-480gb;M.2 480 GB;;EUR;31.12.2026
-""",
-}
-_REQUIREMENTS: Final = {
-    "en": """No;Class;Requirement;Answer;Comment
-1.1;A;At least 3 servers for virtualisation;;
-1.2;A;The bidder is certified to ISO 27001;;
-1.3;B;At least 512 GB of memory per server;;
-1.4;B;Training for two administrators;;
-""",
-    "de": """Nr;Art;Anforderung;Antwort;Bemerkung
-1.1;A;Mindestens 3 Server für die Virtualisierung;;
-1.2;A;Der Bieter ist nach ISO 27001 zertifiziert;;
-1.3;B;Mindestens 512 GB Arbeitsspeicher pro Server;;
-1.4;B;Schulung für zwei Administratoren;;
-""",
 }
 
 
@@ -147,7 +118,7 @@ def _open_window(theme: Theme, code: str, size: tuple[int, int]) -> MainWindow:
 
 def _example_project(id: str, code: str) -> Project:
     """Return an example project in the given language, with fictitious companies."""
-    customer, vendor = _COMPANIES[code]
+    customer, vendor = tutorial.COMPANIES[code]
     project = project_from_template(
         next(template for template in PROJECT_TEMPLATES if template.id == id), language(code)
     )
@@ -160,24 +131,13 @@ def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Guid
     """Yield each guide picture while its widget is on screen."""
     window = _open_window(theme, code, _WINDOW_SIZE)
 
-    def show_step(step: StepId) -> QWidget:
-        window.show_project(step)
-        wait_for_assessment(qapp, window, _PRICING_TIMEOUT_MS)
-        return window.view.stack.currentWidget()
-
+    show_step = partial(_show_step, qapp, window)
     window.show_start()
     wait_for_assessment(qapp, window)
     yield GuidePicture("start", window.start_page, 650, 662)
     window.session.open(_example_project("vmware-replacement", code), None)
     yield GuidePicture("workload", show_step(StepId.WORKLOAD), 530)
     yield from _review_dialog_pictures(window, code)
-    yield GuidePicture("recommendation", show_step(StepId.DESIGN), 780)
-    window.resize(_WINDOW_SIZE[0] + _TOOL_WIDTH - _WIDTH, _WINDOW_SIZE[1])
-    yield GuidePicture("offer", show_step(StepId.OFFER), 330, _TOOL_WIDTH)
-    window.resize(*_WINDOW_SIZE)
-    yield from _tool_pictures(window, code)
-    window.session.open(draft_project(example_estate(), language=language(code)), None)
-    yield GuidePicture("today", show_step(StepId.EXISTING), 700)
     window.session.open(_example_project("two-sites", code), None)
     yield GuidePicture("sites", show_step(StepId.SITES), 590)
     window.session.set_plain(plain=True)
@@ -185,6 +145,33 @@ def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Guid
     answers = with_totals(new_project(code), WorkloadTotals(12), language(code))
     window.session.open(with_answer(answers, "budget.net", 40_000), None)
     yield GuidePicture("plain", show_step(StepId.DESIGN), 590)
+    dispose_window(window)
+    with tempfile.TemporaryDirectory() as folder, mock.patch.dict(os.environ, RACKWRIGHT_CONFIG=folder):
+        yield from _tutorial_pictures(qapp, theme, code, Path(folder))
+
+
+def _show_step(qapp: QApplication, window: MainWindow, step: StepId) -> QWidget:
+    window.show_project(step)
+    wait_for_assessment(qapp, window, _PRICING_TIMEOUT_MS)
+    return window.view.stack.currentWidget()
+
+
+def _tutorial_pictures(qapp: QApplication, theme: Theme, code: str, folder: Path) -> Iterator[GuidePicture]:
+    """Yield the pictures of the tutorial's deal, before and after its prices are loaded."""
+    window = _open_window(theme, code, _WIDE_WINDOW_SIZE)
+    project = tutorial.after_today(language(code))
+    window.session.open(project, None)
+    yield GuidePicture("today", _show_step(qapp, window, StepId.EXISTING), 640, _WIDE_WINDOW_SIZE[0])
+    yield from _price_list_pictures(window)
+    dispose_window(window)
+    sizer = bundled_sizer(tutorial.load_prices(folder, "--use"))
+    window = _open_window(theme, code, _WIDE_WINDOW_SIZE)
+    project = tutorial.with_further_answers(project)
+    window.session.open(project, None)
+    yield GuidePicture("recommendation", _show_step(qapp, window, StepId.DESIGN), 640, _WIDE_WINDOW_SIZE[0])
+    window.session.open(tutorial.completed(project, sizer, language(code)), None)
+    yield GuidePicture("offer", _show_step(qapp, window, StepId.OFFER), 640, _WIDE_WINDOW_SIZE[0])
+    yield from _tender_pictures(window)
     dispose_window(window)
 
 
@@ -200,32 +187,27 @@ def _review_dialog_pictures(window: MainWindow, code: str) -> Iterator[GuidePict
     dialog.reject()
 
 
-def _tool_pictures(window: MainWindow, code: str) -> Iterator[GuidePicture]:
-    with tempfile.TemporaryDirectory() as folder:
-        prices = Path(folder) / "prices.csv"
-        requirements = Path(folder) / "requirements.csv"
-        prices.write_text(_PRICES[code], encoding="utf-8")
-        requirements.write_text(_REQUIREMENTS[code], encoding="utf-8")
-        window.tools.open_prices()
-        prices_tool = cast("PricesTool", window.tools.current)
-        wait_for_tool(prices_tool)
-        prices_tool.resize(_TOOL_WIDTH, 660)
-        prices_tool.handle_files([prices])
-        wait_for_tool(prices_tool)
-        table = prices_tool.price_list.report.table
-        table.selectRow(1)
-        wait_for_tool(prices_tool)
-        yield GuidePicture("price-list", prices_tool.price_list.report, 420, prices_tool.width())
-        prices_tool.done(0)
-        window.tools.open_tender()
-        tender = cast("TenderTool", window.tools.current)
-        tender.resize(_TOOL_WIDTH, 520)
-        wait_for_tool(tender)
-        tender.handle_files([requirements])
-        wait_for_tool(tender)
-        yield GuidePicture("tender", tender, 520, _TOOL_WIDTH)
-        tender.reject()
-        wait_for_tool(tender)
+def _price_list_pictures(window: MainWindow) -> Iterator[GuidePicture]:
+    window.tools.open_prices()
+    tool = cast("PricesTool", window.tools.current)
+    wait_for_tool(tool)
+    tool.resize(_TOOL_WIDTH, 660)
+    tool.handle_files([sample_files()["sample-prices.csv"]])
+    wait_for_tool(tool)
+    yield GuidePicture("price-list", tool.price_list.report, 420, tool.width())
+    tool.done(0)
+
+
+def _tender_pictures(window: MainWindow) -> Iterator[GuidePicture]:
+    window.tools.open_tender()
+    tool = cast("TenderTool", window.tools.current)
+    tool.resize(_TOOL_WIDTH, 520)
+    wait_for_tool(tool)
+    tool.handle_files([sample_files()["sample-requirements.csv"]])
+    wait_for_tool(tool)
+    yield GuidePicture("tender", tool, 520, _TOOL_WIDTH)
+    tool.reject()
+    wait_for_tool(tool)
 
 
 def open_readme_page(qapp: QApplication, theme: Theme) -> tuple[MainWindow, QWidget]:
@@ -246,20 +228,26 @@ def render_pictures(qapp: QApplication, theme: Theme) -> None:
     window, page = open_readme_page(qapp, theme)
     _save_png(window.grab(), README_PICTURE, visible_text_of(page), _README_COLOURS)
     dispose_window(window)
-    _save_offer_page()
+    for code in ("en", "de"):
+        _save_documents(code)
 
 
-def _save_offer_page() -> None:
-    """Write page 1 of the offer for the example estate."""
-    customer, vendor = _COMPANIES["en"]
-    project = with_answer(draft_project(example_estate()), "customer.name", customer)
-    project = with_answer(with_answer(project, "customer.country", "DE"), "offer.costs.renewal_net", 60_000)
-    project = change_terms(project, vendor=vendor)
-    size = bundled_sizer().size
-    offer = build_full_offer(project, size(project, sample.DAY), size, on=sample.DAY)
-    document = pypdfium2.PdfDocument(pdf(offer, language("en"), None, "short"))
-    document[0].render(scale=1.4).to_pil().convert("RGB").quantize(_README_COLOURS).save(OFFER_PICTURE, optimize=True)
+def _save_documents(code: str) -> None:
+    """Write page 1 of the tutorial's offer and, in English, the README's sample documents."""
+    locale = language(code)
+    with tempfile.TemporaryDirectory() as folder:
+        sizer = bundled_sizer(tutorial.load_prices(Path(folder)))
+    project = tutorial.completed(tutorial.with_further_answers(tutorial.after_today(locale)), sizer, locale)
+    offer = build_full_offer(project, sizer.size(project, sample.DAY), sizer.size, on=sample.DAY)
+    content = pdf(offer, locale, None, "short")
+    document = pypdfium2.PdfDocument(content)
+    page = document[0].render(scale=1.15).to_pil().convert("RGB")
+    page.quantize(_README_COLOURS).save(GUIDE_PICTURES_FOLDER / f"page-1-{code}.png", optimize=True)
     document.close()
+    if code == "en":
+        SAMPLES_FOLDER.mkdir(exist_ok=True)
+        (SAMPLES_FOLDER / "offer.pdf").write_bytes(content)
+        (SAMPLES_FOLDER / "bill.pdf").write_bytes(pdf(offer, locale, None, "bill"))
 
 
 def _save_png(pixmap: QPixmap, path: Path, text: str, colours: int) -> None:

@@ -13,18 +13,18 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QComboBox, QPushButton
 
+from tests.support.paths import DEALS
 from tests.support.tender.bids import write_buyer_workbook
 from tests.support.ui import fakes
 from tests.support.ui.person import Person
 from tests.support.ui.tool_scenes import wait_for_tool
 from wizard.app import build_services
-from wizard.assets import AssetKind, asset_folder
 from wizard.persistence.projects import read_project
 from wizard.ui.tender.answers import answer_columns
 from wizard.ui.tender.tool import TenderTool
 
 OpenWindow = Callable[..., Person]
-EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"
+EXAMPLE = DEALS / "vmware-replacement.json"
 COLUMN_KEYS = [column.key for column in answer_columns()]
 
 

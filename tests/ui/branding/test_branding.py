@@ -107,7 +107,7 @@ def test_an_example_is_previewed_when_there_is_no_offer(open_window: OpenWindow)
 @pytest.mark.slow
 def test_the_export_uses_the_saved_branding(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(app.build_services(), fakes.Answers(directory=tmp_path))
-    person.session.open(read_project(Path("templates/examples/branch-shop.json")), None)
+    person.session.open(read_project(Path("tests/data/deals/branch-shop.json")), None)
     person.wait()
     tool = open_branding_tool(person)
     person.click(tool.example_button)

@@ -14,6 +14,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QToolTip, QWidget
 
 from tests.support.days import DAY
+from tests.support.paths import DEALS
 from tests.support.ui.at_configurator import (
     blocker_texts,
     configurator,
@@ -23,7 +24,6 @@ from tests.support.ui.at_configurator import (
 )
 from tests.support.ui.person import Person
 from wizard.app import build_services
-from wizard.assets import AssetKind, asset_folder
 from wizard.checkpoint import checkpoint
 from wizard.flow.configurator.pin_scope import with_pins
 from wizard.flow.guided.steps import StepId
@@ -40,7 +40,7 @@ pytestmark = pytest.mark.slow
 
 
 OpenWindow = Callable[..., Person]
-EXAMPLES = asset_folder(AssetKind.TEMPLATES) / "examples"
+EXAMPLES = DEALS
 
 
 def open_recommendation(open_window: OpenWindow, name: str = "branch-shop", **overrides: object) -> Person:

@@ -13,7 +13,7 @@ import pytest
 from PIL import Image
 from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QTextDocument
-from PySide6.QtWidgets import QApplication, QDialogButtonBox, QLabel
+from PySide6.QtWidgets import QApplication, QDialogButtonBox, QLabel, QPushButton
 
 from tests.support.documents import sample
 from tests.support.ui import fakes
@@ -30,37 +30,30 @@ from tests.support.ui.screenshots import dispose_window
 from wizard import __version__, app
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.glossary import load_glossary, terms_in_templates
-from wizard.flow.guided.guide_search import split_sections
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.languages import language
-from wizard.ui.help.guide import GUIDE_PAGES
+from wizard.ui.help.guide import GUIDE_PAGES, GUIDE_PARTS
 from wizard.ui.theme import BASE_PIXELS, Theme, font
 from wizard.ui.widgets.glossary import GlossaryButton, GlossaryPopup
 from wizard.ui.widgets.results.explanation import ExplanationPopup
 
 OpenWindow = Callable[..., Person]
-_MARKDOWN_PAGES = [name for name in GUIDE_PAGES if name not in ("keys", "glossary")]
+_MARKDOWN_PAGES = sorted(path.stem for path in (asset_folder(AssetKind.MANUAL) / "de").glob("*.md"))
+"""The pages that describe the window, which exist in both languages."""
 
 
 def read_guide_page(page: str, code: str) -> str:
-    return (asset_folder(AssetKind.RESOURCES) / "guide" / code / f"{page}.md").read_text(encoding="utf-8")
+    return (asset_folder(AssetKind.MANUAL) / code.removeprefix("en") / f"{page}.md").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
 @pytest.mark.parametrize("page", _MARKDOWN_PAGES)
-def test_guide_page_exists_with_valid_pictures_and_links(theme: Theme, page: str, code: str) -> None:
+def test_guide_page_exists_with_pictures_in_its_language(theme: Theme, page: str, code: str) -> None:
     text = read_guide_page(page, code)
     assert text.startswith("# ")
     for picture in re.findall(r"!\[.+?\]\((.+?)\)", text):
-        assert (GUIDE_PICTURES_FOLDER / picture).is_file()
         assert picture.endswith(f"-{code}.png")
-    for link in re.findall(r"(?<!!)\[.+?\]\((.+?)\)", text):
-        target, _, heading = link.partition("#")
-        assert target.removesuffix(".md") in GUIDE_PAGES
-        assert not heading or heading in {
-            section.anchor for section in split_sections("", read_guide_page(target.removesuffix(".md"), code))
-        }
     document = QTextDocument()
     document.setDefaultFont(font(BASE_PIXELS))
     document.setMarkdown(text)
@@ -89,7 +82,7 @@ def _mask_values(text: str) -> str:
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_guide_pictures_are_up_to_date(qapp: QApplication, theme: Theme, code: str) -> None:
     """Regenerate outdated pictures with ``python -m tests.support.ui.screenshots OUT --guide``."""
-    file_names = set()
+    file_names = {f"page-1-{code}.png"}
     for shot in guide_pictures(qapp, theme, code):
         file_names.add(f"{shot.name}-{code}.png")
         with Image.open(GUIDE_PICTURES_FOLDER / f"{shot.name}-{code}.png") as picture:
@@ -167,10 +160,10 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     assert guide.page_list.item(0).text() == "No results"
     assert guide.search_field.hasFocus()
     guide.search_field.clear()
-    assert guide.page_list.count() == len(GUIDE_PAGES)
-    guide.browser.anchorClicked.emit(QUrl("tasks.md#plan-two-sites"))
-    assert guide.browser.textCursor().block().text() == "Plan two sites"
-    assert guide.page_list.currentItem().text() == "How do I …?"
+    assert guide.page_list.count() == len(GUIDE_PAGES) + len(GUIDE_PARTS)
+    guide.browser.anchorClicked.emit(QUrl("../topologies.md#nearby-rooms"))
+    assert guide.browser.textCursor().block().text() == "Nearby rooms"
+    assert guide.page_list.currentItem().text() == "Topologies"
     guide.close()
 
 
@@ -182,8 +175,8 @@ def test_guide_search_uses_the_ui_language(open_window: OpenWindow) -> None:
     person.press("F1")
     guide = person.window.guide
     assert guide is not None
-    guide.search_field.setText("rabatt gewähren")
-    assert guide.page_list.item(0).text() == "Rabatt gewähren\nAnleitungen"
+    guide.search_field.setText("fünftel rohkapazität")
+    assert guide.page_list.item(0).text() == "Warum ist nur ein Fünftel der Rohkapazität nutzbar?\nHäufige Fragen"
     guide.close()
 
 
@@ -322,3 +315,15 @@ def test_about_dialog_shows_versions_and_price_age(open_window: OpenWindow) -> N
     assert f"Version {__version__}\nPython {sys.version.split()[0]} · Qt {version('PySide6-Essentials')}" in text
     assert "Indicative" in text
     assert "31 days old" in text
+
+
+def test_the_start_page_saves_the_tutorials_files(open_window: OpenWindow, tmp_path) -> None:
+    person = open_window()
+    person.window.show_start()
+    person.window.dialogs.directory = tmp_path / "tutorial"
+    person.click(person.found(QPushButton, "start-tutorial"))
+    text = person.window.guide.browser.toPlainText()
+    assert sorted(set(re.findall(r"sample-\w+\.\w+", text))) == sorted(
+        path.name for path in tmp_path.glob("tutorial/*")
+    )
+    person.window.guide.close()

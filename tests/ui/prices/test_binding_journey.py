@@ -33,7 +33,7 @@ from wizard.ui.text.parsers import MoneyCodec
 from wizard.ui.widgets.fields.budget import budget_accessor
 
 pytestmark = pytest.mark.slow
-EXAMPLE = change_terms(read_project(Path("templates/examples/vmware-replacement.json")), vendor="Haus & Co")
+EXAMPLE = change_terms(read_project(Path("tests/data/deals/vmware-replacement.json")), vendor="Haus & Co")
 
 
 @pytest.fixture

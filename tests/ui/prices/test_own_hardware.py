@@ -28,7 +28,7 @@ pytestmark = pytest.mark.slow
 @pytest.fixture
 def person(open_window):
     person = open_window(build_services(), Answers())
-    person.session.open(read_project(Path("templates/examples/small-company-ha.json")), None)
+    person.session.open(read_project(Path("tests/data/deals/small-company-ha.json")), None)
     person.wait()
     return person
 

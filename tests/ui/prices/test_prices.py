@@ -103,7 +103,7 @@ def test_a_price_list_is_previewed_before_anything_is_saved(open_window: OpenWin
 def test_imported_prices_apply_immediately_and_can_be_reverted(open_window: OpenWindow, listing: Path) -> None:
     services = app.build_services()
     person = open_window(services, fakes.Answers(listing=listing))
-    project = read_project(Path("templates/examples/branch-shop.json"))
+    project = read_project(Path("tests/data/deals/branch-shop.json"))
     person.session.open(project, None)
     person.wait()
     assert person.session.assessment is not None

@@ -14,11 +14,11 @@ from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QWidget
 
 from tests.support.documents import sample
 from tests.support.engine.two_pools import summed_figures, two_pool_project
+from tests.support.paths import DEALS
 from tests.support.ui import fakes
 from tests.support.ui.at_configurator import configurator
 from tests.support.ui.person import Person, has_pending_steps
 from wizard.app import build_services
-from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.labels.names import TOPOLOGY_LABELS
@@ -31,7 +31,7 @@ from wizard.ui.widgets.results.explanation import CalculationView, ExplanationPo
 from wizard.ui.widgets.results.figure_button import FigureButton
 
 OpenWindow = Callable[..., Person]
-EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"
+EXAMPLE = DEALS / "vmware-replacement.json"
 
 
 def visible_popup(person: Person) -> ExplanationPopup | None:

@@ -34,7 +34,7 @@ class GlossaryTerm:
 @cache
 def load_glossary() -> tuple[GlossaryTerm, ...]:
     """Return all terms, sorted by English name."""
-    data = tomllib.loads((asset_folder(AssetKind.RESOURCES) / "guide" / "glossary.toml").read_text(encoding="utf-8"))
+    data = tomllib.loads((asset_folder(AssetKind.RESOURCES) / "glossary.toml").read_text(encoding="utf-8"))
     terms = [
         GlossaryTerm(
             term_id,

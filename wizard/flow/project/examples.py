@@ -52,7 +52,7 @@ PROJECT_TEMPLATES: Final = (
         "vmware-replacement",
         Text("VMware replacement"),
         Text("100 VMs migrate to a cluster that loses no data in a failure."),
-        (3,),
+        (5,),
     ),
     ProjectTemplate(
         "san-reuse",
@@ -72,13 +72,13 @@ PROJECT_TEMPLATES: Final = (
         "witness",
     ),
     ProjectTemplate(
-        "standby-site", Text("Standby"), Text("A main site, mirrored to a distant one; failover by hand."), (4, 3)
+        "standby-site", Text("Standby"), Text("A main site, mirrored to a distant one; failover by hand."), (5, 3)
     ),
     ProjectTemplate(
         "fleet",
         Text("Branch network"),
         Text("Headquarters and six branches, each with its own server."),
-        (2, 1, 1, 1, 1, 1, 1),
+        (3, 1, 1, 1, 1, 1, 1),
     ),
     ProjectTemplate(
         "server-check", Text("Server check"), Text("Are three servers enough, and what would extend their life?"), (3,)
@@ -86,11 +86,16 @@ PROJECT_TEMPLATES: Final = (
 )
 
 
+def sample_files() -> dict[str, Path]:
+    """Return the tutorial's inventory, price list and requirement list, keyed by their names."""
+    return {path.name: path for path in sorted((asset_folder(AssetKind.TEMPLATES) / "samples").iterdir())}
+
+
 def example_files() -> dict[str, Path]:
-    """Return the example projects and storage layouts, keyed by the file name to copy them to."""
+    """Return the example projects, storage layouts and sample files, keyed by the file name to copy them to."""
     layouts = sorted((asset_folder(AssetKind.TEMPLATES) / "layouts").glob("*.json"))
     projects = {f"{template.id}.rackwright": template.path for template in PROJECT_TEMPLATES}
-    return projects | {layout.name: layout for layout in layouts}
+    return projects | {layout.name: layout for layout in layouts} | sample_files()
 
 
 def copy_example(source: Path, path: Path) -> Path | None:

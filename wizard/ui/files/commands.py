@@ -12,8 +12,10 @@ from PySide6.QtWidgets import QWidget
 
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.inventory.file_drop import preview_drop
+from wizard.flow.project.examples import copy_example, sample_files
 from wizard.flow.project.house_standard import HOUSE_STANDARD_SETTING, read_house_standard, with_house_standard
 from wizard.model.inputs.answers import AnswerChanges, with_answers
+from wizard.persistence.faults import SaveFault
 from wizard.persistence.versions import file_version
 from wizard.ui.files.dialogs import PDF_SUFFIX, Dialogs, UnsavedChoice
 from wizard.ui.files.inventories import InventoryCommands
@@ -100,6 +102,19 @@ class FileCommands(QObject):
     def _new_project(self) -> Project:
         house = read_house_standard(self._session.services.preferences.get(HOUSE_STANDARD_SETTING))
         return with_house_standard(new_project(i18n.current_language().code), house)
+
+    def save_sample_files(self) -> bool:
+        """Ask for a folder, copy the tutorial's files there, and return whether that worked."""
+        if (folder := self._dialogs.ask_folder(self._window, tr("Folder for the sample files"))) is None:
+            return False
+        try:
+            for name, source in sample_files().items():
+                copy_example(source, folder / name)
+        except SaveFault as fault:
+            title = tr("The sample files cannot be saved.")
+            self._dialogs.show_errors(self._window, title, error_lines(fault, i18n.current_language(), title))
+            return False
+        return True
 
     def copy_project(self, *, variant: bool) -> None:
         """Continue with an unsaved copy of the project, as a variant or a new offer."""

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Sequence
+from pathlib import Path, PurePosixPath
 from typing import Final
 
 from PySide6.QtCore import Qt, QUrl
-from PySide6.QtGui import QFont, QKeySequence, QShortcut, QTextCharFormat, QTextCursor, QTextFormat
+from PySide6.QtGui import QFont, QKeySequence, QShortcut, QTextCharFormat, QTextCursor, QTextFormat, QTextLength
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QListWidget, QListWidgetItem, QTextBrowser, QVBoxLayout, QWidget
 
 from wizard.assets import AssetKind, asset_folder
@@ -15,34 +17,60 @@ from wizard.flow.guided.guide_search import GuideSection, heading_anchor, search
 from wizard.model.values.text import Text
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.theme import HEADING_PIXELS, TITLE_PIXELS, apply_style_sheet
+from wizard.ui.theme import BASE_PIXELS, HEADING_PIXELS, TITLE_PIXELS, apply_style_sheet, font
 from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.text_edits import LineEdit
 
 _PARAGRAPH_SPACING: Final = 7
+_PICTURE_CHARACTER: Final = "\N{OBJECT REPLACEMENT CHARACTER}"
 _LIST_WIDTH: Final = 214
-GUIDE_PAGES: Final = {
-    "first": Text("Your first offer"),
-    "tasks": Text("How do I …?"),
-    "start": Text("Start page"),
-    "workload": Text("Workload"),
-    "existing": Text("Today"),
-    "sites": Text("Sites"),
-    "availability": Text("Availability and backup"),
-    "budget": Text("Budget"),
-    "design": Text("Design"),
-    "drill": Text("Failure drill"),
-    "offer": Text("Offer"),
-    "prices": Text("Prices and parts"),
-    "branding": Text("Branding"),
-    "tender": Text("Tender"),
-    "handover": Text("Handover"),
-    "plain": Text("Guided mode"),
-    "files": Text("Files and security"),
-    "keys": Text("Keyboard"),
-    "glossary": Text("Glossary"),
+GUIDE_PARTS: Final = {
+    Text("Getting started"): {
+        "tutorial": Text("Tutorial"),
+        "terminal": Text("Terminal"),
+        "start": Text("Start page"),
+        "plain": Text("Guided mode"),
+    },
+    Text("Tasks"): {
+        "workload": Text("Workload"),
+        "existing": Text("Today"),
+        "sites": Text("Sites"),
+        "availability": Text("Availability and backup"),
+        "budget": Text("Budget"),
+        "design": Text("Design"),
+        "drill": Text("Failure drill"),
+        "prices": Text("Prices and parts"),
+        "branding": Text("Branding"),
+        "offer": Text("Offer"),
+        "sending": Text("Review and send"),
+        "tender": Text("Tender"),
+        "handover": Text("Handover"),
+        "files": Text("Files and security"),
+    },
+    Text("Method"): {
+        "sizing": Text("Sizing"),
+        "topologies": Text("Topologies"),
+        "standards": Text("Design standards"),
+        "backup": Text("Backup"),
+        "licences": Text("Microsoft licences"),
+        "business-case": Text("Business case"),
+        "equipment": Text("Further equipment"),
+    },
+    Text("Questions"): {"questions": Text("Common questions")},
+    Text("Reference"): {
+        "commands": Text("Commands"),
+        "project-file": Text("Project file"),
+        "catalogue": Text("Catalogue"),
+        "exports": Text("Exported files"),
+        "rules": Text("Rules"),
+        "measurements": Text("Measurements"),
+        "keys": Text("Keyboard"),
+        "glossary": Text("Glossary"),
+    },
 }
-"""Page titles by key; the last two pages are generated."""
+"""The pages of the manual in its order, by file name; the last two are generated."""
+GUIDE_PAGES: Final = {page: title for pages in GUIDE_PARTS.values() for page, title in pages.items()}
+_COMMENT: Final = re.compile(r"<!--.*?-->", re.DOTALL)
 
 
 class GuideDialog(QDialog):
@@ -75,7 +103,7 @@ class GuideDialog(QDialog):
         column = QVBoxLayout(self)
         column.addLayout(body, 1)
         column.addWidget(close, 0, Qt.AlignmentFlag.AlignRight)
-        self._fill_list(self._page_entries())
+        self._list_pages()
 
     def _build_search_field(self) -> LineEdit:
         self.search_field = LineEdit()
@@ -112,8 +140,19 @@ class GuideDialog(QDialog):
 
     # --- page list and search results -------------------------------------------------------------------------------
 
-    def _page_entries(self) -> list[GuideSection]:
-        return [GuideSection(page, localise(title), "") for page, title in GUIDE_PAGES.items()]
+    def _list_pages(self) -> None:
+        self._fill_list(GuideSection(page, localise(title), "") for page, title in GUIDE_PAGES.items())
+        row = 0
+        for part, pages in GUIDE_PARTS.items():
+            heading = QListWidgetItem(localise(part))
+            heading.setFlags(Qt.ItemFlag.NoItemFlags)
+            heading.setFont(font(BASE_PIXELS, QFont.Weight.Bold))
+            self.page_list.insertItem(row, heading)
+            row += 1 + len(pages)
+
+    def _selectable_items(self) -> list[QListWidgetItem]:
+        items = map(self.page_list.item, range(self.page_list.count()))
+        return [item for item in items if item.flags() != Qt.ItemFlag.NoItemFlags]
 
     def _fill_list(self, sections: Iterable[GuideSection]) -> None:
         self.page_list.blockSignals(True)
@@ -130,7 +169,7 @@ class GuideDialog(QDialog):
 
     def _select_page(self, page: str) -> None:
         self.page_list.blockSignals(True)
-        self.page_list.setCurrentRow(list(GUIDE_PAGES).index(page))
+        self.page_list.setCurrentItem(self._selectable_items()[list(GUIDE_PAGES).index(page)])
         self.page_list.blockSignals(False)
 
     def _on_item_changed(self, item: QListWidgetItem | None) -> None:
@@ -152,7 +191,7 @@ class GuideDialog(QDialog):
                 )
             )
         else:
-            self._fill_list(self._page_entries())
+            self._list_pages()
             if self._page:
                 self._select_page(self._page)
 
@@ -163,10 +202,10 @@ class GuideDialog(QDialog):
 
     def _focus_list(self) -> bool:
         """Focus the selected row, or else the first; return whether the list has any."""
-        if self.page_list.item(0).flags() == Qt.ItemFlag.NoItemFlags:
+        if not (items := self._selectable_items()):
             return False
         if self.page_list.currentRow() < 0:
-            self.page_list.setCurrentRow(0)
+            self.page_list.setCurrentItem(items[0])
         self.page_list.setFocus(Qt.FocusReason.OtherFocusReason)
         return True
 
@@ -181,17 +220,25 @@ class GuideDialog(QDialog):
             return self._shortcuts_markdown()
         if page == "glossary":
             return _glossary_markdown()
-        guide_dir = asset_folder(AssetKind.RESOURCES) / "guide"
-        path = guide_dir / i18n.current_language().code / f"{page}.md"
-        path = path if path.exists() else guide_dir / "en" / f"{page}.md"
-        return path.read_text(encoding="utf-8")
+        return _COMMENT.sub("", _page_path(page).read_text(encoding="utf-8"))
 
     def _show_page(self, page: str, heading: str) -> None:
         self._page = page
-        self.browser.setSearchPaths([str(asset_folder(AssetKind.RESOURCES) / "guide" / "pictures")])
+        self.browser.setSearchPaths([str(_page_path(page).parent)])
         self.browser.setMarkdown(self._page_markdown(page))
         self._apply_spacing(is_glossary=page == "glossary")
+        self._fit_pictures()
         self._scroll_to_heading(heading)
+
+    def _fit_pictures(self) -> None:
+        """Let wide pictures shrink to the page."""
+        document = self.browser.document()
+        cursor = document.find(_PICTURE_CHARACTER)
+        while not cursor.isNull():
+            picture = cursor.charFormat().toImageFormat()
+            picture.setMaximumWidth(QTextLength(QTextLength.Type.PercentageLength, 100))
+            cursor.setCharFormat(picture)
+            cursor = document.find(_PICTURE_CHARACTER, cursor)
 
     def _scroll_to_heading(self, heading: str) -> None:
         """Scroll a heading to the top of the view."""
@@ -227,8 +274,8 @@ class GuideDialog(QDialog):
         cursor.endEditBlock()
 
     def _on_link(self, url: QUrl) -> None:
-        page = url.path().removesuffix(".md")
-        if page in GUIDE_PAGES:
+        page = PurePosixPath(url.path()).stem or self._page
+        if page in GUIDE_PAGES and url.isRelative():
             self.open_at(page, url.fragment())
 
     def _shortcuts_markdown(self) -> str:
@@ -239,6 +286,13 @@ class GuideDialog(QDialog):
         ]
         head = f"# {tr('Keyboard')}\n\n{tr('Everything can be done without a mouse.')}\n\n"
         return head + f"| {tr('Description')} | {tr('Shortcuts')} |\n|---|---|\n" + "\n".join(rows)
+
+
+def _page_path(page: str) -> Path:
+    """Return a page's file in the window's language, or else in English."""
+    manual = asset_folder(AssetKind.MANUAL)
+    translated = manual / i18n.current_language().code / f"{page}.md"
+    return translated if translated.exists() else manual / f"{page}.md"
 
 
 def _heading_format(level: int) -> QTextCharFormat:

@@ -129,8 +129,10 @@ class QuickAnswers(QWidget):
             text = Text("Extend prices by {n:day|days}", n=DEFAULT_PRICE_VALID_DAYS)
             yield _Answer("extend-prices", text, partial(self._extend_prices, text))
         if open_licence_questions(self._session.project):
-            yield self._edit("licences-move", Text("Today’s licences move"), partial(with_licence_answer, moves=True))
-            yield self._edit("licences-new", Text("Buy all licences"), partial(with_licence_answer, moves=False))
+            yield self._edit("licences-move", Text("Microsoft licences move"), partial(with_licence_answer, moves=True))
+            yield self._edit(
+                "licences-new", Text("Buy all Microsoft licences"), partial(with_licence_answer, moves=False)
+            )
         if any(check_tax(offer)):
             for number, (text, terms) in enumerate(tax_choices(offer)):
                 yield self._edit(f"tax-{number}", text, partial(change_terms, **terms))

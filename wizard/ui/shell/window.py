@@ -244,6 +244,7 @@ class MainWindow(QMainWindow):
         page.assessment_chosen.connect(self._on_assessment)
         page.import_chosen.connect(lambda: self.files.import_inventory(as_new_project=True))
         page.calculator_chosen.connect(self.actions_["capacity"].trigger)
+        page.tutorial_chosen.connect(self._on_tutorial)
         page.browse_chosen.connect(lambda: self.files.browse_and_open())
         page.back_chosen.connect(self.show_project)
         page.copy_chosen.connect(lambda path: self.files.copy_path(path))
@@ -399,6 +400,10 @@ class MainWindow(QMainWindow):
 
     def _on_help(self) -> None:
         self._show_guide("start" if self.at_start else "plain" if self.session.plain else self.view.step)
+
+    def _on_tutorial(self) -> None:
+        if self.files.save_sample_files():
+            self._show_guide("tutorial")
 
     def _show_guide(self, page: str) -> None:
         if self.guide is None:

@@ -1,0 +1,55 @@
+"""The deal of the tutorial, step by step."""
+
+from decimal import Decimal
+
+from tests.support.days import DAY
+from tests.support.importers.imported_projects import draft_project
+from wizard.cli import main
+from wizard.flow.inventory.importing import read_inventory
+from wizard.flow.offer.open_questions import with_licence_answer
+from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.services import estimate_service_days, propose_services
+from wizard.flow.project.examples import sample_files
+from wizard.flow.today.plan import with_first_plan, with_open_proposals_accepted, with_purchase_year
+from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.project import PROJECT_FORMAT, Project
+
+COMPANIES = {
+    "en": ("Fantasia Metal Works Ltd", "Example Systems Ltd"),
+    "de": ("Musterwerk GmbH", "Systemhaus Beispiel GmbH"),
+}
+
+
+def after_today(language):
+    """Return the project after step 2."""
+    imported = draft_project(read_inventory([sample_files()["sample-rvtools.xlsx"]], language), language=language)
+    project = with_first_plan(imported, Project(format=PROJECT_FORMAT), language, DAY)
+    project = with_purchase_year(with_open_proposals_accepted(project, language), None, 2019, language)
+    return with_answers(project, {"offer.costs.confirmed": True, "customer.language": language.code})
+
+
+def with_further_answers(project):
+    """Return the project after step 3."""
+    backup = {"backup.wanted": True, "backup.offsite": "one-way", "backup.removable": True}
+    return with_answers(project, {"workload.growth_percent_per_year": 5, **backup})
+
+
+def load_prices(folder, *options):
+    """Import the price list as in step 4, and return the path of the catalogue."""
+    path = folder / "catalogue.json"
+    arguments = [sample_files()["sample-prices.csv"], "--accept", "--markup", 18, "--out", path, "--on", DAY, *options]
+    assert main(["prices", "--bundled-catalogue", *map(str, arguments)]) == 0
+    return path
+
+
+def completed(project, sizer, language):
+    """Return the project that step 6 sends."""
+    days = estimate_service_days(project, sizer.size(project, DAY).chosen.configuration, sizer.rulebook)
+    project = propose_services(project, days, Decimal(1250), language).project
+    customer, vendor = COMPANIES[language.code]
+    return with_licence_answer(
+        change_terms(
+            with_answers(project, {"customer.name": customer, "offer.costs.renewal_net": 54_000}), vendor=vendor
+        ),
+        moves=True,
+    )
