@@ -11,7 +11,7 @@ from typing import NamedTuple
 import xlsxwriter  # type: ignore[import-untyped]
 
 PATH = Path(__file__).resolve().parent.parent / "templates" / "samples" / "sample-rvtools.xlsx"
-_CREATED = datetime(2026, 12, 8, 10, 15)  # noqa: DTZ001
+_CREATED = datetime(2026, 11, 10, 10, 15)  # noqa: DTZ001
 _SITE = "Fantasia Works"
 _WINDOWS = "Microsoft Windows Server 2022 (64-bit)"
 _LINUX = "Debian GNU/Linux 12 (64-bit)"

@@ -15,6 +15,7 @@ from tests.support.documents.office import recalculate_workbook
 from tests.support.documents.reading import pdf_pages, pdf_text
 from tests.support.examples import EXAMPLES, FURTHER_PROJECTS, assess_example, example_offer
 from tests.support.flow.secrets import extract_all_texts
+from tests.support.paths import DEALS
 from wizard.cli import main
 from wizard.flow.document_defaults import resolve_edition
 from wizard.flow.offers import make_offer
@@ -43,7 +44,8 @@ def flat(content):
 
 @pytest.mark.parametrize("name", ["vmware-replacement", "vmware", "bid", "single", "two-nodes", "san-reuse"])
 def test_an_ordinary_cluster_has_two_pages_and_at_most_four_sheets(name, tmp_path):
-    status, files = quote(PATHS[name], tmp_path, "--document", "bill")
+    path = DEALS / f"{name}.json"
+    status, files = quote(path if path.exists() else PATHS[name], tmp_path, "--document", "bill")
     assert status == 0
     assert len(pdf_pages(files[".pdf"])) == 2
     assert len(openpyxl.load_workbook(io.BytesIO(files[".xlsx"])).sheetnames) <= 4
@@ -197,7 +199,7 @@ def test_an_audience_saved_by_an_earlier_version_keeps_its_chapters():
 def test_the_pictures_are_saved_for_slides():
     offer = example_offer("vmware-replacement")
     files = order_contents(offer, ENGLISH, Order(kinds=("svg", "png")))
-    names = ["overview", "nodes", "capacity", "network", "racks"]
+    names = ["overview", "nodes", "capacity", "network", "racks", "payback"]
     assert [name.rpartition("offer-")[2] for name in files] == [
         f"{name}.{kind}" for kind in ("svg", "png") for name in names
     ]

@@ -977,7 +977,7 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "One machine serves as the QDevice for all clusters (sites using it: 2). Every node must be able to reach it "
+        "One machine serves as the QDevice for all clusters that need one (2). Every node must be able to reach it "
         "on TCP port 5403, it must not be one of the nodes, and the clusters need unique names. Ideally, place it at "
         "a separate location.",
         ("fleet", fleet_project(**REPLICATED, existing={"quorum_host": False}, preferences={"max_nodes_per_site": 2})),
@@ -1158,6 +1158,7 @@ def test_every_finding_has_a_test_case():
         ".site_recovery",
         ".bill.ups",
         ".demand.findings",
+        ".shared_switches",
     )
     modules = [module for module in modules if not any(package in module.__name__ for package in with_own_tests)]
     with_findings = [module for module in modules if "context.finding(" in inspect.getsource(module)]

@@ -45,3 +45,11 @@ def test_a_standby_site_has_only_one_cluster():
     lab = deal.project.workload.groups[0].model_copy(update={"site": standby, "cluster": "Lab", "count": 1})
     with pytest.raises((InputFault, ValueError), match="standby site has only one"):
         deal.answer({"workload.groups": (*deal.project.workload.groups, lab, lab.model_copy(update={"cluster": None}))})
+
+
+def test_shared_switches_without_enough_ports_are_a_blocker():
+    deal = deal_of(120, "SQL cluster")
+    main, further = deal.hardware.clusters
+    crowded = further.changed(groups=(further.groups[0].changed(count=30),))
+    deal.answer({"configuration": deal.hardware.changed(clusters=(main, crowded))})
+    assert any("shared switches do not have enough suitable ports" in str(one.text) for one in deal.design.blockers)

@@ -14,7 +14,8 @@ from tests.support.documents.blocks import prerequisites
 from tests.support.documents.once import pdf, workbook
 from tests.support.documents.reading import pdf_pages, pdf_text, workbook_cells
 from tests.support.documents.small_offers import GROUP, offer_for
-from tests.support.examples import example_offer
+from tests.support.examples import assess_example, example_offer
+from tests.support.paths import DEALS
 from wizard.documents.blocks import Table
 from wizard.documents.files import offer_file_name
 from wizard.documents.offer.choices import list_choices
@@ -113,7 +114,7 @@ def test_sellers_warning_is_an_exclusion_for_the_customer() -> None:
 
 
 def test_each_set_of_drives_has_its_own_row() -> None:
-    offer = example_offer("vmware-replacement")
+    offer = make_offer(*assess_example(DEALS / "vmware-replacement.json"), on=DAY)
     _, drives = machine_blocks(offer_source(offer, ENGLISH))
     assert isinstance(drives, Table)
     assert sum(row.role == "body" for row in drives.rows) == sum(len(nodes.drives) for nodes in offer.design.nodes)

@@ -115,8 +115,8 @@ def test_german_labels_of_the_comparison_are_not_broken() -> None:
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
-        ("branch-shop", [["1 Proxmox VE server", "Backup"], ["Second backup"]]),
-        ("small-company-ha", [["Proxmox VE cluster of 2 servers", "Witness", "Backup"], ["Second backup"]]),
+        ("branch-shop", [["1 Proxmox VE server", "Backup"]]),
+        ("small-company-ha", [["Proxmox VE cluster of 2 servers", "Witness", "Backup"]]),
     ],
 )
 def test_the_picture_names_each_role(name: str, expected: list[list[str]]) -> None:

@@ -139,7 +139,14 @@ def test_energy_price_rise_and_service_life_change_the_costs(tmp_path: Path) -> 
     project, _ = detailed_project()
 
     def edit(book: openpyxl.Workbook) -> None:
-        for name, value in (("price", 0.41), ("pue", 1.2), ("rise", 3), ("life", 3), ("today", 2000)):
+        for name, value in (
+            ("price", 0.41),
+            ("pue", 1.2),
+            ("rise", 3),
+            ("life", 3),
+            ("today", 2000),
+            ("stay_watts", 2000),
+        ):
             sheet, cell = resolve_defined_name(book, f"Costs_{name}")
             book[sheet][cell] = value
 

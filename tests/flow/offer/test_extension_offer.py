@@ -64,7 +64,7 @@ def test_kept_servers_are_not_sold_but_cost_energy_and_support():
     assert (kept_line.quantity, kept_line.net, kept_line.price_valid_until) == (3, 0, None)
     assert kept_line.key not in [remark.key for remark in offer.remarks]
     assert offer.costs.watts == 1200 + offer.extension.power.typical_watts
-    assert offer.costs.rows[-1].total == 4500
+    assert [row.total for row in offer.costs.rows if row.key == "today"] == [4500]
     with pytest.raises(InputFault, match="not sold"):
         positions.change_position(project, kept_line, unit_net=Decimal(5))
 

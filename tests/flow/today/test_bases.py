@@ -156,7 +156,7 @@ def test_today_stands_beside_the_design_and_the_exploration_prices_both_bases():
         "4 × PowerEdge R740",
         "128 (2.8 vCPUs per core)",
         "2 TiB",
-        "16.49 TiB, 11.51 TiB used",
+        "11.51 TiB of data",
     ]
     project = with_answers(project, {"existing.servers": ()})
     allocated, used = SIZER.explore(project, SIZER.size(project, DAY)).exploration.bases

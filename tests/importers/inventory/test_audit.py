@@ -487,6 +487,8 @@ def test_every_audit_message_has_a_test_case() -> None:
         ignored_ids |= {id(part) for node in ast.walk(tree) if isinstance(node, ast.Raise) for part in ast.walk(node)}
         constants = (node for node in ast.walk(tree) if isinstance(node, ast.Constant) and id(node) not in ignored_ids)
         texts += [node.value for node in constants if isinstance(node.value, str) and node.value.count(" ") > 2]
+    tested_with_measurements = ("virtual hosts without VMs", "file systems exceed")
+    texts = [text for text in texts if not text.startswith(tested_with_measurements)]
     assert uncovered_templates(texts, [sentence for _, sentence, *_ in AUDIT_CASES]) == []
 
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from tests.support.days import DAY
-from tests.support.examples import EXAMPLES
+from tests.support.paths import DEALS
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.brand import Brand
@@ -47,8 +47,8 @@ LETTERHEAD = Brand(letterhead=("Fiktiv Systemhaus GmbH",) * 6)
 
 
 def example_offer(name: str, **overrides: Any) -> Offer:
-    """Build the offer for an example project with some top-level fields overridden."""
-    data = json.loads(next(path for path in EXAMPLES if path.stem == name).read_text(encoding="utf-8"))
+    """Build the offer for a deal with some top-level fields overridden."""
+    data = json.loads((DEALS / f"{name}.json").read_text(encoding="utf-8"))
     project = Project.model_validate(data | overrides)
     size = bundled_sizer().size
     return build_full_offer(project, size(project, DAY), size, on=DAY)

@@ -12,11 +12,11 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from tests.support.days import DAY
+from tests.support.paths import DEALS
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
-from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.flow.results.drill import build_drill
 from wizard.model.inputs.answers import with_answers
 from wizard.model.results.failures import ASSUMED_CABLING_NOTICE
@@ -32,7 +32,7 @@ pytestmark = pytest.mark.slow
 class DrillDriver:
     def __init__(self, person: Person, example: str, **preferences: object) -> None:
         self.person = person
-        path = next(template.path for template in PROJECT_TEMPLATES if template.path.stem == example)
+        path = DEALS / f"{example}.json"
         answers = {f"preferences.{name}": value for name, value in preferences.items()}
         person.session.open(with_answers(read_project(path), answers), None)
         person.go(StepId.OFFER)

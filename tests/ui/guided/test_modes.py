@@ -317,6 +317,9 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     expected = {path for path in _leaf_field_paths(Project) if not path.startswith(imported)}
     # A site's pins share the configurator's rows with the project's, and reduced rules the boxes of the waived ones.
     expected = {path.replace("sites.preferences.", "preferences.") for path in expected} - {"preferences.reduced"}
+    # So do those of a further cluster, which a group's column creates. Its switches appear once there is one.
+    expected = {path for path in expected if not path.startswith("clusters.")}
+    expected -= {"existing.servers.reusable"}  # set by the cards of the ways
     expected = {path.partition(".gpu.")[0] + ".gpu" if ".gpu." in path else path for path in expected}  # one column
     written_by_the_program = {"format", "catalogue_currency", "survey", "unknown", "existing.way", "automatic"}
     missing = expected - written_by_the_program - reachable

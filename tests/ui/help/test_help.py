@@ -149,11 +149,12 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     person.press("Ctrl+F")
     person.write("quorum")
     results = [guide.page_list.item(row).text() for row in range(guide.page_list.count())]
-    assert results == ["Equipment that stays\nToday", "Glossary"]
-    person.press("Down")
-    person.press("Down")
+    assert results[0] == "Topologies"
+    assert results.index("Glossary") < results.index("QuorumHosts\nProject file")
+    for _ in range(results.index("Glossary") + 1):
+        person.press("Down")
     assert guide.browser.textCursor().selectedText().casefold() == "quorum"
-    assert "Recovery point objective" in guide.browser.toPlainText(), "the second one is the glossary"
+    assert "Recovery point objective" in guide.browser.toPlainText()
     person.press("Ctrl+F")
     person.write("nobody wrote this")
     person.press("Return")

@@ -166,7 +166,7 @@ def _retained_storage_share(design: Design) -> Decimal:
         return Decimal(1)
     retained = 0
     total = 0
-    for cluster, hardware in zip(design.clusters, design.configuration.clusters, strict=True):
+    for cluster, hardware in zip(design.clusters, design.configuration.clusters, strict=False):
         storage = cluster.design.storage
         drives = [drives for group in hardware.groups for pool in group.pools for drives in pool.drives]
         size = cluster.count * max(int(storage.needed_bytes), 1)

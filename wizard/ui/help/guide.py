@@ -70,6 +70,8 @@ GUIDE_PARTS: Final = {
 }
 """The pages of the manual in its order, by file name; the last two are generated."""
 GUIDE_PAGES: Final = {page: title for pages in GUIDE_PARTS.values() for page, title in pages.items()}
+_LONG_TABLES: Final = frozenset(("commands", "project-file", "catalogue", "rules"))
+"""Pages that mention almost every word, and therefore come last in a search."""
 _COMMENT: Final = re.compile(r"<!--.*?-->", re.DOTALL)
 
 
@@ -184,12 +186,8 @@ class GuideDialog(QDialog):
     def _on_search_changed(self) -> None:
         query = self.search_field.text()
         if query.strip():
-            self._fill_list(
-                search_sections(
-                    (section for page in GUIDE_PAGES for section in split_sections(page, self._page_markdown(page))),
-                    query,
-                )
-            )
+            sections = (section for page in GUIDE_PAGES for section in split_sections(page, self._page_markdown(page)))
+            self._fill_list(sorted(search_sections(sections, query), key=lambda found: found.page in _LONG_TABLES))
         else:
             self._list_pages()
             if self._page:

@@ -200,7 +200,9 @@ class RecommendationPage(Page):
         self.notices.show_notices(_notices(assessment, findings))
         self.terms_button.set_texts(*_texts_with_terms(assessment, design, findings))
         self.links.show_counts(assessment, findings)
-        if self._opens_verdict and assessment.existing is not None and not assessment.is_specified:
+        existing = self.session.project.existing
+        is_replacing = existing.needs_reinstallation and not existing.keep_nodes
+        if self._opens_verdict and assessment.existing is not None and not (assessment.is_specified or is_replacing):
             self._opens_verdict = False
             self.links.open_view("servers", announce=False)
         self._show_view()
