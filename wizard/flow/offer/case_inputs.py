@@ -173,4 +173,4 @@ def _retained_storage_share(design: Design) -> Decimal:
         total += size
         if storage.existing or not storage.specified or any(one.owned for one in drives):
             retained += size
-    return Decimal(retained) / total
+    return Decimal(retained) / total if total else ZERO

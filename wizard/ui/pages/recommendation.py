@@ -200,11 +200,11 @@ class RecommendationPage(Page):
         self.notices.show_notices(_notices(assessment, findings))
         self.terms_button.set_texts(*_texts_with_terms(assessment, design, findings))
         self.links.show_counts(assessment, findings)
-        existing = self.session.project.existing
-        is_replacing = existing.needs_reinstallation and not existing.keep_nodes
-        if self._opens_verdict and assessment.existing is not None and not (assessment.is_specified or is_replacing):
+        if self._opens_verdict and assessment.existing is not None and not assessment.is_specified:
             self._opens_verdict = False
-            self.links.open_view("servers", announce=False)
+            existing = self.session.project.existing
+            if existing.keep_nodes or not existing.needs_reinstallation:
+                self.links.open_view("servers", announce=False)
         self._show_view()
 
     def _show_figures(self, assessment: Assessment, design: Design) -> None:
