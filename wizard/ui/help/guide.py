@@ -8,7 +8,16 @@ from pathlib import Path, PurePosixPath
 from typing import Final
 
 from PySide6.QtCore import Qt, QUrl
-from PySide6.QtGui import QFont, QKeySequence, QShortcut, QTextCharFormat, QTextCursor, QTextFormat, QTextLength
+from PySide6.QtGui import (
+    QFont,
+    QImage,
+    QKeySequence,
+    QShortcut,
+    QTextCharFormat,
+    QTextCursor,
+    QTextDocument,
+    QTextFormat,
+)
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QListWidget, QListWidgetItem, QTextBrowser, QVBoxLayout, QWidget
 
 from wizard.assets import AssetKind, asset_folder
@@ -23,6 +32,7 @@ from wizard.ui.widgets.text_edits import LineEdit
 
 _PARAGRAPH_SPACING: Final = 7
 _PICTURE_CHARACTER: Final = "\N{OBJECT REPLACEMENT CHARACTER}"
+_PICTURE_WIDTH: Final = 700
 _LIST_WIDTH: Final = 214
 GUIDE_PARTS: Final = {
     Text("Getting started"): {
@@ -229,12 +239,17 @@ class GuideDialog(QDialog):
         self._scroll_to_heading(heading)
 
     def _fit_pictures(self) -> None:
-        """Let wide pictures shrink to the page."""
+        """Shrink wide pictures to the page beforehand, since the browser's own scaling is jagged."""
         document = self.browser.document()
         cursor = document.find(_PICTURE_CHARACTER)
         while not cursor.isNull():
             picture = cursor.charFormat().toImageFormat()
-            picture.setMaximumWidth(QTextLength(QTextLength.Type.PercentageLength, 100))
+            image = QImage(str(_page_path(self._page).parent / picture.name()))
+            width = min(image.width(), _PICTURE_WIDTH)
+            pixels = min(image.width(), round(width * self.devicePixelRatioF()))
+            scaled = image.scaledToWidth(pixels, Qt.TransformationMode.SmoothTransformation)
+            document.addResource(QTextDocument.ResourceType.ImageResource, QUrl(picture.name()), scaled)
+            picture.setWidth(width)
             cursor.setCharFormat(picture)
             cursor = document.find(_PICTURE_CHARACTER, cursor)
 
