@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
-from typing import get_args
+from typing import Literal, get_args
 
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
@@ -27,6 +27,7 @@ from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.inputs.project import PROJECT_FORMAT, Preferences, Project
 from wizard.model.inputs.workload import GuestGroup, Workload
 from wizard.model.parts.catalogue import Catalogue
+from wizard.model.parts.servers import capacity_after_failure
 from wizard.model.results.conversion import in_one_currency
 from wizard.model.results.current_clusters import CurrentCluster, current_clusters
 from wizard.model.results.design import Design
@@ -113,12 +114,11 @@ def _tolerates_failure(cluster: CurrentCluster, rules: Rulebook) -> bool:
     return sum(group.count for group in cluster.groups) >= rules("staying.cluster_from_vms")
 
 
-def _after_failure(cluster: CurrentCluster, resource: str) -> int:
-    """Return the cores or memory that today's hosts have if the largest fails, or all of a single host's."""
-    sizes: list[int] = [getattr(server, resource) for server in cluster.servers]
-    total = sum(server.count * size for server, size in zip(cluster.servers, sizes, strict=True))
-    has_spare = sum(server.count for server in cluster.servers) > 1 and not cluster.is_recovery
-    return total - max(sizes) if has_spare else total
+def _after_failure(cluster: CurrentCluster, resource: Literal["cores", "memory"]) -> int:
+    """Return the cores or memory that today's VMs can rely on. A recovery cluster keeps no spare host."""
+    if cluster.is_recovery:
+        return sum(server.count * int(getattr(server, resource)) for server in cluster.servers)
+    return capacity_after_failure(cluster.servers, resource)
 
 
 def _vms(cluster: CurrentCluster, moving: set[str], rules: Rulebook) -> Iterator[GuestGroup]:

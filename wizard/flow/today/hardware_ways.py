@@ -14,7 +14,7 @@ from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.project.stored_hardware import release_parts
 from wizard.flow.today.choices import project_rules
-from wizard.model.imported.source_clusters import running_memory
+from wizard.model.imported.source_clusters import TARGET_LABELS, running_memory
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.design_parts import BACKUP_PART, parts_of
 from wizard.model.inputs.project import ExternalStorage, Project
@@ -22,7 +22,7 @@ from wizard.model.inputs.site_settings import default_site_name, further_cluster
 from wizard.model.inputs.stored_inventory import HardwareWay, StoredInventory
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.configuration import NO_HARDWARE
-from wizard.model.parts.servers import Datastore, Placed, Server
+from wizard.model.parts.servers import Datastore, Placed, Server, capacity_after_failure
 from wizard.model.parts.topology import cluster_key
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
@@ -108,9 +108,9 @@ def planned_clusters(project: Project) -> list[PlannedCluster]:
 
 def _label(place: Place, *, is_standby: bool) -> Text:
     if place == MAIN_PLACE:
-        return Text("Main cluster")
+        return TARGET_LABELS["main"]
     if is_standby and not place.cluster:
-        return Text("Standby site")
+        return TARGET_LABELS["standby"]
     return Text("{place}", place=" / ".join(filter(None, place)))
 
 
@@ -180,15 +180,9 @@ def propose_way(cluster: PlannedCluster, project: Project, on: date) -> WayPropo
         return WayProposal(
             otherwise, Text("The hosts will be {life:year|years} old within {n:year|years}.", life=life, n=years)
         )
-    if not _has_memory_for(hosts, cluster.groups):
+    if capacity_after_failure(hosts, "memory") < running_memory(cluster.groups):
         return WayProposal(otherwise, Text("The hosts lack the memory for all VMs once one of them fails."))
     return WayProposal("keep", Text("The hosts are young enough for {n:more year|more years}.", n=years))
-
-
-def _has_memory_for(hosts: list[Server], groups: tuple[GuestGroup, ...]) -> bool:
-    total = sum(host.count * host.memory for host in hosts)
-    spare = max(host.memory for host in hosts) if sum(host.count for host in hosts) > 1 else 0
-    return total - spare >= running_memory(groups)
 
 
 def with_way(project: Project, place: Place, way: HardwareWay) -> Project:

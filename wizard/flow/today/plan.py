@@ -64,7 +64,7 @@ def with_targets(project: Project, changed: Mapping[Location, ClusterTarget], la
     if not any(targets[one.location] == "main" and vm_count(one) for one in source_clusters(inventory)):
         raise InputFault(Text("At least one cluster with VMs must go to the main cluster."))
     ways = {cluster.place: cluster.way for cluster in planned_clusters(project)}
-    is_reusing = set(ways.values()) - {"new"}
+    is_reusing = any(way != "new" for way in ways.values())
     sources = _places_by_source(project) if is_reusing else {}
     planned = with_choices(_without_imported_arrays(project), language, **_as_choices(targets, inventory))
     if not is_reusing:

@@ -33,12 +33,12 @@ class _FigureView(QWidget):
         self._value = create_label("", "figure", wrap=True)
         self._bar = LoadBar(marks_limit=False)
         self._note = create_label("", "caption", wrap=True)
-        self.column = column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(1)
+        self.column = QVBoxLayout(self)
+        self.column.setContentsMargins(0, 0, 0, 0)
+        self.column.setSpacing(1)
         for widget in (self._label, self._value, self._bar, self._note):
-            column.addWidget(widget)
-        column.addStretch(1)
+            self.column.addWidget(widget)
+        self.column.addStretch(1)
 
     def show_figure(self, figure: EstateFigure) -> None:
         for label, text in ((self._label, figure.label), (self._value, figure.value), (self._note, figure.note)):
