@@ -12,9 +12,9 @@ from tests.support.engine.large_workloads import build_large_guest_set
 from tests.support.engine.projects import group, make_context, make_project
 from tests.support.solver.enumeration import enumerate_prices
 from wizard.engine.assess import assess
-from wizard.engine.choice.cheapest import find_cheapest_design
-from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.placement import place_on_equal_nodes
+from wizard.engine.part_search.cheapest import find_cheapest_design
+from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.parts.topology import Topology

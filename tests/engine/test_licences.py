@@ -11,9 +11,6 @@ from tests.support.engine.designs import design_for
 from tests.support.engine.projects import group, make_context, make_project
 from tests.support.solver.choices import EXISTING_STORAGE, prepare_search
 from wizard.engine.assess import assess
-from wizard.engine.choice.cheapest import find_cheapest_design
-from wizard.engine.choice.dominance import drop_dominated_parts
-from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.licences.calculator import (
     SQL_ENTERPRISE,
     WINDOWS_DATACENTER,
@@ -21,6 +18,9 @@ from wizard.engine.licences.calculator import (
     Hosts,
     LicenceCalculator,
 )
+from wizard.engine.part_search.cheapest import find_cheapest_design
+from wizard.engine.part_search.dominance import drop_dominated_parts
+from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.search.project_search import ClusterProposal, ProjectSearch
 from wizard.model.values.money import integer_cents
 from wizard.persistence.catalogues import bundled_catalogue

@@ -8,11 +8,11 @@ from datetime import date
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Literal
 
-from wizard.engine.choice.ranking import (
+from wizard.engine.hints import with_saving_hints
+from wizard.engine.part_search.ranking import (
     TotalPriceFunction,
     design_net_total,
 )
-from wizard.engine.hints import with_saving_hints
 from wizard.engine.pipeline.completion import complete_assessment
 from wizard.engine.pipeline.existing_servers import (
     assess_existing_servers,

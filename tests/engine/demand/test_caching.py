@@ -13,8 +13,8 @@ from hypothesis import strategies as st
 from tests.support.days import DAY
 from tests.support.engine.projects import group, make_context, make_project
 from wizard.engine.assess import assess
-from wizard.engine.choice.catalogue_cache import canonical_json, catalogue_cache_for
 from wizard.engine.compute.placement import place_on_equal_nodes
+from wizard.engine.part_search.catalogue_cache import canonical_json, catalogue_cache_for
 from wizard.engine.revisions.fingerprint import fingerprint
 from wizard.flow.project.answers import with_answer
 from wizard.model.results.assessment import ASSESSMENT_ADAPTER

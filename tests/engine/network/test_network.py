@@ -10,8 +10,8 @@ from tests.support.engine.designs import design_for, design_from_catalogue, desi
 from tests.support.engine.handful import minimal_catalogue
 from tests.support.engine.projects import group, make_context, make_project
 from wizard.engine.assess import assess
-from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
+from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.storage.arrays import attach_external_storage
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.spec import StorageKind

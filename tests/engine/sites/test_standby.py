@@ -7,8 +7,8 @@ import pytest
 from tests.support.engine.site_designs import machines, reasons, site_failures, size, with_hardware
 from tests.support.engine.sites import project_with_sites, servers, shops, standby
 from tests.support.property_runs import example_count
-from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.evaluation import fleet_design
+from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.search import propose
 from wizard.model.inputs.answers import with_answer
 from wizard.model.parts.topology import Topology

@@ -7,7 +7,7 @@ import pytest
 from tests.support.engine.equal_vms import missed, plain_project, size
 from tests.support.engine.projects import make_context
 from wizard.engine.backup.planning import plan_backup
-from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.part_search.search_cache import SearchCache
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook
 

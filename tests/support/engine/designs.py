@@ -9,8 +9,8 @@ from typing import Any
 from tests.support.engine.projects import make_context, make_project, without_standard
 from tests.support.solver.choices import SPECS_BY_TOPOLOGY
 from wizard.engine.backup.planning import plan_backup
-from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.evaluation.omissions import block_omissions
+from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.search.topologies import size_fleet, size_topology
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Catalogue

@@ -6,9 +6,9 @@ is the true optimum. The placement tests cover the placement of individual guest
 
 from tests.support.engine.projects import group, make_context, make_project
 from wizard.engine.backup.planning import plan_backup, with_separate_networks
-from wizard.engine.choice.cheapest import find_cheapest_design
-from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
+from wizard.engine.part_search.cheapest import find_cheapest_design
+from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.parts.topology import Topology
 

@@ -24,7 +24,6 @@ from wizard.engine.backup.server import (
     with_lan_ports,
     with_server_ports,
 )
-from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
@@ -33,6 +32,7 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.limits import NO_LIMITS, Limits, enforced_limits, offsite_subscription, standard_limits
 from wizard.engine.demand.sites import takeover_sites
 from wizard.engine.licences.subscriptions import cheapest_covering_subscription
+from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.spec import NetworkNeed, Shape
 from wizard.model.parts.catalogue import HostedBackup

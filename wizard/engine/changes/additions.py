@@ -13,9 +13,6 @@ from wizard.engine.changes.machines import fit_nodes, with_larger_memory_limit
 from wizard.engine.changes.network import has_new_network, rewired
 from wizard.engine.changes.switches import with_planned_switches
 from wizard.engine.changes.topology import fit_cards
-from wizard.engine.choice.catalogue_cache import catalogue_cache_for
-from wizard.engine.choice.pin_validation import parts_required_by_pins
-from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
 from wizard.engine.edits.backup_additions import with_backup_additions
@@ -25,6 +22,9 @@ from wizard.engine.evaluation.backup_requests import unwanted_items, without_ite
 from wizard.engine.evaluation.part_findings import is_at_memory_limit
 from wizard.engine.evaluation.restart import find_restart_failure
 from wizard.engine.fleet.shared_backup import with_fleet_locations
+from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
+from wizard.engine.part_search.pin_validation import parts_required_by_pins
+from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.search.fleet import plan_standby_backup
 from wizard.engine.search.project_search import ProjectSearch, connected_backup
 from wizard.engine.violations.backup import backup_violations

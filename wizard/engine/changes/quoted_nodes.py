@@ -9,7 +9,6 @@ from dataclasses import replace
 from wizard.engine.changes.cluster_edit import ClusterEdit
 from wizard.engine.changes.network import with_backup_ports
 from wizard.engine.changes.switches import switched_networks, with_planned_switches
-from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.engine.edits.gpu_choice import with_enough_gpus
@@ -22,6 +21,7 @@ from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps, planned_lan_gbps
 from wizard.engine.network.switching import PortClass, SwitchPlanner, cheapest_cable, stack_request
+from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.spec import NO_PORT_PIN, Fabric, NetworkNeed, StorageKind, across_rooms, planned_rooms

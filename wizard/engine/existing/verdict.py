@@ -8,8 +8,6 @@ from decimal import Decimal
 from itertools import chain
 
 from wizard.engine.backup.planning import plan_backup
-from wizard.engine.choice.pins import PIN_RULE
-from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.demand.context import Context, build_finding
 from wizard.engine.demand.requests import ClusterRequest, requests_of
 from wizard.engine.evaluation.checks import sort_by_severity
@@ -31,6 +29,8 @@ from wizard.engine.existing.unfit import check_unfit, describe_unfit
 from wizard.engine.extension.plan import ExtensionPlan
 from wizard.engine.extension.rebuild import is_rebuild
 from wizard.engine.extension.search import ExtensionSearch
+from wizard.engine.part_search.pins import PIN_RULE
+from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
 from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.search.fleet import size_layout
 from wizard.engine.search.given_hardware import size_closest

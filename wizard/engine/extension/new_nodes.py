@@ -7,7 +7,6 @@ from collections.abc import Sequence
 from itertools import islice
 from operator import attrgetter
 
-from wizard.engine.choice.platforms import INFEASIBLE_CENTS, LicenceCost, PlatformVariant
 from wizard.engine.cluster import ComputeResource
 from wizard.engine.compute.chassis import NVME_LANES_RULE, card_load, occupied_bays, used_lanes
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA
@@ -15,6 +14,7 @@ from wizard.engine.compute.memory import installed_memory_for
 from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.extension.plan import ExtensionPlan
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
+from wizard.engine.part_search.platforms import INFEASIBLE_CENTS, LicenceCost, PlatformVariant
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
 from wizard.engine.violations.capacity import compute_shortfall, required_capacity
 from wizard.model.parts.catalogue import Cpu

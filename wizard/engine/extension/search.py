@@ -9,11 +9,6 @@ from itertools import islice, product
 
 from wizard.checkpoint import checkpoint
 from wizard.engine.availability.recovery import meets_rto
-from wizard.engine.choice.cheapest import qdevice_cents
-from wizard.engine.choice.pins import pinned_shapes
-from wizard.engine.choice.platforms import INFEASIBLE_CENTS
-from wizard.engine.choice.search_cache import SearchCache
-from wizard.engine.choice.tie_breaker import cheapest_tie_breaker
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enforced_limits
 from wizard.engine.demand.requests import ClusterRequest
@@ -26,6 +21,11 @@ from wizard.engine.extension.memory import memory_upgrades
 from wizard.engine.extension.new_nodes import add_boot_drives_and_controller, configure_new_nodes
 from wizard.engine.extension.plan import ExtensionPlan, free_slots, has_added_memory
 from wizard.engine.extension.rebuild import is_rebuild
+from wizard.engine.part_search.cheapest import qdevice_cents
+from wizard.engine.part_search.pins import pinned_shapes
+from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
+from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.storage.arrays import attach_external_storage
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.racks import distribute_over_racks

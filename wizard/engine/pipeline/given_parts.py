@@ -7,7 +7,6 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from wizard.engine.backup.planning import plan_backup
-from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.options import with_products
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.defaults import resolve_answers
@@ -18,6 +17,7 @@ from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.omissions import block_omissions, with_idle_servers_named
 from wizard.engine.kept.design import Surroundings, design_with
 from wizard.engine.kept.sources import GivenParts, given_parts
+from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.pipeline.existing_servers import chosen_extension, existing_inputs, has_existing_nodes
 from wizard.engine.pipeline.new_hardware import NewHardware, propose_new_hardware, searched_parts
 from wizard.engine.pipeline.validation import with_possible_pins

@@ -8,10 +8,10 @@ from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 from wizard.engine.bill.pricing import OfferPrices
-from wizard.engine.choice.catalogue_cache import catalogue_cache_for
-from wizard.engine.choice.pin_validation import parts_required_by_pins
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
+from wizard.engine.part_search.pin_validation import parts_required_by_pins
 from wizard.engine.pipeline.existing_servers import (
     chosen_extension,
 )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.engine.choice.pin_validation import validate_pins
+from wizard.engine.part_search.pin_validation import validate_pins
 from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.inputs.pins import HARDWARE_PINS, NODE_PINS
 from wizard.model.inputs.project import Project

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pydantic import TypeAdapter
 
 from wizard.checkpoint import batches_with_checkpoints
-from wizard.engine.choice.catalogue_cache import catalogue_cache_for
+from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import StoredInventory
 from wizard.model.inputs.vm_aliases import imported_names, vm_aliases, with_vm_aliases

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from wizard.engine.choice.platforms import PlatformVariant
 from wizard.engine.compute.memory import MemorySet
 from wizard.engine.gpu.servers import with_cards
 from wizard.engine.network.cabling import Cabling
+from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.storage.arrays import PopulatedArray
 from wizard.engine.storage.options import StorageOption
 from wizard.engine.topologies.spec import Shape

@@ -10,8 +10,8 @@ from tests.support.engine.projects import group, make_context, make_project
 from tests.support.property_runs import example_count
 from tests.support.solver.enumeration import catalogues, enumerate_prices, projects
 from wizard.engine.capacity import zfs
-from wizard.engine.choice.cheapest import find_cheapest_design
-from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.part_search.cheapest import find_cheapest_design
+from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.storage import options as storage
 from wizard.engine.storage.pools import max_platform_bays
 from wizard.engine.topologies import TOPOLOGY_SPECS

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from wizard.engine.choice.candidate import Candidate
 from wizard.engine.compute.chassis import peak_power_draw
+from wizard.engine.part_search.candidate import Candidate
 from wizard.model.parts.catalogue import Part
 from wizard.model.values.rulebook import Rulebook
 

@@ -9,9 +9,9 @@ from tests.support.engine.large_catalogues import enlarge_catalogue
 from tests.support.engine.projects import make_context, make_project, small_catalogue
 from tests.support.property_runs import example_count
 from tests.support.solver.enumeration import catalogues, projects
-from wizard.engine.choice.cheapest import find_cheapest_design
-from wizard.engine.choice.dominance import drop_dominated_parts
-from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.part_search.cheapest import find_cheapest_design
+from wizard.engine.part_search.dominance import drop_dominated_parts
+from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.topologies import TOPOLOGY_SPECS
 
 NO_PINS = frozenset()

@@ -13,7 +13,7 @@ from tests.support.engine.designs import judge_with_catalogue
 from tests.support.engine.handful import minimal_catalogue
 from tests.support.engine.projects import group, make_project
 from tests.support.sentences import sentence_templates, uncovered_templates
-from wizard.engine.choice import exclusion_reasons, pins
+from wizard.engine.part_search import exclusion_reasons, pins
 from wizard.model.parts.topology import Topology
 
 NO_HA = {"availability": {"ha": False}}
