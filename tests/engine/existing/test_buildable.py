@@ -15,7 +15,7 @@ from tests.support.engine.owned import (
 )
 from tests.support.findings.existing import UNSUPPORTED_MEMORY
 from tests.support.property_runs import example_count
-from wizard.engine.extension.memory import own_module_count
+from wizard.engine.upgrade_search.memory import own_module_count
 from wizard.model.parts.node_group import Modules, total_count
 from wizard.model.parts.servers import Server
 from wizard.model.values.units import GIB

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from wizard.engine.changes.cluster_edit import ClusterEdit
 from wizard.engine.changes.machines import fit_nodes
 from wizard.engine.edits.pools import resize_pool
-from wizard.engine.extension.inventory import largest_layout
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure
 from wizard.engine.topologies.spec import StorageKind
+from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.labels.pin_table import DRIVE_KIND_LABELS, data_pools
 from wizard.model.parts.catalogue import Drive

@@ -9,10 +9,10 @@ from wizard.engine.demand.context import Context
 from wizard.engine.edits.paths import with_value
 from wizard.engine.edits.quantity import with_backup
 from wizard.engine.edits.wiring import connect_cluster, with_missing_cards
-from wizard.engine.extension.inventory import largest_layout
 from wizard.engine.network.switching import PortClass, cheapest_cable
 from wizard.engine.storage.bays import with_controller
 from wizard.engine.topologies.spec import StorageKind
+from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.model.parts.catalogue import Cable, Part, Switch
 from wizard.model.parts.configuration import BackupServers, Configuration, map_components
 from wizard.model.parts.node_group import Cables, Component, NodeGroup, PoolLayout

@@ -16,7 +16,6 @@ from wizard.engine.edits.nodes import topology_for, with_third_vote
 from wizard.engine.edits.wiring import choose_port_class, connect_cluster
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.resolve import resolve_cluster
-from wizard.engine.extension.inventory import largest_layout
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps, planned_lan_gbps
@@ -25,6 +24,7 @@ from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.spec import NO_PORT_PIN, Fabric, NetworkNeed, StorageKind, across_rooms, planned_rooms
+from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.engine.violations.network import network_violations
 from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.parts.catalogue import ConfiguredPlatform

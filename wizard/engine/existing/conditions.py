@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from wizard.engine.extension.datastores import datastore_bytes, lacks_storage_system
-from wizard.engine.extension.inventory import largest_layout
-from wizard.engine.extension.plan import ExtensionPlan
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps
 from wizard.engine.topologies.spec import Fabric, StorageKind
+from wizard.engine.upgrade_search.datastores import datastore_bytes, lacks_storage_system
+from wizard.engine.upgrade_search.inventory import largest_layout
+from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_with_and
 from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import Finding

@@ -15,11 +15,11 @@ from wizard.engine.existing.findings import check_omitted_items, check_server_as
 from wizard.engine.existing.owned import ExistingInputs
 from wizard.engine.existing.reinstallation import check_reinstallation
 from wizard.engine.existing.unfit import check_unfit
-from wizard.engine.extension.inventory import server_of_group
-from wizard.engine.extension.plan import ExtensionPlan, has_additions
 from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.search.layout import SizedLayout
 from wizard.engine.search.project_search import ProjectSearch
+from wizard.engine.upgrade_search.inventory import server_of_group
+from wizard.engine.upgrade_search.plan import ExtensionPlan, has_additions
 from wizard.model.inputs.project import Existing
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.catalogue import Part

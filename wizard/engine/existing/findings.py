@@ -9,10 +9,10 @@ from wizard.engine.compute.chassis import SlotKind, used_slots
 from wizard.engine.demand.assumptions import SUPPORTED_UPGRADES_RULE
 from wizard.engine.demand.context import Context
 from wizard.engine.existing.conditions import check_host_datastores, verdict_conditions
-from wizard.engine.extension.inventory import server_of_group
-from wizard.engine.extension.memory import DEFAULT_MEMORY_TYPE, has_supported_memory, own_module_count
-from wizard.engine.extension.plan import ExtensionPlan, has_added_memory, has_additions
 from wizard.engine.topologies.spec import StorageKind
+from wizard.engine.upgrade_search.inventory import server_of_group
+from wizard.engine.upgrade_search.memory import DEFAULT_MEMORY_TYPE, has_supported_memory, own_module_count
+from wizard.engine.upgrade_search.plan import ExtensionPlan, has_added_memory, has_additions
 from wizard.model.inputs.project import Existing
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.node_group import NodeGroup

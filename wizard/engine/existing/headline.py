@@ -10,11 +10,11 @@ from itertools import islice
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.existing.conditions import check_host_datastores, datastore_condition
-from wizard.engine.extension.plan import ExtensionPlan
-from wizard.engine.extension.rebuild import rebuild_reason
-from wizard.engine.extension.search import ExtensionSearch
 from wizard.engine.gpu.refusals import GPU_RULE
 from wizard.engine.topologies.spec import StorageKind
+from wizard.engine.upgrade_search.plan import ExtensionPlan
+from wizard.engine.upgrade_search.rebuild import rebuild_reason
+from wizard.engine.upgrade_search.search import ExtensionSearch
 from wizard.engine.violations.capacity import describe_shortfall, required_capacity
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.topology import Topology

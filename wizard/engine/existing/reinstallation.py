@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
-from wizard.engine.extension.plan import ExtensionPlan
+from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.violations.capacity import describe_shortfall, required_capacity
 from wizard.model.labels.names import join_with_and
 from wizard.model.results.existing import Shortfall

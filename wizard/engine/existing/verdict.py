@@ -26,9 +26,6 @@ from wizard.engine.existing.owned import (
     with_owned_servers,
 )
 from wizard.engine.existing.unfit import check_unfit, describe_unfit
-from wizard.engine.extension.plan import ExtensionPlan
-from wizard.engine.extension.rebuild import is_rebuild
-from wizard.engine.extension.search import ExtensionSearch
 from wizard.engine.part_search.pins import PIN_RULE
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
 from wizard.engine.search.first_limit import with_first_limit
@@ -38,6 +35,9 @@ from wizard.engine.search.layout import Layout, SizedLayout, size_clusters
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.propose import extension_search
 from wizard.engine.topologies.spec import StorageKind
+from wizard.engine.upgrade_search.plan import ExtensionPlan
+from wizard.engine.upgrade_search.rebuild import is_rebuild
+from wizard.engine.upgrade_search.search import ExtensionSearch
 from wizard.engine.violations.capacity import capacity_violations
 from wizard.engine.violations.cluster import hardware_violations
 from wizard.model.inputs.pins import NODE_PINS

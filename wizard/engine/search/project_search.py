@@ -12,10 +12,10 @@ from wizard.engine.bill.companion_products import with_offline_mirror
 from wizard.engine.demand.context import Context
 from wizard.engine.edits.nodes import with_third_vote
 from wizard.engine.evaluation.evaluate import evaluate
-from wizard.engine.extension.plan import ExtensionPlan
-from wizard.engine.extension.search import ExtensionSearch
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.search.switch_sharing import with_shared_switches
+from wizard.engine.upgrade_search.plan import ExtensionPlan
+from wizard.engine.upgrade_search.search import ExtensionSearch
 from wizard.model.inputs.project import ExtensionKind
 from wizard.model.parts.configuration import NO_HARDWARE, ClusterConfiguration, Configuration
 from wizard.model.results.design import Design

@@ -15,9 +15,6 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import Limits, enforced_limits
 from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.evaluation.fleet_design import evaluate_site
-from wizard.engine.extension.completion import completed_plan
-from wizard.engine.extension.plan import ExtensionPlan
-from wizard.engine.extension.search import ExtensionSearch
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.fleet.site_cache import cached_for_site, site_key
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
@@ -28,6 +25,9 @@ from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.search.project_search import ClusterProposal, ProjectSearch
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.spec import TopologySpec
+from wizard.engine.upgrade_search.completion import completed_plan
+from wizard.engine.upgrade_search.plan import ExtensionPlan
+from wizard.engine.upgrade_search.search import ExtensionSearch
 from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.parts.topology import SHARED_FAMILY

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from wizard.engine.demand.sites import resolve_sites
 from wizard.engine.existing.owned import described_for
-from wizard.engine.extension.rebuild import is_rebuild
+from wizard.engine.upgrade_search.rebuild import is_rebuild
 from wizard.model.delivery.handover import RunningCluster
 from wizard.model.inputs.project import Existing, Project
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, storage_family

@@ -14,13 +14,6 @@ from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enfor
 from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.edits.gpu_choice import with_enough_gpus
 from wizard.engine.edits.wiring import connect_cluster
-from wizard.engine.extension.datastores import datastore_bytes, lacks_storage_system
-from wizard.engine.extension.drives import drive_upgrades, is_unconfigured, keeps_storage_headroom
-from wizard.engine.extension.inventory import group_of_server, with_disk_mirrors, without_incomplete_disk_pool
-from wizard.engine.extension.memory import memory_upgrades
-from wizard.engine.extension.new_nodes import add_boot_drives_and_controller, configure_new_nodes
-from wizard.engine.extension.plan import ExtensionPlan, free_slots, has_added_memory
-from wizard.engine.extension.rebuild import is_rebuild
 from wizard.engine.part_search.cheapest import qdevice_cents
 from wizard.engine.part_search.pins import pinned_shapes
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
@@ -32,6 +25,13 @@ from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.replicated import assumed_rpo_reason
 from wizard.engine.topologies.requirements import collect_reasons
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
+from wizard.engine.upgrade_search.datastores import datastore_bytes, lacks_storage_system
+from wizard.engine.upgrade_search.drives import drive_upgrades, is_unconfigured, keeps_storage_headroom
+from wizard.engine.upgrade_search.inventory import group_of_server, with_disk_mirrors, without_incomplete_disk_pool
+from wizard.engine.upgrade_search.memory import memory_upgrades
+from wizard.engine.upgrade_search.new_nodes import add_boot_drives_and_controller, configure_new_nodes
+from wizard.engine.upgrade_search.plan import ExtensionPlan, free_slots, has_added_memory
+from wizard.engine.upgrade_search.rebuild import is_rebuild
 from wizard.engine.violations.cluster import needs_third_vote
 from wizard.engine.violations.network import network_violations
 from wizard.model.inputs.project import Existing, ExtensionKind

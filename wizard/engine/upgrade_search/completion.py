@@ -7,9 +7,9 @@ from dataclasses import replace
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import separate_networks
 from wizard.engine.edits.wiring import connect_cluster
-from wizard.engine.extension.plan import ExtensionPlan
-from wizard.engine.extension.search import has_slots_for_cards
 from wizard.engine.licences.subscriptions import cheapest_subscription
+from wizard.engine.upgrade_search.plan import ExtensionPlan
+from wizard.engine.upgrade_search.search import has_slots_for_cards
 from wizard.engine.violations.cluster import hardware_violations
 from wizard.model.parts.node_group import NodeGroup, Subscriptions
 from wizard.model.parts.servers import ASSUMED_SOCKETS

@@ -13,7 +13,7 @@ from wizard.engine.compute.memory import is_supported_population, larger_memory_
 from wizard.engine.compute.node_capacity import node_capacity
 from wizard.engine.demand.assumptions import SUPPORTED_UPGRADES_RULE
 from wizard.engine.demand.context import Context
-from wizard.engine.extension.plan import ExtensionPlan, free_slots
+from wizard.engine.upgrade_search.plan import ExtensionPlan, free_slots
 from wizard.model.parts.catalogue import MemoryModule
 from wizard.model.parts.node_group import Modules, NodeGroup, total_count, with_added
 from wizard.model.parts.server_options import options_for

@@ -14,14 +14,14 @@ from wizard.engine.compute.chassis import free_bays
 from wizard.engine.demand.assumptions import SUPPORTED_UPGRADES_RULE
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import Demand
-from wizard.engine.extension.inventory import largest_layout
-from wizard.engine.extension.plan import ExtensionPlan, free_slots
 from wizard.engine.storage.bays import with_controller
 from wizard.engine.storage.growth import grow_pool
 from wizard.engine.storage.options import is_allowed_by_pins, pinned_drive_kind
 from wizard.engine.storage.pool_capacity import PoolCapacities, pool_capacities, usable_bytes_upper_bound
 from wizard.engine.storage.pools import min_guest_drives
 from wizard.engine.topologies.spec import StorageKind
+from wizard.engine.upgrade_search.inventory import largest_layout
+from wizard.engine.upgrade_search.plan import ExtensionPlan, free_slots
 from wizard.engine.violations.capacity import storage_violations
 from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.node_group import STORAGE_MEDIA, Drives, NodeGroup, PoolLayout, StorageMedium
