@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.days import DAY
 from wizard.api import Project, bundled_sizer
-from wizard.engine.existing import verdict
+from wizard.engine.existing_servers import verdict
 from wizard.flow.scenarios.remedies import find_remedies
 
 SIZER = bundled_sizer()

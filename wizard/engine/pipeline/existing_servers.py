@@ -23,7 +23,7 @@ from wizard.model.results.existing import ExistingAssessment
 from wizard.model.values.equality_cache import EqualityCache
 
 if TYPE_CHECKING:
-    from wizard.engine.existing.owned import ExistingInputs
+    from wizard.engine.existing_servers.owned import ExistingInputs
     from wizard.model.inputs.known_hardware import Hardware
     from wizard.model.parts.catalogue import Catalogue
 
@@ -44,7 +44,7 @@ def may_offer_extension(project: Project) -> bool:
 
 def existing_inputs(project: Project, hardware: Hardware | None) -> ExistingInputs:
     """Return what the extension search reads; it does not depend on which extension is selected."""
-    from wizard.engine.existing.owned import ExistingInputs
+    from wizard.engine.existing_servers.owned import ExistingInputs
     from wizard.model.inputs.known_hardware import Hardware
 
     existing = existing_as_sized(project).model_copy(update={"keep_nodes": False, "way": None})
@@ -69,8 +69,8 @@ def assess_existing_servers(
     """Assess the existing servers, if any. Cached, so that selecting another extension option responds at once."""
     if not project.workload.groups or not (has_existing_nodes(project) or project.existing.keep_nodes):
         return None
-    from wizard.engine.existing.owned import search_with_owned
-    from wizard.engine.existing.verdict import assess_existing, select_extension
+    from wizard.engine.existing_servers.owned import search_with_owned
+    from wizard.engine.existing_servers.verdict import assess_existing, select_extension
 
     sized = proposal.sized
     prices = proposer.prices
@@ -121,7 +121,7 @@ def with_retained_servers_checked(
     """Add the findings about existing servers to fixed hardware that keeps them."""
     if assessment.configured is None or not project.existing.servers:
         return assessment
-    from wizard.engine.existing.verdict import check_retained_servers
+    from wizard.engine.existing_servers.verdict import check_retained_servers
 
     inputs = existing_inputs(project, hardware)
     return replace(assessment, configured=check_retained_servers(assessment.configured, inputs, context))

@@ -170,7 +170,7 @@ class PartsDesigner:
         if not self._extends(given):
             return Surroundings(ProjectSearch(cache, backup, context), layouts, self._proposed)
 
-        from wizard.engine.existing.owned import search_with_owned, with_owned_servers
+        from wizard.engine.existing_servers.owned import search_with_owned, with_owned_servers
 
         inputs = existing_inputs(project, self.hardware)
         search = replace(search_with_owned(inputs, cache.context, proposer.catalogue, backup), way=project.existing.way)

@@ -13,19 +13,19 @@ from wizard.engine.demand.requests import ClusterRequest, requests_of
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.runway import last_fitting_month
-from wizard.engine.existing.compatibility import check_compatibility
-from wizard.engine.existing.conditions import qualify_answer
-from wizard.engine.existing.extension import describe_extension, with_inventory_findings
-from wizard.engine.existing.findings import check_server_assumptions
-from wizard.engine.existing.headline import explain_no_topology, verdict_texts
-from wizard.engine.existing.owned import (
+from wizard.engine.existing_servers.compatibility import check_compatibility
+from wizard.engine.existing_servers.conditions import qualify_answer
+from wizard.engine.existing_servers.extension import describe_extension, with_inventory_findings
+from wizard.engine.existing_servers.findings import check_server_assumptions
+from wizard.engine.existing_servers.headline import explain_no_topology, verdict_texts
+from wizard.engine.existing_servers.owned import (
     ExistingInputs,
     check_unused_servers,
     owned_layouts,
     owned_servers,
     with_owned_servers,
 )
-from wizard.engine.existing.unfit import check_unfit, describe_unfit
+from wizard.engine.existing_servers.unfit import check_unfit, describe_unfit
 from wizard.engine.part_search.pins import PIN_RULE
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
 from wizard.engine.search.first_limit import with_first_limit

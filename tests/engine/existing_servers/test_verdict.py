@@ -18,7 +18,7 @@ from tests.support.findings.existing import UNSUPPORTED_MEMORY
 from tests.support.findings.storage import STRETCHED
 from tests.support.sentences import sentence_templates, uncovered_templates
 from tests.support.solver.by_hand import after_kernel
-from wizard.engine.existing import findings
+from wizard.engine.existing_servers import findings
 from wizard.model.results.existing import Shortfall
 from wizard.model.values.units import GIB, MIB
 

@@ -16,7 +16,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.requests import ClusterRequest, OwnedServers, answers_for, match_requests
 from wizard.engine.demand.sites import joinable_rooms
 from wizard.engine.evaluation.evaluate import evaluate
-from wizard.engine.existing.unfit import is_unfit
+from wizard.engine.existing_servers.unfit import is_unfit
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch

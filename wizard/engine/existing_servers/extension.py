@@ -10,11 +10,15 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.requests import OwnedServers
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.omissions import block_omissions
-from wizard.engine.existing.compatibility import check_compatibility
-from wizard.engine.existing.findings import check_omitted_items, check_server_assumptions, check_upgrade_prerequisites
-from wizard.engine.existing.owned import ExistingInputs
-from wizard.engine.existing.reinstallation import check_reinstallation
-from wizard.engine.existing.unfit import check_unfit
+from wizard.engine.existing_servers.compatibility import check_compatibility
+from wizard.engine.existing_servers.findings import (
+    check_omitted_items,
+    check_server_assumptions,
+    check_upgrade_prerequisites,
+)
+from wizard.engine.existing_servers.owned import ExistingInputs
+from wizard.engine.existing_servers.reinstallation import check_reinstallation
+from wizard.engine.existing_servers.unfit import check_unfit
 from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.search.layout import SizedLayout
 from wizard.engine.search.project_search import ProjectSearch

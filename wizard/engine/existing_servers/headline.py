@@ -9,7 +9,7 @@ from itertools import islice
 
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.existing.conditions import check_host_datastores, datastore_condition
+from wizard.engine.existing_servers.conditions import check_host_datastores, datastore_condition
 from wizard.engine.gpu.refusals import GPU_RULE
 from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.upgrade_search.plan import ExtensionPlan

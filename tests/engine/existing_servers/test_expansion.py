@@ -22,8 +22,8 @@ from tests.support.solver.by_hand import after_kernel, expected_ceph_usable_byte
 from tests.support.solver.choices import SPECS_BY_TOPOLOGY, TWO_SITES
 from tests.support.solver.enumeration import guests_fit
 from wizard.engine.backup.planning import plan_backup
-from wizard.engine.existing.owned import ExistingInputs, search_with_owned
-from wizard.engine.existing.verdict import assess_existing
+from wizard.engine.existing_servers.owned import ExistingInputs, search_with_owned
+from wizard.engine.existing_servers.verdict import assess_existing
 from wizard.engine.part_search.cheapest import find_cheapest_design, qdevice_cents
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.search.topologies import size_topology

@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.engine.owned import existing_assessment, existing_server, vm_group
 from tests.support.sentences import sentence_templates, uncovered_templates
-from wizard.engine.existing import reinstallation
+from wizard.engine.existing_servers import reinstallation
 
 pytestmark = pytest.mark.slow
 HOSTS = [existing_server(drives=[], ports=[{"count": 4, "gbps": 10}])]

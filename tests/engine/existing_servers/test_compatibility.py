@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.engine.projects import group, make_context, make_project
 from tests.support.findings.existing import COMPATIBILITY_PAIRS
-from wizard.engine.existing.compatibility import check_compatibility
+from wizard.engine.existing_servers.compatibility import check_compatibility
 from wizard.model.inputs.project import Existing
 from wizard.model.parts.servers import Server
 from wizard.persistence.hardware import bundled_hardware
