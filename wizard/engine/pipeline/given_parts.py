@@ -15,8 +15,8 @@ from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.evaluation.backup_requests import with_backup_requests_checked
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.omissions import block_omissions, with_idle_servers_named
-from wizard.engine.kept.design import Surroundings, design_with
-from wizard.engine.kept.sources import GivenParts, given_parts
+from wizard.engine.fixed_parts.design import Surroundings, design_with
+from wizard.engine.fixed_parts.sources import GivenParts, given_parts
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.pipeline.existing_servers import chosen_extension, existing_inputs, has_existing_nodes
 from wizard.engine.pipeline.new_hardware import NewHardware, propose_new_hardware, searched_parts

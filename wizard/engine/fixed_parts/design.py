@@ -15,7 +15,7 @@ from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.edits.paths import with_value
 from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.evaluation.deviations import cluster_subscription_level
-from wizard.engine.kept.sources import GivenParts
+from wizard.engine.fixed_parts.sources import GivenParts
 from wizard.engine.search.fleet import size_layout
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
