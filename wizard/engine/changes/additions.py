@@ -7,6 +7,9 @@ from dataclasses import replace
 from functools import partial
 
 from wizard.engine.backup.planning import backup_configuration, plan_backup, resolve_backup, separate_networks
+from wizard.engine.bill_edits.backup_additions import with_backup_additions
+from wizard.engine.bill_edits.quantity import with_backup
+from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.changes.change import changeable_pins, changed_cluster, stepped_cluster
 from wizard.engine.changes.cluster_edit import ClusterEdit
 from wizard.engine.changes.machines import fit_nodes, with_larger_memory_limit
@@ -15,9 +18,6 @@ from wizard.engine.changes.switches import with_planned_switches
 from wizard.engine.changes.topology import fit_cards
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
-from wizard.engine.edits.backup_additions import with_backup_additions
-from wizard.engine.edits.quantity import with_backup
-from wizard.engine.edits.wiring import connect_cluster
 from wizard.engine.evaluation.backup_requests import unwanted_items, without_items
 from wizard.engine.evaluation.part_findings import is_at_memory_limit
 from wizard.engine.evaluation.restart import find_restart_failure

@@ -9,11 +9,11 @@ from typing import Any
 
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import resolve_backup
+from wizard.engine.bill_edits.paths import with_value
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import Limits, enforced_limits
 from wizard.engine.demand.requests import ClusterRequest, requests_of
-from wizard.engine.edits.paths import with_value
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for

@@ -6,14 +6,14 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from wizard.engine.backup.planning import resolve_backup
+from wizard.engine.bill_edits.paths import with_value
+from wizard.engine.bill_edits.quantity import with_subscription_level
 from wizard.engine.changes.cluster_edit import ClusterEdit
 from wizard.engine.changes.network import with_backup_of
 from wizard.engine.changes.switches import with_fixed_switches, with_planned_switches
 from wizard.engine.compute.options import with_products
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.requests import ClusterRequest
-from wizard.engine.edits.paths import with_value
-from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.evaluation.deviations import cluster_subscription_level
 from wizard.engine.fixed_parts.sources import GivenParts
 from wizard.engine.search.fleet import size_layout

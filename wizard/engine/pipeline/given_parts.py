@@ -7,11 +7,11 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from wizard.engine.backup.planning import plan_backup
+from wizard.engine.bill_edits.quantity import with_subscription_level
 from wizard.engine.compute.options import with_products
 from wizard.engine.demand.context import Context, build_context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.edits.quantity import with_subscription_level
 from wizard.engine.evaluation.backup_requests import with_backup_requests_checked
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.omissions import block_omissions, with_idle_servers_named

@@ -16,9 +16,9 @@ from wizard.engine.backup.datastore import datastore_layouts, datastore_of
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import resolve_backup, separate_networks
 from wizard.engine.backup.server import backup_server_shape
+from wizard.engine.bill_edits.wiring import with_cables
 from wizard.engine.compute.node_capacity import local_pool_size
 from wizard.engine.demand.context import Context
-from wizard.engine.edits.wiring import with_cables
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.network.switching import PortClass

@@ -12,10 +12,10 @@ from itertools import chain
 from wizard.engine.bill.companion_products import is_mirror_hardware
 from wizard.engine.bill.lines import BILL_GROUP_ORDER, build_bill, renumber_lines
 from wizard.engine.bill.pricing import OfferPrices, with_bill, without_estimates
+from wizard.engine.bill_edits.reductions import apply_reductions, with_sold_hardware
 from wizard.engine.bill_item import BillItem
 from wizard.engine.compute.options import with_products
 from wizard.engine.demand.context import Context
-from wizard.engine.edits.reductions import apply_reductions, with_sold_hardware
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.licences.items import is_purchase_calculation
 from wizard.engine.revisions.earlier_rules import (

@@ -7,11 +7,11 @@ from dataclasses import replace
 
 from wizard.engine.backup.plan import BackupPlan, local_server_count
 from wizard.engine.backup.planning import with_separate_networks
+from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
+from wizard.engine.bill_edits.wiring import with_cables
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, enforced_limits
-from wizard.engine.edits.gpu_choice import with_enough_gpus
-from wizard.engine.edits.wiring import with_cables
 from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.part_search.cheapest import find_cheapest_design
 from wizard.engine.part_search.pins import SHARED_STORAGE_TOPOLOGIES, needs_local_drives, pin_exclusion_reasons

@@ -9,11 +9,11 @@ from itertools import islice, product
 
 from wizard.checkpoint import checkpoint
 from wizard.engine.availability.recovery import meets_rto
+from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
+from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enforced_limits
 from wizard.engine.demand.requests import ClusterRequest
-from wizard.engine.edits.gpu_choice import with_enough_gpus
-from wizard.engine.edits.wiring import connect_cluster
 from wizard.engine.part_search.cheapest import qdevice_cents
 from wizard.engine.part_search.pins import pinned_shapes
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from wizard.engine.edits.quantity import is_server_line, with_backup
+from wizard.engine.bill_edits.quantity import is_server_line, with_backup
 from wizard.engine.evaluation.backup_requests import without_items
 from wizard.engine.pipeline.inputs import change_context
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware

@@ -8,8 +8,8 @@ from itertools import count
 
 from wizard.engine.bill.lines import BILL_GROUP_ORDER, renumber_lines
 from wizard.engine.bill.pricing import OfferPrices
+from wizard.engine.bill_edits.quantity import is_server_line, set_quantity
 from wizard.engine.demand.context import Context
-from wizard.engine.edits.quantity import is_server_line, set_quantity
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.violations.assembly import ASSEMBLY_RULE

@@ -7,12 +7,12 @@ from collections.abc import Iterator, Sequence
 
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import resolve_backup
+from wizard.engine.bill_edits.paths import with_value
+from wizard.engine.bill_edits.pools import as_zfs_pool
+from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.compute.options import with_fitting_options
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.requests import requests_of
-from wizard.engine.edits.paths import with_value
-from wizard.engine.edits.pools import as_zfs_pool
-from wizard.engine.edits.wiring import connect_cluster
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.network.layout import POINT_TO_POINT
