@@ -13,7 +13,7 @@ from tests.support.prices.server_quotes import CONTENTS, quote
 from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.offer.document import offer_document
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.engine.changes.fixes import find_fixes
+from wizard.engine.hardware_changes.fixes import find_fixes
 from wizard.engine.pipeline.inputs import evaluation_context
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT

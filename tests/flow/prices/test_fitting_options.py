@@ -21,7 +21,7 @@ from tests.support.prices.makers import (
     sizer_for,
 )
 from tests.support.property_runs import example_count
-from wizard.engine.changes.change import set_value
+from wizard.engine.hardware_changes.change import set_value
 from wizard.engine.pipeline.inputs import change_context
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.positions import add_accessory, change_position, change_terms

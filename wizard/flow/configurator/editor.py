@@ -10,8 +10,8 @@ from functools import cached_property, partial
 from typing import Any, Final, NamedTuple
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.changes.change import ChangedHardware, changeable_pins, set_value, step_value
 from wizard.engine.demand.context import Context
+from wizard.engine.hardware_changes.change import ChangedHardware, changeable_pins, set_value, step_value
 from wizard.engine.part_search.pin_validation import pinnable_parts
 from wizard.engine.pipeline.inputs import change_context
 from wizard.flow.configurator.hardware_edits import with_fixed_quantities

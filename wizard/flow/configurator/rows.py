@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import Any, Final
 
-from wizard.engine.changes.change import changeable_pins
-from wizard.engine.changes.quoted_nodes import is_quoted
 from wizard.engine.compute.chassis import free_bays
+from wizard.engine.hardware_changes.change import changeable_pins
+from wizard.engine.hardware_changes.quoted_nodes import is_quoted
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.model.inputs.design_parts import DesignPartKind, part_of_pin
 from wizard.model.inputs.pins import BACKUP_PINS, HARDWARE_PINS, NODE_PINS

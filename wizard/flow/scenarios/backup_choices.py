@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Final, Literal
 
-from wizard.engine.changes.additions import with_requested_backup
 from wizard.engine.evaluation.backup_requests import UNWANTED_KEY
+from wizard.engine.hardware_changes.additions import with_requested_backup
 from wizard.flow.scenarios.purchases import Purchase, price_purchase, replaces_hardware
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.pins import BACKUP_PINS

@@ -8,7 +8,7 @@ from math import ceil
 from typing import Final, Literal
 
 from wizard.documents.offer.plain_language import approximate_duration
-from wizard.engine.changes.additions import with_failover_nodes
+from wizard.engine.hardware_changes.additions import with_failover_nodes
 from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.scenarios.purchases import Purchase
 from wizard.model.inputs.answers import AnswerChanges, get_answer, validated_copy

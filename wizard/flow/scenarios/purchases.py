@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 
-from wizard.engine.changes.additions import Addition
+from wizard.engine.hardware_changes.additions import Addition
 from wizard.flow.configurator.keeping import changed_parts, with_hardware
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware

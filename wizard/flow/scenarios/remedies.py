@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from wizard.engine.changes.additions import with_requested_backup
+from wizard.engine.hardware_changes.additions import with_requested_backup
 from wizard.flow.configurator.part_summary import describe_hardware_changes
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offer.remedy_options import RemedyTrial, added_lines, remedy_option_lines, without_remedy_option

@@ -8,11 +8,11 @@ from dataclasses import replace
 
 from wizard.engine.bill_edits.nodes import topology_for, with_node_counts, with_third_vote
 from wizard.engine.bill_edits.wiring import connect_cluster
-from wizard.engine.changes.cluster_edit import ClusterEdit
-from wizard.engine.changes.machines import first_fault, fit_nodes, is_built_to_order
-from wizard.engine.changes.network import has_new_network, rewired, with_backup_ports
-from wizard.engine.changes.quoted_nodes import is_quoted, with_quoted_nodes
-from wizard.engine.changes.switches import switched_networks, with_planned_switches
+from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
+from wizard.engine.hardware_changes.machines import first_fault, fit_nodes, is_built_to_order
+from wizard.engine.hardware_changes.network import has_new_network, rewired, with_backup_ports
+from wizard.engine.hardware_changes.quoted_nodes import is_quoted, with_quoted_nodes
+from wizard.engine.hardware_changes.switches import switched_networks, with_planned_switches
 from wizard.engine.search.closest_cluster import closest_cluster
 from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure

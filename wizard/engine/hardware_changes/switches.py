@@ -7,8 +7,8 @@ from dataclasses import replace
 
 from wizard.engine.backup.plan import local_server_count
 from wizard.engine.bill_edits.wiring import connect_cluster, with_cables
-from wizard.engine.changes.cluster_edit import ClusterEdit
-from wizard.engine.changes.network import has_new_network, set_network
+from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
+from wizard.engine.hardware_changes.network import has_new_network, set_network
 from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.network.switching import SwitchPlanner
 from wizard.engine.part_search.port_pins import with_pinned_ports

@@ -10,18 +10,18 @@ from wizard.engine.backup.planning import backup_configuration, plan_backup, res
 from wizard.engine.bill_edits.backup_additions import with_backup_additions
 from wizard.engine.bill_edits.quantity import with_backup
 from wizard.engine.bill_edits.wiring import connect_cluster
-from wizard.engine.changes.change import changeable_pins, changed_cluster, stepped_cluster
-from wizard.engine.changes.cluster_edit import ClusterEdit
-from wizard.engine.changes.machines import fit_nodes, with_larger_memory_limit
-from wizard.engine.changes.network import has_new_network, rewired
-from wizard.engine.changes.switches import with_planned_switches
-from wizard.engine.changes.topology import fit_cards
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.backup_requests import unwanted_items, without_items
 from wizard.engine.evaluation.part_findings import is_at_memory_limit
 from wizard.engine.evaluation.restart import find_restart_failure
 from wizard.engine.fleet.shared_backup import with_fleet_locations
+from wizard.engine.hardware_changes.change import changeable_pins, changed_cluster, stepped_cluster
+from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
+from wizard.engine.hardware_changes.machines import fit_nodes, with_larger_memory_limit
+from wizard.engine.hardware_changes.network import has_new_network, rewired
+from wizard.engine.hardware_changes.switches import with_planned_switches
+from wizard.engine.hardware_changes.topology import fit_cards
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.pin_validation import parts_required_by_pins
 from wizard.engine.part_search.search_cache import SearchCache

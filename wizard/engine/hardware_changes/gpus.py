@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from wizard.engine.changes.cluster_edit import ClusterEdit
-from wizard.engine.changes.machines import fit_nodes
 from wizard.engine.gpu.servers import with_cards
 from wizard.engine.gpu.sizing import plan_cards, suits
+from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
+from wizard.engine.hardware_changes.machines import fit_nodes
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.catalogue import Gpu
 from wizard.model.values.faults import InputFault

@@ -9,13 +9,13 @@ from dataclasses import replace
 from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
 from wizard.engine.bill_edits.nodes import topology_for, with_third_vote
 from wizard.engine.bill_edits.wiring import choose_port_class, connect_cluster
-from wizard.engine.changes.cluster_edit import ClusterEdit
-from wizard.engine.changes.network import with_backup_ports
-from wizard.engine.changes.switches import switched_networks, with_planned_switches
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.resolve import resolve_cluster
+from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
+from wizard.engine.hardware_changes.network import with_backup_ports
+from wizard.engine.hardware_changes.switches import switched_networks, with_planned_switches
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps, planned_lan_gbps
