@@ -21,8 +21,8 @@ from tests.support.heavy_tools import need_checkers
 from tests.support.paths import DATA, SUPPORT
 from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.handover.runbook import wrap_command
-from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.drill.simulation import FailureDrill
+from wizard.engine.requirements.defaults import resolve_answers
 from wizard.flow.handover.plan import build_handover_plan, handover_warnings
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project

@@ -13,11 +13,11 @@ from typing import TYPE_CHECKING
 
 from wizard.engine.assess import ProjectSizing
 from wizard.engine.bill.pricing import OfferPrices
-from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.hardware_changes.additions import Addition
 from wizard.engine.part_search.pin_validation import PART_PINS, pinnable_parts, server_makers
 from wizard.engine.pipeline.inputs import change_context
+from wizard.engine.requirements.context import Context
 from wizard.flow.offer.currency import entered_currency, in_catalogue_currency
 from wizard.flow.offers import offered_total
 from wizard.flow.project.quoted_nodes import offer_quoted_nodes

@@ -11,8 +11,8 @@ import pytest
 from tests.support.days import DAY
 from tests.support.documents import sample
 from wizard.documents.offer.plain_language import describe_consequences, describe_topology_plainly
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.defaults import resolve_answers
 from wizard.flow.guided.applications import application_size, with_application, with_default_applications
 from wizard.flow.guided.questions import (
     SurveyQuestion,

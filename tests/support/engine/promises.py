@@ -3,7 +3,7 @@
 from itertools import combinations
 
 from wizard.documents.proofs.hardware import tolerated_failures
-from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.requirements.defaults import resolve_answers
 from wizard.flow.results.drill import build_drill
 from wizard.persistence.rulebook import bundled_rulebook
 

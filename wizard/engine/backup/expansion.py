@@ -12,7 +12,7 @@ from wizard.engine.backup.schedule import planned_interval
 from wizard.engine.backup.server import backup_server_memory
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.compute.memory import larger_memory_sets
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays import with_controller
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.configuration import BackupConfiguration, BackupServers

@@ -18,8 +18,8 @@ from wizard.engine.backup.schedule import (
     site_rpo_for_backups,
 )
 from wizard.engine.cluster import ResolvedCluster
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import enforced_limits
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import enforced_limits
 from wizard.model.results.backup import BackupDesign, OffsiteCopy
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level

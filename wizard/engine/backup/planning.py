@@ -24,15 +24,15 @@ from wizard.engine.backup.server import (
     with_lan_ports,
     with_server_ports,
 )
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import BoundFormula, Formula
-from wizard.engine.demand.horizon import Demand
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.limits import NO_LIMITS, Limits, enforced_limits, offsite_subscription, standard_limits
-from wizard.engine.demand.sites import takeover_sites
 from wizard.engine.licences.subscriptions import cheapest_covering_subscription
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.formula import BoundFormula, Formula
+from wizard.engine.requirements.horizon import Demand
+from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.requirements.limits import NO_LIMITS, Limits, enforced_limits, offsite_subscription, standard_limits
+from wizard.engine.requirements.sites import takeover_sites
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.spec import NetworkNeed, Shape
 from wizard.model.parts.catalogue import HostedBackup

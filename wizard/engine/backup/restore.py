@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.model.parts.catalogue import Drive
 from wizard.model.results.backup import BackupDesign
 from wizard.model.values.units import MINUTES_PER_HOUR, SECONDS_PER_MINUTE, ceil_exact, floor_exact

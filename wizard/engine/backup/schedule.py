@@ -8,8 +8,8 @@ from wizard.engine.availability.site_recovery import backup_intervals, backup_sy
 from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.backup.restore import required_restore_rate
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import enforced_limits
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import enforced_limits
 from wizard.model.values.units import BITS_PER_BYTE, GB, SECONDS_PER_MINUTE, ceil_exact
 
 

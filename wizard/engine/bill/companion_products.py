@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from math import ceil
 
 from wizard.engine.bill_item import BillItem
-from wizard.engine.demand.context import Context
 from wizard.engine.licences.subscriptions import cheapest_subscription
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import backup_location
 from wizard.model.inputs.mail_gateways import MailGatewayGroup
 from wizard.model.parts.catalogue import MirrorHost, Part, PortableDrive

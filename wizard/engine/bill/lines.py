@@ -9,7 +9,7 @@ from datetime import date
 
 from wizard.engine.bill.estimates import server_estimates
 from wizard.engine.bill_item import BillItem
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import witness_location
 from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING
 from wizard.model.parts.catalogue import NO_PRICE

@@ -13,10 +13,10 @@ from itertools import chain, islice
 from wizard.engine.bill.power import record_draw, sum_power_load
 from wizard.engine.bill.ups_load import KeptLoad, Place, cluster_places, kept_loads
 from wizard.engine.bill_item import BillItem
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import BoundFormula, Formula
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.requests import answers_for, match_requests, plan_clusters
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.formula import BoundFormula, Formula
+from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.requirements.requests import answers_for, match_requests, plan_clusters
 from wizard.model.parts.catalogue import Ups
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.topology import Topology

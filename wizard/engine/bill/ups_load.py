@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from wizard.engine.bill.lines import group_location
 from wizard.engine.bill_item import BillItem
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location
 from wizard.model.parts.catalogue import Part
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, components_of

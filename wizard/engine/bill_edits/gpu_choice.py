@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.gpu.installed import fullest_nodes
 from wizard.engine.gpu.servers import with_cards
 from wizard.engine.gpu.sizing import plan_cards, suitable_cards, suits
+from wizard.engine.requirements.context import Context
 from wizard.engine.violations.assembly import machine_faults
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.parts.server_options import options_for

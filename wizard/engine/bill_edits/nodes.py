@@ -11,12 +11,12 @@ from wizard.engine.bill_edits.paths import with_value
 from wizard.engine.bill_edits.pools import as_zfs_pool
 from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.compute.options import with_fitting_options
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.requests import requests_of
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.network.layout import POINT_TO_POINT
 from wizard.engine.part_search.tie_breaker import with_quorum_host
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.requests import requests_of
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.quorum import has_qdevice_vote

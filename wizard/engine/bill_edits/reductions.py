@@ -9,9 +9,9 @@ from itertools import count
 from wizard.engine.bill.lines import BILL_GROUP_ORDER, renumber_lines
 from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.bill_edits.quantity import is_server_line, set_quantity
-from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.requirements.context import Context
 from wizard.engine.violations.assembly import ASSEMBLY_RULE
 from wizard.model.inputs.offer_terms import KEPT_HEADING, OfferTerms
 from wizard.model.labels.names import join_texts

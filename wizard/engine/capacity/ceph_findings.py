@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from wizard.engine.capacity.ceph_report import CephFigures
-from wizard.engine.demand.context import build_finding
+from wizard.engine.requirements.context import build_finding
 from wizard.model.results.findings import Finding
 from wizard.model.results.layout import ErasurePool, ReplicatedPool
 from wizard.model.values.judgement import Level

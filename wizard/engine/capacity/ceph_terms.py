@@ -12,7 +12,7 @@ from wizard.engine.capacity.bounds import (
     recoverable_host_losses,
 )
 from wizard.engine.capacity.crush import expected_crush_capacity
-from wizard.engine.demand.formula import BoundFormula, Formula
+from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import floor_exact
 

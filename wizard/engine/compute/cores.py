@@ -7,9 +7,9 @@ from fractions import Fraction
 from functools import lru_cache
 
 from wizard.engine.cluster import Resources
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import BoundFormula, Formula, compile_formula
-from wizard.engine.demand.horizon import Demand
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.formula import BoundFormula, Formula, compile_formula
+from wizard.engine.requirements.horizon import Demand
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.catalogue import Drive
 from wizard.model.values.rulebook import Rulebook

@@ -13,9 +13,9 @@ from wizard.engine.compute.guest_placement import PlacementFailure
 from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, kernel_memory
 from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.compute.placement import UnplacedGuest
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.horizon import Demand
-from wizard.engine.demand.ledger import Ledger
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.horizon import Demand
+from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.topologies.spec import Shape
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.node_group import NodeGroup

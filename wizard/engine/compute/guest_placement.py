@@ -11,11 +11,11 @@ from wizard.engine.compute.placement import GuestSet, NodeSize, PlacementCache, 
 from wizard.engine.compute.restart.cluster import Node, Replication
 from wizard.engine.compute.restart.planning import FailedRestart
 from wizard.engine.compute.restart.sizing import RestartChecks, plan_failures
-from wizard.engine.demand.context import Context
 from wizard.engine.gpu.figures import planned_quotas
 from wizard.engine.gpu.installed import InstalledCards, gpu_violations, installed_cards
 from wizard.engine.gpu.quotas import GpuQuota
 from wizard.engine.gpu.sizing import CardPlan
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.node_group import STORAGE_MEDIA, NodeGroup, StorageMedium
 

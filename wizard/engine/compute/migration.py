@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.model.inputs.workload import ObstacleKind
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level

@@ -9,7 +9,7 @@ from typing import Any
 
 from wizard.engine.compute.chassis import chassis_limits, find_slot_shortage
 from wizard.engine.compute.memory import modules_for
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.model.parts.catalogue import Adapter, MemoryModule, Part, Platform
 from wizard.model.parts.configuration import BackupConfiguration, ClusterConfiguration, Configuration, map_components
 from wizard.model.parts.node_group import Cards, Component, NodeGroup

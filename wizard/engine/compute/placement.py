@@ -12,8 +12,8 @@ from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.compute.packing import Allocation, PlacementItem, find_packing
-from wizard.engine.demand.horizon import GuestClass
 from wizard.engine.gpu.quotas import GpuQuota
+from wizard.engine.requirements.horizon import GuestClass
 
 
 class NodeSize(NamedTuple):

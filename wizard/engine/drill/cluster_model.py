@@ -9,9 +9,9 @@ from functools import cached_property
 from typing import NamedTuple
 
 from wizard.engine.compute.placement import NodeSize
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.horizon import Demand
-from wizard.engine.demand.requests import as_taken_over
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.horizon import Demand
+from wizard.engine.requirements.requests import as_taken_over
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.names import ENDPOINT_LABELS, NETWORK_LABELS, ROLE_LABELS, join_labels
 from wizard.model.parts.erasure import Chunks, chunks_of

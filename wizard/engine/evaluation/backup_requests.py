@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.sites import has_mutual_standby
 from wizard.engine.evaluation.checks import sort_by_severity
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.sites import has_mutual_standby
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.configuration import BackupConfiguration, Configuration
 from wizard.model.results.design import Design

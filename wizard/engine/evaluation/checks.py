@@ -7,11 +7,11 @@ from collections.abc import Callable, Iterable, Iterator
 from wizard.engine.backup import findings as backup
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute import findings as compute
-from wizard.engine.demand.context import Context
 from wizard.engine.evaluation import part_findings
 from wizard.engine.evaluation.missed_pins import check_pins
 from wizard.engine.gpu.findings import check_gpus
 from wizard.engine.network import findings as network
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage import findings as storage
 from wizard.engine.topologies import findings as topologies
 from wizard.model.results.findings import Finding

@@ -30,9 +30,6 @@ from wizard.engine.compute.figures import build_compute_figures, describe_unplac
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.compute.migration import check_migration_obstacles
 from wizard.engine.compute.restart.planning import Harm
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.findings import check_size_units, check_workload_age
-from wizard.engine.demand.ledger import Ledger
 from wizard.engine.evaluation.checks import check_design, sort_by_severity
 from wizard.engine.evaluation.deviations import cluster_deviations, in_rule_order, project_deviations
 from wizard.engine.evaluation.locations import ClusterSite, LocationPlanner
@@ -51,6 +48,9 @@ from wizard.engine.network.patching import CablingTable, auxiliary_cable_runs, c
 from wizard.engine.network.port_findings import check_cable_runs, check_existing_array_ports
 from wizard.engine.network.speed_reasons import speed_reason
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.findings import check_size_units, check_workload_age
+from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.storage.figures import build_storage_figures, build_storage_system, drive_groups
 from wizard.engine.storage.findings import check_backup_trays
 from wizard.engine.storage.performance import restore_write_rate

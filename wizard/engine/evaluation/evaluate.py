@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from wizard.engine.backup.planning import resolve_backup
 from wizard.engine.compute.guest_placement import GuestPlacements
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.defaults import with_backup_wanted
 from wizard.engine.evaluation.design import build_backup_only_design, build_design
 from wizard.engine.evaluation.fleet_design import build_fleet_design
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.defaults import with_backup_wanted
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design

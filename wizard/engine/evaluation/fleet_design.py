@@ -11,9 +11,6 @@ from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.bill_item import BillItem
 from wizard.engine.compute.figures import ALL_PLACED, HA_PLACED
 from wizard.engine.compute.guest_placement import GuestPlacements
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.requests import ClusterRequest, answers_for, match_requests, plan_clusters
 from wizard.engine.evaluation.design import ClusterFigures, build_design, complete_design
 from wizard.engine.evaluation.standby import evaluate_site_failover, plan_takeover
 from wizard.engine.fleet.findings import as_standby_findings, check_fleet, merge_site_deviations, merge_site_findings
@@ -23,6 +20,9 @@ from wizard.engine.fleet.shared_switches import on_shared_switches
 from wizard.engine.fleet.site_cache import cached_for_site, site_key
 from wizard.engine.licences.findings import LICENCE_FINDING_RULES
 from wizard.engine.licences.items import is_purchase_calculation
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.requirements.requests import ClusterRequest, answers_for, match_requests, plan_clusters
 from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.labels.names import POOL_LABELS, abbreviate_names, site_label
 from wizard.model.parts.catalogue import ConfiguredPlatform

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.engine.cluster import ResolvedCluster
-from wizard.engine.demand.context import Context
 from wizard.engine.part_search.pins import PIN_RULE
+from wizard.engine.requirements.context import Context
 from wizard.model.inputs.pins import CLUSTER_PINS
 from wizard.model.labels.pin_table import PINS, PinnedHardware, describe_pin
 from wizard.model.parts.configuration import Configuration

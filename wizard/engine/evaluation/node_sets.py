@@ -8,8 +8,8 @@ from typing import Literal
 
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.node_capacity import host_reservation
-from wizard.engine.demand.context import Context
 from wizard.engine.network.patching import cluster_site_names
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage.figures import drive_groups, drive_sets
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location
 from wizard.engine.topologies.spec import StorageKind

@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.server import cheapest_backup_server, lan_card_gbps
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.requests import requests_of
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.requests import requests_of
 from wizard.model.results.design import Design
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level

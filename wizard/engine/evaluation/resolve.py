@@ -9,10 +9,10 @@ from wizard.engine.backup.plan import BackupPlan, local_server_count
 from wizard.engine.capacity.external import BLOCK_KINDS
 from wizard.engine.cluster import NodeKind, ResolvedCluster
 from wizard.engine.compute.node_capacity import node_capacity
-from wizard.engine.demand.context import Context
 from wizard.engine.network.layout import resolve_network, with_installed_links
 from wizard.engine.network.port_speeds import with_ceph_port_speed
 from wizard.engine.network.switching import ClusterNetwork, PortClass
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, networks
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.requirements import best_existing_storage

@@ -9,10 +9,6 @@ from typing import Any, NamedTuple
 from wizard.engine.availability.site_recovery import SITE_RPO_KEY, SITE_RPO_TITLE, SITE_RTO_KEY, SITE_RTO_TITLE
 from wizard.engine.backup.design import backup_link_gbps, restore_duration
 from wizard.engine.backup.plan import BackupPlan
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.requests import ClusterRequest
-from wizard.engine.demand.sites import replicated_guests
 from wizard.engine.evaluation.design import as_blockers
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.replication import (
@@ -25,6 +21,10 @@ from wizard.engine.fleet.replication import (
     record_links,
     replicated_groups,
 )
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.requirements.requests import ClusterRequest
+from wizard.engine.requirements.sites import replicated_guests
 from wizard.engine.storage.performance import restore_write_rate
 from wizard.engine.topologies.restart import start_duration
 from wizard.model.labels.names import TOPOLOGY_LABELS, abbreviate_names

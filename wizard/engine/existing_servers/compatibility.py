@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.findings import check_workload_age
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.findings import check_workload_age
 from wizard.model.inputs.known_hardware import CPU_TYPE_PREFIX, Hardware
 from wizard.model.inputs.project import Existing
 from wizard.model.labels.names import join_texts

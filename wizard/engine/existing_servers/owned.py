@@ -10,14 +10,14 @@ from functools import cached_property
 from wizard.engine.backup.expansion import expanded_backups, with_second_location
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import resolve_backup
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.assumptions import SUPPORTED_UPGRADES_RULE
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.requests import ClusterRequest, OwnedServers, answers_for, match_requests
-from wizard.engine.demand.sites import joinable_rooms
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.existing_servers.unfit import is_unfit
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.assumptions import SUPPORTED_UPGRADES_RULE
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.requests import ClusterRequest, OwnedServers, answers_for, match_requests
+from wizard.engine.requirements.sites import joinable_rooms
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.topologies import fleet_exclusion_reason, fleet_layouts

@@ -8,8 +8,6 @@ from decimal import Decimal
 from itertools import chain
 
 from wizard.engine.backup.planning import plan_backup
-from wizard.engine.demand.context import Context, build_finding
-from wizard.engine.demand.requests import ClusterRequest, requests_of
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.runway import last_fitting_month
@@ -28,6 +26,8 @@ from wizard.engine.existing_servers.owned import (
 from wizard.engine.existing_servers.unfit import check_unfit, describe_unfit
 from wizard.engine.part_search.pins import PIN_RULE
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
+from wizard.engine.requirements.context import Context, build_finding
+from wizard.engine.requirements.requests import ClusterRequest, requests_of
 from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.search.fleet import size_layout
 from wizard.engine.search.given_hardware import size_closest

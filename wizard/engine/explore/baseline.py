@@ -7,8 +7,8 @@ from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.defaults import resolve_answers
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import NOTHING_LOWERED
 from wizard.model.results.assessment import Assessment, is_closest_match

@@ -7,14 +7,14 @@ from dataclasses import replace
 from typing import get_args
 
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.cpu_load import groups_with_host_load, ratio_limit_rule
-from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.demand.horizon import Demand, project_demand
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.requests import plan_clusters
-from wizard.engine.demand.usage_sizing import has_usage
 from wizard.engine.explore.baseline import summarise_design
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.cpu_load import groups_with_host_load, ratio_limit_rule
+from wizard.engine.requirements.defaults import resolve_answers
+from wizard.engine.requirements.horizon import Demand, project_demand
+from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.requirements.requests import plan_clusters
+from wizard.engine.requirements.usage_sizing import has_usage
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts

@@ -9,13 +9,13 @@ from wizard.engine.backup.planning import resolve_backup
 from wizard.engine.bill_edits.paths import with_value
 from wizard.engine.bill_edits.quantity import with_subscription_level
 from wizard.engine.compute.options import with_products
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.evaluation.deviations import cluster_subscription_level
 from wizard.engine.fixed_parts.sources import GivenParts
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.network import with_backup_of
 from wizard.engine.hardware_changes.switches import with_fixed_switches, with_planned_switches
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.search.fleet import size_layout
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch

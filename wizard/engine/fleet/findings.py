@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.requests import ClusterRequest
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.requirements.requests import ClusterRequest
 from wizard.model.inputs.standard import Deviation
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.configuration import Configuration

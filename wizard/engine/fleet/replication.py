@@ -21,13 +21,13 @@ from wizard.engine.availability.site_recovery import (
     sync_schedule_inputs,
 )
 from wizard.engine.backup.offsite import offsite_link_mbps
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import BoundFormula, Formula
-from wizard.engine.demand.horizon import Demand, project_demand
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.requests import CLUSTER_TOPOLOGIES, groups_of_one_branch
-from wizard.engine.demand.sites import replicated_guests
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.formula import BoundFormula, Formula
+from wizard.engine.requirements.horizon import Demand, project_demand
+from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.requirements.requests import CLUSTER_TOPOLOGIES, groups_of_one_branch
+from wizard.engine.requirements.sites import replicated_guests
 from wizard.engine.topologies.site_pairs import link_gbps
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.standby import ReplicationMethod, SiteReplication, StandbyLink

@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.backup.plan import BackupPlan
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.requests import ClusterRequest
-from wizard.engine.demand.sites import has_mutual_standby
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.requests import ClusterRequest
+from wizard.engine.requirements.sites import has_mutual_standby
 
 
 def with_fleet_locations(backup: BackupPlan | None, answers: Answers) -> BackupPlan | None:

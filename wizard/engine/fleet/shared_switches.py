@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from wizard.engine.demand.context import Context
 from wizard.engine.network.cabling import PEER_NETWORK, UPLINK_NETWORK
+from wizard.engine.requirements.context import Context
 from wizard.model.parts.catalogue import Switch
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, SwitchSet
 from wizard.model.parts.node_group import total_count

@@ -8,9 +8,9 @@ from functools import lru_cache
 from typing import Any, TypeVar
 
 from wizard.engine.backup.plan import BackupPlan
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.context import Context
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.context import Context
 from wizard.model.inputs.project import Backup, Keep
 
 _Result = TypeVar("_Result")

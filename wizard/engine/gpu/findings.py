@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.engine.cluster import ResolvedCluster
-from wizard.engine.demand.context import Context
 from wizard.engine.gpu.refusals import GPU_RULE
+from wizard.engine.requirements.context import Context
 from wizard.model.results.findings import Finding
 from wizard.model.results.gpu import BROKER_NOTICE, CONFIGURATOR_NOTICE, RESTART_NOTICE
 from wizard.model.values.judgement import Level

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from wizard.engine.cluster import ResolvedCluster
-from wizard.engine.demand.context import Context
 from wizard.engine.gpu.refusals import GPU_RULE, unmet_need_reason
 from wizard.engine.gpu.sizing import CardPlan, plan_cards, spread, suits
+from wizard.engine.requirements.context import Context
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.catalogue import Gpu
 from wizard.model.parts.node_group import NodeGroup, total_count

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.engine.bill_item import BillItem
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.model.parts.catalogue import Part
 from wizard.model.results.conversion import rule_price
 from wizard.model.results.gpu import GPU_LICENCE_PREFIX

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from wizard.engine.demand.context import Context
 from wizard.engine.gpu.sizing import granted_memory, required_memory, suitable_cards, suits
+from wizard.engine.requirements.context import Context
 from wizard.model.inputs.workload import GpuNeed
 from wizard.model.labels.names import abbreviate_vm_names, join_texts, short_part_name
 from wizard.model.parts.catalogue import Gpu

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import BoundFormula, Formula
-from wizard.engine.demand.horizon import GpuGuests
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.formula import BoundFormula, Formula
+from wizard.engine.requirements.horizon import GpuGuests
 from wizard.engine.topologies.spec import Shape
 from wizard.model.inputs.workload import GpuNeed
 from wizard.model.parts.catalogue import Gpu

@@ -11,7 +11,6 @@ from wizard.engine.bill_edits.backup_additions import with_backup_additions
 from wizard.engine.bill_edits.quantity import with_backup
 from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.compute.guest_placement import GuestPlacements
-from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.backup_requests import unwanted_items, without_items
 from wizard.engine.evaluation.part_findings import is_at_memory_limit
 from wizard.engine.evaluation.restart import find_restart_failure
@@ -25,6 +24,7 @@ from wizard.engine.hardware_changes.topology import fit_cards
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.pin_validation import parts_required_by_pins
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.context import Context
 from wizard.engine.search.fleet import plan_standby_backup
 from wizard.engine.search.project_search import ProjectSearch, connected_backup
 from wizard.engine.violations.backup import backup_violations

@@ -7,7 +7,6 @@ from typing import Any, NamedTuple, TypeVar
 
 from pydantic import ValidationError
 
-from wizard.engine.demand.context import Context
 from wizard.engine.hardware_changes import drives, machines
 from wizard.engine.hardware_changes.backup import set_backup_part
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit, Reasons
@@ -15,6 +14,7 @@ from wizard.engine.hardware_changes.gpus import set_gpu
 from wizard.engine.hardware_changes.network import has_new_network, set_network
 from wizard.engine.hardware_changes.quoted_nodes import is_quoted
 from wizard.engine.hardware_changes.topology import set_node_count, set_topology
+from wizard.engine.requirements.context import Context
 from wizard.engine.violations.cluster import hardware_violations
 from wizard.model.inputs.pins import BACKUP_PINS, PORT_PINS
 from wizard.model.labels.pin_table import backup_values, data_pools, main_nodes

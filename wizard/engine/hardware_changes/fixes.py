@@ -13,14 +13,14 @@ from wizard.engine.backup.planning import resolve_backup
 from wizard.engine.bill.companion_products import with_offline_mirror
 from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
 from wizard.engine.bill_edits.nodes import with_third_vote
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import NO_LIMITS
 from wizard.engine.evaluation.backup_requests import describe_items, items_in, missing_items
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.hardware_changes.additions import with_requested_backup, with_requested_networks
 from wizard.engine.hardware_changes.change import changeable_pins, changed_cluster, stepped_cluster
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.quoted_nodes import is_quoted, possible_topologies
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import NO_LIMITS
 from wizard.engine.violations.backup import backup_violations
 from wizard.engine.violations.capacity import capacity_violations, resource_of
 from wizard.engine.violations.cluster import violations

@@ -7,10 +7,10 @@ from typing import NamedTuple
 
 from wizard.engine.compute.memory import exact_memory_set, larger_memory_sets, platform_memory_sets
 from wizard.engine.compute.options import with_fitting_options
-from wizard.engine.demand.context import Context
 from wizard.engine.gpu.installed import with_dedicated_cards
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit, Reasons
 from wizard.engine.licences.subscriptions import cheapest_subscription
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays import cheapest_controller, count_sata_drives, with_controller
 from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.assembly import machine_faults

@@ -10,13 +10,13 @@ from wizard.engine.backup.plan import local_server_count
 from wizard.engine.backup.planning import resolve_backup, with_ports_of
 from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.compute.chassis import chassis_limits
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import NO_LIMITS
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import fit_nodes
 from wizard.engine.network.cabling import Cabling
 from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.part_search.port_pins import with_pinned_ports
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import NO_LIMITS
 from wizard.engine.violations.network import network_violations
 from wizard.model.inputs.pins import PORT_PINS
 from wizard.model.labels.pin_table import describe_pin

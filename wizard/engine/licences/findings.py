@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.engine.demand.context import Context
 from wizard.engine.licences.calculator import (
     WINDOWS_METHODS,
     WINDOWS_PER_VM,
@@ -13,6 +12,7 @@ from wizard.engine.licences.calculator import (
     LicenceCalculator,
     RequiredCores,
 )
+from wizard.engine.requirements.context import Context
 from wizard.model.labels.names import join_texts
 from wizard.model.results.findings import Finding
 from wizard.model.results.licence_notes import LICENCE_CAVEAT

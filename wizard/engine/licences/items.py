@@ -9,9 +9,6 @@ from typing import NamedTuple
 
 from wizard.engine.bill_item import BillItem
 from wizard.engine.cluster import ResolvedCluster
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import BoundFormula
-from wizard.engine.demand.ledger import Ledger
 from wizard.engine.licences.calculator import (
     WINDOWS_METHODS,
     WINDOWS_PER_VM,
@@ -24,6 +21,9 @@ from wizard.engine.licences.calculator import (
     RequiredCores,
 )
 from wizard.engine.licences.findings import check_licences, describe_cores
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.formula import BoundFormula
+from wizard.engine.requirements.ledger import Ledger
 from wizard.model.inputs.offer_terms import LICENCE_HEADING
 from wizard.model.parts.catalogue import Part
 from wizard.model.results.conversion import rule_price

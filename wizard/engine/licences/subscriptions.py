@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.model.parts.catalogue import Catalogue, Subscription
 
 

@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from itertools import combinations_with_replacement, groupby, product
 from typing import NamedTuple, Self, get_args
 
-from wizard.engine.demand.context import Context
 from wizard.engine.network.switching import (
     ClusterNetwork,
     NetworkPurchase,
@@ -17,6 +16,7 @@ from wizard.engine.network.switching import (
     cheapest_cable,
     uses_existing_switches,
 )
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 from wizard.model.parts.catalogue import Adapter, Cable, Catalogue, Connector
 from wizard.model.parts.node_group import FASTER_PORT_TYPES, Cables, Cards, Connection

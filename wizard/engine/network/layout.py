@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import enforced_limits
 from wizard.engine.network.switching import ClusterNetwork, PortClass, SwitchStack, stack_layouts, stack_request
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import enforced_limits
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 from wizard.model.parts.configuration import SwitchSet
 from wizard.model.parts.node_group import NodeGroup

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from wizard.engine.demand.context import Context
 from wizard.engine.network.layout import POINT_TO_POINT
 from wizard.engine.network.port_speeds import CEPH_NETWORK, planned_ceph_gbps
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.networks import production_network
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 

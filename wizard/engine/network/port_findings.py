@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import starmap
 
-from wizard.engine.demand.context import Context
 from wizard.engine.network.cabling import UPLINK_NETWORK
+from wizard.engine.requirements.context import Context
 from wizard.model.labels.names import NETWORK_LABELS, join_labels
 from wizard.model.parts.catalogue import Cable, Part
 from wizard.model.results.bill import NodeSet

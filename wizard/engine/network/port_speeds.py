@@ -17,7 +17,7 @@ from dataclasses import replace
 from fractions import Fraction
 from functools import lru_cache
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage.rebuild import link_recovery_rate, required_rebuild_rate
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.values.rulebook import Rulebook

@@ -20,7 +20,6 @@ from wizard.engine.compute.cores import node_requirement, with_headroom
 from wizard.engine.compute.memory import MemorySet, installed_memory_for
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.compute.restart.cluster import Node
-from wizard.engine.demand.context import Context
 from wizard.engine.licences.calculator import Hosts
 from wizard.engine.network.cabling import Cabling, CablingPlanner, qdevice_cable
 from wizard.engine.network.port_speeds import needs_fast_ceph_ports, with_fast_ceph_ports, with_rebuild_bandwidth
@@ -28,6 +27,7 @@ from wizard.engine.part_search.candidate import Candidate
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS, LicenceCost, PlatformVariant
 from wizard.engine.part_search.power_supplies import has_sufficient_power
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage.lower_bounds import min_host_memory, min_storage_cents
 from wizard.engine.storage.options import StorageOption, find_storage_options, replica_factor
 from wizard.engine.storage.pools import max_platform_bays

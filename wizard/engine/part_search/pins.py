@@ -6,9 +6,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from operator import itemgetter
 
-from wizard.engine.demand.context import Context
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage.options import (
     StorageOption,
     context_for_medium,

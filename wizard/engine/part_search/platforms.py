@@ -14,10 +14,10 @@ from typing import Any
 from wizard.engine.compute.accessories import ServerNeeds, accessories_for
 from wizard.engine.compute.chassis import BayKind, chassis_limits, find_bay_shortage
 from wizard.engine.compute.memory import MemorySet, exact_memory_set, is_supported_population, platform_memory_sets
-from wizard.engine.demand.limits import NO_LIMITS, Limits
 from wizard.engine.gpu.sizing import CardPlan
 from wizard.engine.licences.subscriptions import cheapest_covering_subscription
 from wizard.engine.network.cabling import Cabling
+from wizard.engine.requirements.limits import NO_LIMITS, Limits
 from wizard.model.parts.catalogue import Catalogue, Cpu, Drive, Platform, Subscription
 from wizard.model.parts.node_group import Chassis, Cpus, Modules, NodeGroup, Subscriptions
 from wizard.model.parts.server_options import options_for

@@ -13,13 +13,13 @@ from typing import Any
 from wizard.engine.compute.chassis import BayKind
 from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.compute.guest_placement import GuestPlacements
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import NO_LIMITS, Limits, array_support_share
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
 from wizard.engine.network.cabling import Cabling, CablingPlanner
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.gpu_variants import variants_with_gpus
 from wizard.engine.part_search.platforms import LicenceCost, PlatformFilter, PlatformVariant
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import NO_LIMITS, Limits, array_support_share
 from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays, sufficient_arrays
 from wizard.engine.storage.options import pinned_drive_kind
 from wizard.engine.topologies.spec import Shape

@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import enforced_limits
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.ranking import (
     rank_designs,
 )
 from wizard.engine.pipeline.inputs import preferring_priced_parts
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import enforced_limits
 from wizard.engine.revisions.positions import sold_parts
 from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.model.inputs.project import Project

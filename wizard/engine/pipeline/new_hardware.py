@@ -8,8 +8,6 @@ from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 from wizard.engine.bill.pricing import OfferPrices
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.pin_validation import parts_required_by_pins
 from wizard.engine.pipeline.existing_servers import (
@@ -17,6 +15,8 @@ from wizard.engine.pipeline.existing_servers import (
 )
 from wizard.engine.pipeline.inputs import needs_licences
 from wizard.engine.pipeline.validation import with_possible_pins
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.search.budget import propose_within_budget, with_side_answers
 from wizard.engine.search.contenders import SizingResult
 from wizard.engine.search.missing_parts import MissingParts

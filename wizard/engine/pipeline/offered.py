@@ -7,8 +7,8 @@ from dataclasses import replace
 
 from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.bill_edits.reductions import with_sold_hardware
-from wizard.engine.demand.context import Context
 from wizard.engine.pipeline.given_parts import PartlyGiven
+from wizard.engine.requirements.context import Context
 from wizard.engine.revisions.sent import with_last_prices, with_sent_hardware
 from wizard.engine.search.contenders import SizingResult
 from wizard.model.inputs.design_parts import DesignPart, PartState, parts_of

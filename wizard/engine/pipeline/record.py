@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from wizard.engine.demand.assumptions import (
-    changed_rules,
-    general_assumptions,
-    import_assumptions,
-)
-from wizard.engine.demand.limits import standard_limits
 from wizard.engine.pipeline.existing_servers import (
     has_existing_nodes,
 )
 from wizard.engine.pipeline.new_hardware import NewHardware
+from wizard.engine.requirements.assumptions import (
+    changed_rules,
+    general_assumptions,
+    import_assumptions,
+)
+from wizard.engine.requirements.limits import standard_limits
 from wizard.engine.revisions.fingerprint import fingerprint, project_vm_aliases
 from wizard.engine.search.missing_parts import describe_missing_prices
 from wizard.engine.search.proposal import Proposer

@@ -19,10 +19,10 @@ from wizard.checkpoint import checkpoint
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import resolve_backup
 from wizard.engine.compute.chassis import chassis_limits
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.requests import plan_clusters
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.requests import plan_clusters
 from wizard.engine.revisions.earlier_rules import earlier_context
 from wizard.engine.revisions.positions import (
     SoldParts,

@@ -18,10 +18,10 @@ from wizard.engine.backup.planning import resolve_backup, separate_networks
 from wizard.engine.backup.server import backup_server_shape
 from wizard.engine.bill_edits.wiring import with_cables
 from wizard.engine.compute.node_capacity import local_pool_size
-from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.network.switching import PortClass
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage.arrays import ARRAY_SHAPE
 from wizard.engine.storage.pools import PoolRequest, raid_layouts, vdev_layouts
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY

@@ -15,9 +15,9 @@ from wizard.engine.bill.pricing import OfferPrices, with_bill, without_estimates
 from wizard.engine.bill_edits.reductions import apply_reductions, with_sold_hardware
 from wizard.engine.bill_item import BillItem
 from wizard.engine.compute.options import with_products
-from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.licences.items import is_purchase_calculation
+from wizard.engine.requirements.context import Context
 from wizard.engine.revisions.earlier_rules import (
     context_before_locations,
     earlier_context,

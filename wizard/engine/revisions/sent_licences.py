@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.licences.calculator import WINDOWS_METHODS, WINDOWS_STANDARD
 from wizard.engine.licences.findings import WINDOWS_RULE
 from wizard.engine.licences.items import ASSURANCE_SUFFIX, part_id
+from wizard.engine.requirements.context import Context
 from wizard.engine.revisions.earlier_rules import predates_locations
 from wizard.engine.revisions.positions import sold_parts
 from wizard.model.inputs.offer_terms import LICENCE_HEADING

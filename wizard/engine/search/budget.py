@@ -10,8 +10,8 @@ from functools import cached_property
 from itertools import accumulate, pairwise
 from typing import NamedTuple
 
-from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.demand.limits import relaxable_rules
+from wizard.engine.requirements.defaults import resolve_answers
+from wizard.engine.requirements.limits import relaxable_rules
 from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import NOTHING_LOWERED, STANDARD_RULES, LoweredRules

@@ -14,8 +14,6 @@ from typing import NamedTuple, TypeVar
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.compute.cores import node_requirement
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.horizon import StorageDemand
 from wizard.engine.network.cabling import Cabling
 from wizard.engine.network.port_speeds import with_ceph_port_speed
 from wizard.engine.part_search.candidate import Candidate
@@ -24,6 +22,8 @@ from wizard.engine.part_search.gpu_variants import variants_with_gpus
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.port_pins import with_any_switch
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.horizon import StorageDemand
 from wizard.engine.storage.arrays import PopulatedArray
 from wizard.engine.storage.options import StorageOption, find_storage_options, pinned_drive_kind
 from wizard.engine.storage.pools import max_platform_bays

@@ -10,14 +10,14 @@ from wizard.engine.backup.planning import with_separate_networks
 from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
 from wizard.engine.bill_edits.wiring import with_cables
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, enforced_limits
 from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.part_search.cheapest import find_cheapest_design
 from wizard.engine.part_search.pins import SHARED_STORAGE_TOPOLOGIES, needs_local_drives, pin_exclusion_reasons
 from wizard.engine.part_search.port_pins import with_pinned_ports
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import LOOSEST_LIMITS, NO_LIMITS, enforced_limits
 from wizard.engine.search.closest_candidate import find_closest_candidate, for_largest_share
 from wizard.engine.storage.arrays import PopulatedArray, attach_external_storage, cheapest_arrays
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY

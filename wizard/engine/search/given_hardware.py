@@ -9,9 +9,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
-from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.design import as_blockers
+from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.search.closest_cluster import shortfall_rank
 from wizard.engine.search.fleet import ALL_METHODS, size_layout
 from wizard.engine.search.layout import Layout, SizedLayout

@@ -10,8 +10,6 @@ from wizard.engine.availability.recovery import meets_rto
 from wizard.engine.backup.plan import BackupPlan, local_server_count
 from wizard.engine.backup.planning import with_separate_networks
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import LOOSEST_LIMITS, Limits
 from wizard.engine.gpu.refusals import unmet_need_reason
 from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.part_search.cheapest import SearchResult, find_cheapest_design
@@ -27,6 +25,8 @@ from wizard.engine.part_search.port_pins import with_pinned_ports
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.part_search.within_standard import search_closest_to_standard, topology_limits
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import LOOSEST_LIMITS, Limits
 from wizard.engine.search.node_reasons import describe_node_count
 from wizard.engine.search.project_search import ClusterProposal
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons

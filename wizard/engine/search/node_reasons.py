@@ -6,9 +6,9 @@ from collections.abc import Sequence
 
 from wizard.engine.availability.recovery import meets_rto
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.horizon import Demand
 from wizard.engine.part_search.cheapest import SearchResult
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.horizon import Demand
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec

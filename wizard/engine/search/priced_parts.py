@@ -7,9 +7,9 @@ from dataclasses import replace
 from datetime import date
 from typing import Final
 
-from wizard.engine.demand.answers import Answers
 from wizard.engine.evaluation.omissions import has_omissions
 from wizard.engine.part_search.pin_validation import PART_PINS
+from wizard.engine.requirements.answers import Answers
 from wizard.engine.revisions.positions import split_key
 from wizard.engine.search.missing_parts import MissingParts
 from wizard.engine.search.proposal import Proposal, Proposer

@@ -10,9 +10,9 @@ from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import backup_configuration, on_existing_switches, with_ports_of
 from wizard.engine.bill.companion_products import with_offline_mirror
 from wizard.engine.bill_edits.nodes import with_third_vote
-from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.context import Context
 from wizard.engine.search.switch_sharing import with_shared_switches
 from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.upgrade_search.search import ExtensionSearch

@@ -10,14 +10,14 @@ from functools import partial
 from typing import NamedTuple
 
 from wizard.engine.bill.pricing import OfferPrices
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import enforced_limits
 from wizard.engine.part_search.ranking import (
     TotalPriceFunction,
     apply_budget,
     rank_designs,
 )
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import enforced_limits
 from wizard.engine.search.contenders import SizingResult, size_topologies
 from wizard.engine.search.missing_parts import MissingParts, describe_missing_prices, describe_requirement
 from wizard.engine.search.rates import exclusion_for_rate

@@ -11,15 +11,15 @@ from typing import NamedTuple
 
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import backup_configuration, plan_backup
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import Limits, enforced_limits
-from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.evaluation.fleet_design import evaluate_site
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.fleet.site_cache import cached_for_site, site_key
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
 from wizard.engine.part_search.ranking import judge_topology, rank_designs, unexplained_deviations
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import Limits, enforced_limits
+from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.search.closest_cluster import closest_cluster, shortfall_rank
 from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.search.project_search import ClusterProposal, ProjectSearch

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.model.labels.names import join_texts
 from wizard.model.results.assessment import Assessment, JudgedTopology
 from wizard.model.results.conversion import missing_rates, unrated_lines

@@ -7,11 +7,11 @@ from collections.abc import Container, Iterator, Sequence
 
 from wizard.engine.backup.planning import resolve_backup
 from wizard.engine.bill_edits.wiring import with_cables
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.requests import ClusterRequest, requests_of
 from wizard.engine.evaluation.fleet_design import site_designs
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.fleet.shared_switches import SWITCH_OWN_NETWORKS, SiteSwitches, switch_devices
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.requests import ClusterRequest, requests_of
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, SwitchSet
 from wizard.model.parts.node_group import Cables, total_count
 from wizard.model.results.cabling import CableRun

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from wizard.engine.backup.plan import BackupPlan
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.sites import joinable_rooms, with_joined_rooms
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.sites import joinable_rooms, with_joined_rooms
 from wizard.engine.search.fleet import size_layout
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch

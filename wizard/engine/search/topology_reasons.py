@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from wizard.engine.demand.answers import Answers
+from wizard.engine.requirements.answers import Answers
 from wizard.model.parts.standby import REPLICATION_LABELS
 from wizard.model.parts.topology import REPLICATED_TOPOLOGIES, SHARED_FAMILY
 from wizard.model.results.design import Design

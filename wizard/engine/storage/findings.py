@@ -9,11 +9,11 @@ from wizard.engine.capacity import external
 from wizard.engine.capacity.external import BLOCK_KINDS
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.chassis import find_bay_shortage, occupied_bays
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.erasure import coded_groups
-from wizard.engine.demand.media import groups_with_open_medium
-from wizard.engine.demand.shared_arrays import holds_data
-from wizard.engine.demand.usage_sizing import allocated_disk_bytes
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.erasure import coded_groups
+from wizard.engine.requirements.media import groups_with_open_medium
+from wizard.engine.requirements.shared_arrays import holds_data
+from wizard.engine.requirements.usage_sizing import allocated_disk_bytes
 from wizard.engine.storage.bays import count_sata_drives
 from wizard.engine.storage.performance import planned_iops
 from wizard.engine.storage.pool_capacity import pool_contexts

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 from wizard.engine.capacity import lvm, zfs
 from wizard.engine.cluster import ClusterPool
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import Formula
-from wizard.engine.demand.ledger import Ledger
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.formula import Formula
+from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.node_group import PoolLayout

@@ -5,7 +5,7 @@ from __future__ import annotations
 from fractions import Fraction
 
 from wizard.engine.compute.memory import host_memory_reserve
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays import choose_boot_device
 from wizard.engine.storage.options import min_raw_bytes
 from wizard.engine.storage.pools import min_guest_drives

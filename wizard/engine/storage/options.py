@@ -14,9 +14,9 @@ from wizard.engine.capacity import ceph
 from wizard.engine.compute.chassis import NVME_LANES_RULE, BayKind
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
 from wizard.engine.compute.memory import HostMemoryReserve, guest_memory, host_memory_reserve
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.cpu_load import CoreSpeed
-from wizard.engine.demand.horizon import StorageDemand
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.cpu_load import CoreSpeed
+from wizard.engine.requirements.horizon import StorageDemand
 from wizard.engine.storage.bays import (
     BootMirror,
     cheapest_controller,

@@ -10,9 +10,9 @@ from wizard.engine.capacity import ceph, external
 from wizard.engine.capacity.shared_drives import mixed_capacity
 from wizard.engine.cluster import ClusterPool, ResolvedCluster
 from wizard.engine.compute.node_capacity import local_pool_size, raid_set_bytes
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.erasure import NOTHING_CODED, CodedShare
-from wizard.engine.demand.horizon import Demand
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.erasure import NOTHING_CODED, CodedShare
+from wizard.engine.requirements.horizon import Demand
 from wizard.engine.storage.options import context_for_medium, demand_by_medium, replica_factor
 from wizard.engine.topologies.requirements import existing_usable_bytes
 from wizard.engine.topologies.spec import StorageKind

@@ -10,8 +10,8 @@ from typing import Any
 from wizard.engine.capacity import zfs
 from wizard.engine.cluster import ClusterPool, PoolMember, ResolvedCluster
 from wizard.engine.compute.node_capacity import vdev_sizes
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.ledger import Ledger
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.storage.options import replica_factor
 from wizard.engine.storage.pool_capacity import replicable_node_bytes
 from wizard.engine.storage.pools import zfs_data_drives

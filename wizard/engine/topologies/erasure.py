@@ -7,7 +7,7 @@ Ceph documentation: Erasure Code, "Erasure-coded pool overhead"; Stretch Cluster
 
 from __future__ import annotations
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.model.parts.configuration import storage_family
 from wizard.model.parts.erasure import NO_ERASURE, Chunks, chunks_of
 from wizard.model.parts.topology import Topology

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import Limits
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import Limits
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.topology import Topology
 from wizard.model.values.text import Text

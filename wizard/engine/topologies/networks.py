@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import is_tie_breaker_distant
 from wizard.engine.topologies.spec import Fabric, NetworkNeed
 from wizard.model.inputs.project import ExternalStorage

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.requirements import best_existing_storage
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.results.findings import Reason

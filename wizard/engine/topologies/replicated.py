@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
 from wizard.engine.topologies.replication import (

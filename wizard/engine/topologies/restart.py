@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import BoundFormula, Formula
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.topologies.spec import Shape
 from wizard.model.values.units import SECONDS_PER_MINUTE, ceil_div
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from itertools import combinations
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.model.inputs.project import Site, SiteLink
 from wizard.model.parts.configuration import Configuration
 from wizard.model.results.location import OFF_SITE, THIRD_SITE

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import NamedTuple
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import erasure
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.catalogue import Connector, Medium

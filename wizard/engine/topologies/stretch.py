@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.requirements import (
     check_failover_time,

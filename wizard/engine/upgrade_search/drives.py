@@ -11,9 +11,9 @@ from operator import is_not
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.compute.chassis import free_bays
-from wizard.engine.demand.assumptions import SUPPORTED_UPGRADES_RULE
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.horizon import Demand
+from wizard.engine.requirements.assumptions import SUPPORTED_UPGRADES_RULE
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.horizon import Demand
 from wizard.engine.storage.bays import with_controller
 from wizard.engine.storage.growth import grow_pool
 from wizard.engine.storage.options import is_allowed_by_pins, pinned_drive_kind

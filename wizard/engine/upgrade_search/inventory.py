@@ -10,7 +10,7 @@ from typing import Any
 from wizard.engine.capacity import lvm
 from wizard.engine.compute.chassis import chassis_limits, occupied_bays, used_slots
 from wizard.engine.compute.node_capacity import local_pool_size
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage.pools import single_drive_layout
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.catalogue import Drive

@@ -11,8 +11,8 @@ from typing import NamedTuple
 
 from wizard.engine.compute.memory import is_supported_population, larger_memory_sets
 from wizard.engine.compute.node_capacity import node_capacity
-from wizard.engine.demand.assumptions import SUPPORTED_UPGRADES_RULE
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.assumptions import SUPPORTED_UPGRADES_RULE
+from wizard.engine.requirements.context import Context
 from wizard.engine.upgrade_search.plan import ExtensionPlan, free_slots
 from wizard.model.parts.catalogue import MemoryModule
 from wizard.model.parts.node_group import Modules, NodeGroup, total_count, with_added

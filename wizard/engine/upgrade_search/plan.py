@@ -10,11 +10,11 @@ from functools import cached_property
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.chassis import SlotKind, used_slots
 from wizard.engine.compute.options import with_fitting_options
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import enforced_limits
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.runway import context_after_months
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import enforced_limits
 from wizard.engine.violations.capacity import total_shortfall
 from wizard.engine.violations.cluster import violations
 from wizard.model.inputs.project import Existing, ExtensionKind

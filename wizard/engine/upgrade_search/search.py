@@ -11,14 +11,14 @@ from wizard.checkpoint import checkpoint
 from wizard.engine.availability.recovery import meets_rto
 from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
 from wizard.engine.bill_edits.wiring import connect_cluster
-from wizard.engine.demand.context import Context
-from wizard.engine.demand.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enforced_limits
-from wizard.engine.demand.requests import ClusterRequest
 from wizard.engine.part_search.cheapest import qdevice_cents
 from wizard.engine.part_search.pins import pinned_shapes
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
+from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enforced_limits
+from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.storage.arrays import attach_external_storage
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.racks import distribute_over_racks

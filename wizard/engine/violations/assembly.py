@@ -15,8 +15,8 @@ from wizard.engine.compute.chassis import (
     used_lanes,
     used_slots,
 )
-from wizard.engine.demand.context import Context
 from wizard.engine.gpu.servers import gpu_faults
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays import count_sata_drives, drive_counts
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.labels.names import describe_servers_of, short_part_name

@@ -10,7 +10,7 @@ from wizard.engine.backup.plan import BackupPlan, BackupServer
 from wizard.engine.backup.planning import required_hosted_units
 from wizard.engine.backup.server import backup_server_memory
 from wizard.engine.compute.chassis import free_bays
-from wizard.engine.demand.context import Context
+from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.assembly import ASSEMBLY_RULE, option_faults, part_text
 from wizard.engine.violations.cluster import standalone_violations

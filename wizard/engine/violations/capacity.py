@@ -9,9 +9,9 @@ from wizard.engine.cluster import ClusterPool, ComputeResource, ResolvedCluster,
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.compute.node_capacity import local_pool_size
-from wizard.engine.demand.context import Context
 from wizard.engine.gpu.installed import gpu_violations
 from wizard.engine.gpu.refusals import GPU_RULE
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.performance import planned_iops
 from wizard.engine.storage.pool_capacity import pool_capacities, pool_contexts

@@ -8,9 +8,9 @@ from dataclasses import replace
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
 from wizard.engine.compute.guest_placement import GuestPlacements
-from wizard.engine.demand.context import Context
 from wizard.engine.gpu.installed import fullest_nodes
 from wizard.engine.network.switching import PortClass
+from wizard.engine.requirements.context import Context
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.figures import drive_groups
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure

@@ -10,10 +10,10 @@ from functools import cached_property, partial
 from typing import Any, Final, NamedTuple
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.demand.context import Context
 from wizard.engine.hardware_changes.change import ChangedHardware, changeable_pins, set_value, step_value
 from wizard.engine.part_search.pin_validation import pinnable_parts
 from wizard.engine.pipeline.inputs import change_context
+from wizard.engine.requirements.context import Context
 from wizard.flow.configurator.hardware_edits import with_fixed_quantities
 from wizard.flow.configurator.keeping import with_hardware
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope, with_pins

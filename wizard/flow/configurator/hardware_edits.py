@@ -10,10 +10,10 @@ from typing import NamedTuple
 from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.bill_edits.quantity import is_server_line, mark_owned, set_quantity
 from wizard.engine.bill_edits.reductions import apply_reductions, evaluate_with_keys
-from wizard.engine.demand.context import Context
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.hardware_changes.change import set_value
 from wizard.engine.pipeline.inputs import change_context, evaluation_context
+from wizard.engine.requirements.context import Context
 from wizard.flow.configurator.keeping import changed_parts, with_hardware
 from wizard.flow.configurator.optional_items import without_optional_item
 from wizard.flow.configurator.part_summary import parts_of_line

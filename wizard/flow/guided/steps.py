@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, TypeVar
 
 from pydantic import BaseModel
 
-from wizard.engine.demand.guests import summarise_guests
-from wizard.engine.demand.size_doubts import SIZE_DOUBT_RULES
+from wizard.engine.requirements.guests import summarise_guests
+from wizard.engine.requirements.size_doubts import SIZE_DOUBT_RULES
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.project.site_layout import (
     SITE_LOSS_PATH,

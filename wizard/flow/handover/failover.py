@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.requests import as_taken_over
-from wizard.engine.demand.sites import replicated_guests, takeover_sites
 from wizard.engine.drill.cluster_model import ClusterModel
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.requests import as_taken_over
+from wizard.engine.requirements.sites import replicated_guests, takeover_sites
 from wizard.flow.handover.addresses import AddressAllocator
 from wizard.flow.handover.guests import place_guests
 from wizard.model.delivery.handover import Failover, Guest, Installation, Route, Subnet

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from wizard.engine.demand.answers import Answers
+from wizard.engine.requirements.answers import Answers
 from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator
 from wizard.model.delivery.handover import (
     ClusterInstance,

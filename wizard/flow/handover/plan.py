@@ -8,12 +8,12 @@ from itertools import zip_longest
 from pathlib import Path
 from typing import Final
 
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.demand.requests import answers_for
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.simulation import build_cluster_models
 from wizard.engine.fleet.replication import syncs_standby_only
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.defaults import resolve_answers
+from wizard.engine.requirements.requests import answers_for
 from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator, validate_entry
 from wizard.flow.handover.current_vms import check_fit, find_current_vms, unplaced_warnings
 from wizard.flow.handover.failover import plan_failovers, plan_mirror_routes, with_mirror_names

@@ -10,7 +10,7 @@ from typing import Final, NamedTuple, get_args
 
 from pydantic import ValidationError
 
-from wizard.engine.demand.size_doubts import SizeField, likelier_total
+from wizard.engine.requirements.size_doubts import SizeField, likelier_total
 from wizard.flow.guided.applications import assumed_application_names
 from wizard.flow.guided.questions import load_questionnaire
 from wizard.flow.project.answers import validated_copy

@@ -9,7 +9,7 @@ from functools import partial
 from itertools import chain
 from typing import Any, Final
 
-from wizard.engine.demand.usage_sizing import shrunk_memory, usage_reserve
+from wizard.engine.requirements.usage_sizing import shrunk_memory, usage_reserve
 from wizard.flow.inventory.grouping import (
     AVERAGED_DISKS_NOTE,
     GENERATED_NAME,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.requirements.defaults import resolve_answers
 from wizard.model.inputs.project import Availability, Backup, Keep, Project
 from wizard.model.inputs.workload import GuestGroup, Measured, Workload
 from wizard.model.values.equality_cache import EqualityCache

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from wizard.engine.demand.context import Context
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.quoted_nodes import designed_topology, possible_topologies, with_quoted_nodes
+from wizard.engine.requirements.context import Context
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
 from wizard.model.inputs.design_parts import cluster_parts
 from wizard.model.inputs.project import Project

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from wizard.engine.demand.sites import resolve_sites
 from wizard.engine.existing_servers.owned import described_for
+from wizard.engine.requirements.sites import resolve_sites
 from wizard.engine.upgrade_search.rebuild import is_rebuild
 from wizard.model.delivery.handover import RunningCluster
 from wizard.model.inputs.project import Existing, Project

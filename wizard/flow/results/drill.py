@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.drill.simulation import FailureDrill
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.defaults import resolve_answers
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment

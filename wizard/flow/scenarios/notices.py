@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
-from wizard.engine.demand.size_doubts import SIZE_DOUBT_RULES
+from wizard.engine.requirements.size_doubts import SIZE_DOUBT_RULES
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.pins import pin_conflicts
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES

@@ -8,9 +8,6 @@ from datetime import timedelta
 from functools import partial
 from typing import Any, cast
 
-from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.demand.guests import summarise_guests
-from wizard.engine.demand.media import groups_with_open_medium
 from wizard.engine.evaluation.part_findings import MEMORY_LIMIT_RULE
 from wizard.engine.evaluation.restart import RESTART_RULE
 from wizard.engine.hardware_changes.additions import (
@@ -24,6 +21,9 @@ from wizard.engine.hardware_changes.additions import (
     with_room_to_restart,
     with_topology,
 )
+from wizard.engine.requirements.defaults import resolve_answers
+from wizard.engine.requirements.guests import summarise_guests
+from wizard.engine.requirements.media import groups_with_open_medium
 from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.scenarios.backup_choices import BACKUP_ROW, OFFLINE_ROW, OFFSITE_ROW
 from wizard.flow.scenarios.failure_levels import LEVEL_PURCHASES

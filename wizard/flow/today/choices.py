@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple, get_args
 
-from wizard.engine.demand.guests import summarise_guests
-from wizard.engine.demand.usage_sizing import may_shrink, shrunk_memory, usage_reserve
 from wizard.engine.explore.bases import basis_scenario, can_size_by_usage, describe_basis
 from wizard.engine.licences.calculator import SQL_ENTERPRISE, SQL_STANDARD, per_vm_formulas
+from wizard.engine.requirements.guests import summarise_guests
+from wizard.engine.requirements.usage_sizing import may_shrink, shrunk_memory, usage_reserve
 from wizard.flow.inventory.regrouping import with_choices
 from wizard.flow.project.planning_rules import project_rules
 from wizard.model.imported.measured import host_cpu_load

@@ -8,9 +8,9 @@ from datetime import date
 from functools import partial
 from typing import Any, NamedTuple
 
-from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.demand.requests import plan_clusters
-from wizard.engine.demand.shared_arrays import holds_data, planned_disk_bytes
+from wizard.engine.requirements.defaults import resolve_answers
+from wizard.engine.requirements.requests import plan_clusters
+from wizard.engine.requirements.shared_arrays import holds_data, planned_disk_bytes
 from wizard.flow.costs.current_hosts import months_left
 from wizard.flow.inventory.places import Place
 from wizard.flow.offer.defaults import running_defaults

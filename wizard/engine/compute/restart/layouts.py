@@ -13,7 +13,7 @@ from wizard.engine.compute.restart.cluster import RestartCluster
 from wizard.engine.compute.restart.replay import NodePriorities, VmPlacement
 from wizard.engine.compute.restart.reservations import Reservations
 from wizard.engine.compute.restart.vms import Vm
-from wizard.engine.demand.horizon import GuestClass
+from wizard.engine.requirements.horizon import GuestClass
 
 _place_cached = lru_cache(maxsize=16)(place)
 

@@ -8,9 +8,9 @@ from functools import cached_property
 from wizard.engine.compute.restart.cluster import LostNodes, Node, PlannedNodes, Replication, RestartCluster
 from wizard.engine.compute.restart.planning import FailedRestart, find_unavoidable_failure
 from wizard.engine.compute.restart.vms import Vm, list_vms
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.context import Context
 from wizard.engine.gpu.quotas import GpuQuota
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.context import Context
 from wizard.model.values.units import ceil_exact
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from datetime import date
 from fractions import Fraction
 
-from wizard.engine.demand.answers import Answers
+from wizard.engine.requirements.answers import Answers
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assumption
 from wizard.model.values.exchange import DEFAULTS_CURRENCY

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from fractions import Fraction
 
-from wizard.engine.demand.guests import GuestSummary, summarise_guests
+from wizard.engine.requirements.guests import GuestSummary, summarise_guests
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_exact, percent_to_share

@@ -9,14 +9,14 @@ from fractions import Fraction
 from itertools import chain
 from typing import NamedTuple
 
-from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.cpu_load import CoreSpeed, plan_cores
-from wizard.engine.demand.erasure import ALL_CODED, NOTHING_CODED, CodedShare, coded_groups, coded_share
-from wizard.engine.demand.formula import Formula
-from wizard.engine.demand.guests import GuestSummary, IdenticalGuests, LicensedGuests
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.media import average_write_share
-from wizard.engine.demand.overhead import memory_overhead, record_memory_overhead
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.cpu_load import CoreSpeed, plan_cores
+from wizard.engine.requirements.erasure import ALL_CODED, NOTHING_CODED, CodedShare, coded_groups, coded_share
+from wizard.engine.requirements.formula import Formula
+from wizard.engine.requirements.guests import GuestSummary, IdenticalGuests, LicensedGuests
+from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.requirements.media import average_write_share
+from wizard.engine.requirements.overhead import memory_overhead, record_memory_overhead
 from wizard.model.inputs.workload import GpuNeed, GuestGroup
 from wizard.model.results.assessment import DemandSummary, LargestGuest
 from wizard.model.values.calculation import traced_input

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from typing import Any
 
-from wizard.engine.demand.answers import Answers
+from wizard.engine.requirements.answers import Answers
 from wizard.model.inputs.standard import (
     DESIGN_STANDARDS,
     NOTHING_LOWERED,

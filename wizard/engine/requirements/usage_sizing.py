@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
 
-from wizard.engine.demand.cpu_load import cpu_reserve_percent, ratio_limit_rule
+from wizard.engine.requirements.cpu_load import cpu_reserve_percent, ratio_limit_rule
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.inputs.workload import GuestGroup, ResizedGroup, Workload
 from wizard.model.values.rulebook import Rulebook

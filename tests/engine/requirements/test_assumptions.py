@@ -11,7 +11,7 @@ from tests.support.days import DAY
 from tests.support.engine.projects import group, make_project
 from tests.support.sentences import sentence_templates, uncovered_templates
 from wizard.engine import assess
-from wizard.engine.demand import defaults
+from wizard.engine.requirements import defaults
 
 SITES = [{"name": "Wien"}, {"name": "Graz"}]
 

@@ -7,13 +7,13 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
-from wizard.engine.demand.answers import Answers, max_nodes_per_site
-from wizard.engine.demand.context import Context, build_context
-from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.limits import assumed_subscription
-from wizard.engine.demand.shared_arrays import with_divided_arrays
-from wizard.engine.demand.sites import groups_by_site, stated_rpo, takeover_sites, with_joined_rooms
-from wizard.engine.demand.size_doubts import NO_SIZE_DOUBTS
+from wizard.engine.requirements.answers import Answers, max_nodes_per_site
+from wizard.engine.requirements.context import Context, build_context
+from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.requirements.limits import assumed_subscription
+from wizard.engine.requirements.shared_arrays import with_divided_arrays
+from wizard.engine.requirements.sites import groups_by_site, stated_rpo, takeover_sites, with_joined_rooms
+from wizard.engine.requirements.size_doubts import NO_SIZE_DOUBTS
 from wizard.model.inputs.licences import Licences
 from wizard.model.inputs.pins import Pins
 from wizard.model.inputs.project import Existing, ExternalStorage, FurtherCluster, Site

@@ -1,4 +1,4 @@
-"""The engine's input: the project with every default filled in (:mod:`~wizard.engine.demand.defaults`)."""
+"""The engine's input: the project with every default filled in (:mod:`~wizard.engine.requirements.defaults`)."""
 
 from __future__ import annotations
 
@@ -8,9 +8,9 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Literal
 
-from wizard.engine.demand.guests import GuestSummary, summarise_guests
-from wizard.engine.demand.media import GuestsByMedium, average_write_share, classify_by_medium
-from wizard.engine.demand.size_doubts import NO_SIZE_DOUBTS, SizeDoubts
+from wizard.engine.requirements.guests import GuestSummary, summarise_guests
+from wizard.engine.requirements.media import GuestsByMedium, average_write_share, classify_by_medium
+from wizard.engine.requirements.size_doubts import NO_SIZE_DOUBTS, SizeDoubts
 from wizard.model.inputs.licence_moves import LicensedToday
 from wizard.model.inputs.licences import Licences
 from wizard.model.inputs.pins import BACKUP_PINS, Pins

@@ -7,7 +7,7 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
-from wizard.engine.demand.answers import Answers
+from wizard.engine.requirements.answers import Answers
 from wizard.model.inputs.project import Availability, Project, Site
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.topology import ROOM_COUNTS, Topology

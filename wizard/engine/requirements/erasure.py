@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from fractions import Fraction
 from typing import Final, NamedTuple
 
-from wizard.engine.demand.guests import GuestSummary
+from wizard.engine.requirements.guests import GuestSummary
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.rulebook import Rulebook
 
