@@ -9,7 +9,7 @@ from tests.support.solver.choices import SEARCH_CASES, prepare_search, search_pr
 from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.part_search.cheapest import find_cheapest_design
 from wizard.engine.part_search.search_cache import SearchCache
-from wizard.engine.requirements.limits import enforced_limits
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.topologies.limits import missed_node_limits
 
 

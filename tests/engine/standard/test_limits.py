@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.engine.equal_vms import plain_project
 from tests.support.engine.projects import make_context
-from wizard.engine.requirements.limits import enforced_limits, relaxable_rules
+from wizard.engine.requirements.design_standard import enforced_limits, relaxable_rules
 
 
 def limits_of(project):

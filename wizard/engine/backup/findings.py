@@ -19,7 +19,7 @@ from wizard.engine.backup.schedule import (
 )
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import enforced_limits
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.model.results.backup import BackupDesign, OffsiteCopy
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level

@@ -28,10 +28,16 @@ from wizard.engine.licences.subscriptions import cheapest_covering_subscription
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.design_standard import (
+    NO_LIMITS,
+    Limits,
+    enforced_limits,
+    offsite_subscription,
+    standard_limits,
+)
 from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.requirements.horizon import Demand
 from wizard.engine.requirements.ledger import Ledger
-from wizard.engine.requirements.limits import NO_LIMITS, Limits, enforced_limits, offsite_subscription, standard_limits
 from wizard.engine.requirements.sites import takeover_sites
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.spec import NetworkNeed, Shape

@@ -26,8 +26,8 @@ from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
 from wizard.engine.requirements.formula import BoundFormula, Formula
-from wizard.engine.requirements.limits import NO_LIMITS, Limits
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller, fits_onboard_ports
 from wizard.engine.storage.pools import zfs_data_drives
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, PortPin, Shape, StorageKind

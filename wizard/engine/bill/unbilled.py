@@ -10,7 +10,7 @@ from wizard.engine.bill_item import BillItem
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.network.switching import PortClass, SwitchPlanner, stack_request
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import array_support_share, enforced_limits, ranks_by_price_alone
+from wizard.engine.requirements.design_standard import array_support_share, enforced_limits, ranks_by_price_alone
 from wizard.model.values.text import Text
 
 

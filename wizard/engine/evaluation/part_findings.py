@@ -10,7 +10,7 @@ from wizard.engine.compute.chassis import NVME_LANES_RULE, chassis_limits, free_
 from wizard.engine.compute.memory import is_supported_population, larger_memory_sets, rated_mts
 from wizard.engine.gpu.installed import fullest_nodes
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import NO_LIMITS, enforced_limits
+from wizard.engine.requirements.design_standard import NO_LIMITS, enforced_limits
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.catalogue import ConfiguredPlatform, Platform

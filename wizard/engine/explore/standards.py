@@ -8,7 +8,7 @@ from decimal import Decimal
 from functools import cache
 
 from wizard.engine.explore.baseline import Baseline, summarise_design
-from wizard.engine.requirements.limits import relaxable_rules
+from wizard.engine.requirements.design_standard import relaxable_rules
 from wizard.model.inputs.standard import DESIGN_STANDARDS, NOTHING_LOWERED, STANDARD_LABELS, StandardRule
 from wizard.model.results.exploration import RuleCost, StandardOption
 from wizard.model.results.scenario import Scenario

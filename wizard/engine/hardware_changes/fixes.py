@@ -20,7 +20,7 @@ from wizard.engine.hardware_changes.change import changeable_pins, changed_clust
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.quoted_nodes import is_quoted, possible_topologies
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import NO_LIMITS
+from wizard.engine.requirements.design_standard import NO_LIMITS
 from wizard.engine.violations.backup import backup_violations
 from wizard.engine.violations.capacity import capacity_violations, resource_of
 from wizard.engine.violations.cluster import violations

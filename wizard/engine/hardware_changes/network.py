@@ -16,7 +16,7 @@ from wizard.engine.network.cabling import Cabling
 from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.part_search.port_pins import with_pinned_ports
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import NO_LIMITS
+from wizard.engine.requirements.design_standard import NO_LIMITS
 from wizard.engine.violations.network import network_violations
 from wizard.model.inputs.pins import PORT_PINS
 from wizard.model.labels.pin_table import describe_pin

@@ -8,7 +8,7 @@ from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.network.port_speeds import CEPH_NETWORK, ceph_traffic_gbps
 from wizard.engine.network.switching import SwitchStack
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import standard_limits
+from wizard.engine.requirements.design_standard import standard_limits
 from wizard.model.labels.names import NETWORK_LABELS, short_part_name
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from wizard.engine.network.switching import ClusterNetwork, PortClass, SwitchStack, stack_layouts, stack_request
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import enforced_limits
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 from wizard.model.parts.configuration import SwitchSet
 from wizard.model.parts.node_group import NodeGroup

@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.network.port_speeds import CEPH_NETWORK, ceph_traffic_gbps, needs_fast_ceph_ports, rebuild_gbps
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import enforced_limits
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.topologies.spec import NetworkNeed
 from wizard.model.labels.names import NETWORK_LABELS, join_texts
 from wizard.model.results.design import Traffic

@@ -17,7 +17,7 @@ from wizard.engine.compute.memory import MemorySet, exact_memory_set, is_support
 from wizard.engine.gpu.sizing import CardPlan
 from wizard.engine.licences.subscriptions import cheapest_covering_subscription
 from wizard.engine.network.cabling import Cabling
-from wizard.engine.requirements.limits import NO_LIMITS, Limits
+from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
 from wizard.model.parts.catalogue import Catalogue, Cpu, Drive, Platform, Subscription
 from wizard.model.parts.node_group import Chassis, Cpus, Modules, NodeGroup, Subscriptions
 from wizard.model.parts.server_options import options_for

@@ -7,7 +7,7 @@ from dataclasses import replace
 from decimal import Decimal
 from fractions import Fraction
 
-from wizard.engine.requirements.limits import Limits
+from wizard.engine.requirements.design_standard import Limits
 from wizard.model.inputs.standard import STANDARD_RULES, StandardRule
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import JudgedTopology

@@ -19,7 +19,7 @@ from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.gpu_variants import variants_with_gpus
 from wizard.engine.part_search.platforms import LicenceCost, PlatformFilter, PlatformVariant
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import NO_LIMITS, Limits, array_support_share
+from wizard.engine.requirements.design_standard import NO_LIMITS, Limits, array_support_share
 from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays, sufficient_arrays
 from wizard.engine.storage.options import pinned_drive_kind
 from wizard.engine.topologies.spec import Shape

@@ -11,7 +11,13 @@ from itertools import accumulate
 from wizard.engine.part_search.cheapest import SearchResult
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import LOOSEST_LIMITS, NO_LIMITS, Limits, enforced_limits, standard_limits
+from wizard.engine.requirements.design_standard import (
+    LOOSEST_LIMITS,
+    NO_LIMITS,
+    Limits,
+    enforced_limits,
+    standard_limits,
+)
 from wizard.engine.storage.options import is_allowed_by_pins
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.spec import Shape, StorageKind

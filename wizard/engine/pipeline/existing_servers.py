@@ -11,7 +11,7 @@ from wizard.engine.part_search.ranking import (
 )
 from wizard.engine.pipeline.inputs import preferring_priced_parts
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import enforced_limits
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.revisions.positions import sold_parts
 from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.model.inputs.project import Project

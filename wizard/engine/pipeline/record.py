@@ -11,7 +11,7 @@ from wizard.engine.requirements.assumptions import (
     general_assumptions,
     import_assumptions,
 )
-from wizard.engine.requirements.limits import standard_limits
+from wizard.engine.requirements.design_standard import standard_limits
 from wizard.engine.revisions.fingerprint import fingerprint, project_vm_aliases
 from wizard.engine.search.missing_parts import describe_missing_prices
 from wizard.engine.search.proposal import Proposer

@@ -9,9 +9,9 @@ from typing import Any
 
 from wizard.engine.requirements.answers import Answers, max_nodes_per_site
 from wizard.engine.requirements.cpu_load import groups_with_host_load
+from wizard.engine.requirements.design_standard import assumed_subscription
 from wizard.engine.requirements.existing_availability import availability_from_existing
 from wizard.engine.requirements.guests import GuestSummary, summarise_guests
-from wizard.engine.requirements.limits import assumed_subscription
 from wizard.engine.requirements.media import GuestsByMedium, average_write_share, classify_by_medium
 from wizard.engine.requirements.sites import overall_topology, resolve_sites, stated_rpo
 from wizard.engine.requirements.size_doubts import find_size_doubts

@@ -11,7 +11,7 @@ from itertools import accumulate, pairwise
 from typing import NamedTuple
 
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.engine.requirements.limits import relaxable_rules
+from wizard.engine.requirements.design_standard import relaxable_rules
 from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import NOTHING_LOWERED, STANDARD_RULES, LoweredRules

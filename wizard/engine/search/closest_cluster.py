@@ -17,7 +17,7 @@ from wizard.engine.part_search.port_pins import with_pinned_ports
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import LOOSEST_LIMITS, NO_LIMITS, enforced_limits
+from wizard.engine.requirements.design_standard import LOOSEST_LIMITS, NO_LIMITS, enforced_limits
 from wizard.engine.search.closest_candidate import find_closest_candidate, for_largest_share
 from wizard.engine.storage.arrays import PopulatedArray, attach_external_storage, cheapest_arrays
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY

@@ -26,7 +26,7 @@ from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.part_search.within_standard import search_closest_to_standard, topology_limits
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import LOOSEST_LIMITS, Limits
+from wizard.engine.requirements.design_standard import LOOSEST_LIMITS, Limits
 from wizard.engine.search.node_reasons import describe_node_count
 from wizard.engine.search.project_search import ClusterProposal
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons

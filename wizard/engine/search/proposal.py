@@ -17,7 +17,7 @@ from wizard.engine.part_search.ranking import (
 )
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import enforced_limits
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.search.contenders import SizingResult, size_topologies
 from wizard.engine.search.missing_parts import MissingParts, describe_missing_prices, describe_requirement
 from wizard.engine.search.rates import exclusion_for_rate

@@ -18,7 +18,7 @@ from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
 from wizard.engine.part_search.ranking import judge_topology, rank_designs, unexplained_deviations
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import Limits, enforced_limits
+from wizard.engine.requirements.design_standard import Limits, enforced_limits
 from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.search.closest_cluster import closest_cluster, shortfall_rank
 from wizard.engine.search.new_cluster import search_new_cluster

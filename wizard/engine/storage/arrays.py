@@ -10,7 +10,7 @@ from itertools import product
 
 from wizard.engine.capacity import external
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import Limits
+from wizard.engine.requirements.design_standard import Limits
 from wizard.engine.storage.options import context_for_medium, demand_by_medium
 from wizard.engine.storage.pools import DrivePool, PoolRequest, raid_pools
 from wizard.engine.topologies import networks

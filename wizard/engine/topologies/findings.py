@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import enforced_limits
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.topologies.quorum import new_membership_seconds, required_monitors
 from wizard.engine.topologies.site_pairs import all_site_pairs, data_site_pairs
 from wizard.engine.topologies.spec import StorageKind

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import Limits
+from wizard.engine.requirements.design_standard import Limits
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.topology import Topology
 from wizard.model.values.text import Text

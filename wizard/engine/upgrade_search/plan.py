@@ -14,7 +14,7 @@ from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.runway import context_after_months
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.limits import enforced_limits
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.violations.capacity import total_shortfall
 from wizard.engine.violations.cluster import violations
 from wizard.model.inputs.project import Existing, ExtensionKind
