@@ -9,10 +9,6 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, Literal
 
 from wizard.engine.hints import with_saving_hints
-from wizard.engine.part_search.ranking import (
-    TotalPriceFunction,
-    design_net_total,
-)
 from wizard.engine.pipeline.completion import complete_assessment
 from wizard.engine.pipeline.existing_servers import (
     assess_existing_servers,
@@ -26,6 +22,10 @@ from wizard.engine.pipeline.record import build_assessment
 from wizard.engine.pipeline.validation import validate_project
 from wizard.engine.revisions.earlier_rules import inputs_of_last_revision, rules_for_sent_hardware
 from wizard.engine.search.proposal import Proposer
+from wizard.engine.search.ranking import (
+    TotalPriceFunction,
+    design_net_total,
+)
 from wizard.engine.search.rates import require_rates
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_with_kept_hardware

@@ -7,7 +7,6 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Final
 
-from wizard.engine.part_search.ranking import unexplained_deviations
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.erasure import coded_groups
@@ -15,6 +14,7 @@ from wizard.engine.requirements.guests import summarise_guests
 from wizard.engine.requirements.media import groups_with_open_medium
 from wizard.engine.requirements.requests import plan_clusters
 from wizard.engine.requirements.sites import replicated_guests
+from wizard.engine.search.ranking import unexplained_deviations
 from wizard.engine.topologies import erasure
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup

@@ -10,9 +10,8 @@ import pytest
 from tests.support.engine.designs import design_for
 from tests.support.engine.projects import make_context, make_project
 from tests.support.sentences import sentence_templates, uncovered_templates
-from wizard.engine.part_search import ranking
 from wizard.engine.requirements.design_standard import enforced_limits
-from wizard.engine.search import recommendation
+from wizard.engine.search import ranking, recommendation
 from wizard.model.inputs.standard import Deviation
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import JudgedTopology

@@ -6,14 +6,14 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
-from wizard.engine.part_search.ranking import (
-    rank_designs,
-)
 from wizard.engine.pipeline.inputs import preferring_priced_parts
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.revisions.positions import sold_parts
 from wizard.engine.search.proposal import Proposal, Proposer
+from wizard.engine.search.ranking import (
+    rank_designs,
+)
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import existing_as_sized, revision_with_kept_hardware
 from wizard.model.parts.configuration import NO_HARDWARE

@@ -15,7 +15,6 @@ from wizard.engine.evaluation.fleet_design import evaluate_site
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.fleet.site_cache import cached_for_site, site_key
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
-from wizard.engine.part_search.ranking import judge_topology, rank_designs, unexplained_deviations
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits, enforced_limits
@@ -23,6 +22,7 @@ from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.search.closest_cluster import closest_cluster, shortfall_rank
 from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.search.project_search import ClusterProposal, ProjectSearch
+from wizard.engine.search.ranking import judge_topology, rank_designs, unexplained_deviations
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.engine.upgrade_search.completion import completed_plan

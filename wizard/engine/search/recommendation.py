@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from wizard.engine.part_search.ranking import unexplained_deviations
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.search.ranking import unexplained_deviations
 from wizard.engine.topologies.requirements import UNUSED_STORAGE_KEY
 from wizard.model.inputs.standard import STANDARD_RULE_LABELS, STANDARD_RULES
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_labels, join_texts

@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.bill.pricing import OfferPrices
-from wizard.engine.part_search.ranking import rank_key
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.sites import joinable_rooms
+from wizard.engine.search.ranking import rank_key
 from wizard.engine.search.topologies import size_fleet, size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.inputs.project import Site

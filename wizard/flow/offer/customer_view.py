@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from wizard.engine.bill.pricing import OfferPrices
-from wizard.engine.part_search.ranking import apply_budget
+from wizard.engine.search.ranking import apply_budget
 from wizard.flow.offer.accepted_warnings import without_waivers
 from wizard.flow.offer.lines import PricedLine
 from wizard.model.inputs.answers import with_answer
