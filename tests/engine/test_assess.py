@@ -10,7 +10,7 @@ from tests.support.days import DAY
 from tests.support.engine.projects import group, make_project
 from tests.support.engine.topology_projects import PROJECTS, SAN, TWO_SITES
 from wizard.engine.assess import assess
-from wizard.engine.requirements.formula import compile_formula
+from wizard.engine.calculation.formula import compile_formula
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import ASSESSMENT_ADAPTER
 from wizard.model.values.judgement import Level, Verdict

@@ -15,9 +15,9 @@ from tests.support.engine.projects import group, make_context, make_project
 from tests.support.solver.choices import SPECS_BY_TOPOLOGY
 from wizard.engine.backup import datastore, media, server
 from wizard.engine.backup.planning import plan_backup
+from wizard.engine.calculation.formula import Formula
 from wizard.engine.compute import cores, memory
 from wizard.engine.part_search.search_cache import SearchCache
-from wizard.engine.requirements.formula import Formula
 from wizard.engine.search.topologies import size_topology
 from wizard.engine.storage.iops import CEPH_SECONDS_FORMULA, LOCAL_SECONDS_FORMULA
 from wizard.model.parts.topology import Topology

@@ -11,7 +11,7 @@ from tests.support.engine.designs import design_for
 from tests.support.engine.drills import CASES, STRETCH, design_and_drill, every_case, simulate_failure, with_groups
 from tests.support.engine.projects import group, make_project
 from wizard.cli import main
-from wizard.engine.requirements.formula import compile_formula
+from wizard.engine.calculation.formula import compile_formula
 from wizard.flow.results.drill import build_drill
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.parts.topology import Topology

@@ -8,10 +8,10 @@ import pytest
 from tests.support.engine.designs import design_for, judge_with_catalogue
 from tests.support.engine.projects import group, make_context, make_project
 from tests.support.solver.choices import SPECS_BY_TOPOLOGY
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.part_search.cheapest import find_cheapest_design
 from wizard.engine.part_search.search_cache import SearchCache
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.storage.ceph_settings import with_ceph_settings
 from wizard.engine.storage.performance import restore_write_rate
 from wizard.model.parts.topology import Topology

@@ -15,8 +15,8 @@ from wizard.documents.formatting import Formatter
 from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.pdf import pdf
 from wizard.engine.bill.ups import UpsLedger, cheapest_ups, record_need, runtime_formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.pipeline.inputs import evaluation_context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.offer.positions import change_position

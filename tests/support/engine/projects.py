@@ -3,10 +3,10 @@
 from dataclasses import replace
 
 from tests.support.days import DAY
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.horizon import project_demand
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.topologies.quorum import calculate_quorum
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.inputs.project import Project

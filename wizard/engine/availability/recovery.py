@@ -7,8 +7,8 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.engine.availability.site_recovery import with_automatic_failover
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.topologies.replication import replication_interval_minutes, replication_transfer
 from wizard.engine.topologies.restart import (
     GUEST_STARTS_FORMULA,

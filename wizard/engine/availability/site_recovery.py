@@ -7,9 +7,9 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula
-from wizard.engine.requirements.ledger import Ledger
 from wizard.model.results.backup import BackupDesign, OutsideBackup
 from wizard.model.results.design import Recovery
 from wizard.model.results.findings import Finding

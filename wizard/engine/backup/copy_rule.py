@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from wizard.engine.backup.media import BackupMedia
 from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.model.labels.names import join_with_and
 from wizard.model.parts.configuration import Configuration
 from wizard.model.results.backup import CopyRule

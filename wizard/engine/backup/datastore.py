@@ -7,12 +7,12 @@ from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.capacity import zfs
 from wizard.engine.compute.chassis import BayKind
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.node_group import Drives, PoolLayout, total_count
 from wizard.model.values.rulebook import Rulebook

@@ -8,9 +8,9 @@ from functools import lru_cache
 
 from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.engine.backup.prune import daily_backup_gaps
+from wizard.engine.calculation.formula import Formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import Formula
-from wizard.engine.requirements.ledger import Ledger
 from wizard.model.inputs.project import Keep
 from wizard.model.results.backup import BackupRange
 from wizard.model.values.rulebook import Rulebook

@@ -15,9 +15,9 @@ from wizard.engine.backup.plan import COPIED_BYTES_FORMULA, BackupPlan, BackupSe
 from wizard.engine.backup.planning import required_hosted_units
 from wizard.engine.backup.restore import restore_rate_rule
 from wizard.engine.backup.server import backup_server_cores, backup_server_memory
+from wizard.engine.calculation.formula import BoundFormula, compile_formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, compile_formula
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.topologies.site_pairs import slowest_site_gbps
 from wizard.model.labels.names import describe_retention, short_part_name
 from wizard.model.results.backup import BackupDesign, ObjectCopy, OffsiteCopy, OffsiteServers, RemovableCopy, TapeCopy

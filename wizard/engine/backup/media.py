@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from fractions import Fraction
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.model.parts.catalogue import Adapter, Drive, TapeDrive, TapeMedia
 from wizard.model.values.units import MB, SECONDS_PER_HOUR, ceil_div
 

@@ -9,8 +9,8 @@ from wizard.engine.availability.site_recovery import MINUTES_PER_DAY, sync_mbps,
 from wizard.engine.backup.datastore import chunk_rate_rule
 from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.backup.plan import BackupServer
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.requirements.sites import groups_by_site
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.results.backup import OffsiteCopy, ProviderLine

@@ -16,9 +16,9 @@ from wizard.engine.backup.offsite import provider_line
 from wizard.engine.backup.planning import cheapest_provider, required_hosted_units, stored_backups
 from wizard.engine.backup.server import backup_server_cores, backup_server_memory
 from wizard.engine.bill_item import BillItem
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.model.labels.names import describe_retention, join_with_and
 from wizard.model.parts.catalogue import Part
 from wizard.model.results.backup import OutsideBackup, ProviderLine

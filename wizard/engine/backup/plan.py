@@ -7,7 +7,7 @@ from fractions import Fraction
 
 from wizard.engine.backup.datastore import Datastore
 from wizard.engine.backup.media import BackupMedia
-from wizard.engine.requirements.formula import Formula
+from wizard.engine.calculation.formula import Formula
 from wizard.model.parts.catalogue import HostedBackup
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.backup import BackupRange

@@ -24,6 +24,8 @@ from wizard.engine.backup.server import (
     with_lan_ports,
     with_server_ports,
 )
+from wizard.engine.calculation.formula import BoundFormula, Formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.licences.subscriptions import cheapest_covering_subscription
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
@@ -35,9 +37,7 @@ from wizard.engine.requirements.design_standard import (
     offsite_subscription,
     standard_limits,
 )
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.requirements.horizon import Demand
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.requirements.sites import takeover_sites
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.spec import NetworkNeed, Shape

@@ -20,6 +20,7 @@ from wizard.engine.backup.datastore import (
 from wizard.engine.backup.media import BackupMedia
 from wizard.engine.backup.plan import BackupServer
 from wizard.engine.backup.restore import restore_rate_rule
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.network.cabling import CablingPlanner
 from wizard.engine.network.switching import PortClass, cheapest_cable
 from wizard.engine.part_search.platforms import PlatformVariant
@@ -27,7 +28,6 @@ from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller, fits_onboard_ports
 from wizard.engine.storage.pools import zfs_data_drives
 from wizard.engine.topologies.spec import Fabric, NetworkNeed, PortPin, Shape, StorageKind

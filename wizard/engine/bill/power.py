@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 
 from wizard.engine.bill_item import BillItem
-from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.calculation.ledger import Ledger
 from wizard.model.parts.catalogue import Cpu, Platform
 from wizard.model.results.bill import Power
 from wizard.model.results.location import location_label

@@ -13,8 +13,8 @@ from fractions import Fraction
 
 from wizard.engine.bill.estimates import with_estimate_lines
 from wizard.engine.bill.lines import renumber_lines
+from wizard.engine.calculation.ledger import Ledger, build_calculation
 from wizard.engine.part_search.catalogue_cache import CatalogueCache
-from wizard.engine.requirements.ledger import Ledger, build_calculation
 from wizard.model.inputs.offer_terms import LICENCE_HEADING, OfferTerms, SizedEdit
 from wizard.model.inputs.project import Budget
 from wizard.model.parts.catalogue import Catalogue, Part, Price

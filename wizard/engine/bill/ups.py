@@ -13,9 +13,9 @@ from itertools import chain, islice
 from wizard.engine.bill.power import record_draw, sum_power_load
 from wizard.engine.bill.ups_load import KeptLoad, Place, cluster_places, kept_loads
 from wizard.engine.bill_item import BillItem
+from wizard.engine.calculation.formula import BoundFormula, Formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.requirements.requests import answers_for, match_requests, plan_clusters
 from wizard.model.parts.catalogue import Ups
 from wizard.model.parts.configuration import Configuration

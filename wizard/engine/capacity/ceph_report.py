@@ -4,10 +4,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from fractions import Fraction
 
+from wizard.engine.calculation.ledger import build_calculation
 from wizard.engine.capacity import crush
 from wizard.engine.capacity.bounds import CopyPlacement, SiteOsds, bound_terms
 from wizard.engine.capacity.ceph_terms import BALANCED_FORMULA, CephCapacityTerms
-from wizard.engine.requirements.ledger import build_calculation
 from wizard.model.results.layout import CephLayout
 from wizard.model.values.calculation import Calculation, record_calculation
 from wizard.model.values.rulebook import Rulebook

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.capacity.bounds import (
     CopyPlacement,
     SiteOsds,
@@ -12,7 +13,6 @@ from wizard.engine.capacity.bounds import (
     recoverable_host_losses,
 )
 from wizard.engine.capacity.crush import expected_crush_capacity
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import floor_exact
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
-from wizard.engine.requirements.ledger import build_calculation
+from wizard.engine.calculation.ledger import build_calculation
 from wizard.model.values.calculation import Calculation
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from wizard.engine.requirements.formula import BoundFormula, Formula
+from wizard.engine.calculation.formula import BoundFormula, Formula
 
 _MIXED_FORMULA = Formula(
     "floor(replicated * coded / max(1, coded * (1 - share + share * metadata) + replicated * share))"

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from fractions import Fraction
 
+from wizard.engine.calculation.formula import Formula
 from wizard.engine.capacity.zfs_layouts import Vdev
 from wizard.engine.requirements.context import build_finding
-from wizard.engine.requirements.formula import Formula
 from wizard.model.results.findings import Finding
 from wizard.model.values.calculation import Calculation, record_calculation
 from wizard.model.values.judgement import Level

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.topologies.spec import Shape
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text

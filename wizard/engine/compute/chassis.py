@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from itertools import combinations
 from typing import Literal, NamedTuple
 
-from wizard.engine.requirements.formula import BoundFormula, Formula
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.model.parts.catalogue import Cpu, Drive, DriveForm, ExpansionCard, Interface, Part, Platform, Slot
 from wizard.model.parts.node_group import Component, NodeGroup, total_count
 

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from fractions import Fraction
 from functools import lru_cache
 
+from wizard.engine.calculation.formula import BoundFormula, Formula, compile_formula
 from wizard.engine.cluster import Resources
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula, compile_formula
 from wizard.engine.requirements.horizon import Demand
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.catalogue import Drive

@@ -7,6 +7,7 @@ from fractions import Fraction
 from functools import partial
 from typing import NamedTuple
 
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster import ComputeResource, ResolvedCluster, Resources
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA, GUEST_CORES_FORMULA
 from wizard.engine.compute.guest_placement import PlacementFailure
@@ -15,7 +16,6 @@ from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.horizon import Demand
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.topologies.spec import Shape
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.node_group import NodeGroup

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.compute.chassis import chassis_limits
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.catalogue import Catalogue, MemoryModule, Platform
 from wizard.model.parts.node_group import NodeGroup, total_count

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections import Counter
 from typing import NamedTuple
 
+from wizard.engine.calculation.formula import BoundFormula
 from wizard.engine.capacity import lvm, zfs
 from wizard.engine.cluster import Resources
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
 from wizard.engine.compute.memory import guest_memory, reserved_memory
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.node_group import NodeGroup, PoolLayout
 from wizard.model.values.rulebook import Rulebook

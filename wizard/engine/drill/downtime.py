@@ -9,6 +9,7 @@ from fractions import Fraction
 from itertools import combinations, zip_longest
 from typing import Any
 
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.drill.explanation import join_sentences
 from wizard.engine.drill.outcome import ClusterSimulator
 from wizard.engine.drill.pool_state import recovery_time
@@ -19,7 +20,6 @@ from wizard.engine.drill.unavailability import (
     any_down_formula,
     excess_failures_formula,
 )
-from wizard.engine.requirements.ledger import Ledger
 from wizard.model.labels.names import ENDPOINT_LABELS
 from wizard.model.results.failures import Cause, Downtime, DriveGroups, Minutes
 from wizard.model.results.pools import stated_medium, with_pool_name

@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 
+from wizard.engine.calculation.formula import BoundFormula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.outcome import FailureOutcome
 from wizard.engine.drill.pool_state import pool_fill, recovery_time
-from wizard.engine.requirements.formula import BoundFormula
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.topologies.restart import GUEST_STARTS_FORMULA, start_duration
 from wizard.model.values.text import Text
 from wizard.model.values.units import SECONDS_PER_MINUTE, ceil_div, percent_to_share

@@ -15,11 +15,11 @@ from collections import Counter
 from fractions import Fraction
 from typing import NamedTuple
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.capacity.bounds import exact_capacity_bound
 from wizard.engine.capacity.ceph_terms import osd_recovery_rule_id
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys
 from wizard.engine.network.port_speeds import CEPH_NETWORK
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.storage.rebuild import DRIVE_RATE_FORMULA, LINK_RATE_FORMULA
 from wizard.model.parts.erasure import chunks_of
 from wizard.model.results.failures import DriveGroups

@@ -8,6 +8,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import NamedTuple
 
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys, cable_device, pair_keys
 from wizard.engine.drill.downtime import estimate_downtime, fleet_downtime
 from wizard.engine.drill.explanation import FailureExplainer, explain_backup_failure, failure_title, join_sentences
@@ -24,7 +25,6 @@ from wizard.engine.drill.standby import StandbyFailover
 from wizard.engine.fleet.shared_switches import switch_devices
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.horizon import project_demand
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.requirements.requests import answers_for, requests_of
 from wizard.model.labels.names import ROLE_LABELS
 from wizard.model.parts.standby import MANUAL_FAILOVER_NOTICE

@@ -8,13 +8,13 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from wizard.engine.availability.site_recovery import SITE_RTO_TITLE
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.compute.restart.vms import guest_names
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.explanation import join_sentences
 from wizard.engine.drill.guests import GuestPlacement
 from wizard.engine.drill.outcome import FailureOutcome
 from wizard.engine.requirements.answers import Answers
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.requirements.sites import takeover_sites
 from wizard.model.labels.names import abbreviate_vm_names
 from wizard.model.parts.standby import MANUAL_FAILOVER_NOTICE, Standby

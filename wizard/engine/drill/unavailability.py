@@ -22,7 +22,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from math import comb
 
-from wizard.engine.requirements.formula import Formula
+from wizard.engine.calculation.formula import Formula
 from wizard.model.values.units import DAYS_PER_YEAR, HOURS_PER_DAY, MINUTES_PER_HOUR
 
 MINUTES_PER_YEAR = DAYS_PER_YEAR * HOURS_PER_DAY * MINUTES_PER_HOUR

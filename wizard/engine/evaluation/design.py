@@ -23,6 +23,7 @@ from wizard.engine.bill.pricing import total_bill, total_licences
 from wizard.engine.bill.unbilled import assumed_support_share, assumed_switch_items
 from wizard.engine.bill.ups import UpsPlan, check_missing_ups, plan_ups
 from wizard.engine.bill_item import BillItem
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.anti_affinity import record_anti_affinity_nodes
 from wizard.engine.compute.chassis import group_power_draw
@@ -50,7 +51,6 @@ from wizard.engine.network.speed_reasons import speed_reason
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.findings import check_size_units, check_workload_age
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.storage.figures import build_storage_figures, build_storage_system, drive_groups
 from wizard.engine.storage.findings import check_backup_trays
 from wizard.engine.storage.performance import restore_write_rate

@@ -9,6 +9,7 @@ from typing import NamedTuple, TypeVar, cast
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.bill_item import BillItem
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.compute.figures import ALL_PLACED, HA_PLACED
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.evaluation.design import ClusterFigures, build_design, complete_design
@@ -21,7 +22,6 @@ from wizard.engine.fleet.site_cache import cached_for_site, site_key
 from wizard.engine.licences.findings import LICENCE_FINDING_RULES
 from wizard.engine.licences.items import is_purchase_calculation
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.requirements.requests import ClusterRequest, answers_for, match_requests, plan_clusters
 from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.labels.names import POOL_LABELS, abbreviate_names, site_label

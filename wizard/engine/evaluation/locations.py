@@ -10,9 +10,9 @@ from wizard.engine.bill.power import estimate_location_power
 from wizard.engine.bill.ups import UpsPlan
 from wizard.engine.bill.ups_load import Place
 from wizard.engine.bill_item import BillItem
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.network.port_findings import uncabled_bmc_count
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.catalogue import Array, BatteryPack, Platform, QuorumHost, Switch, Ups

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from wizard.engine.availability.site_recovery import SITE_RPO_KEY, SITE_RPO_TITLE, SITE_RTO_KEY, SITE_RTO_TITLE
 from wizard.engine.backup.design import backup_link_gbps, restore_duration
 from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.evaluation.design import as_blockers
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.replication import (
@@ -22,7 +23,6 @@ from wizard.engine.fleet.replication import (
     replicated_groups,
 )
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.requirements.sites import replicated_guests
 from wizard.engine.storage.performance import restore_write_rate

@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import get_args
 
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
 from wizard.engine.explore.baseline import summarise_design
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.cpu_load import groups_with_host_load, ratio_limit_rule
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.horizon import Demand, project_demand
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.requirements.requests import plan_clusters
 from wizard.engine.requirements.usage_sizing import has_usage
 from wizard.model.imported.measured import total_measured_use

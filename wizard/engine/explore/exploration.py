@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
+from wizard.engine.calculation.ledger import build_calculation
 from wizard.engine.explore.baseline import build_baseline
 from wizard.engine.explore.bases import basis_options
 from wizard.engine.explore.relaxation import find_relaxations, first_affordable_relaxation
 from wizard.engine.explore.sensitivity import compute_sensitivities
 from wizard.engine.explore.standards import rule_costs, standard_options
 from wizard.engine.explore.variants import economy_variant, growth_variant
-from wizard.engine.requirements.ledger import build_calculation
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import STANDARD_LABELS
 from wizard.model.results.assessment import Assessment

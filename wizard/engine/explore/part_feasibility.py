@@ -12,13 +12,13 @@ from wizard.engine.assess import assess
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.bill.pricing import catalogue_at_selling_prices
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.pin_validation import pinnable_parts
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.horizon import project_demand
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.search.topologies import size_fleet, size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.inputs.answers import with_answer

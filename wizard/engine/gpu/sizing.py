@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.requirements.horizon import GpuGuests
 from wizard.engine.topologies.spec import Shape
 from wizard.model.inputs.workload import GpuNeed

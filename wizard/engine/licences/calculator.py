@@ -11,8 +11,8 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import NamedTuple
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.requirements.guests import LicensedGuests
 from wizard.model.inputs.licences import Software
 from wizard.model.parts.node_group import NodeGroup

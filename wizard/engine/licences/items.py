@@ -8,6 +8,8 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from wizard.engine.bill_item import BillItem
+from wizard.engine.calculation.formula import BoundFormula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.licences.calculator import (
     WINDOWS_METHODS,
@@ -22,8 +24,6 @@ from wizard.engine.licences.calculator import (
 )
 from wizard.engine.licences.findings import check_licences, describe_cores
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula
-from wizard.engine.requirements.ledger import Ledger
 from wizard.model.inputs.offer_terms import LICENCE_HEADING
 from wizard.model.parts.catalogue import Part
 from wizard.model.results.conversion import rule_price

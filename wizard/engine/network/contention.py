@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.network.cabling import UPLINK_NETWORK
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.topologies.spec import Shape
 from wizard.model.labels.names import NETWORK_LABELS, TRAFFIC_LABELS, join_labels, join_texts
 from wizard.model.results.backup import BackupDesign

@@ -6,12 +6,12 @@ from collections.abc import Iterator
 from fractions import Fraction
 from typing import Any
 
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster import ResolvedCluster
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.network.port_speeds import CEPH_NETWORK
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.horizon import total_guest_memory
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.pool_capacity import pool_contexts
 from wizard.engine.topologies.site_pairs import slowest_site_gbps

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.bill_edits.quantity import with_subscription_level
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.compute.options import with_products
 from wizard.engine.evaluation.backup_requests import with_backup_requests_checked
 from wizard.engine.evaluation.evaluate import evaluate
@@ -20,7 +21,6 @@ from wizard.engine.pipeline.new_hardware import NewHardware, propose_new_hardwar
 from wizard.engine.pipeline.validation import with_possible_pins
 from wizard.engine.requirements.context import Context, build_context
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.proposal import Proposal, Proposer

@@ -5,11 +5,11 @@ from __future__ import annotations
 from datetime import date
 
 from wizard.engine.bill.pricing import OfferPrices, catalogue_at_selling_prices
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.pipeline.validation import with_possible_pins
 from wizard.engine.requirements.context import Context, build_context
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.search.priced_parts import unpriced_part_ids
 from wizard.engine.search.proposal import Proposer
 from wizard.engine.search.ranking import (

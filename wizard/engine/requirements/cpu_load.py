@@ -10,9 +10,9 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import NamedTuple
 
+from wizard.engine.calculation.formula import Formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.answers import Answers
-from wizard.engine.requirements.formula import Formula
-from wizard.engine.requirements.ledger import Ledger
 from wizard.model.imported.measured import MeasuredUse, host_core_points, host_cpu_load
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import branch_count, default_site_name

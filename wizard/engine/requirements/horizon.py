@@ -9,12 +9,12 @@ from fractions import Fraction
 from itertools import chain
 from typing import NamedTuple
 
+from wizard.engine.calculation.formula import Formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.cpu_load import CoreSpeed, plan_cores
 from wizard.engine.requirements.erasure import ALL_CODED, NOTHING_CODED, CodedShare, coded_groups, coded_share
-from wizard.engine.requirements.formula import Formula
 from wizard.engine.requirements.guests import GuestSummary, IdenticalGuests, LicensedGuests
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.requirements.media import average_write_share
 from wizard.engine.requirements.overhead import memory_overhead, record_memory_overhead
 from wizard.model.inputs.workload import GpuNeed, GuestGroup

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from wizard.engine.calculation.formula import Formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.answers import Answers
-from wizard.engine.requirements.formula import Formula
 from wizard.engine.requirements.guests import GuestSummary
-from wizard.engine.requirements.ledger import Ledger
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.calculation import traced_input
 from wizard.model.values.rulebook import Rulebook

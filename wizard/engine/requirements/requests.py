@@ -7,10 +7,10 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.answers import Answers, max_nodes_per_site
 from wizard.engine.requirements.context import Context, build_context
 from wizard.engine.requirements.design_standard import assumed_subscription
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.requirements.shared_arrays import with_divided_arrays
 from wizard.engine.requirements.sites import groups_by_site, stated_rpo, takeover_sites, with_joined_rooms
 from wizard.engine.requirements.size_doubts import NO_SIZE_DOUBTS

@@ -7,9 +7,9 @@ from dataclasses import replace
 from fractions import Fraction
 
 from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.assumptions import SUPPORTED_UPGRADES_RULE
 from wizard.engine.requirements.context import Context, build_context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import existing_as_sized, revision_with_kept_hardware

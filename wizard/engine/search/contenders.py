@@ -8,12 +8,12 @@ from datetime import date
 
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import plan_backup
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.evaluation.omissions import block_omissions
 from wizard.engine.part_search.catalogue_cache import CatalogueCache, catalogue_cache_for
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context, build_context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.search.given_hardware import design_for_pins
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.propose import can_beat, leading_design

@@ -9,6 +9,7 @@ from wizard.engine.availability.site_recovery import check_site_targets
 from wizard.engine.backup.expansion import with_second_location
 from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import cheapest_hosted_backup, plan_backup, resolve_backup
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.fleet.replication import (
     COMPATIBLE_TOPOLOGIES,
@@ -24,7 +25,6 @@ from wizard.engine.fleet.replication import (
 from wizard.engine.fleet.shared_backup import with_fleet_locations
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context, build_context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.requirements.requests import CLUSTER_TOPOLOGIES, ClusterRequest
 from wizard.engine.requirements.sites import (
     has_mutual_standby,

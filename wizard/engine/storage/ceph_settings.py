@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from fractions import Fraction
 
-from wizard.engine.requirements.formula import Formula
-from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.calculation.formula import Formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.model.results.pools import Storage, stated_medium, with_pool_name
 from wizard.model.values.text import Text
 from wizard.model.values.units import percent_to_share

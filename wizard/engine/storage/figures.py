@@ -9,13 +9,13 @@ from fractions import Fraction
 from functools import partial
 from typing import NamedTuple
 
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.capacity import external, lvm, zfs
 from wizard.engine.cluster import ClusterPool, PoolMember, ResolvedCluster
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.compute.node_capacity import raid_set_bytes
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.erasure import CodedShare
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.storage.ceph_figures import record_capacity_calculations, replicated_figures, shared_figures
 from wizard.engine.storage.ceph_settings import with_ceph_settings
 from wizard.engine.storage.hard_disks import check_hard_disk_pool

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from wizard.engine.calculation.formula import Formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.capacity import lvm, zfs
 from wizard.engine.cluster import ClusterPool
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import Formula
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.node_group import PoolLayout

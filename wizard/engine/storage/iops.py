@@ -5,10 +5,10 @@ from __future__ import annotations
 from fractions import Fraction
 from functools import lru_cache
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.capacity import lvm
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.topologies.spec import Shape
 from wizard.model.parts.catalogue import Drive
 from wizard.model.values.rulebook import Rulebook

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from fractions import Fraction
 
+from wizard.engine.calculation.formula import BoundFormula, compile_formula
 from wizard.engine.cluster import ClusterPool, ResolvedCluster
 from wizard.engine.compute.node_capacity import raid_set_bytes
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, compile_formula
 from wizard.engine.storage.iops import ceph_seconds_per_io, local_seconds_per_io, raid_effective_writers
 from wizard.engine.storage.pool_capacity import pool_contexts
 from wizard.engine.storage.pools import zfs_data_drives

@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache, partial
 
+from wizard.engine.calculation.formula import Formula
 from wizard.engine.capacity import ceph, lvm, zfs
 from wizard.engine.capacity.shared_drives import mixed_capacity
 from wizard.engine.compute.chassis import BayKind, bay_kind_of
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS
-from wizard.engine.requirements.formula import Formula
 from wizard.engine.storage.iops import (
     ceph_seconds_per_io,
     drive_sets_for_iops,

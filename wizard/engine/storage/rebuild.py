@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from fractions import Fraction
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.catalogue import Drive
 from wizard.model.results.findings import Reason

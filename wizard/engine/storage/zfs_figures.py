@@ -7,11 +7,11 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Any
 
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.capacity import zfs
 from wizard.engine.cluster import ClusterPool, PoolMember, ResolvedCluster
 from wizard.engine.compute.node_capacity import vdev_sizes
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.storage.options import replica_factor
 from wizard.engine.storage.pool_capacity import replicable_node_bytes
 from wizard.engine.storage.pools import zfs_data_drives

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from wizard.engine.requirements.formula import BoundFormula, Formula
-from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.calculation.formula import BoundFormula, Formula
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.parts.topology import Topology

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from fractions import Fraction
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.topologies.site_pairs import slowest_site_gbps
 from wizard.engine.topologies.spec import planned_rooms
 from wizard.model.parts.topology import Topology

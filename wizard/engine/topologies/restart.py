@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.formula import BoundFormula, Formula
 from wizard.engine.topologies.spec import Shape
 from wizard.model.values.units import SECONDS_PER_MINUTE, ceil_div
 

@@ -8,7 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Final, NamedTuple
 
-from wizard.engine.requirements.formula import compile_formula
+from wizard.engine.calculation.formula import compile_formula
 from wizard.model.sales.running_costs import (
     CostBasis,
     CostInput,

@@ -7,7 +7,7 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Any, Final, Literal
 
-from wizard.engine.requirements.ledger import build_calculation
+from wizard.engine.calculation.ledger import build_calculation
 from wizard.flow.costs.business_case.comparison import compare_with_staying, has_business_case
 from wizard.flow.costs.kept_servers import kept_server_assumptions, kept_server_watts
 from wizard.flow.costs.schedule import PaymentSchedule, RowPlan, describe_energy_price, energy, once, yearly

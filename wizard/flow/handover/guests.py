@@ -8,11 +8,11 @@ from dataclasses import replace
 from functools import partial
 from itertools import chain
 
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.compute.restart.planning import find_failed_restart
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.guests import GuestPlacement, pool_index_lookup
 from wizard.engine.requirements.erasure import is_coded
-from wizard.engine.requirements.ledger import Ledger
 from wizard.engine.storage.ceph_settings import with_ceph_settings
 from wizard.model.delivery.handover import ERASURE_SUFFIX, Guest, Installation, Machine, Pool, Target
 from wizard.model.inputs.workload import GuestGroup

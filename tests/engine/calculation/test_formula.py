@@ -5,7 +5,7 @@ from fractions import Fraction
 
 import pytest
 
-from wizard.engine.requirements.formula import Formula, compile_formula
+from wizard.engine.calculation.formula import Formula, compile_formula
 
 HALF = Fraction(1, 2)
 THIRD = Fraction(1, 3)

@@ -3,7 +3,7 @@
 import pickle
 from fractions import Fraction
 
-from wizard.engine.requirements.ledger import Ledger
+from wizard.engine.calculation.ledger import Ledger
 from wizard.model.values.text import Text
 
 

@@ -7,7 +7,7 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.checkpoint import checkpoint
-from wizard.engine.requirements.formula import BoundFormula, Formula, compile_formula
+from wizard.engine.calculation.formula import BoundFormula, Formula, compile_formula
 from wizard.model.values.calculation import (
     Calculation,
     ExactFigure,

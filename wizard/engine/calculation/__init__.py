@@ -1,0 +1,1 @@
+"""Formulas and the ledger: every figure is computed from the formula that explains it."""
