@@ -8,7 +8,6 @@ from datetime import date
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Literal
 
-from wizard.engine.hints import with_saving_hints
 from wizard.engine.pipeline.completion import complete_assessment
 from wizard.engine.pipeline.existing_servers import (
     assess_existing_servers,
@@ -19,6 +18,7 @@ from wizard.engine.pipeline.inputs import proposer_for
 from wizard.engine.pipeline.new_hardware import NewHardware
 from wizard.engine.pipeline.offered import with_offered_hardware
 from wizard.engine.pipeline.record import build_assessment
+from wizard.engine.pipeline.saving_hints import with_saving_hints
 from wizard.engine.pipeline.validation import validate_project
 from wizard.engine.revisions.earlier_rules import inputs_of_last_revision, rules_for_sent_hardware
 from wizard.engine.search.proposal import Proposer

@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import chain
 
-from wizard.engine.hints import saving_hints
+from wizard.engine.pipeline.saving_hints import saving_hints
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.flow.configurator.suggestions import OwnDesign
 from wizard.flow.configurator.tabs import design_tabs, is_own_design, with_automatic_design
