@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from wizard.engine.compute.memory import guest_memory
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.overhead import memory_overhead
+from wizard.engine.requirements.qemu_memory import memory_overhead
 from wizard.engine.requirements.requests import OwnedServers
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.names import join_texts
