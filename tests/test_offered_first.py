@@ -12,7 +12,7 @@ from tests.support.features import FEATURES, is_possible, project_data
 from tests.support.property_runs import example_count
 from wizard.flow.document_defaults import shows_expansion
 from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.ordering import Order
+from wizard.flow.export_options import Order
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology

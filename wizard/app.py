@@ -28,7 +28,7 @@ from wizard.ui.theme import Theme, ThemeMode, load_fonts
 
 if TYPE_CHECKING:
     from wizard.flow.export.branding import BrandingService
-    from wizard.flow.ordering import Order
+    from wizard.flow.export_options import Order
     from wizard.flow.sizing import Sizer
     from wizard.model.imported.inventory import Inventory
     from wizard.model.inputs.offer_terms import Particulars

@@ -17,8 +17,8 @@ from tests.support.examples import EXAMPLES, FURTHER_PROJECTS, assess_example, e
 from tests.support.flow.secrets import extract_all_texts
 from wizard.cli import main
 from wizard.flow.document_defaults import resolve_edition
+from wizard.flow.export_options import REQUEST_KINDS, Order
 from wizard.flow.offers import make_offer
-from wizard.flow.ordering import REQUEST_KINDS, Order
 from wizard.flow.quoting import order_contents
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.settings import update_settings

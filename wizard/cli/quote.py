@@ -15,7 +15,7 @@ from wizard.cli.terminal import AddCommonArguments, CliCommand, print_warnings, 
 from wizard.model.values.text import Text
 
 if TYPE_CHECKING:
-    from wizard.flow.ordering import Order
+    from wizard.flow.export_options import Order
     from wizard.model.inputs.project import Project
     from wizard.model.parts.topology import Topology
     from wizard.model.results.assessment import Assessment
@@ -308,7 +308,7 @@ def _rewrite_revision(project: Project, options: argparse.Namespace) -> int:
 
 
 def _order_from_options(options: argparse.Namespace) -> Order:
-    from wizard.flow.ordering import Order
+    from wizard.flow.export_options import Order
     from wizard.model.values.faults import InputFault
 
     if options.no_prices and options.document not in (None, "bill"):
@@ -383,7 +383,7 @@ def _parse_topology(argument: str) -> Topology:
 
 
 def _parse_file_kinds(argument: str) -> tuple[str, ...]:
-    from wizard.flow.ordering import FILE_KINDS
+    from wizard.flow.export_options import FILE_KINDS
 
     return _parse_name_list(FILE_KINDS, argument)
 

@@ -8,7 +8,7 @@ import sys
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final, get_args
 
-from wizard.flow.ordering import Order
+from wizard.flow.export_options import Order
 from wizard.flow.sizing import Sizer
 from wizard.flow.tender.advice_text import describe_fix, describe_miss, describe_question
 from wizard.flow.tender.answers import change_bidder_answer, confirm_answers

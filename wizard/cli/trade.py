@@ -387,7 +387,7 @@ def _add_decision_arguments(tender: argparse.ArgumentParser) -> None:
 
 def _run_tender(options: argparse.Namespace) -> int:
     from wizard.cli.tender_design import prepare_project
-    from wizard.flow.ordering import Order
+    from wizard.flow.export_options import Order
     from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
     from wizard.flow.tender.service import TenderService, usual_particulars

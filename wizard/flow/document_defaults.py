@@ -10,7 +10,7 @@ from wizard.documents.offer.editions import (
     current_chapters,
     has_chapter_choice,
 )
-from wizard.flow.ordering import Order
+from wizard.flow.export_options import Order
 from wizard.model.inputs.offer_terms import OfferMode
 from wizard.persistence.settings import Settings, read_settings, update_settings
 

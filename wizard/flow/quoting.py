@@ -21,7 +21,7 @@ from wizard.documents.request_files import request_csv
 from wizard.documents.signing import SigningCertificate, sign_pdf
 from wizard.documents.workbook.document import workbook
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
-from wizard.flow.ordering import REQUEST_KINDS, FileKind, Order
+from wizard.flow.export_options import REQUEST_KINDS, FileKind, Order
 from wizard.flow.results.drill import offer_with_drill_results
 from wizard.model.inputs.brand import Brand
 from wizard.model.sales.offer import Offer

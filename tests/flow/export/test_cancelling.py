@@ -9,8 +9,8 @@ import pytest
 from tests.support.counting import LineCounter
 from tests.support.days import DAY
 from tests.support.documents import sample
+from wizard.flow.export_options import FileKind
 from wizard.flow.offers import make_offer
-from wizard.flow.ordering import FileKind
 from wizard.flow.quoting import write_files
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.sales.offer import Offer

@@ -16,9 +16,9 @@ from wizard.documents.blocks import Derivation, Heading
 from wizard.documents.offer.document import offer_document
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export_options import FILE_KINDS
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
-from wizard.flow.ordering import FILE_KINDS
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.model.values.faults import InputFault

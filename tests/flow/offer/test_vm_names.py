@@ -17,11 +17,11 @@ from wizard.documents.offer.editions import EDITIONS
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.export.preparing import build_full_offer, with_additions_of
 from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export_options import FILE_KINDS, Order
 from wizard.flow.inventory import importing
 from wizard.flow.inventory.regrouping import with_own_rows
 from wizard.flow.offer.customer_view import customer_project
 from wizard.flow.offers import make_offer
-from wizard.flow.ordering import FILE_KINDS, Order
 from wizard.flow.quoting import order_contents, project_attachment
 from wizard.flow.results.drill import with_drill_results
 from wizard.flow.sizing import bundled_sizer

@@ -19,8 +19,8 @@ from wizard.flow.export.branding import BrandingService
 from wizard.flow.export.conflicts import SaveConflict
 from wizard.flow.export.copies import CopyChoice
 from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export_options import Order
 from wizard.flow.offer.defaults import running_defaults
-from wizard.flow.ordering import Order
 from wizard.flow.prices.service import CatalogueService
 from wizard.flow.project.opening import open_project
 from wizard.flow.sizing import bundled_sizer

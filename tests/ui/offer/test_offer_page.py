@@ -35,9 +35,9 @@ from wizard.checkpoint import checkpoint
 from wizard.documents.formatting import Formatter
 from wizard.documents.offer.bill import items_table
 from wizard.documents.offer.document import offer_source
+from wizard.flow.export_options import Order
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offers import make_offer
-from wizard.flow.ordering import Order
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH, Language, Text
 from wizard.ui.offer.grid_model import COLUMN_NUMBERS, GRID_COLUMNS

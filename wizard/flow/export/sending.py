@@ -8,8 +8,8 @@ from functools import partial
 from pathlib import Path
 
 from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export_options import Order
 from wizard.flow.offers import make_offer
-from wizard.flow.ordering import Order
 from wizard.flow.quoting import order_contents
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Offer

@@ -9,7 +9,7 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, get_args
 
-from wizard.flow.ordering import DEFAULT_ORDER, Order
+from wizard.flow.export_options import DEFAULT_ORDER, Order
 from wizard.model.imported.column_mappings import RequirementMapping
 from wizard.model.imported.column_meanings import TableInterpretation
 from wizard.model.inputs.tender import SHEET_SEPARATOR, RequirementField

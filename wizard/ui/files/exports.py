@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 
 from wizard.documents.files import offer_file_name, safe_file_stem
 from wizard.documents.offer.editions import DOCUMENTS, DocumentKind, document_of
-from wizard.flow.ordering import SELF_ASSESSMENT_ORDER, Order
+from wizard.flow.export_options import SELF_ASSESSMENT_ORDER, Order
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.results.outcome import offered_solution
 from wizard.flow.self_assessment.result import with_self_assessment

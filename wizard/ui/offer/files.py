@@ -20,7 +20,7 @@ from wizard.documents.offer.editions import (
 )
 from wizard.documents.signing import can_sign
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition, save_column_layout, save_edition
-from wizard.flow.ordering import FILE_KINDS, REQUEST_KINDS, FileKind
+from wizard.flow.export_options import FILE_KINDS, REQUEST_KINDS, FileKind
 from wizard.model.values.faults import Fault
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session

@@ -15,8 +15,8 @@ from wizard.model.values.faults import Fault, fault_from_os_error
 if TYPE_CHECKING:
     from wizard.engine.explore.part_feasibility import PartKind
     from wizard.flow.export.branding import BrandingService
+    from wizard.flow.export_options import Order
     from wizard.flow.inventory.machine_lists import InventoryReader
-    from wizard.flow.ordering import Order
     from wizard.flow.prices.service import CatalogueService
     from wizard.flow.sizing import Sizer
     from wizard.flow.tender.service import TenderService

@@ -16,10 +16,10 @@ from PySide6.QtCore import QObject, QTimer, Signal
 
 from wizard.flow.configurator.keeping import pricer_of
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT
+from wizard.flow.export_options import DEFAULT_ORDER
 from wizard.flow.guided.field_paths import describe_field_error
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.offer.currency import describe_conversion, entered_currency, with_entered_currency
-from wizard.flow.ordering import DEFAULT_ORDER
 from wizard.flow.project.answers import with_hardware_at_named_site
 from wizard.flow.project.history import UndoHistory
 from wizard.flow.project.text_edits import is_text_edit

@@ -1,0 +1,71 @@
+"""Export options for an offer (file types, edition, branding), shared by the command line and the GUI."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import TYPE_CHECKING, Literal, get_args
+
+from wizard.documents.offer.editions import is_bill
+
+if TYPE_CHECKING:
+    from wizard.documents.offer.editions import Edition
+    from wizard.model.inputs.offer_terms import OfferMode
+    from wizard.model.parts.topology import Topology
+
+FileKind = Literal["pdf", "xlsx", "csv", "json", "docx", "svg", "png"]
+FILE_KINDS: tuple[FileKind, ...] = get_args(FileKind)
+REQUEST_KINDS: tuple[FileKind, ...] = ("pdf", "xlsx", "csv", "docx")
+"""The formats of a request to a supplier. JSON is defined with amounts, and the pictures name the customer's sites."""
+
+
+@dataclass(frozen=True)
+class Order:
+    """The files to export for an offer. The defaults suit most offers."""
+
+    kinds: tuple[FileKind, ...] = ("pdf", "xlsx")
+    edition: Edition | None = None
+    """None means the partner's default edition."""
+    attach: bool | None = None
+    """Whether to embed the project in the PDF (PDF/A-3). None embeds it except for a tender (PDF/A-2)."""
+    explore: bool = False
+    """Whether to include variants, relaxed requirements and price drivers."""
+    topology: Topology | None = None
+    """Accepted for compatibility; the topology is an argument of ``make_offer``."""
+    brand: Path | None = None
+    """Branding folder; None means the one in the settings."""
+    plain: bool = False
+    """Whether to omit all branding."""
+    template: Path | None = None
+    """A partner's workbook template to fill in addition to the other files."""
+    certificate: Path | None = None
+    passphrase: str = field(default="", repr=False)
+    """The certificate's passphrase; never stored."""
+    chapters: frozenset[str] | None = None
+    """None means the chapters that the partner chose for this edition."""
+    columns: str | None = None
+    """Name or file of a column layout for an extra export of the lines. Empty means none, None the saved one."""
+    sent_files: tuple[Path, ...] = ()
+    """The archived files of the offer's sent revision. Those that match are exported as they are."""
+
+    def attaches(self, mode: OfferMode) -> bool:
+        """Return whether the project is embedded in the PDF of an offer in this mode."""
+        if self.edition == "request":
+            return False
+        return mode != "tender" if self.attach is None else self.attach
+
+    @property
+    def is_bill(self) -> bool:
+        """Whether only the bill of materials is ordered."""
+        return self.edition is not None and is_bill(self.edition)
+
+    @property
+    def needs_only_the_bill(self) -> bool:
+        """Whether no file shows extras, changes or the next expansion, which take further sizings."""
+        kinds = set(REQUEST_KINDS) if self.is_bill else {"csv"}
+        return self.template is None and kinds.issuperset(self.kinds)
+
+
+DEFAULT_ORDER = Order()
+SELF_ASSESSMENT_ORDER = Order(kinds=("pdf",), edition="self-assessment", plain=True, columns="")
+"""The report that customers create themselves. No partner has reviewed it, so it is unbranded."""
