@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Literal
 
 from wizard.importers.columns.headings import PRICE_HEADINGS, match_headings
+from wizard.importers.columns.requirement_columns import split_header
 from wizard.importers.columns.rows import count_guest_fields, locate_header
 from wizard.importers.files import csvtext, prescan, xls_prescan
 from wizard.importers.files.proxmox_text import REPORT_MARKER
@@ -22,7 +23,6 @@ from wizard.importers.formats import detect_csv_sheet, detect_format, identify_s
 from wizard.importers.inventory import preview
 from wizard.importers.inventory.format_declaration import FormatMatch
 from wizard.importers.price_list import count_price_fields
-from wizard.importers.tender.columns import split_header
 from wizard.model.parts.price_mapping import PART_ID_FIELDS, PriceField
 from wizard.model.values.faults import FileFault
 

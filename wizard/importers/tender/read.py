@@ -8,13 +8,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from wizard.importers.columns.requirement_columns import split_header
 from wizard.importers.files import csvtext, limits, tables
 from wizard.importers.files.file_kind import file_kind
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.files.word import WordParagraph, WordTable, is_word_document, read_word_document
 from wizard.importers.files.xls_prescan import MAGIC
 from wizard.importers.tender.classes import ClassColumns, class_under_headings
-from wizard.importers.tender.columns import split_header
 from wizard.importers.tender.outline import has_list_markers, parse_outline, section_headings
 from wizard.importers.tender.sheets import ReadResult, combine_sheets, read_sheets, require_known_fields
 from wizard.importers.tender.table import classify_requirement, read_table, under_headings

@@ -10,8 +10,8 @@ from typing import get_args
 from wizard.checkpoint import with_checkpoints
 from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import REQUIREMENT_WORDS
+from wizard.importers.columns.requirement_columns import heading_bound, split_header
 from wizard.importers.files.tables import RawTable
-from wizard.importers.tender.columns import heading_bound, split_header
 from wizard.importers.tender.table import read_table, table_titles, under_headings
 from wizard.model.imported.column_meanings import ColumnMeaning, TableInterpretation
 from wizard.model.inputs.tender import SHEET_SEPARATOR, RequirementField, RequirementList

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from wizard.importers.columns.headings import REQUIREMENT_HEADINGS
+from wizard.importers.columns.requirement_columns import RequirementHeader, heading_bound, parse_header, split_header
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.tender.answers import read_bidder_answer
 from wizard.importers.tender.cells import RequirementCellReader
@@ -18,7 +19,6 @@ from wizard.importers.tender.classes import (
     declares_exclusion,
     find_class_columns,
 )
-from wizard.importers.tender.columns import RequirementHeader, heading_bound, parse_header, split_header
 from wizard.model.imported.column_meanings import (
     REASON_CELLS,
     REASON_HEADING,
