@@ -21,13 +21,13 @@ from wizard.flow.offer.accepted_warnings import accept_warning
 from wizard.flow.offer.remedy_options import with_remedy_option
 from wizard.flow.offers import make_offer
 from wizard.flow.scenarios.remedies import find_remedies
-from wizard.flow.tender.answers import change_bidder_answer
-from wizard.flow.tender.confirmation import design_digest, record_hardware
-from wizard.flow.tender.links import figure_name, link_to, provable_comparisons
 from wizard.model.inputs.tender import Requirement
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import LANGUAGES, language
 from wizard.persistence.projects import write_project
+from wizard.tender.answers import change_bidder_answer
+from wizard.tender.confirmation import design_digest, record_hardware
+from wizard.tender.links import figure_name, link_to, provable_comparisons
 
 DATA = Path(__file__).parent / "data"
 DEALS = (

@@ -185,12 +185,12 @@ def build_services(store: _SettingsStore | None = None) -> Services:
     # Slow modules are imported on first use, so that the window appears early.
     from wizard.flow.prices.service import CatalogueService
     from wizard.flow.project.opening import open_project
-    from wizard.flow.tender.service import TenderService
     from wizard.model.values.faults import Fault
     from wizard.persistence.brands import configured_brand_texts, configured_particulars
     from wizard.persistence.projects import write_project
     from wizard.persistence.sent_files import restore_sent_files
     from wizard.process import WorkerProcess
+    from wizard.tender.service import TenderService
     from wizard.ui.state.services import Services
 
     # These caches are per window; the sizer is reloaded when the active prices change.

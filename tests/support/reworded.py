@@ -41,10 +41,10 @@ def stored_state(project):
     from wizard.flow.offer.remedy_options import check_remedy_options
     from wizard.flow.offers import make_offer
     from wizard.flow.sizing import bundled_sizer
-    from wizard.flow.tender.answers import apply_bidder_answers
-    from wizard.flow.tender.confirmation import design_digest
     from wizard.model.inputs.revisions import is_unchanged_since_sent
     from wizard.model.inputs.tender import Answer, Requirement
+    from wizard.tender.answers import apply_bidder_answers
+    from wizard.tender.confirmation import design_digest
 
     offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY, view="internal")
     causes = [cause for finding in offer.sized.warnings for cause in finding.causes]

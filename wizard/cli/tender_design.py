@@ -10,12 +10,18 @@ from typing import Final, get_args
 
 from wizard.flow.export_options import Order
 from wizard.flow.sizing import Sizer
-from wizard.flow.tender.advice_text import describe_fix, describe_miss, describe_question
-from wizard.flow.tender.answers import change_bidder_answer, confirm_answers
-from wizard.flow.tender.confirmation import needs_hardware
-from wizard.flow.tender.fitting import DesignFitter, apply_fix
-from wizard.flow.tender.rows import parse_requirement_row
-from wizard.flow.tender.sections import (
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.tender import Requirement, RequirementList, StatedScope
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Language, Text
+from wizard.persistence.projects import write_project
+from wizard.persistence.versions import file_version
+from wizard.tender.advice_text import describe_fix, describe_miss, describe_question
+from wizard.tender.answers import change_bidder_answer, confirm_answers
+from wizard.tender.confirmation import needs_hardware
+from wizard.tender.fitting import DesignFitter, apply_fix
+from wizard.tender.rows import parse_requirement_row
+from wizard.tender.sections import (
     MACHINE_LABELS,
     UnclearSection,
     choose_machine,
@@ -23,13 +29,7 @@ from wizard.flow.tender.sections import (
     describe_section,
     find_sections,
 )
-from wizard.flow.tender.service import TenderService, usual_particulars, with_answers_of
-from wizard.model.inputs.project import Project
-from wizard.model.inputs.tender import Requirement, RequirementList, StatedScope
-from wizard.model.values.faults import InputFault
-from wizard.model.values.text import Language, Text
-from wizard.persistence.projects import write_project
-from wizard.persistence.versions import file_version
+from wizard.tender.service import TenderService, usual_particulars, with_answers_of
 
 _ALL: Final = "all"
 _PLAIN_HEADING: Final = re.compile(r"\w[\w .,:()/&+-]{0,59}")

@@ -390,8 +390,8 @@ def _run_tender(options: argparse.Namespace) -> int:
     from wizard.flow.export_options import Order
     from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
-    from wizard.flow.tender.service import TenderService, usual_particulars
     from wizard.persistence.languages import language
+    from wizard.tender.service import TenderService, usual_particulars
 
     project = open_project(options.project)
     locale = language(options.language or project.customer.language)

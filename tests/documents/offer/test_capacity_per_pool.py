@@ -20,12 +20,12 @@ from wizard.engine.explore.baseline import growth_headroom
 from wizard.flow.offers import make_offer
 from wizard.flow.results.changes import figure_changes
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.tender.answers import propose_answer
 from wizard.model.inputs.tender import Requirement
 from wizard.model.results.pools import describe_room, pool_changes, pool_sizes
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TIB
 from wizard.persistence.languages import language
+from wizard.tender.answers import propose_answer
 
 pytestmark = pytest.mark.slow
 

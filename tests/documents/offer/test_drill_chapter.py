@@ -17,11 +17,11 @@ from wizard.documents.workbook.document import workbook
 from wizard.flow.offers import make_offer
 from wizard.flow.results.drill import offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.tender.bundle import build_bid_bundle
 from wizard.model.inputs.answers import with_answer
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
+from wizard.tender.bundle import build_bid_bundle
 
 NEW_CLUSTER_EXAMPLES = {path.stem: path for path in EXAMPLES if path.stem != "server-check"}
 

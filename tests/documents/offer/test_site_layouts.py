@@ -25,11 +25,11 @@ from wizard.flow.offers import make_offer
 from wizard.flow.results.explaining import explanation_step
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.tender.answers import propose_answer
 from wizard.model.inputs.tender import Requirement
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
 from wizard.persistence.rulebook import bundled_rulebook
+from wizard.tender.answers import propose_answer
 
 pytestmark = pytest.mark.slow
 

@@ -41,7 +41,6 @@ from wizard.flow.prices.lists import import_price_list, with_prices
 from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.quoting import order_contents, write_files
 from wizard.flow.sizing import Sizer
-from wizard.flow.tender.bundle import build_bid_bundle
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.values.faults import InputFault
@@ -50,6 +49,7 @@ from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text, read_project, write_project
 from wizard.persistence.rulebook import bundled_rulebook
+from wizard.tender.bundle import build_bid_bundle
 
 pytestmark = pytest.mark.slow
 

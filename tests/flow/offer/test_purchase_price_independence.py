@@ -26,10 +26,10 @@ from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
 from wizard.flow.project.opening import open_project
 from wizard.flow.quoting import file_content
-from wizard.flow.tender.bundle import build_bid_bundle
 from wizard.model.results.line_keys import line_keys
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text
+from wizard.tender.bundle import build_bid_bundle
 
 D = Decimal
 GROUPS = ("nodes", "network", "quorum", "backup", "subscriptions")

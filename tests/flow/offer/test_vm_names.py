@@ -25,7 +25,6 @@ from wizard.flow.offers import make_offer
 from wizard.flow.quoting import order_contents, project_attachment
 from wizard.flow.results.drill import with_drill_results
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.tender.bundle import build_bid_bundle
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project, Site, SiteLink
 from wizard.model.inputs.revisions import is_unchanged_since_sent
@@ -36,6 +35,7 @@ from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text, write_project
+from wizard.tender.bundle import build_bid_bundle
 
 DAY = date(2026, 12, 1)
 NAME = "quokka"

@@ -10,9 +10,9 @@ from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.tender.answers import propose_answer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import Answer, Proof, Requirement, RequirementCell
+from wizard.tender.answers import propose_answer
 
 PROJECT = Project.model_validate(
     {

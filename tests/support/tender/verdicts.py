@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from tests.support.tender.answers import PROJECT, proofs
-from wizard.flow.tender.answers import apply_bidder_answers, propose_answer
 from wizard.model.inputs.tender import Answer, RequirementList
+from wizard.tender.answers import apply_bidder_answers, propose_answer
 
 
 def verdict(answer: Answer) -> str:

@@ -24,7 +24,6 @@ from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.prices.service import CatalogueService
 from wizard.flow.project.opening import open_project
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.tender.service import TenderService
 from wizard.model.imported.inventory import AuditEntry, Excluded, Guest, Hosts, Inventory, SourceFile, Totals
 from wizard.model.inputs.brand import Brand
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS
@@ -39,6 +38,7 @@ from wizard.persistence.projects import write_project
 from wizard.persistence.rulebook import bundled_rulebook
 from wizard.persistence.sent_files import restore_sent_files
 from wizard.process import run_in_process
+from wizard.tender.service import TenderService
 from wizard.ui.files.dialogs import ConflictChoice, Dialogs, UnsavedChoice
 from wizard.ui.state.services import Services
 

@@ -157,7 +157,7 @@ class SendCard(Card):
             )
         bid = self._session.bid
         if offer.mode == "tender" and bid is not None and bid.opened.requirement_list is not None:
-            from wizard.flow.tender.answers import describe_unread_parts  # slow to import
+            from wizard.tender.answers import describe_unread_parts  # slow to import
 
             sentences.append(tr("The bid includes your answers to {name}.", name=bid.opened.path.name))
             sentences += map(localise, describe_unread_parts(bid.opened.requirement_list))

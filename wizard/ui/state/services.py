@@ -19,7 +19,6 @@ if TYPE_CHECKING:
     from wizard.flow.inventory.machine_lists import InventoryReader
     from wizard.flow.prices.service import CatalogueService
     from wizard.flow.sizing import Sizer
-    from wizard.flow.tender.service import TenderService
     from wizard.model.inputs.offer_terms import Particulars
     from wizard.model.inputs.project import Project, Revision
     from wizard.model.parts.catalogue import Part
@@ -29,6 +28,7 @@ if TYPE_CHECKING:
     from wizard.model.values.rulebook import Rulebook
     from wizard.model.values.text import Language
     from wizard.process import TaskRunner
+    from wizard.tender.service import TenderService
 
 
 class OfferBuilder(Protocol):

@@ -40,12 +40,12 @@ from wizard.ui.text.parsers import set_amount_currency
 
 if TYPE_CHECKING:
     from wizard.flow.inventory.machine_lists import MachineList
-    from wizard.flow.tender.service import PreparedBid
     from wizard.model.inputs.stored_inventory import ImportNote, StoredInventory
     from wizard.model.inputs.tender import Requirement
     from wizard.model.results.assessment import Assessment
     from wizard.model.results.design import Design
     from wizard.model.sales.offer import Offer, OfferView
+    from wizard.tender.service import PreparedBid
 
 _OUTDATED_DELAY_MS: Final = 200
 """A result that arrives sooner replaces the last one without dimming it, which would only flicker."""
@@ -235,8 +235,8 @@ class Session(Undoable[Project, str], QObject):
 
         A project that is still its sent revision stays as it is.
         """
-        from wizard.flow.tender.confirmation import record_hardware
         from wizard.model.inputs.revisions import is_unchanged_since_sent
+        from wizard.tender.confirmation import record_hardware
 
         def record(project: Project) -> Project:
             return project if is_unchanged_since_sent(project) else record_hardware(project, hardware, requirements)
@@ -540,7 +540,7 @@ class Session(Undoable[Project, str], QObject):
 
     def _note_hardware_change(self, before: Design) -> None:
         """Answers from a release that stored no hardware were given for the design before its first change."""
-        from wizard.flow.tender.confirmation import design_digest
+        from wizard.tender.confirmation import design_digest
 
         if (hardware := design_digest(before)) != design_digest(offered_solution(self.assessment)):
             self.store_answer_hardware(hardware)

@@ -6,17 +6,17 @@ from typing import Any, Final
 
 from PySide6.QtCore import QObject
 
-from wizard.flow.tender.answers import (
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.tender import SHEET_SEPARATOR, Answer
+from wizard.model.values.text import Text
+from wizard.tender.answers import (
     ANSWER_STATUS_LABELS,
     REQUIREMENT_CLASS_LABELS,
     change_bidder_answer,
     describe_answer_status,
 )
-from wizard.flow.tender.confirmation import design_digest
-from wizard.flow.tender.suggestions import AnswerSuggester
-from wizard.model.inputs.project import Project
-from wizard.model.inputs.tender import SHEET_SEPARATOR, Answer
-from wizard.model.values.text import Text
+from wizard.tender.confirmation import design_digest
+from wizard.tender.suggestions import AnswerSuggester
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.models.editable_records import EditableRecordsModel
 from wizard.ui.state.session import Session

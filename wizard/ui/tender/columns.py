@@ -7,9 +7,9 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.flow.tender.service import OpenedRequirementList
 from wizard.model.inputs.tender import RequirementField, RequirementList
 from wizard.model.values.text import Text
+from wizard.tender.service import OpenedRequirementList
 from wizard.ui.inventory.column_mapping import MappableFields
 from wizard.ui.text.i18n import tr
 from wizard.ui.tools.column_mapping import ColumnMappingForm

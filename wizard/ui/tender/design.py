@@ -9,15 +9,15 @@ from itertools import chain
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QPushButton
 
-from wizard.flow.tender.advice_text import describe_fix, describe_miss, describe_question
-from wizard.flow.tender.answers import change_bidder_answer
-from wizard.flow.tender.fitting import DesignAdvice, DesignFitter, DesignFix, MissedRequirement, apply_fix
-from wizard.flow.tender.sections import MACHINE_LABELS, UnclearSection, choose_machine, describe_section
-from wizard.flow.tender.service import usual_particulars
 from wizard.model.inputs.tender import Requirement, RequirementList, SectionMachine, StatedScope
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.catalogue import Part
 from wizard.model.values.text import Text
+from wizard.tender.advice_text import describe_fix, describe_miss, describe_question
+from wizard.tender.answers import change_bidder_answer
+from wizard.tender.fitting import DesignAdvice, DesignFitter, DesignFix, MissedRequirement, apply_fix
+from wizard.tender.sections import MACHINE_LABELS, UnclearSection, choose_machine, describe_section
+from wizard.tender.service import usual_particulars
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.tools.tool import BackgroundJob

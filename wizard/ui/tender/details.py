@@ -8,13 +8,13 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.tender.answers import ANSWER_STATUS_LABELS, change_bidder_answer, describe_unread_parts
-from wizard.flow.tender.links import describe_link
-from wizard.flow.tender.service import OpenedRequirementList
-from wizard.flow.tender.suggestions import Suggestion
 from wizard.model.inputs.tender import Answer, FigureLink, Proof, Requirement
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
+from wizard.tender.answers import ANSWER_STATUS_LABELS, change_bidder_answer, describe_unread_parts
+from wizard.tender.links import describe_link
+from wizard.tender.service import OpenedRequirementList
+from wizard.tender.suggestions import Suggestion
 from wizard.ui.tender.link import FigureLinkDialog
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error

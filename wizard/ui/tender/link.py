@@ -7,7 +7,8 @@ from fractions import Fraction
 
 from PySide6.QtWidgets import QDialog, QFormLayout, QHBoxLayout, QLineEdit, QVBoxLayout, QWidget
 
-from wizard.flow.tender.links import (
+from wizard.model.inputs.tender import ComparisonOperator, FigureLink, Proof, Requirement
+from wizard.tender.links import (
     COMPARISON_LABELS,
     figure_name,
     find_figure,
@@ -18,7 +19,6 @@ from wizard.flow.tender.links import (
     propose_figure,
     provable_comparisons,
 )
-from wizard.model.inputs.tender import ComparisonOperator, FigureLink, Proof, Requirement
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec, NumberCodec, SizeCodec, describe_input_error

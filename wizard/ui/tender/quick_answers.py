@@ -9,9 +9,9 @@ from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.flow.tender.answers import answer_as_shown
-from wizard.flow.tender.statements import find_statement
 from wizard.model.inputs.tender import Answer
+from wizard.tender.answers import answer_as_shown
+from wizard.tender.statements import find_statement
 from wizard.ui.tender.answers import TenderAnswersModel
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import create_button, create_label

@@ -12,13 +12,13 @@ from PySide6.QtGui import QGuiApplication, QKeySequence
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
 from wizard.flow.offer.positions import change_terms
-from wizard.flow.tender.answers import check_answers, confirm_answers
-from wizard.flow.tender.confirmation import design_digest
-from wizard.flow.tender.service import BidDraft, OpenedRequirementList, PreparedBid
-from wizard.flow.tender.suggestions import AnswerSuggester
 from wizard.model.inputs.tender import Answer, EarlierAnswer, RequirementField
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.values.text import Text
+from wizard.tender.answers import check_answers, confirm_answers
+from wizard.tender.confirmation import design_digest
+from wizard.tender.service import BidDraft, OpenedRequirementList, PreparedBid
+from wizard.tender.suggestions import AnswerSuggester
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.inventory.drop_hint import DropHint
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -36,7 +36,7 @@ from wizard.ui.widgets.busy import DeferredProgressBar
 from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
 
 if TYPE_CHECKING:
-    from wizard.flow.tender.bundle import BidBundle
+    from wizard.tender.bundle import BidBundle
 
 _REQUIREMENT_COLUMN: Final = 2
 _LONG_ANSWER_COLUMNS: Final = (5, 6)

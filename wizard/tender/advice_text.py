@@ -1,0 +1,92 @@
+"""The wording of fixes and missed requirements, shared by the window and the command."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from wizard.model.inputs.pins import NODE_PINS
+from wizard.model.inputs.tender import Answer
+from wizard.model.labels.names import TOPOLOGY_LABELS, abbreviate_names, join_texts, short_part_name
+from wizard.model.labels.pin_table import PINS, describe_pin
+from wizard.model.parts.catalogue import Part
+from wizard.model.values.text import Text
+from wizard.tender.fitting import DesignFix, MissedRequirement, TopologyChange
+
+_PHRASES: Mapping[str, Text] = {
+    "subscription_years": Text("subscription for {value:year|years}"),
+    "node_failures": Text("{value:node failure|node failures} tolerated"),
+    "daily": Text("{value:daily backup|daily backups}"),
+    "monthly": Text("{value:monthly backup|monthly backups}"),
+    "wanted": Text("backup server"),
+    "encrypted": Text("encrypted backups"),
+    "tape": Text("tape backups"),
+    "offsite": Text("off-site backup copy"),
+}
+_RELEASED: Mapping[str, Text] = {
+    "platform": Text("any server model"),
+    "vendor": Text("any server manufacturer"),
+    "cpu": Text("any processor"),
+    "cpu_vendor": Text("any processor manufacturer"),
+    "drive": Text("any drive model"),
+    "drive_kind": Text("any drive type"),
+    "drives_per_node": Text("any number of drives"),
+}
+
+
+def _describe_change(name: str, value: object, parts: Mapping[str, Part]) -> Text:
+    if value is None:
+        return _RELEASED[name]
+    if name in PINS:
+        return describe_pin(name, value, parts)
+    if name in _PHRASES:
+        return _PHRASES[name].filled(value=value)
+    if name == "subscription":
+        return Text("{level} subscription", level=str(value).capitalize())
+    return Text("{name:part}", name=short_part_name(parts[str(value)]))
+
+
+def _describe_topology_change(change: TopologyChange) -> Text:
+    text = Text("The topology changes from “{before}” to “{after}”.")
+    if change.site is not None:
+        text = Text("At {site}, the topology changes from “{before}” to “{after}”.", site=change.site)
+    return text.filled(before=TOPOLOGY_LABELS[change.before], after=TOPOLOGY_LABELS[change.after])
+
+
+def describe_question(answer: Answer, *, with_figures: bool = True) -> Text:
+    """Return the question whether a requirement is per server or in total, with the design's figures."""
+    question = Text("Does requirement {name} apply per server or in total?", name=answer.requirement.name)
+    if answer.hint is None or not with_figures:
+        return question
+    return Text("{question} The design provides: {hint}.", question=question, hint=answer.hint)
+
+
+def describe_fix(fix: DesignFix, parts: Mapping[str, Part]) -> Text:
+    """Return a fix's changes with its price, and the requirements that it leaves unmet."""
+    by_name = {path.rpartition(".")[2]: value for path, value in fix.scenario.changes.items()}
+    names = (*(pin for pin in NODE_PINS if pin in by_name), *(name for name in by_name if name not in NODE_PINS))
+    ordered = sorted(names, key=lambda name: by_name[name] is None)
+    changes = join_texts(_describe_change(name, by_name[name], parts) for name in ordered)
+    text = Text("{changes}. Total: {amount:money} {currency} net.")
+    amount = fix.total_net
+    if fix.difference_net is not None:
+        text = Text("{changes}. Extra cost: {amount:money} {currency} net.")
+        amount = abs(fix.difference_net)
+        if fix.difference_net < 0:
+            text = Text("{changes}. Saving: {amount:money} {currency} net.")
+    text = text.filled(changes=changes, amount=amount, currency=fix.currency)
+    text = join_texts((text, *map(_describe_topology_change, fix.topology_changes)), " ")
+    if fix.unmet:
+        return Text("{fix} Still not met: requirement {names}.", fix=text, names=abbreviate_names(fix.unmet))
+    return text
+
+
+def describe_miss(missed: MissedRequirement, parts: Mapping[str, Part], *, with_figures: bool = True) -> Text:
+    """Return that a requirement is not met, with the design's figures and the fix."""
+    name = missed.answer.requirement.name
+    hint = missed.answer.hint
+    verdict = Text("Requirement {name} is not met.", name=name)
+    if hint is not None and with_figures:
+        verdict = Text("Requirement {name} is not met ({figures}).", name=name, figures=hint)
+    if missed.fix is None:
+        return Text("{verdict} No fix is proposed.", verdict=verdict)
+    return Text("{verdict} Fix: {fix}", verdict=verdict, fix=describe_fix(missed.fix, parts))

@@ -1,0 +1,368 @@
+"""Answer a buyer's requirements from the design's figures and the bidder's own answers.
+
+"Yes" is proposed only if the whole requirement is understood and the design's figures meet it. Everything else stays
+open, with the closest figures as a hint: an open answer takes a minute to fill in, but a wrong "yes" can lose the bid.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from textwrap import shorten
+
+from pydantic import ValidationError
+
+from wizard.checkpoint import with_checkpoints
+from wizard.documents.proofs.collect import collect_proofs
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.tender import (
+    MET_STATUSES,
+    Amount,
+    Answer,
+    AnswerStatus,
+    FigureLink,
+    Proof,
+    Requirement,
+    RequirementClass,
+    RequirementField,
+    RequirementList,
+    SectionMachine,
+    StatedScope,
+    TenderAnswer,
+)
+from wizard.model.labels.names import abbreviate_names, join_texts
+from wizard.model.sales.offer import Offer
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+from wizard.tender.conditions import RequirementCondition
+from wizard.tender.confirmation import design_digest, needs_hardware, recorded_hardware
+from wizard.tender.links import answer_from_link
+from wizard.tender.matching import misses_condition, proves_condition
+from wizard.tender.rows import ParsedRow, parse_requirement_row
+from wizard.tender.sections import chosen_machine
+from wizard.tender.statements import bundled_statements, find_statement
+
+ANSWER_STATUS_LABELS: Mapping[AnswerStatus, Text] = {
+    "fulfilled": Text("fulfilled"),
+    "equivalent": Text("fulfilled with an equivalent"),
+    "partly": Text("partly fulfilled"),
+    "not": Text("not fulfilled"),
+    "not-applicable": Text("not applicable"),
+}
+REQUIREMENT_CLASS_LABELS: Mapping[RequirementClass, Text] = {
+    "exclusion": Text("exclusion criterion"),
+    "evaluated": Text("evaluation criterion"),
+    "information": Text("information"),
+    "unknown": Text("class unknown"),
+}
+AnswerField = str | tuple[str, ...] | FigureLink | None
+_TEXT_FIELDS: tuple[RequirementField, ...] = ("comment", "value", "evidence")
+_MAX_ANSWER_LENGTH = 80
+"""Number of characters of the bidder's answer shown in the checklist."""
+_COUNTED_SUBJECTS = ("subscription", "kept")
+"""Subjects whose first figure is a plain number, of which a buyer always asks for a minimum."""
+_MAX_HINTS = 3
+"""Number of figures listed next to an open requirement."""
+
+
+def answer_requirements(requirements: RequirementList, offer: Offer, project: Project) -> tuple[Answer, ...]:
+    """Return an answer to each requirement: the bidder's own if there is one, otherwise the proposed one.
+
+    The bidder's answer applies only while the requirement's text is unchanged.
+    """
+    proposed = propose_answers(requirements, offer)
+    return apply_bidder_answers(proposed, project, collect_proofs(offer), design_digest(offer.design))
+
+
+def propose_answers(requirements: RequirementList, offer: Offer) -> tuple[Answer, ...]:
+    """Return the answer that the design supports for each requirement."""
+    proofs = collect_proofs(offer)
+    return tuple(propose_answer(requirement, proofs) for requirement in with_checkpoints(requirements.all_requirements))
+
+
+def apply_bidder_answers(
+    proposed: Sequence[Answer], project: Project, proofs: Sequence[Proof] | None = None, hardware: str | None = None
+) -> tuple[Answer, ...]:
+    """Replace proposed answers with the bidder's own; linked ones are checked against ``proofs``.
+
+    For each field, the answer stored in the project takes precedence over the one written in the list. Answers that
+    were given for other hardware than the digest ``hardware`` are marked as unconfirmed.
+    """
+    by_row: dict[int, list[TenderAnswer]] = defaultdict(list)
+    for stored in project.tender:
+        by_row[stored.row].append(stored)
+
+    def apply(answer: Answer) -> Answer:
+        requirement = answer.requirement
+        own = requirement.own_answer(by_row[requirement.row])
+        scope = None if own is None else own.scope
+        machine = chosen_machine(requirement, project)
+        if (scope or machine) and proofs is not None:
+            answer = propose_answer(requirement, proofs, scope, machine)
+        answer = answer_from_link(_merge_answer(answer, own, proofs or ()), own, proofs)
+        if hardware is None or not needs_hardware(requirement, own):
+            return answer
+        return replace(answer, is_unconfirmed=recorded_hardware(own, project) not in (None, hardware))
+
+    return tuple(map(apply, proposed))
+
+
+def _merge_answer(proposed: Answer, stored: TenderAnswer | None, proofs: Sequence[Proof]) -> Answer:
+    """Merge an answer from the project, the list and the proposal, in that order of precedence."""
+    written = proposed.requirement.written
+    if not needs_hardware(proposed.requirement, stored):
+        return proposed
+    from_list: Mapping[RequirementField, str] = {} if written is None else written.words
+    from_project = {field: text for field in _TEXT_FIELDS if (text := getattr(stored, field, None)) is not None}
+    status = None if stored is None else stored.status
+    if status is None and written is not None:
+        status = written.status
+        if written.open:
+            proposed = Answer(proposed.requirement, None, hint=proposed.hint, hinted=proposed.hinted)
+    if status not in (None, *MET_STATUSES):  # drop the design's proofs if the answer is negative
+        proposed = Answer(proposed.requirement, None, hint=proposed.hint, hinted=proposed.hinted)
+    if stored is not None:
+        proposed = _with_attachments(proposed, stored, proofs)
+    texts = {**from_list, **from_project}
+    status_changed = written is not None and written.status is not None and status not in (None, written.status)
+    return replace(
+        proposed,
+        status=status or proposed.status,
+        comment=Text("{text}", text=texts["comment"]) if "comment" in texts else proposed.comment,
+        value=Text("{text}", text=texts["value"]) if "value" in texts else proposed.value,
+        evidence=texts.get("evidence", proposed.evidence),
+        own=True,
+        is_explained=bool(texts.get("comment", "").strip()),
+        asks_scope=proposed.asks_scope and status is None,
+        asks_machine=proposed.asks_machine and status is None,
+        kept=frozenset(from_list.keys() - from_project.keys() - ({"answer"} if status_changed else set())),
+    )
+
+
+def _with_attachments(answer: Answer, stored: TenderAnswer, proofs: Sequence[Proof]) -> Answer:
+    """Return an answer with the confirmed statement, or with the quoted figures as the design has them now."""
+    if (statement := bundled_statements().get(stored.statement or "")) is not None:
+        return replace(answer, comment=statement.text, evidence=statement.evidence)
+    if quoted := tuple({proof.key: proof for proof in proofs if proof.key in stored.figures}.values()):
+        return replace(answer, comment=_format_proofs(quoted), value=_format_values(quoted), proofs=quoted)
+    return answer
+
+
+def answer_as_shown(project: Project, answer: Answer, hardware: str, *, is_met: bool) -> Project:
+    """Answer an open requirement with met or not met, and attach its statement or the figures about it."""
+    statement = find_statement(answer.requirement)
+    # For a requirement that was not parsed, the figures only share a word with it.
+    has_figures = statement is None and answer.is_understood
+    figures = tuple(proof.key for proof in answer.hinted) if has_figures else ()
+    return change_bidder_answer(
+        project,
+        answer.requirement,
+        hardware=hardware,
+        status="fulfilled" if is_met else "not",
+        statement=statement.key if statement is not None and is_met else None,
+        figures=figures or None,
+    )
+
+
+def describe_answer_status(answer: Answer) -> Text:
+    """Return an answer's status label; an answer that is neither yes nor no is quoted as written."""
+    if answer.status is not None:
+        return ANSWER_STATUS_LABELS[answer.status]
+    if not answer.own and answer.is_missed:
+        return Text("not met")
+    if not answer.own and answer.asks_machine:
+        return Text("which machine?")
+    if not answer.own:
+        return Text("per server or in total?") if answer.asks_scope else Text("not answered")
+    written = answer.requirement.written
+    if written is not None and "answer" in written.words:
+        return Text("“{words}”", words=shorten(written.words["answer"], _MAX_ANSWER_LENGTH, placeholder=" …"))
+    return Text("neither yes nor no")
+
+
+def set_bidder_answer(project: Project, requirement: Requirement, **fields: AnswerField) -> Project:
+    """Store the bidder's answer to a requirement; with no fields set, the proposal applies again.
+
+    Raises
+    ------
+    pydantic.ValidationError
+        If the status is unknown or a text too long.
+    """
+    others = tuple(stored for stored in project.tender if not requirement.is_row_of(stored))
+    values = {name: value for name, value in fields.items() if value not in (None, ())}
+    if not values or (values.keys() == {"hardware"} and requirement.written is None):
+        return project.model_copy(update={"tender": others})
+    answer = TenderAnswer.model_validate(requirement.answer_key | values)
+    return project.model_copy(update={"tender": (*others, answer)})
+
+
+def change_bidder_answer(project: Project, requirement: Requirement, **changes: AnswerField) -> Project:
+    """Change some fields of the bidder's answer; None resets a field. A link and a manual status exclude each other.
+
+    Setting ``hardware`` to the current digest confirms the answer.
+    """
+    stored = requirement.own_answer(project.tender)
+    current: dict[str, AnswerField] = {}
+    if stored is not None:
+        current = {name: getattr(stored, name) for name in TenderAnswer.model_fields.keys() - requirement.answer_key}
+    if "status" in changes or changes.get("link"):
+        current |= {"figures": None, "statement": None}
+    if changes.get("link"):
+        current |= {"status": None, "value": None}
+    elif changes.get("status"):
+        current["link"] = None
+    try:
+        return set_bidder_answer(project, requirement, **(current | changes))
+    except ValidationError as error:
+        raise InputFault(Text("requirement {name}: the answer is too long", name=requirement.name)) from error
+
+
+def confirm_answers(project: Project, requirements: Iterable[Requirement], hardware: str) -> Project:
+    """Record that the manual answers to some requirements apply to the hardware with this digest."""
+    for requirement in requirements:
+        project = change_bidder_answer(project, requirement, hardware=hardware)
+    return project
+
+
+def propose_answer(
+    requirement: Requirement,
+    available: Sequence[Proof],
+    scope: StatedScope | None = None,
+    machine: SectionMachine | None = None,
+) -> Answer:
+    """Return a fulfilled answer if the design proves the whole requirement, otherwise an open one with a hint."""
+    row = parse_requirement_row(requirement, scope, machine)
+    matches = [find_proof(condition, available, row) for condition in row.conditions]
+    if None in matches or not matches:
+        unproven = [condition for condition, proof in zip(row.conditions, matches, strict=True) if proof is None]
+        allowed = [proof for proof in available if row.allows_proof(proof)]
+        closest = _closest_figures(row, unproven, available)
+        return Answer(
+            requirement,
+            None,
+            hint=_format_proofs(closest) if closest else None,
+            hinted=closest,
+            is_understood=bool(row.conditions),
+            falls_short=not row.conditions and _falls_short(requirement, closest),
+            is_missed=any(misses_condition(allowed, condition) for condition in unproven),
+            asks_scope=any(condition.has_open_scope for condition in unproven),
+            asks_machine=row.asks_machine,
+            machine=machine,
+        )
+    proofs = tuple(dict.fromkeys(proof for proof in matches if proof is not None))
+    comment = _format_proofs(proofs)
+    return Answer(requirement, "fulfilled", comment, _format_values(proofs), proofs=proofs, machine=machine)
+
+
+def _falls_short(requirement: Requirement, figures: Sequence[Proof]) -> bool:
+    """Return whether a row asks for more years of subscription, or more kept backups, than the design has."""
+    numbers = re.findall(r"\d+", requirement.text)
+    if len(numbers) != 1:
+        return False
+    for figure in figures:
+        printed = re.findall(r"\d+", str(figure.value))
+        if figure.subject in _COUNTED_SUBJECTS and len(printed) == 1:
+            return int(printed[0]) < int(numbers[0][:9])
+    return False
+
+
+def _format_values(proofs: Sequence[Proof]) -> Text:
+    return join_texts(value for _, value in dict.fromkeys((proof.label, proof.value) for proof in proofs))
+
+
+def _format_proofs(proofs: Sequence[Proof]) -> Text:
+    """Format figures with their labels, as printed in the bid."""
+    lines = dict.fromkeys((proof.label, proof.value) for proof in proofs)
+    return join_texts((Text("{name}: {value}", name=label, value=value) for label, value in lines), "; ")
+
+
+def find_proof(condition: RequirementCondition, proofs: Sequence[Proof], row: ParsedRow) -> Proof | None:
+    """Return the figure that proves a condition. Post-failure figures count only for planned failures."""
+    if condition.scope == "failed" and condition.subject != "quorum":
+        lost = Amount("count", condition.failures)
+        planned = [RequirementCondition(subject, lost, "at least") for subject in ("failures", "planned")]
+        if not any(proves_condition(proof, required) for proof in proofs for required in planned):
+            return None
+    return next((proof for proof in proofs if proves_condition(proof, condition) and row.allows_proof(proof)), None)
+
+
+def _closest_figures(
+    row: ParsedRow, conditions: Sequence[RequirementCondition], proofs: Sequence[Proof]
+) -> tuple[Proof, ...]:
+    """Return the figures closest to a requirement: same subject and, if possible, same scope."""
+    unproven = [(condition.subject, condition.scope) for condition in conditions]
+    unproven += [(condition.subject, "total") for condition in conditions if condition.has_open_scope]
+    unproven += [(condition.subject, "guests") for condition in conditions if "usable" in condition.kinds]
+    # An unparsed sentence often mentions servers and guests regardless of its subject.
+    subjects = [name for name, _ in unproven] or [name for name in row.subjects if name not in ("servers", "guests")]
+    same_subject = [proof for proof in proofs if proof.subject in subjects]
+    same_scope = [
+        proof
+        for proof in same_subject
+        if any(name == proof.subject and scope in proof.scopes for name, scope in unproven)
+    ]
+    return tuple((same_scope or same_subject)[:_MAX_HINTS])
+
+
+def check_answers(answers: tuple[Answer, ...]) -> Iterator[Text]:
+    """Yield everything about the answers that blocks the bid."""
+    yield from check_exclusion_criteria(answers)
+    for answer in answers:
+        if answer.is_contradicted:
+            yield Text(
+                "Requirement {name}: you answered yes, but the design has “{figure}”. Change the answer or the design, "
+                "or say why under “Explanation”.",
+                name=answer.requirement.name,
+                figure=answer.hint or "",
+            )
+    if names := [answer.requirement.name for answer in answers if answer.is_unconfirmed]:
+        yield Text(
+            "The hardware has changed since you answered requirement {names}. Check each answer and confirm it, "
+            "either in the window or with --confirm NUMBER.",
+            names=", ".join(names),
+        )
+
+
+def check_exclusion_criteria(answers: tuple[Answer, ...]) -> Iterator[Text]:
+    """Yield a message for each requirement that blocks the bid, with advice on resolving it."""
+    for answer in answers:
+        if answer.blocks:
+            name = answer.requirement.name
+            if answer.status is None and answer.own:
+                yield Text(
+                    "Exclusion criterion {name}: your answer does not say whether it is met. Start it with yes or no.",
+                    name=name,
+                )
+            elif answer.status is None and not answer.is_missed:
+                yield Text("Exclusion criterion {name}: not answered", name=name)
+            else:
+                yield Text("Exclusion criterion {name}: not met", name=name)
+    unclassified = [answer.requirement for answer in answers if answer.requirement.klass == "unknown"]
+    if unclassified:
+        names = abbreviate_names([requirement.name for requirement in unclassified])
+        if labels := sorted({requirement.class_words for requirement in unclassified if requirement.class_words}):
+            yield Text("Unknown classes: {words} (requirement {names}).", words=abbreviate_names(labels), names=names)
+        yield Text(
+            "It is unclear whether these are exclusion criteria: requirement {names}. Specify the column that "
+            "indicates this, either in the window under “Map columns” or with --map class=HEADING. If there is none, "
+            "specify that (--map class=): each of them then counts as an exclusion criterion.",
+            names=names,
+        )
+
+
+def describe_unread_parts(requirement_list: RequirementList) -> Iterator[Text]:
+    """Yield a sentence on the parts of the buyer's file that were not read as requirements."""
+    if requirement_list.has_other_text:
+        yield Text("Only the document’s requirement tables were answered: check the rest of it.")
+    if columns := dict.fromkeys(heading for sheet in requirement_list.sheets for heading in sheet.empty_columns):
+        yield Text(
+            "These columns of the buyer stay empty: {columns}. Fill them in, or assign them under “Map columns”.",
+            columns=", ".join(columns),
+        )
+    if requirement_list.unread_sheets:
+        yield Text(
+            "Fill in these sheets yourself, including any price schedule; they were not read: {sheets}.",
+            sheets=", ".join(requirement_list.unread_sheets),
+        )

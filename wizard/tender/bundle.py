@@ -1,0 +1,430 @@
+"""Write a tender bid: offer, price sheet and the buyer's answered list, with portal-safe file names.
+
+Nothing is released while an exclusion criterion is open, a manual answer is unconfirmed or the offer has blockers.
+The bidder's own terms are left out, because they would make the bid deviate from the tender.
+"""
+
+from __future__ import annotations
+
+import tomllib
+from collections.abc import Callable, Container, Iterator, Mapping
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import cache, partial
+from pathlib import Path
+from typing import Any
+
+from wizard.assets import AssetKind, asset_folder
+from wizard.documents.blocks import Document
+from wizard.documents.buyers.file import FilledFile
+from wizard.documents.files import ascii_name
+from wizard.documents.offer.branding import load_brand_style
+from wizard.documents.offer.document import offer_document
+from wizard.documents.offer.technical_data import technical_data_anchor
+from wizard.documents.pdf.document import pdf, render_pdf
+from wizard.documents.pdf.page_numbers import chapter_pages
+from wizard.documents.workbook.document import price_sheet
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.remarks import group_remarks_by_reason
+from wizard.flow.quoting import regional
+from wizard.flow.results.drill import offer_with_drill_results
+from wizard.importers.tender.read import read_requirements
+from wizard.model.inputs.brand import Brand
+from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.tender import ANSWER_FIELDS, Answer, RequirementList
+from wizard.model.labels.names import abbreviate_names, join_texts
+from wizard.model.results.change_pricing import SizeFunction
+from wizard.model.sales.offer import Offer
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Language, Text
+from wizard.model.values.units import MB
+from wizard.persistence.reproducible import write_reproducible
+from wizard.persistence.sent_files import write_sent_revision
+from wizard.persistence.tender_history import is_pasted_list
+from wizard.process import TaskRunner, run_in_process
+from wizard.tender.answers import (
+    REQUIREMENT_CLASS_LABELS,
+    answer_requirements,
+    check_answers,
+    describe_answer_status,
+    describe_unread_parts,
+)
+from wizard.tender.confirmation import needs_hardware, recorded_hardware
+from wizard.tender.sections import describe_section, find_sections
+from wizard.tender.sheet import answers_on, fill_requirement_list, write_answer_sheet
+
+
+@dataclass(frozen=True, slots=True)
+class BidFile:
+    """One file of a bid."""
+
+    name: str
+    content: bytes
+
+
+@dataclass(frozen=True, slots=True)
+class BidBundle:
+    """A bid: its files, answers, blockers and remaining tasks."""
+
+    offer: Offer
+    answers: tuple[Answer, ...]
+    files: tuple[BidFile, ...]
+    blockers: tuple[Text, ...]
+    missing: tuple[Text, ...]
+
+    @property
+    def releasable(self) -> bool:
+        """Whether the bid can be submitted."""
+        return not self.blockers
+
+
+@cache
+def portal_rules() -> Mapping[str, Any]:
+    """Return the portals' upload limits and the documents that buyers usually require with a bid."""
+    return tomllib.loads((asset_folder(AssetKind.TEMPLATES) / "offer" / "portals.toml").read_text(encoding="utf-8"))
+
+
+def build_bid_bundle(
+    project: Project,
+    requirements: Path,
+    size: SizeFunction,
+    on: date,
+    language: Language,
+    columns: Mapping[str, str] | None = None,
+    progress: Callable[[int], None] = lambda percent: None,
+    brand: Brand | None = None,
+    run: TaskRunner = run_in_process,
+    *,
+    with_annex: bool = False,
+) -> BidBundle:
+    """Build a bid from a project and a buyer's requirement list.
+
+    Parameters
+    ----------
+    project
+        The project, including any answers by the bidder.
+    requirements
+        The buyer's file; it is never modified.
+    size
+        Assesses a project as of a date.
+    on
+        Date of the bid.
+    language
+        Language of the documents and the answers.
+    columns
+        Headings of the buyer's columns that cannot be guessed, by field.
+    progress
+        Called with the percentage done.
+    brand
+        Branding of the documents; its terms are left out.
+    run
+        Runs the rendering of the documents.
+    with_annex
+        Whether the technical annex is added as a file of its own.
+
+    Raises
+    ------
+    FileFault
+        If the branding cannot be used.
+    FileFault
+        If the list cannot be read.
+    InputFault
+        If there is no design to offer, or the buyer's file cannot be filled.
+    """
+    requirement_list = read_requirements(requirements, columns)
+    if is_pasted_list(requirements):
+        requirement_list = requirement_list.unfillable()
+    progress(10)
+    bid = change_terms(project, mode="tender")
+    offer = build_full_offer(
+        bid,
+        size(bid, on),
+        size,
+        on=on,
+        defaults=EMPTY_PARTICULARS if brand is None else brand.particulars(language.code),
+    )
+    progress(40)
+    render = partial(_render_bid, offer, bid, requirements, requirement_list, language, brand, with_annex=with_annex)
+    return run(render, progress)
+
+
+def _render_bid(
+    offer: Offer,
+    bid: Project,
+    requirements: Path,
+    requirement_list: RequirementList,
+    language: Language,
+    brand: Brand | None,
+    progress: Callable[[int], None],
+    *,
+    with_annex: bool,
+) -> BidBundle:
+    """Render the files of a bid."""
+    # The folder, not a stamp, tells a draft from the bid.
+    offer, locale = offer_with_drill_results(replace(offer, draft=False)), regional(offer, language)
+    answers = answer_requirements(requirement_list, offer, bid)
+    document, content = _render_offer_pdf(offer, locale, brand, lambda share: progress(40 + round(40 * share)))
+    stem = f"{ascii_name(offer.number, 40) or 'bid'}_Rev{offer.revision}"
+    pdf_name = f"{stem}_01_{_file_label('offer', language)}.pdf"
+    bid_answers = _with_evidence(answers, chapter_pages(document, content), pdf_name, language)
+    progress(80)
+    lists, filled = _answered_lists(offer, requirements, requirement_list, bid_answers, stem, language)
+    progress(90)
+    files: tuple[BidFile, ...] = (
+        BidFile(pdf_name, content),
+        BidFile(
+            f"{stem}_02_{_file_label('prices', language)}.xlsx",
+            price_sheet(offer, locale),
+        ),
+        *lists,
+    )
+    if with_annex:
+        name = f"{stem}_{len(files) + 1:02}_{_file_label('annex', language)}.pdf"
+        files += (BidFile(name, pdf(offer, locale, None, "annex", brand)),)
+    offer_blockers = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
+    blockers = (*offer_blockers, *check_answers(bid_answers))
+    missing = (
+        *_check_unrecorded(requirement_list, bid),
+        *(describe_section(section) for section in find_sections(requirement_list, bid) if section.is_open),
+        *_remaining_tasks(offer, requirement_list, bid_answers, filled, files, language),
+    )
+    return BidBundle(offer, bid_answers, files, blockers, missing)
+
+
+def _answered_lists(
+    offer: Offer, path: Path, listed: RequirementList, answers: tuple[Answer, ...], stem: str, language: Language
+) -> tuple[list[BidFile], FilledFile]:
+    """Return the buyer's filled file, an answer sheet for what cannot be filled in, and the result of filling."""
+    files = list[BidFile]()
+    filled = FilledFile(b"")
+    if any(sheet.is_fillable for sheet in listed.sheets):
+        filled = fill_requirement_list(path, listed, answers, language)
+        files.append(BidFile(_buyer_file_name(stem, path, language), filled.content))
+    if others := answers_on((sheet for sheet in listed.sheets if not sheet.is_fillable), answers):
+        name = f"{stem}_{3 + len(files):02}_{_file_label('answers', language)}.xlsx"
+        files.append(BidFile(name, write_answer_sheet(offer, others, language).content))
+    return files, filled
+
+
+def _check_unrecorded(requirement_list: RequirementList, project: Project) -> Iterator[Text]:
+    """Yield a task for the manual answers whose hardware is unknown, so that a change would go unnoticed."""
+    pairs = ((requirement, requirement.own_answer(project.tender)) for requirement in requirement_list.all_requirements)
+    names = [
+        requirement.name
+        for requirement, stored in pairs
+        if needs_hardware(requirement, stored) and recorded_hardware(stored, project) is None
+    ]
+    if names:
+        yield Text(
+            "Check that your answers apply to this hardware: requirement {names}.", names=abbreviate_names(names)
+        )
+
+
+def _render_offer_pdf(
+    offer: Offer, language: Language, brand: Brand | None, on_progress: Callable[[float], None]
+) -> tuple[Document, bytes]:
+    """Return the offer's document and its PDF."""
+    style = load_brand_style(brand)
+    document = offer_document(offer, language, style.look.measure, "offer", brand)
+    return document, render_pdf(document, brand_style=style, on_progress=on_progress)
+
+
+def _file_label(kind: str, language: Language) -> str:
+    labels = {
+        "offer": Text("Offer"),
+        "prices": Text("Price sheet"),
+        "checklist": Text("checklist"),
+        "list": Text("list"),
+        "answers": Text("Answer sheet"),
+        "annex": Text("annex"),
+    }
+    return ascii_name(labels[kind].render(language), 30)
+
+
+def _buyer_file_name(stem: str, requirements: Path, language: Language) -> str:
+    max_length = int(portal_rules()["default"]["name_length"])
+    suffix = requirements.suffix.lower()
+    original = ascii_name(requirements.stem, max_length - len(stem) - 4 - len(suffix))
+    return f"{stem}_03_{original or _file_label('list', language)}{suffix}"
+
+
+def _with_evidence(
+    bid_answers: tuple[Answer, ...], pages: Mapping[str, tuple[str, int]], name: str, language: Language
+) -> tuple[Answer, ...]:
+    """Add references to the pages on which each answer's figures are printed."""
+
+    def add_evidence(answer: Answer) -> Answer:
+        anchors = dict.fromkeys(technical_data_anchor(proof.chapter) for proof in answer.proofs)
+        if answer.evidence or not anchors or not pages.keys() >= anchors.keys():
+            return answer
+        printed = (
+            Text("p. {page}: {title}", page=page, title=" ".join(title.split()))
+            for title, page in (pages[anchor] for anchor in anchors)
+        )
+        return replace(answer, evidence=Text("{file}, {pages}", file=name, pages=join_texts(printed)).render(language))
+
+    return tuple(add_evidence(answer) for answer in bid_answers)
+
+
+def _remaining_tasks(
+    offer: Offer,
+    requirement_list: RequirementList,
+    bid_answers: tuple[Answer, ...],
+    filled: FilledFile,
+    files: tuple[BidFile, ...],
+    language: Language,
+) -> Iterator[Text]:
+    """Yield the tasks that the bidder still has to complete."""
+    for answer in bid_answers:
+        unmet = answer.status in ("not", "partly") or (answer.status is None and "answer" not in answer.kept)
+        name = answer.requirement.name
+        if unmet and answer.requirement.klass in ("evaluated", "unknown"):
+            yield Text("Requirement {name}: {status}", name=name, status=describe_answer_status(answer))
+        if answer.is_explained and answer.is_missed and "comment" not in _columns_for(answer, requirement_list):
+            yield Text("Requirement {name}: the buyer’s file has no column for your explanation.", name=name)
+    yield from (Text("Buyer’s file, {text}", text=reason) for reason in filled.refused)
+    if not all(sheet.is_fillable for sheet in requirement_list.sheets):
+        yield Text("If the buyer requires their own form, copy the answers into it from the answer sheet.")
+    yield from describe_unread_parts(requirement_list)
+    if filled.recalculated:
+        yield Text(
+            "{n:formula in the buyer’s file depends on the answers and is|formulas in the buyer’s file depend on the "
+            "answers and are} only calculated when the file is opened: open it, check the results and save it before "
+            "submitting.",
+            n=filled.recalculated,
+        )
+    if not offer.vendor:
+        yield Text("The bidder’s name is missing.")
+    if offer.project.offer.binding_until is None:
+        yield Text("The bid validity date is missing.")
+    yield from _check_portal_limits(files)
+    documents = portal_rules()["documents"]
+    for name in documents.get(language.code, documents["en"]):
+        yield Text("To enclose: {name}", name=name)
+
+
+def _columns_for(answer: Answer, requirement_list: RequirementList) -> Container[str]:
+    """Return the fields of an answer that reach the buyer."""
+    sheet = next(sheet for sheet in requirement_list.sheets if answer.requirement in sheet.requirements)
+    return sheet.columns if sheet.is_fillable else ANSWER_FIELDS
+
+
+def _check_portal_limits(files: tuple[BidFile, ...]) -> Iterator[Text]:
+    rules = portal_rules()["default"]
+    for file in files:
+        if len(file.name) > rules["name_length"] or not file.name.isascii():
+            yield Text("{file}: the name is too long or contains special characters", file=file.name)
+        if len(file.content) > rules["file_megabytes"] * MB:
+            yield Text("{file}: larger than {n} MB", file=file.name, n=rules["file_megabytes"])
+        if file.name.rpartition(".")[2].lower() not in rules["types"]:
+            yield Text("{file}: many portals do not accept this file type", file=file.name)
+
+
+def write_bid_bundle(
+    bundle: BidBundle, directory: Path, language: Language, *, draft: bool = False, is_final: bool = True
+) -> tuple[Path, ...]:
+    """Write a bid's files to ``upload``, with a checklist next to that folder.
+
+    A blocked bid is written to ``draft`` if a draft is requested; otherwise only its checklist is written.
+    Without ``is_final``, a bid that could be submitted is a draft too.
+
+    Raises
+    ------
+    SaveFault
+        If a file cannot be written.
+    OSError
+        If a folder cannot be created.
+    """
+    contents = {}
+    if bundle.releasable or draft:
+        target = directory / ("upload" if bundle.releasable and is_final else "draft")
+        contents = {target / file.name: file.content for file in bundle.files}
+    contents |= _checklist_file(bundle, directory, language)
+    # Backups of earlier files are kept outside the upload folder.
+    write_reproducible(contents, directory)
+    return tuple(contents)
+
+
+def _checklist_file(bundle: BidBundle, directory: Path, language: Language) -> dict[Path, bytes]:
+    lines = "\r\n".join(checklist_lines(bundle, language))
+    return {directory / f"{_file_label('checklist', language)}.txt": lines.encode("utf-8-sig")}
+
+
+def write_sent_bid(
+    project: Project,
+    offer: Offer,
+    bundle: BidBundle,
+    path: Path,
+    directory: Path,
+    language: Language,
+    expected_version: str | None,
+) -> tuple[Project, tuple[Path, ...]]:
+    """Record a bid as the project's next revision, like any offer; ``offer`` is its internal view.
+
+    Returns the project as it was saved at ``path``, and the checklist followed by the files in ``upload``.
+
+    Raises
+    ------
+    InputFault
+        If the bid has blockers.
+    SaveFault
+        If writing fails.
+    """
+    if not bundle.releasable:
+        raise InputFault(*bundle.blockers)
+    frozen = freeze_revision(project, offer, language)
+    checklist = _checklist_file(bundle, directory, language)
+    write_reproducible(checklist, directory)
+    contents = {file.name: file.content for file in bundle.files}
+    saved, folder = write_sent_revision(frozen, contents, path, directory / "upload", expected_version)
+    return saved, (*checklist, *(folder / name for name in contents))
+
+
+def checklist_lines(bundle: BidBundle, language: Language) -> Iterator[str]:
+    """Yield the checklist: blockers, remaining tasks, files and answers."""
+
+    def render(text: Text) -> str:
+        return text.render(language)
+
+    offer = bundle.offer
+    yield render(Text("Bid {number}, revision {revision}", number=offer.number, revision=offer.revision))
+    yield render(
+        Text(
+            "Total over {years:year|years}, net: {total:money} {currency}",
+            years=offer.years,
+            total=offer.total_net,
+            currency=offer.currency,
+        )
+    )
+    yield ""
+    yield render(Text("Blocks submission:"))
+    yield from (f"  [!] {text.render(language)}" for text in bundle.blockers)
+    if not bundle.blockers:
+        yield f"  {render(Text('nothing'))}"
+    yield ""
+    yield render(Text("Still to do:"))
+    yield from (f"  [ ] {text.render(language)}" for text in bundle.missing)
+    yield ""
+    yield render(Text("Files (without your own terms):"))
+    yield from (f"  {file.name}  {language.sold_size(len(file.content))}" for file in bundle.files)
+    yield ""
+    yield render(Text("Answers:"))
+    for answer in bundle.answers:
+        status = render(
+            Text("{status} (manual answer)", status=describe_answer_status(answer))
+            if answer.own
+            else describe_answer_status(answer)
+        )
+        name = answer.requirement.name
+        klass = REQUIREMENT_CLASS_LABELS[answer.requirement.klass].render(language)
+        detail = answer.comment or answer.value
+        value = "" if detail is None else detail.render(language)
+        hint = (
+            ""
+            if answer.status is not None or answer.hint is None
+            else render(Text("the design provides: {hint}", hint=answer.hint))
+        )
+        yield " · ".join(part for part in (f"  {name} ({klass}): {status}", value or hint, answer.evidence) if part)

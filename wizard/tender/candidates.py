@@ -1,0 +1,273 @@
+"""The pins and answers that may make a design meet a condition, cheapest first. A sizing verifies each."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from fractions import Fraction
+from itertools import islice
+from typing import Final, TypeVar
+
+from wizard.documents.proofs.parts import cpu_kinds, drive_kinds
+from wizard.engine.compute.memory import platform_memory_sets
+from wizard.flow.configurator.rows import design_values, shown_cluster
+from wizard.flow.sizing import Sizer
+from wizard.model.inputs.answers import AnswerChanges
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.standard import SUBSCRIPTION_LEVELS
+from wizard.model.inputs.tender import Proof
+from wizard.model.labels.pin_table import main_nodes
+from wizard.model.parts.catalogue import Cpu, Drive, Part, Platform
+from wizard.model.parts.topology import Topology
+from wizard.model.results.design import Design
+from wizard.model.values.units import MONTHS_PER_YEAR, SECONDS_PER_DAY, ceil_div, ceil_exact
+from wizard.tender.conditions import UPPER_LIMITS, RequirementCondition
+from wizard.tender.matching import meets_bound, meets_size
+
+_PartT = TypeVar("_PartT", bound=Part)
+_MAX_CANDIDATES: Final = 4
+"""Number of parts or sizes tried for one condition; each takes a sizing."""
+_CPU_SUBJECTS: Final = ("processors", "processor cores", "cores", "threads", "clock")
+
+
+@dataclass(frozen=True, slots=True)
+class Situation:
+    """A project with its design and figures, and all conditions that it is to meet."""
+
+    project: Project
+    design: Design | None
+    proofs: Sequence[Proof]
+    wanted: Sequence[RequirementCondition]
+    sizer: Sizer
+
+    def conditions(self, *subjects: str) -> list[RequirementCondition]:
+        """Return the wanted conditions on some subjects."""
+        return [condition for condition in self.wanted if condition.subject in subjects]
+
+    def shortfall(self, condition: RequirementCondition) -> Fraction | None:
+        """Return the required amount divided by the design's, if it has one."""
+        for proof in self.proofs:
+            applies = proof.subject == condition.subject and condition.scope in proof.scopes
+            if applies and condition.amount and proof.amount and proof.amount.number:
+                return Fraction(condition.amount.number) / proof.amount.number
+        return None
+
+
+def _own_priced(parts: Iterable[_PartT]) -> list[_PartT]:
+    """Return the parts that have the vendor's own price, which a bid needs; all of them if none has."""
+    listed = list(parts)
+    return [part for part in listed if not part.price.indicative] or listed
+
+
+def _accepts(condition: RequirementCondition, number: int | Fraction) -> bool:
+    if condition.amount is None:
+        return True
+    return meets_bound(Fraction(number), "exactly", condition.comparison, Fraction(condition.amount.number))
+
+
+def _whole_amount(condition: RequirementCondition, unit: int = 1) -> int:
+    """Return the whole number of units that just meets a condition; 1 if it has no amount."""
+    if condition.amount is None:
+        return 1
+    whole = ceil_exact(Fraction(condition.amount.number) / unit)
+    return whole if _accepts(condition, whole * unit) else whole + {"more": 1, "less": -1}.get(condition.comparison, 0)
+
+
+def _node_counts(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    count = _whole_amount(condition)
+    sites = sum(site.role == "data" for site in situation.project.sites)
+    for nodes in dict.fromkeys((count, ceil_div(count, max(sites, 1)), count + 1)):
+        yield {"preferences.nodes_per_site": nodes}
+
+
+def _platforms(situation: Situation) -> list[Platform]:
+    """Return the platforms that have the wanted form, cheapest first."""
+    forms = situation.conditions("form")
+    suitable = (
+        platform
+        for platform in situation.sizer.catalogue.platforms
+        if platform.available
+        and "compute" in platform.roles
+        and all(form.kinds <= {platform.form} and _accepts(form, platform.rack_units) for form in forms)
+    )
+    return sorted(_own_priced(suitable), key=lambda platform: platform.cents)
+
+
+def _cpu_suits(cpu: Cpu, sockets: int, condition: RequirementCondition, situation: Situation) -> bool:
+    per_node: Mapping[str, int | Fraction] = {
+        "processors": sockets,
+        "processor cores": cpu.cores,
+        "cores": sockets * cpu.cores,
+        "threads": sockets * cpu.threads,
+        "clock": cpu.base_ghz,
+    }
+    if not condition.kinds <= cpu_kinds(cpu):
+        return False
+    if condition.scope == "each" or condition.amount is None:
+        return _accepts(condition, per_node[condition.subject])
+    cluster = situation.design and shown_cluster(situation.design)
+    shortfall = situation.shortfall(condition)
+    if not cluster or shortfall is None or condition.subject not in ("cores", "threads"):
+        return True
+    return bool(per_node[condition.subject] >= getattr(main_nodes(cluster), condition.subject) * shortfall)
+
+
+def _processors(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    """Yield each family's cheapest processor that meets all conditions, and its cheapest with today's cores."""
+    if condition.subject == "processors" and condition.amount is not None:
+        yield {"preferences.sockets": _whole_amount(condition)}
+        return
+    platforms = _platforms(situation)
+    values = design_values(situation.design)
+    conditions = situation.conditions(*_CPU_SUBJECTS)
+    cpus = situation.sizer.catalogue.cpus
+    suitable = sorted(
+        (
+            (sockets, cpu)
+            for cpu in cpus
+            for sockets in range(1, cpu.maximum_sockets + 1)
+            if cpu.available
+            and any(cpu.family in platform.cpu_families and sockets <= platform.sockets for platform in platforms)
+            and all(_cpu_suits(cpu, sockets, wanted, situation) for wanted in conditions)
+        ),
+        key=lambda choice: choice[0] * choice[1].cents,
+    )
+    priced = {cpu.id for cpu in _own_priced(cpu for _, cpu in suitable)}
+    suitable = [(sockets, cpu) for sockets, cpu in suitable if cpu.id in priced]
+    # A buyer who prescribes cores rarely accepts efficiency cores.
+    suitable = [(sockets, cpu) for sockets, cpu in suitable if cpu.core_share == 1] or suitable
+    cores = next((cpu.cores * values["sockets"] for cpu in cpus if cpu.id == values.get("cpu")), 0)
+    cheapest: dict[tuple[str, bool], AnswerChanges] = {}
+    for sockets, cpu in suitable:
+        pins = {"preferences.sockets": sockets, "preferences.cpu": cpu.class_id or cpu.id}
+        cheapest.setdefault((cpu.family, sockets * cpu.cores >= cores), pins)
+    for is_large in (False, True):
+        yield from islice((pins for key, pins in cheapest.items() if key[1] == is_large), _MAX_CANDIDATES)
+
+
+def _memory_sizes(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    if condition.amount is None or condition.comparison in UPPER_LIMITS:
+        return
+    needed = Fraction(condition.amount.number)
+    shortfall = situation.shortfall(condition)
+    if condition.scope != "each":
+        needed = design_values(situation.design).get("memory_per_node", 0) * (shortfall or Fraction(0))
+    sizer = situation.sizer
+    pinned = situation.project.preferences.sockets
+    sizes = {
+        memory.bytes
+        for platform in _platforms(situation)
+        for sockets in range(1, platform.sockets + 1)
+        if pinned in (None, sockets)
+        for memory in platform_memory_sets(platform, sockets, sizer.catalogue, sizer.rulebook)
+        if memory.bytes >= needed > 0
+    }
+    yield from ({"preferences.memory_per_node": size} for size in sorted(sizes)[:_MAX_CANDIDATES])
+
+
+def _drives(situation: Situation) -> list[Drive]:
+    conditions = situation.conditions("drives", "capacity", "raw")
+    return _own_priced(
+        drive
+        for drive in situation.sizer.catalogue.drives
+        if drive.available
+        and drive.power_loss_protection
+        and all(wanted.kinds <= drive_kinds(drive) and meets_size(drive.bytes, wanted) for wanted in conditions)
+    )
+
+
+def _drive_sets(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    """Yield the wanted type or number of drives, then with the cheapest models of the wanted size."""
+    kind = "nvme" if "nvme" in condition.kinds else "sata-ssd" if "sata" in condition.kinds else None
+    is_minimum = condition.amount is not None and condition.comparison != "exactly"
+    count = _whole_amount(condition)
+    counts = [{"preferences.drives_per_node": n} for n in range(count, count + 1 + is_minimum) if condition.amount]
+    if condition.size is None:
+        yield from ({**({"preferences.drive_kind": kind} if kind else {}), **pins} for pins in counts or [{}])
+        return
+    for drive in sorted(_drives(situation), key=lambda drive: drive.cents)[:_MAX_CANDIDATES]:
+        yield {"preferences.drive": drive.class_id or drive.id}
+        yield from ({"preferences.drive": drive.class_id or drive.id, **pins} for pins in counts)
+
+
+def _capacities(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    """Yield the cheapest drives that scale the raw capacity of a node by the shortfall."""
+    cluster = situation.design and shown_cluster(situation.design)
+    shortfall = situation.shortfall(condition)
+    if not cluster or shortfall is None or not (pools := main_nodes(cluster).pools):
+        return
+    bays = max((platform.bay_count for platform in _platforms(situation)), default=0)
+    least = max(
+        (_whole_amount(one) for one in situation.conditions("drives") if one.comparison not in UPPER_LIMITS), default=1
+    )
+    sets = [
+        (max(least, ceil_exact(pools[0].raw_bytes * shortfall / drive.bytes)), drive) for drive in _drives(situation)
+    ]
+    by_price = sorted((one for one in sets if one[0] <= bays), key=lambda one: one[0] * one[1].cents)
+    fewest = sorted(by_price, key=lambda one: one[0])[:1]
+    for count, drive in (*by_price[:_MAX_CANDIDATES], *fewest):
+        for drives in (count, count + 1):  # Mirrors need an even number.
+            yield {"preferences.drive": drive.class_id or drive.id, "preferences.drives_per_node": drives}
+
+
+def _port_speeds(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    if condition.speed is None or "ethernet" not in condition.kinds:
+        return
+    gbps = ceil_exact(condition.speed[1])
+    both = {"preferences.vm_gbps": gbps, "preferences.storage_gbps": gbps}
+    yield from ({path: gbps} for path in both)
+    yield both
+
+
+def _chassis(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    preferences = situation.project.preferences
+    families = {cpu.family for cpu in situation.sizer.catalogue.cpus if preferences.cpu in (None, cpu.id)}
+    for platform in _platforms(situation):
+        if platform.sockets >= (preferences.sockets or 1) and families.intersection(platform.cpu_families):
+            yield {"preferences.platform": platform.id}
+
+
+def _storage_types(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    if "zfs" not in condition.kinds:
+        copies = {"preferences.copies": _whole_amount(condition)} if condition.subject == "replicas" else {}
+        for topology in (Topology.HCI_CEPH, Topology.HCI_CEPH_MESH):
+            yield {"preferences.topology": topology, **copies}
+
+
+def _subscriptions(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    levels = [level for level in SUBSCRIPTION_LEVELS if level in condition.kinds]
+    level: dict[str, object] = {"preferences.subscription": levels[-1]} if levels else {}
+    years = {"budget.subscription_years": _whole_amount(condition, MONTHS_PER_YEAR)} if condition.amount else {}
+    yield level | years
+
+
+def _requirements(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    match condition.subject:
+        case "failures":
+            yield {"availability.node_failures": _whole_amount(condition)}
+        case "backup":
+            yield {"backup.wanted": True, **({"backup.encrypted": True} if "encrypted" in condition.kinds else {})}
+        case "tape":
+            yield {"backup.tape": True}
+        case "elsewhere":
+            yield from ({"backup.offsite": mode} for mode in ("hosted", "one-way"))
+        case "kept" if "monthly" in condition.kinds:
+            yield {"backup.keep.monthly": _whole_amount(condition)}
+        case "kept" if condition.amount is not None and condition.amount.unit == "seconds":
+            yield {"backup.keep.daily": _whole_amount(condition, SECONDS_PER_DAY)}
+
+
+CANDIDATES: Final[Mapping[str, Callable[[RequirementCondition, Situation], Iterator[AnswerChanges]]]] = {
+    "servers": _node_counts,
+    "failures": _requirements,
+    **dict.fromkeys(("storage type", "replicas"), _storage_types),
+    **dict.fromkeys(_CPU_SUBJECTS, _processors),
+    "memory": _memory_sizes,
+    "drives": _drive_sets,
+    **dict.fromkeys(("capacity", "raw"), _capacities),
+    "ports": _port_speeds,
+    "form": _chassis,
+    **dict.fromkeys(("backup", "kept", "tape", "elsewhere"), _requirements),
+    "subscription": _subscriptions,
+}
+"""By subject, in the order in which conditions are met: later ones depend on the earlier choices."""

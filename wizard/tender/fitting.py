@@ -1,0 +1,351 @@
+"""Fit a design to a buyer's list: the pins that meet its requirements, and what they cost.
+
+Conditions are met one at a time, each by the cheapest candidate that a sizing confirms. No requirement that is met is
+given up. The result is for the bidder only, and nothing is changed until the bidder applies it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from itertools import chain, product
+from typing import Final, NamedTuple
+
+from wizard.checkpoint import with_checkpoints
+from wizard.documents.proofs.collect import collect_proofs
+from wizard.flow.offer.positions import change_terms
+from wizard.flow.offers import make_offer
+from wizard.flow.results.drill import offer_with_drill_results
+from wizard.flow.sizing import Sizer
+from wizard.model.inputs.answers import AnswerChanges, get_answer, with_answer
+from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, Particulars
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.tender import MET_STATUSES, Answer, FigureLink, Proof, Requirement, RequirementList
+from wizard.model.parts.topology import Topology
+from wizard.model.results.assessment import Assessment
+from wizard.model.results.design import Design
+from wizard.model.results.scenario import Scenario, ScenarioRunner, apply_scenario
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+from wizard.tender.answers import apply_bidder_answers, find_proof, propose_answer
+from wizard.tender.candidates import CANDIDATES, Situation
+from wizard.tender.conditions import RequirementCondition
+from wizard.tender.confirmation import design_digest, record_hardware
+from wizard.tender.links import find_figure, is_link_met, link_condition
+from wizard.tender.rows import ParsedRow, parse_requirement_row
+from wizard.tender.sections import UnclearSection, chosen_machine, find_sections
+
+_CONTRADICTED: Final = {"drive": "drive_kind", "drive_kind": "drive", "platform": "vendor"}
+"""Pins that are released when another is set."""
+_SERVER_PINS: Final = ("platform", "vendor", "cpu", "cpu_vendor")
+_RELEASES: Final = ((), ("platform", "vendor"), _SERVER_PINS, (*_SERVER_PINS, "drive", "drives_per_node"))
+"""The bidder's own pins that are given up, step by step, if nothing fits with them."""
+_MAX_FIXES: Final = 30
+"""Number of missed requirements that get a fix of their own; each takes several sizings."""
+_MAX_RESTORED: Final = 3
+"""Number of candidates for which further pins are tried if they lose a met requirement."""
+_TOPOLOGY: Final = "preferences.topology"
+
+
+class TopologyChange(NamedTuple):
+    """A cluster that a fix turns into another topology; ``site`` is None unless it belongs to a fleet."""
+
+    site: str | None
+    before: Topology
+    after: Topology
+
+
+@dataclass(frozen=True, slots=True)
+class DesignFix:
+    """Changed answers with which the design meets more requirements."""
+
+    scenario: Scenario
+    total_net: Decimal
+    difference_net: Decimal | None
+    """None if there was no design before."""
+    currency: str
+    hardware_before: str
+    """Digest of the hardware that the fix replaces."""
+    unmet: tuple[str, ...] = ()
+    """The requirements that the changed design still misses."""
+    topology_changes: tuple[TopologyChange, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class MissedRequirement:
+    """A requirement that the design misses, and its fix if one was found."""
+
+    answer: Answer
+    fix: DesignFix | None
+
+
+@dataclass(frozen=True, slots=True)
+class DesignAdvice:
+    """The fix for all exclusion criteria together, and each missed requirement by its position."""
+
+    proposal: DesignFix | None = None
+    missed: Mapping[tuple[str, int], MissedRequirement] = field(default_factory=dict)
+    questions: Mapping[tuple[str, int], Answer] = field(default_factory=dict)
+    """Requirements that may be per server or in total. Nothing is bought for them until the bidder decides."""
+    sections: tuple[UnclearSection, ...] = ()
+    """Nothing is bought for these either until their machine is chosen."""
+
+
+class _Goal(NamedTuple):
+    condition: RequirementCondition
+    row: ParsedRow
+    link: FigureLink | None = None
+    """The bidder's link, which decides instead of the condition."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Trial:
+    changes: AnswerChanges
+    project: Project
+    design: Design | None = None
+    proofs: tuple[Proof, ...] = ()
+    total_net: Decimal | None = None
+    currency: str = ""
+
+    def meets(self, goal: _Goal) -> bool:
+        if goal.link is not None:
+            return (proof := find_figure(goal.link, self.proofs)) is not None and is_link_met(goal.link, proof)
+        return find_proof(goal.condition, self.proofs, goal.row) is not None
+
+    @property
+    def topologies(self) -> dict[str | None, Topology]:
+        """The topology of each cluster, by its site."""
+        clusters = () if self.design is None else self.design.configuration.clusters
+        return {cluster.key: cluster.topology for cluster in clusters}
+
+
+class _Concessions(NamedTuple):
+    """What a search may give up."""
+
+    pins: tuple[str, ...]
+    topology: bool
+
+
+def _fixable(goals: Iterable[_Goal]) -> list[_Goal]:
+    """Return the goals that a change can meet and that have only one reading, in the order of their subjects."""
+    order = list(CANDIDATES)
+    fixable = (
+        goal
+        for goal in goals
+        for condition in [goal.condition]
+        if condition.subject in order and condition.is_certain and not condition.has_open_scope
+        if "usable" not in condition.kinds
+    )
+    return sorted(fixable, key=lambda goal: order.index(goal.condition.subject))
+
+
+def _price(trial: _Trial) -> Decimal:
+    return trial.total_net or Decimal(0)
+
+
+def apply_fix(project: Project, fix: DesignFix, requirement_list: RequirementList) -> Project:
+    """Return the project with a fix. Its manual answers remain those for the hardware before."""
+    return apply_scenario(
+        record_hardware(project, fix.hardware_before, requirement_list.all_requirements), fix.scenario
+    )
+
+
+class DesignFitter:
+    """Finds fixes for one project. Each set of changes is sized once."""
+
+    def __init__(self, project: Project, sizer: Sizer, on: date, usual: Particulars = EMPTY_PARTICULARS) -> None:
+        self._project = change_terms(project, mode="tender")
+        self._sizer = sizer
+        self._on = on
+        self._usual = usual
+        self._runner = ScenarioRunner(self._project, self._size_as_bid)
+        self._trials: dict[frozenset[tuple[str, object]], _Trial] = {}
+        self._needs_drill = False
+
+    def _size_as_bid(self, changed: Project) -> Assessment:
+        """Size with the budget, which a scenario leaves out but which may change the hardware of the bid."""
+        return self._sizer.size(
+            with_answer(changed, "budget.net", self._project.budget.net), self._on, design_only=True
+        )
+
+    def advise(self, requirement_list: RequirementList) -> DesignAdvice:
+        """Return the proposal and the missed requirements. Rows that the bidder has answered get no fix."""
+        subjects = {goal.condition.subject for goal in self._goals(requirement_list.all_requirements)}
+        self._trials.clear()
+        self._needs_drill = "drive failure" in subjects or any(answer.link for answer in self._project.tender)
+        current = self._run({})
+        all_answers = self._answers(requirement_list.all_requirements, current)
+        answers = [answer for answer in all_answers if not answer.own or answer.status is None]
+        kept = self._met_goals(all_answers, current)
+        missed = {
+            answer.requirement.position: MissedRequirement(
+                answer, self._fix_one(self._goals([answer.requirement]), kept) if number < _MAX_FIXES else None
+            )
+            for number, answer in enumerate(answer for answer in answers if answer.is_missed)
+        }
+        binding = [answer.requirement for answer in answers if answer.requirement.klass in ("exclusion", "unknown")]
+        trial = self._fit(_fixable(self._goals(binding)), kept)
+        unmet = (answer.requirement.name for answer in self._answers(binding, trial) if answer.is_missed)
+        questions = {answer.requirement.position: answer for answer in answers if answer.asks_scope}
+        sections = find_sections(requirement_list, self._project)
+        return DesignAdvice(self._as_fix(trial, tuple(unmet)), missed, questions, sections)
+
+    def _answers(self, requirements: Sequence[Requirement], trial: _Trial) -> tuple[Answer, ...]:
+        proposed = [propose_answer(requirement, trial.proofs) for requirement in requirements]
+        return apply_bidder_answers(proposed, self._project, trial.proofs)
+
+    def _goals(self, requirements: Iterable[Requirement]) -> list[_Goal]:
+        """Return the distinct conditions of some requirements."""
+        scoped = [answer for answer in self._project.tender if answer.scope]
+        rows = (
+            parse_requirement_row(
+                one, getattr(one.own_answer(scoped), "scope", None), chosen_machine(one, self._project)
+            )
+            for one in requirements
+        )
+        return list(dict.fromkeys(_Goal(one, ParsedRow((), (), row.topics)) for row in rows for one in row.conditions))
+
+    def _met_goals(self, answers: Iterable[Answer], trial: _Trial) -> list[_Goal]:
+        """Return the conditions and links that prove the met requirements of any class."""
+        goals: list[_Goal] = []
+        for answer in answers:
+            if answer.status in MET_STATUSES and answer.link is not None:
+                goals.append(_Goal(link_condition(answer.link, answer.proofs[0]), ParsedRow((), ()), answer.link))
+            elif answer.status in MET_STATUSES:
+                goals += filter(trial.meets, self._goals([answer.requirement]))
+        return list(dict.fromkeys(goals))
+
+    def _fix_one(self, goals: Sequence[_Goal], kept: Sequence[_Goal]) -> DesignFix | None:
+        """Return the fix for one requirement."""
+        trial = self._fit(_fixable(goals), kept)
+        return self._as_fix(trial) if all(map(trial.meets, goals)) else None
+
+    def _as_fix(self, trial: _Trial, unmet: tuple[str, ...] = ()) -> DesignFix | None:
+        if not trial.changes or trial.total_net is None:
+            return None
+        before = self._run({})
+        difference = None if before.total_net is None else trial.total_net - before.total_net
+        return DesignFix(
+            _scenario(trial.changes),
+            trial.total_net,
+            difference,
+            trial.currency,
+            design_digest(before.design),
+            unmet,
+            tuple(_topology_changes(before, trial)),
+        )
+
+    def _fit(self, goals: Sequence[_Goal], kept: Sequence[_Goal]) -> _Trial:
+        """Meet as many goals as possible, without giving up one that is kept or that a change was made for."""
+        trial = self._run({})
+        settled = list(kept)
+        tried = set[_Goal]()
+        if self._project.has_fixed_servers or not goals:
+            return trial  # Pins do not change fixed hardware.
+        if not self._project.can_be_sized and goals[0].condition.subject != "servers":
+            trial = self._run({"preferences.nodes_per_site": self._sizer.rulebook.whole("cluster.nodes_minimum")})
+        while goal := next((goal for goal in goals if goal not in tried and not trial.meets(goal)), None):
+            tried.add(goal)
+            if (better := self._meet(goal, trial, goals, settled)) is not None:
+                trial = better
+                settled.append(goal)
+        return trial
+
+    def _meet(self, goal: _Goal, trial: _Trial, goals: Sequence[_Goal], settled: Sequence[_Goal]) -> _Trial | None:
+        """Return the cheapest change for a goal that needs the fewest concessions. The topology is given up last."""
+        required = (*settled, goal)
+        # Conditions that no part meets together must not prevent a fix for this one.
+        candidates = self._candidates(goal, trial, (*goals, *settled)) or self._candidates(goal, trial, required)
+        for topology, pins in product((False, True) if self._run({}).design else (True,), _RELEASES):
+            concessions = _Concessions(pins, topology)
+            trials = self._try_candidates(goal, trial, candidates, concessions)
+            complete = (one for one in trials if all(map(one.meets, required)))
+            restored = (self._restore(one, required, concessions) for one in trials[:_MAX_RESTORED])
+            if (found := next(filter(None, chain(complete, restored)), None)) is not None:
+                return found
+        return None
+
+    def _restore(self, trial: _Trial, required: Sequence[_Goal], concessions: _Concessions) -> _Trial | None:
+        """Add the pins that bring back what a change has lost, such as the port speed of the former servers."""
+        lost = next((goal for goal in required if not trial.meets(goal)), None)
+        if lost is None:
+            return trial
+        met = list(filter(trial.meets, required))
+        trials = self._try_candidates(lost, trial, self._candidates(lost, trial, required), concessions)
+        better = next((one for one in trials if all(map(one.meets, met))), None)
+        return better and self._restore(better, required, concessions)
+
+    def _candidates(self, goal: _Goal, trial: _Trial, wanted: Sequence[_Goal]) -> list[AnswerChanges]:
+        conditions = [other.condition for other in wanted]
+        situation = Situation(trial.project, trial.design, trial.proofs, conditions, self._sizer)
+        propose = CANDIDATES.get(goal.condition.subject)
+        return [] if propose is None else list(propose(goal.condition, situation))
+
+    def _try_candidates(
+        self, goal: _Goal, trial: _Trial, candidates: Sequence[AnswerChanges], concessions: _Concessions
+    ) -> list[_Trial]:
+        """Return the trials of those candidates that meet a goal, cheapest first."""
+        trials = (self._try_candidate(trial, changes, concessions) for changes in candidates)
+        return sorted((one for one in with_checkpoints(trials) if one is not None and one.meets(goal)), key=_price)
+
+    def _try_candidate(self, trial: _Trial, changes: AnswerChanges, concessions: _Concessions) -> _Trial | None:
+        """Size a change. Unless the topology is conceded, it is pinned if the search would leave it."""
+        earlier = {
+            path: value for path, value in trial.changes.items() if path != _TOPOLOGY or not concessions.topology
+        }
+        result = self._run(self._combine(earlier, changes, concessions.pins))
+        if concessions.topology or trial.design is None:
+            return result
+        if any(_topology_changes(trial, result)):
+            pin = {_TOPOLOGY: trial.design.main_cluster.topology}
+            result = self._run(self._combine({**earlier, **pin}, changes, concessions.pins))
+        return None if any(_topology_changes(trial, result)) else result
+
+    def _combine(self, earlier: AnswerChanges, changes: AnswerChanges, released: Sequence[str]) -> AnswerChanges:
+        """Return both sets of changes, without the answers that the project already has."""
+        contradicted = (other for pin, other in _CONTRADICTED.items() if f"preferences.{pin}" in changes)
+        combined = {
+            **{f"preferences.{pin}": None for pin in released},
+            **earlier,
+            **{f"preferences.{pin}": None for pin in contradicted},
+            **changes,
+        }
+        return {path: value for path, value in combined.items() if get_answer(self._project, path) != value}
+
+    def _run(self, changes: AnswerChanges) -> _Trial:
+        if (key := frozenset(changes.items())) not in self._trials:
+            comparison = self._runner.run(_scenario(changes))
+            trial = _Trial(changes, comparison.project)
+            with suppress(InputFault):
+                if comparison.assessment is not None and comparison.design is not None:
+                    offer = make_offer(comparison.project, comparison.assessment, on=self._on, usual=self._usual)
+                    offer = offer_with_drill_results(offer) if self._needs_drill else offer
+                    trial = _Trial(
+                        changes,
+                        comparison.project,
+                        offer.design,
+                        collect_proofs(offer),
+                        offer.total_net,
+                        offer.currency,
+                    )
+            self._trials[key] = trial
+        return self._trials[key]
+
+
+def _topology_changes(before: _Trial, after: _Trial) -> Iterator[TopologyChange]:
+    """Yield the clusters whose topology differs. Sites are compared one by one only if both designs have the same."""
+    if before.design is None or after.design is None:
+        return
+    old = before.topologies
+    new = after.topologies
+    if old.keys() == new.keys():
+        yield from (TopologyChange(site, old[site], new[site]) for site in old if old[site] != new[site])
+    elif (first := before.design.configuration.topology) and (second := after.design.configuration.topology):
+        yield TopologyChange(None, first, second)
+
+
+def _scenario(changes: AnswerChanges) -> Scenario:
+    return Scenario("tender", Text("Hardware from the buyer’s list"), changes)

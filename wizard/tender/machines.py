@@ -1,0 +1,102 @@
+"""Turn the conditions of a row into conditions on the machine that its section describes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from wizard.documents.proofs.backup_server import BACKUP_SERVER_PREFIX
+from wizard.model.inputs.tender import SectionMachine
+from wizard.tender.conditions import RequirementCondition
+from wizard.tender.subjects import SOFTWARE_SUBJECTS, SUMMED_SUBJECTS
+
+MACHINE_TOPICS: Final[Mapping[SectionMachine, str]] = {
+    "node": "per node",
+    "cluster": "cluster",
+    "backup": "backup server",
+}
+"""The clear heading that takes the place of an unclear one once the bidder has chosen."""
+BACKUP_SERVER_CHAPTERS: Final[Mapping[str, str]] = {
+    **dict.fromkeys(
+        ("servers", "cores", "processor cores", "threads", "processors", "clock", "memory", "form"), "compute"
+    ),
+    **dict.fromkeys(("capacity", "drives", "boot"), "storage"),
+    "ports": "network",
+}
+"""The subjects that the backup server has figures of its own for, and the chapter of each among the topics."""
+_BACKUP_TOTALS: Final = {"servers": "backup servers", "capacity": "backup space"}
+_OF_EVERY_DEVICE: Final = frozenset(("warranty", "cords"))
+_ADDED_UP: Final = frozenset((*SUMMED_SUBJECTS, "capacity", "raw", "guests", "power", "heat", "height"))
+_NAMES_CLUSTER: Final = re.compile(
+    r"cluster(?![- ]?(node|knoten))|solution|lösung|platt?form|environment|umgebung|gesamtsystem|across all|über alle",
+    re.IGNORECASE,
+)
+_NAMES_NODES: Final = re.compile(r"node|knoten|host|cluster|hypervisor|virtuali|compute|hci", re.IGNORECASE)
+_NAMES_SITE: Final = re.compile(
+    r"\bsites?\b|standort|location|rechenzentr|data ?cent|\b(rz|dc|dr) ?\d*\b|room|raum|brandabschnitt|branch|filiale",
+    re.IGNORECASE,
+)
+_TITLE_QUALIFIERS: Final = {
+    "failure": re.compile(r"fail|ausfall|outage|n ?\+ ?\d|redundan|availability|verfügbarkeit", re.IGNORECASE),
+    "available": re.compile(
+        r"usable|nutzbar|\bnet(to)?\b|available|verfügbar\b|\bvms?\b|workload|guest", re.IGNORECASE
+    ),
+}
+
+
+def title_qualifiers(title: str) -> frozenset[str]:
+    """Return the qualifiers that a heading mentions, even if it is not understood as a whole."""
+    return frozenset(qualifier for qualifier, pattern in _TITLE_QUALIFIERS.items() if pattern.search(title))
+
+
+def holds_under_titles(conditions: Iterable[RequirementCondition], titles: Iterable[str]) -> bool:
+    """Return False for a total under a heading that mentions a site, because the design's totals cover all sites."""
+    has_total = any(one.scope != "each" and one.subject not in (*SOFTWARE_SUBJECTS, "warranty") for one in conditions)
+    return not (has_total and any(map(_NAMES_SITE.search, titles)))
+
+
+def of_one_node(
+    conditions: Iterable[RequirementCondition], text: str, *, is_total: bool
+) -> tuple[RequirementCondition, ...]:
+    """Return the conditions under "per node": even a total is that of one node, unless the row names the cluster."""
+    if is_total or _NAMES_CLUSTER.search(text):
+        return tuple(conditions)
+    return tuple(_for_one_node(one) if one.subject in _ADDED_UP and one.scope != "each" else one for one in conditions)
+
+
+def _for_one_node(condition: RequirementCondition) -> RequirementCondition:
+    kinds = condition.kinds if condition.scope == "total" else condition.kinds | {"usable"}
+    subject = "form" if condition.subject == "height" else condition.subject
+    return replace(condition, subject=subject, scope="each", kinds=kinds, is_certain=False)
+
+
+def backup_subject(subject: str) -> str:
+    """Return the subject of the backup server's figure for a subject of the nodes."""
+    if subject not in BACKUP_SERVER_CHAPTERS:
+        return subject
+    return _BACKUP_TOTALS.get(subject, BACKUP_SERVER_PREFIX + subject)
+
+
+def of_backup_server(
+    conditions: Sequence[RequirementCondition], topics: Sequence[frozenset[str]], texts: Iterable[str]
+) -> tuple[tuple[RequirementCondition, ...], frozenset[str]]:
+    """Return the conditions on the backup server, and the chapters that may prove them.
+
+    There are none if one of the ``texts`` speaks of the nodes, or a condition does not suit the row's other topics.
+    """
+    is_of_every_device = all(condition.subject in _OF_EVERY_DEVICE for condition in conditions)
+    chapter = "running" if is_of_every_device else "backup"
+    wanted = [{"backup", BACKUP_SERVER_CHAPTERS.get(condition.subject, chapter)} for condition in conditions]
+    has_parts = any(condition.subject in BACKUP_SERVER_CHAPTERS for condition in conditions)
+    if (has_parts and any(map(_NAMES_NODES.search, texts))) or not all(
+        one & topic for one in wanted for topic in topics
+    ):
+        conditions = ()
+    # The server may have further drives, such as special devices, which its figure does not count.
+    renamed = (
+        replace(one, subject=backup_subject(one.subject), is_certain=one.is_certain and one.subject != "drives")
+        for one in conditions
+    )
+    return tuple(renamed), frozenset((chapter,))

@@ -1,0 +1,302 @@
+"""The tender workflow: open the buyer's list, answer it from the design, and write the bid."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+from typing import TYPE_CHECKING, get_args
+
+from wizard.flow.export_options import DEFAULT_ORDER, Order
+from wizard.model.imported.column_mappings import RequirementMapping
+from wizard.model.imported.column_meanings import TableInterpretation
+from wizard.model.inputs.tender import SHEET_SEPARATOR, RequirementField
+from wizard.process import TaskRunner, run_in_process
+
+if TYPE_CHECKING:
+    from wizard.model.inputs.offer_terms import Particulars
+    from wizard.model.inputs.project import Project
+    from wizard.model.inputs.tender import Answer, EarlierAnswer, Proof, RequirementList
+    from wizard.model.results.change_pricing import SizeFunction
+    from wizard.model.sales.offer import Offer
+    from wizard.model.values.text import Language
+    from wizard.tender.bundle import BidBundle
+
+
+@dataclass(frozen=True, slots=True)
+class OpenedRequirementList:
+    """A buyer's file: the column mapping of each sheet, and its requirements if a mapping is sufficient."""
+
+    path: Path
+    tables: tuple[TableInterpretation, ...]
+    requirement_list: RequirementList | None
+    chosen: Mapping[str, str]
+    """The user's heading for each field, or for ``Sheet/field``."""
+    saved: Mapping[str, str]
+    """The same from the mappings that were saved for these headings."""
+    is_pasted: bool = False
+
+    @property
+    def overrides(self) -> dict[str, str]:
+        """The mapping that it was read with; the bid reads it in the same way."""
+        return {**self.saved, **self.chosen}
+
+    def list_on(self, table: TableInterpretation) -> RequirementList | None:
+        """Return the list on a sheet, if it is answered."""
+        sheets = () if self.requirement_list is None else self.requirement_list.sheets
+        return next((sheet for sheet in sheets if len(self.tables) == 1 or sheet.sheet == table.name), None)
+
+    def columns_of(self, table: TableInterpretation) -> Mapping[RequirementField, str]:
+        """Return the heading of each field on a sheet."""
+        if (listed := self.list_on(table)) is not None:
+            return listed.headings
+        keys = {field: _field_key(self.tables, table, field) for field in get_args(RequirementField)}
+        return {field: self.overrides[key] for field, key in keys.items() if key in self.overrides}
+
+
+@dataclass(frozen=True, slots=True)
+class PreparedBid:
+    """An answered list that is sent with the offer."""
+
+    opened: OpenedRequirementList
+    with_annex: bool
+
+
+@dataclass(frozen=True, slots=True)
+class BidDraft:
+    """The proposed answers to a list before the documents are rendered, and so without page references."""
+
+    offer: Offer
+    proposed: tuple[Answer, ...]
+    proofs: tuple[Proof, ...]
+    project: Project
+    """The project that was sized."""
+    hardware: str
+    """Digest of the offered hardware."""
+
+    def is_current(self, project: Project) -> bool:
+        """Return whether a project differs from the sized one in nothing but its answers and offer number."""
+        terms = project.offer.model_copy(update={"number": self.project.offer.number})
+        return with_answers_of(self.project, project).model_copy(update={"offer": terms}) == self.project
+
+
+_OF_ONE_BID = ("evidence", "scope", "hardware", "sheet", "statement")
+"""The fields of an answer that mean nothing in another tender."""
+
+
+class TenderService:
+    """Connects the list reader, the answers and the documents. Slow modules are imported on first use."""
+
+    def __init__(self, size: SizeFunction, run: TaskRunner = run_in_process) -> None:
+        self._size = size
+        self._run = run
+
+    def open_list(self, path: Path, chosen: Mapping[str, str] | None = None) -> OpenedRequirementList:
+        """Open a buyer's list. The chosen columns take precedence over the mapping saved for a sheet's headings.
+
+        Raises
+        ------
+        FileFault
+            If it cannot be read.
+        """
+        from wizard.importers.tender.read import open_requirements
+        from wizard.persistence.tender_history import is_pasted_list
+
+        chosen = chosen or {}
+        tables, requirement_list = open_requirements(path)
+        saved = _saved_columns(tables, chosen)
+        if saved or chosen:
+            tables, requirement_list = open_requirements(path, {**saved, **chosen})
+        return OpenedRequirementList(path, tables, requirement_list, chosen, saved, is_pasted_list(path))
+
+    def open_text(self, text: str) -> OpenedRequirementList:
+        """Open pasted text as a buyer's list.
+
+        Raises
+        ------
+        InputFault
+            If it is too large or holds no requirements.
+        """
+        from wizard.importers.files import limits
+        from wizard.model.values.faults import InputFault
+        from wizard.model.values.text import Text
+        from wizard.persistence.tender_history import store_pasted_list
+
+        if not text.strip():
+            raise InputFault(Text("The clipboard holds no text. Copy the requirements first."))
+        if len(text) > limits.PASTED_CHARACTERS:
+            raise InputFault(Text("The text is too long: paste only the requirements."))
+        return self.open_list(store_pasted_list(text))
+
+    def map_columns(
+        self, opened: OpenedRequirementList, sheet: int, columns: Mapping[RequirementField, str]
+    ) -> OpenedRequirementList:
+        """Open a list again with other columns on one sheet, and save them for sheets with the same headings.
+
+        Raises
+        ------
+        FileFault
+            If it cannot be read.
+        SaveFault
+            If the settings cannot be written.
+        """
+        from wizard.persistence.settings import update_settings
+
+        keyed = {_field_key(opened.tables, opened.tables[sheet], field): title for field, title in columns.items()}
+        opened = self.open_list(opened.path, {**opened.chosen, **keyed})
+        table = opened.tables[sheet]
+        mapping = RequirementMapping(headings=_table_headings(table), columns=dict(opened.columns_of(table)))
+        if not mapping.headings or opened.list_on(table) is None:
+            return opened
+        update_settings(lambda settings: settings.with_mapping(mapping))
+        is_shared = list(map(_table_headings, opened.tables)).count(mapping.headings) > 1
+        return self.open_list(opened.path, opened.chosen) if is_shared else opened
+
+    def draft_answers(self, project: Project, requirement_list: RequirementList, on: date) -> BidDraft:
+        """Propose answers to a list from the design.
+
+        Raises
+        ------
+        InputFault
+            If there is no design to offer.
+        """
+        from wizard.documents.proofs.collect import collect_proofs
+        from wizard.flow.offer.positions import change_terms
+        from wizard.flow.offers import make_offer
+        from wizard.flow.results.drill import offer_with_drill_results
+        from wizard.tender.answers import propose_answers
+        from wizard.tender.confirmation import design_digest
+
+        bid = change_terms(project, mode="tender")
+        usual = usual_particulars(project.customer.language)
+        offer = offer_with_drill_results(make_offer(bid, self._size(bid, on), on=on, usual=usual, size=self._size))
+        proposed = propose_answers(requirement_list, offer)
+        return BidDraft(offer, proposed, collect_proofs(offer), project, design_digest(offer.design))
+
+    def refresh_answers(self, project: Project, draft: BidDraft) -> tuple[Answer, ...]:
+        """Return the answers after the bidder has edited one; the draft of another design proves nothing."""
+        from wizard.model.inputs.tender import Answer
+        from wizard.tender.answers import apply_bidder_answers
+
+        if not draft.is_current(project):
+            return apply_bidder_answers([Answer(answer.requirement, None) for answer in draft.proposed], project)
+        return apply_bidder_answers(draft.proposed, project, draft.proofs, draft.hardware)
+
+    def earlier_answers(self) -> tuple[EarlierAnswer, ...]:
+        """Return the manual answers of earlier tenders, newest first."""
+        from wizard.persistence.tender_history import read_answer_history
+
+        return read_answer_history()
+
+    def remember_answers(self, project: Project) -> None:
+        """Keep a project's manual answers as suggestions for later tenders; a bid does not fail because of this."""
+        from wizard.model.inputs.tender import EarlierAnswer
+        from wizard.persistence.faults import SaveFault
+        from wizard.persistence.tender_history import add_to_answer_history
+
+        source = (project.customer.name or project.title or "–")[:200]
+        answers = [
+            EarlierAnswer(
+                answer=answer.model_copy(update={**dict.fromkeys(_OF_ONE_BID), "figures": ()}),
+                source=source,
+            )
+            for answer in project.tender
+            if answer.status or answer.link
+        ]
+        if answers:
+            with suppress(SaveFault):
+                add_to_answer_history(answers)
+
+    def forget_answers(self) -> None:
+        """Delete the answers of earlier tenders; projects keep their own.
+
+        Raises
+        ------
+        SaveFault
+            If they cannot be deleted.
+        """
+        from wizard.persistence.tender_history import forget_answer_history
+
+        forget_answer_history()
+
+    def build_bundle(
+        self,
+        project: Project,
+        opened: OpenedRequirementList,
+        on: date,
+        language: Language,
+        progress: Callable[[int], None] = lambda percent: None,
+        order: Order = DEFAULT_ORDER,
+        *,
+        with_annex: bool = False,
+    ) -> BidBundle:
+        """Build the bid and its documents, branded like an offer; only the branding of ``order`` is used."""
+        from wizard.flow.quoting import brand_of
+        from wizard.tender.bundle import build_bid_bundle
+
+        return build_bid_bundle(
+            project,
+            opened.path,
+            self._size,
+            on,
+            language,
+            opened.overrides,
+            progress,
+            brand_of(order),
+            self._run,
+            with_annex=with_annex,
+        )
+
+    def write_bundle(
+        self, bundle: BidBundle, folder: Path, language: Language, *, draft: bool, is_final: bool = True
+    ) -> tuple[Path, ...]:
+        """Write the files of a bid; see :func:`wizard.tender.bundle.write_bid_bundle`."""
+        from wizard.tender.bundle import write_bid_bundle
+
+        return write_bid_bundle(bundle, folder, language, draft=draft, is_final=is_final)
+
+
+def with_answers_of(source: Project, project: Project) -> Project:
+    """Return a project with the tender answers and sections of another."""
+    return project.model_copy(update={"tender": source.tender, "tender_sections": source.tender_sections})
+
+
+def usual_particulars(language: str, order: Order = DEFAULT_ORDER) -> Particulars:
+    """Return the branding's vendor details and terms, whose warranty may answer a requirement."""
+    from wizard.flow.quoting import brand_of
+    from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS
+
+    brand = brand_of(order)
+    return EMPTY_PARTICULARS if brand is None else brand.particulars(language)
+
+
+def _saved_columns(tables: Sequence[TableInterpretation], chosen: Mapping[str, str]) -> dict[str, str]:
+    """Return the columns saved for each sheet's headings, except for the fields and headings that are chosen."""
+    from wizard.persistence.settings import read_settings
+
+    mappings = {mapping.headings: mapping.columns for mapping in reversed(read_settings().requirement_lists)}
+    saved: dict[str, str] = {}
+    for table in tables:
+        headings = _table_headings(table)
+        known = {"", *(heading.casefold() for heading in headings)}
+        own = {
+            key.rpartition(SHEET_SEPARATOR)[2]: title
+            for key, title in chosen.items()
+            if key.rpartition(SHEET_SEPARATOR)[0] in ("", table.name) and title.casefold() in known
+        }
+        saved |= {
+            _field_key(tables, table, field): title
+            for field, title in mappings.get(headings, {}).items()
+            if field not in own and not (title and title in own.values())
+        }
+    return saved
+
+
+def _field_key(tables: Sequence[TableInterpretation], table: TableInterpretation, field: str) -> str:
+    return f"{table.name}{SHEET_SEPARATOR}{field}" if len(tables) > 1 else field
+
+
+def _table_headings(table: TableInterpretation) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(column.heading for column in table.columns if column.heading))

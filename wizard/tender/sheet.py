@@ -1,0 +1,220 @@
+"""Write a bid's answers into the buyer's own list, using the buyer's wording, or else onto an answer sheet."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
+from typing import NamedTuple
+
+from wizard.documents.buyers.csv_file import fill_csv
+from wizard.documents.buyers.file import FilledFile, fill_workbook, read_dropdown_lists
+from wizard.documents.buyers.sheet import CELL_REFERENCE, column_number
+from wizard.documents.workbook.answer_sheet import AnswerRow, answer_sheet
+from wizard.importers.files import csvtext, tables
+from wizard.importers.tender.answers import parse_choices
+from wizard.model.inputs.tender import (
+    ANSWER_FIELDS,
+    STATUS_SYNONYMS,
+    Answer,
+    AnswerStatus,
+    RequirementField,
+    RequirementList,
+)
+from wizard.model.sales.offer import Offer
+from wizard.model.values.faults import with_fault_source
+from wizard.model.values.text import Language, Text
+from wizard.tender.answers import ANSWER_STATUS_LABELS
+from wizard.tender.rows import parse_requirement_row
+
+_CROSS = "x"
+_RANGE_REFERENCE = re.compile(r"(?:'?(?P<sheet>[^!]+?)'?!)?(?P<area>\$?[A-Z]{1,3}\$?\d+(?::\$?[A-Z]{1,3}\$?\d+)?)")
+_FREE_TEXT_HEADING = re.compile(r"antwort|angabe|answer|response", re.IGNORECASE)
+"""Headings of answer columns that may hold a requested figure."""
+_AllowedValues = tuple[str, ...]
+
+
+def fill_requirement_list(
+    path: Path, requirement_list: RequirementList, answers: tuple[Answer, ...], language: Language
+) -> FilledFile:
+    """Return the buyer's file with the answers filled in on every sheet that has columns for them.
+
+    Raises
+    ------
+    FileFault
+        If the file cannot be filled.
+    """
+    content = path.read_bytes()
+    is_workbook = content[:4] == b"PK\x03\x04"
+    cells: dict[str, dict[tuple[int, int], str]] = {}
+    refused: list[Text] = []
+    with with_fault_source(path.name):
+        for sheet in (sheet for sheet in requirement_list.sheets if sheet.is_fillable):
+            validations = _CellValidations(path, content, sheet) if is_workbook else None
+            texts = cells[sheet.sheet] = {}
+            for answer in answers_on([sheet], answers):
+                for column, text in _answer_cells(answer, sheet, validations, language):
+                    if text is None:
+                        name = answer.requirement.name
+                        refused.append(
+                            Text("{name}: the buyer’s list has no matching option for this answer", name=name)
+                        )
+                    else:
+                        texts[answer.requirement.row, column] = text
+        if is_workbook:
+            filled = fill_workbook(content, cells)
+        else:
+            delimiter, _ = csvtext.detect_delimiter(csvtext.decode_text(content))
+            filled = fill_csv(content, delimiter, cells.get(requirement_list.sheet, {}))
+    filled.refused += refused
+    return filled
+
+
+def answers_on(sheets: Iterable[RequirementList], answers: Iterable[Answer]) -> tuple[Answer, ...]:
+    """Return the answers to the requirements of some sheets."""
+    positions = {requirement.position for sheet in sheets for requirement in sheet.requirements}
+    return tuple(answer for answer in answers if answer.requirement.position in positions)
+
+
+def write_answer_sheet(offer: Offer, answers: tuple[Answer, ...], language: Language) -> FilledFile:
+    """Return a workbook of the requirements and their answers; open ones are left blank."""
+    numbered_sheets = {answer.requirement.sheet for answer in answers if answer.requirement.id}
+
+    def build_row(answer: Answer) -> AnswerRow:
+        requirement = answer.requirement
+        written = answer.requirement.written
+        as_written = written.words.get("answer", "") if written is not None and answer.own else ""
+        status = as_written if answer.status is None else ANSWER_STATUS_LABELS[answer.status].render(language)
+        value, comment = ("" if text is None else text.render(language) for text in (answer.value, answer.comment))
+        number = requirement.id if requirement.sheet in numbered_sheets else str(requirement.row)
+        return AnswerRow(requirement.headings, (number, requirement.full_text, status, value, comment, answer.evidence))
+
+    return FilledFile(answer_sheet(offer, [build_row(answer) for answer in answers], language))
+
+
+class _CellValidations:
+    """The values that the workbook's drop-down validations allow in each cell."""
+
+    def __init__(self, path: Path, content: bytes, requirement_list: RequirementList) -> None:
+        self._path = path
+        self._sheet = requirement_list.sheet
+        self._validations = [
+            (_parse_ranges(area), formula) for area, formula in read_dropdown_lists(content, requirement_list.sheet)
+        ]
+        self._cache: dict[str, _AllowedValues | None] = {}
+
+    def allowed_values(self, row: int, column: int) -> _AllowedValues | None:
+        """Return the values allowed in a cell: empty if it is unrestricted, None if they cannot be determined."""
+        for ranges, formula in self._validations:
+            if any(area.top <= row <= area.bottom and area.left <= column <= area.right for area in ranges):
+                if formula not in self._cache:
+                    self._cache[formula] = self._resolve_formula(formula)
+                return self._cache[formula]
+        return ()
+
+    def _resolve_formula(self, formula: str) -> _AllowedValues | None:
+        if formula.startswith('"'):
+            return tuple(word.strip() for word in formula.strip('"').split(","))
+        reference = _RANGE_REFERENCE.fullmatch(formula)
+        if reference is None:
+            return None
+        name = reference["sheet"] or self._sheet
+        table = next(
+            iter(tables.read_workbook(self._path, frozenset({tables.normalise_sheet_name(name)})).tables.values()), None
+        )
+        if table is None:
+            return None
+        ((top, left, bottom, right),) = _parse_ranges(reference["area"].replace("$", ""))
+        header_row: tuple[int, list[tables.Cell]] = (table.rows[0][0] - 1 if table.rows else top, list(table.header))
+        values = (
+            str(cell).strip()
+            for row, cells in (header_row, *table.rows)
+            if top <= row <= bottom
+            for cell in cells[left : right + 1]
+        )
+        return tuple(value for value in values if value) or None
+
+
+class _Area(NamedTuple):
+    """The first and last row (from 1) and column (from 0) of a cell range."""
+
+    top: int
+    left: int
+    bottom: int
+    right: int
+
+
+def _parse_ranges(areas: str) -> list[_Area]:
+    """Parse a space-separated list of cell ranges."""
+    ranges = []
+    for area in areas.split():
+        corners = [(int(match[2]), column_number(match[1])) for match in CELL_REFERENCE.finditer(area)]
+        if corners:
+            ranges.append(_Area(*corners[0], *corners[-1]))
+    return ranges
+
+
+def _answer_cells(
+    answer: Answer, requirement_list: RequirementList, validations: _CellValidations | None, language: Language
+) -> Iterator[tuple[int, str | None]]:
+    """Yield an answer's columns and texts; the text is None if the buyer offers no matching choice."""
+    if answer.status is None:
+        return
+    if requirement_list.marks:
+        yield from _mark_cells(answer, answer.status, requirement_list.marks, validations)
+    for field in ANSWER_FIELDS:
+        if field not in requirement_list.columns or field in answer.kept:
+            continue
+        column = requirement_list.columns[field]
+        if field == "answer":
+            allowed = () if validations is None else validations.allowed_values(answer.requirement.row, column)
+            yield column, _status_text(answer, allowed, requirement_list.headings[field], language)
+        elif text := _field_text(answer, field, requirement_list.columns, language):
+            yield column, text
+
+
+def _mark_cells(
+    answer: Answer, status: AnswerStatus, marks: Mapping[AnswerStatus, int], validations: _CellValidations | None
+) -> Iterator[tuple[int, str | None]]:
+    """Yield the answer's cross unless it is already there, and clear conflicting manual crosses."""
+    written = answer.requirement.written
+    crosses = frozenset[AnswerStatus]() if written is None else written.crosses
+    if written is not None and crosses and written.status == status:
+        return
+    heading: AnswerStatus = "fulfilled" if status == "equivalent" and status not in marks else status
+    column = marks.get(heading)
+    allowed = (
+        () if validations is None or column is None else validations.allowed_values(answer.requirement.row, column)
+    )
+    yield (column or 0), (None if column is None or allowed is None else allowed[0] if allowed else _CROSS)
+    yield from ((marks[other], "") for other in crosses if other != heading)
+
+
+def _status_text(answer: Answer, allowed: _AllowedValues | None, heading: str, language: Language) -> str | None:
+    """Return the status in the buyer's wording, from the cell's list or the heading, else the default label."""
+    if allowed is None or answer.status is None:
+        return None
+    options = allowed or parse_choices(heading)
+    if options:
+        by_casefold = {word.casefold(): word for word in options}
+        return next((by_casefold[word] for word in STATUS_SYNONYMS[answer.status] if word in by_casefold), None)
+    row = parse_requirement_row(answer.requirement, machine=answer.machine)
+    figure_wanted = any(condition.asks_figure for condition in row.conditions)
+    if figure_wanted and answer.value is not None and _FREE_TEXT_HEADING.search(heading):
+        return answer.value.render(language)
+    return ANSWER_STATUS_LABELS[answer.status].render(language)
+
+
+def _field_text(
+    answer: Answer, field: RequirementField, columns: Mapping[RequirementField, int], language: Language
+) -> str:
+    """Return the comment, value or evidence; a value or evidence without its own column joins the comment."""
+    value = "" if answer.value is None else answer.value.render(language)
+    if field != "comment":
+        return value if field == "value" else answer.evidence
+    comment = "" if answer.comment is None else answer.comment.render(language)
+    if "value" not in columns and not all(figure in comment for figure in value.split(", ")):
+        comment = f"{comment} ({value})" if comment else value
+    if "evidence" not in columns and answer.evidence:
+        comment = f"{comment} ({answer.evidence})" if comment else answer.evidence
+    return comment
