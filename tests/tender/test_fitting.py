@@ -15,7 +15,6 @@ from wizard.cli import main
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.sizing import bundled_sizer
-from wizard.importers.tender.read import read_requirements
 from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
@@ -26,6 +25,7 @@ from wizard.tender.advice_text import describe_fix
 from wizard.tender.answers import answer_requirements, set_bidder_answer
 from wizard.tender.bundle import build_bid_bundle
 from wizard.tender.fitting import DesignAdvice, DesignFitter, apply_fix
+from wizard.tender.importer.read import read_requirements
 from wizard.tender.links import link_to
 
 pytestmark = pytest.mark.slow

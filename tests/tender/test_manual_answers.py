@@ -11,7 +11,6 @@ import pytest
 import xlsxwriter
 
 from tests.support.documents import sample
-from wizard.importers.tender.read import read_requirements
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import Answer
 from wizard.persistence.languages import language
@@ -21,6 +20,7 @@ from wizard.tender.answers import (
     describe_answer_status,
     set_bidder_answer,
 )
+from wizard.tender.importer.read import read_requirements
 from wizard.tender.sheet import fill_requirement_list
 
 OFFER = sample.offer()

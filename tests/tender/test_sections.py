@@ -20,13 +20,13 @@ from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
-from wizard.importers.tender.read import read_requirements
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.inputs.tender import Requirement, SectionMachine
 from wizard.persistence.projects import read_project, write_project
 from wizard.tender.answers import answer_requirements, propose_answer
 from wizard.tender.fitting import DesignFitter
+from wizard.tender.importer.read import read_requirements
 from wizard.tender.sections import choose_machine, find_sections
 
 

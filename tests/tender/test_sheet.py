@@ -12,10 +12,10 @@ import xlsxwriter
 
 from tests.support.documents import sample
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.importers.tender.read import read_requirements
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
 from wizard.tender.answers import propose_answer
+from wizard.tender.importer.read import read_requirements
 from wizard.tender.sheet import fill_requirement_list
 
 PROOFS = collect_proofs(sample.offer())

@@ -17,7 +17,6 @@ from wizard.documents.buyers.csv_file import fill_csv
 from wizard.documents.buyers.file import fill_workbook
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.export.preparing import build_full_offer
-from wizard.importers.tender.read import read_requirements
 from wizard.model.inputs.tender import Requirement, TenderAnswer
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import ENGLISH
@@ -25,6 +24,7 @@ from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project, write_project
 from wizard.tender.answers import answer_requirements, propose_answer, set_bidder_answer
 from wizard.tender.bundle import build_bid_bundle, write_bid_bundle
+from wizard.tender.importer.read import read_requirements
 
 GERMAN = language("de")
 

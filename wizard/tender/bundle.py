@@ -30,7 +30,6 @@ from wizard.flow.offer.positions import change_terms
 from wizard.flow.offer.remarks import group_remarks_by_reason
 from wizard.flow.quoting import regional
 from wizard.flow.results.drill import offer_with_drill_results
-from wizard.importers.tender.read import read_requirements
 from wizard.model.inputs.brand import Brand
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS
 from wizard.model.inputs.project import Project
@@ -53,6 +52,7 @@ from wizard.tender.answers import (
     describe_unread_parts,
 )
 from wizard.tender.confirmation import needs_hardware, recorded_hardware
+from wizard.tender.importer.read import read_requirements
 from wizard.tender.sections import describe_section, find_sections
 from wizard.tender.sheet import answers_on, fill_requirement_list, write_answer_sheet
 

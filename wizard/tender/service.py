@@ -101,8 +101,8 @@ class TenderService:
         FileFault
             If it cannot be read.
         """
-        from wizard.importers.tender.read import open_requirements
         from wizard.persistence.tender_history import is_pasted_list
+        from wizard.tender.importer.read import open_requirements
 
         chosen = chosen or {}
         tables, requirement_list = open_requirements(path)

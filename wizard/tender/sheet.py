@@ -12,7 +12,6 @@ from wizard.documents.buyers.file import FilledFile, fill_workbook, read_dropdow
 from wizard.documents.buyers.sheet import CELL_REFERENCE, column_number
 from wizard.documents.workbook.answer_sheet import AnswerRow, answer_sheet
 from wizard.importers.files import csvtext, tables
-from wizard.importers.tender.answers import parse_choices
 from wizard.model.inputs.tender import (
     ANSWER_FIELDS,
     STATUS_SYNONYMS,
@@ -25,6 +24,7 @@ from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import with_fault_source
 from wizard.model.values.text import Language, Text
 from wizard.tender.answers import ANSWER_STATUS_LABELS
+from wizard.tender.importer.answers import parse_choices
 from wizard.tender.rows import parse_requirement_row
 
 _CROSS = "x"

@@ -8,8 +8,8 @@ import pytest
 
 from wizard.importers.files import limits
 from wizard.importers.sniffing import sniff_kind
-from wizard.importers.tender.read import read_requirements
 from wizard.model.values.faults import FileFault
+from wizard.tender.importer.read import read_requirements
 
 THREE = "At least 3 servers"
 MEMORY = "At least 3.84 TB, usable"

@@ -8,8 +8,8 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
-from wizard.importers.tender.classes import parse_tick
 from wizard.model.inputs.tender import MET_STATUSES, STATUS_SYNONYMS, AnswerStatus, ManualEntry, RequirementField
+from wizard.tender.importer.classes import parse_tick
 
 _STATUS_BY_WORD: Mapping[str, AnswerStatus] = {
     word: status for status, words in reversed(list(STATUS_SYNONYMS.items())) for word in words

@@ -14,14 +14,14 @@ from wizard.importers.files.file_kind import file_kind
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.files.word import WordParagraph, WordTable, is_word_document, read_word_document
 from wizard.importers.files.xls_prescan import MAGIC
-from wizard.importers.tender.classes import ClassColumns, class_under_headings
-from wizard.importers.tender.outline import has_list_markers, parse_outline, section_headings
-from wizard.importers.tender.sheets import ReadResult, combine_sheets, read_sheets, require_known_fields
-from wizard.importers.tender.table import classify_requirement, read_table, under_headings
 from wizard.model.imported.column_meanings import TableInterpretation
 from wizard.model.inputs.tender import Requirement, RequirementField, RequirementList
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
+from wizard.tender.importer.classes import ClassColumns, class_under_headings
+from wizard.tender.importer.outline import has_list_markers, parse_outline, section_headings
+from wizard.tender.importer.sheets import ReadResult, combine_sheets, read_sheets, require_known_fields
+from wizard.tender.importer.table import classify_requirement, read_table, under_headings
 
 _HEAD_BYTES = 1024
 _OTHER_DOCUMENTS = (".doc", ".odt", ".rtf")

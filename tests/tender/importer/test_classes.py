@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from wizard.importers.tender.read import read_requirements
 from wizard.model.values.faults import FileFault
+from wizard.tender.importer.read import read_requirements
 
 E, B, I, U = "exclusion", "evaluated", "information", "unknown"  # noqa: E741
 CASES = (

@@ -15,7 +15,7 @@ from wizard.checkpoint import with_checkpoints
 from wizard.importers.columns.requirement_columns import is_known_heading
 from wizard.importers.files import limits
 from wizard.importers.files.word import WordParagraph
-from wizard.importers.tender.classes import class_from_section_heading, class_in_text, parse_class
+from wizard.tender.importer.classes import class_from_section_heading, class_in_text, parse_class
 
 _BULLET: Final = re.compile(r"([•·▪■●○◦‣➢►\uf000-\uf0ff])\s*|([-–—*o])\s+")
 _LETTER: Final = re.compile(r"(\(?[a-z]\)|[a-z]\.(?=\t))\s+")

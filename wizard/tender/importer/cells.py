@@ -9,8 +9,8 @@ from typing import Final
 from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import REQUIREMENT_HEADINGS, REQUIREMENT_WORDS
 from wizard.importers.columns.requirement_columns import RequirementHeader, heading_bound
-from wizard.importers.tender.classes import ClassColumns, parse_class, parse_tick
 from wizard.model.inputs.tender import RequirementCell, RequirementField
+from wizard.tender.importer.classes import ClassColumns, parse_class, parse_tick
 
 _VALUE_HEADINGS: Final = frozenset(
     (

@@ -9,16 +9,6 @@ from dataclasses import replace
 from wizard.importers.columns.headings import REQUIREMENT_HEADINGS
 from wizard.importers.columns.requirement_columns import RequirementHeader, heading_bound, parse_header, split_header
 from wizard.importers.files.tables import Cell, RawTable
-from wizard.importers.tender.answers import read_bidder_answer
-from wizard.importers.tender.cells import RequirementCellReader
-from wizard.importers.tender.classes import (
-    ClassColumns,
-    class_from_section_heading,
-    class_in_text,
-    class_under_headings,
-    declares_exclusion,
-    find_class_columns,
-)
 from wizard.model.imported.column_meanings import (
     REASON_CELLS,
     REASON_HEADING,
@@ -36,6 +26,16 @@ from wizard.model.inputs.tender import (
     RequirementList,
 )
 from wizard.model.values.text import Text
+from wizard.tender.importer.answers import read_bidder_answer
+from wizard.tender.importer.cells import RequirementCellReader
+from wizard.tender.importer.classes import (
+    ClassColumns,
+    class_from_section_heading,
+    class_in_text,
+    class_under_headings,
+    declares_exclusion,
+    find_class_columns,
+)
 
 _HEADER_SEARCH_ROWS = 60
 _PREVIEW_ROWS = 3

@@ -12,11 +12,11 @@ from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import REQUIREMENT_WORDS
 from wizard.importers.columns.requirement_columns import heading_bound, split_header
 from wizard.importers.files.tables import RawTable
-from wizard.importers.tender.table import read_table, table_titles, under_headings
 from wizard.model.imported.column_meanings import ColumnMeaning, TableInterpretation
 from wizard.model.inputs.tender import SHEET_SEPARATOR, RequirementField, RequirementList
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
+from wizard.tender.importer.table import read_table, table_titles, under_headings
 
 ReadResult = tuple[tuple[TableInterpretation, ...], RequirementList | None]
 """The column mapping of each sheet that has content, and the list."""
