@@ -8,13 +8,13 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.tender.bids import OFFER, PROJECT, SIZER
-from wizard.documents.buyers.csv_file import fill_csv
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.model.inputs.tender import Amount, Answer, ManualEntry, Requirement
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TB
 from wizard.persistence.projects import read_project, write_project
 from wizard.tender.answers import apply_bidder_answers, change_bidder_answer
+from wizard.tender.buyer_files.csv_file import fill_csv
 from wizard.tender.links import figure_name, link_to, propose_condition, propose_figure, provable_comparisons
 from wizard.tender.service import TenderService
 

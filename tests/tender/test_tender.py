@@ -13,8 +13,6 @@ import xlsxwriter
 
 from tests.support.days import DAY
 from tests.support.tender.bids import OFFER, PROJECT, ROWS, SIZER, sizer_with_firm_prices, write_buyer_workbook
-from wizard.documents.buyers.csv_file import fill_csv
-from wizard.documents.buyers.file import fill_workbook
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.export.preparing import build_full_offer
 from wizard.model.inputs.tender import Requirement, TenderAnswer
@@ -24,6 +22,8 @@ from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project, write_project
 from wizard.tender.answers import answer_requirements, propose_answer, set_bidder_answer
 from wizard.tender.bundle import build_bid_bundle, write_bid_bundle
+from wizard.tender.buyer_files.csv_file import fill_csv
+from wizard.tender.buyer_files.file import fill_workbook
 from wizard.tender.importer.read import read_requirements
 
 GERMAN = language("de")

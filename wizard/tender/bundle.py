@@ -16,7 +16,6 @@ from typing import Any
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.blocks import Document
-from wizard.documents.buyers.file import FilledFile
 from wizard.documents.files import ascii_name
 from wizard.documents.offer.branding import load_brand_style
 from wizard.documents.offer.document import offer_document
@@ -51,6 +50,7 @@ from wizard.tender.answers import (
     describe_answer_status,
     describe_unread_parts,
 )
+from wizard.tender.buyer_files.file import FilledFile
 from wizard.tender.confirmation import needs_hardware, recorded_hardware
 from wizard.tender.importer.read import read_requirements
 from wizard.tender.sections import describe_section, find_sections

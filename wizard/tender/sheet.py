@@ -7,9 +7,6 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from wizard.documents.buyers.csv_file import fill_csv
-from wizard.documents.buyers.file import FilledFile, fill_workbook, read_dropdown_lists
-from wizard.documents.buyers.sheet import CELL_REFERENCE, column_number
 from wizard.documents.workbook.answer_sheet import AnswerRow, answer_sheet
 from wizard.importers.files import csvtext, tables
 from wizard.model.inputs.tender import (
@@ -24,6 +21,9 @@ from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import with_fault_source
 from wizard.model.values.text import Language, Text
 from wizard.tender.answers import ANSWER_STATUS_LABELS
+from wizard.tender.buyer_files.csv_file import fill_csv
+from wizard.tender.buyer_files.file import FilledFile, fill_workbook, read_dropdown_lists
+from wizard.tender.buyer_files.sheet import CELL_REFERENCE, column_number
 from wizard.tender.importer.answers import parse_choices
 from wizard.tender.rows import parse_requirement_row
 

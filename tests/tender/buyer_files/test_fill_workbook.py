@@ -12,9 +12,9 @@ import xlsxwriter
 from tests.support.counting import count_executed_lines
 from tests.support.documents.office import recalculate_workbook
 from tests.support.documents.reading import workbook_cells
-from wizard.documents.buyers.book import with_full_recalculation
-from wizard.documents.buyers.file import fill_workbook
 from wizard.model.values.faults import FileFault
+from wizard.tender.buyer_files.book import with_full_recalculation
+from wizard.tender.buyer_files.file import fill_workbook
 
 SHEET = "Answers & more"
 DEPENDENT_CELLS = {

@@ -15,9 +15,16 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 from xml.sax.saxutils import escape
 
-from wizard.documents.buyers.book import WORKBOOK_PART, defined_names, sheet_parts, visit_tags, with_full_recalculation
-from wizard.documents.buyers.formulas import find_stale_formulas
-from wizard.documents.buyers.sheet import (
+from wizard.model.values.text import Text
+from wizard.tender.buyer_files.book import (
+    WORKBOOK_PART,
+    defined_names,
+    sheet_parts,
+    visit_tags,
+    with_full_recalculation,
+)
+from wizard.tender.buyer_files.formulas import find_stale_formulas
+from wizard.tender.buyer_files.sheet import (
     CELL_REFERENCE,
     BuyerSheet,
     SheetCell,
@@ -25,7 +32,6 @@ from wizard.documents.buyers.sheet import (
     column_number,
     unfillable_file_fault,
 )
-from wizard.model.values.text import Text
 
 CellTexts = Mapping[tuple[int, int], str]
 """Texts by row (from 1) and column (from 0)."""

@@ -2,7 +2,7 @@
 
 import pytest
 
-from wizard.documents.buyers.csv_file import fill_csv
+from wizard.tender.buyer_files.csv_file import fill_csv
 
 
 @pytest.mark.parametrize(
