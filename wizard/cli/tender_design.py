@@ -20,7 +20,7 @@ from wizard.tender.advice_text import describe_fix, describe_miss, describe_ques
 from wizard.tender.answers import change_bidder_answer, confirm_answers
 from wizard.tender.confirmation import needs_hardware
 from wizard.tender.fitting import DesignFitter, apply_fix
-from wizard.tender.rows import parse_requirement_row
+from wizard.tender.parsing.rows import parse_requirement_row
 from wizard.tender.sections import (
     MACHINE_LABELS,
     UnclearSection,

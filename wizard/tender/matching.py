@@ -7,8 +7,8 @@ from fractions import Fraction
 from typing import get_args
 
 from wizard.model.inputs.tender import AmountBound, ComparisonOperator, Proof, StatedScope
-from wizard.tender.conditions import UPPER_LIMITS, RequirementCondition
-from wizard.tender.qualifiers import with_scope
+from wizard.tender.parsing.conditions import UPPER_LIMITS, RequirementCondition
+from wizard.tender.parsing.qualifiers import with_scope
 
 _LABEL_TOLERANCE = Fraction(101, 100)
 """A drive holds slightly more than its label says."""

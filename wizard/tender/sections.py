@@ -10,7 +10,7 @@ from typing import Final
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import Requirement, RequirementList, SectionMachine, TenderSection
 from wizard.model.values.text import Text
-from wizard.tender.rows import parse_requirement_row
+from wizard.tender.parsing.rows import parse_requirement_row
 
 MACHINE_LABELS: Final[Mapping[SectionMachine, Text]] = {
     "node": Text("Each node"),

@@ -25,7 +25,7 @@ from wizard.tender.buyer_files.csv_file import fill_csv
 from wizard.tender.buyer_files.file import FilledFile, fill_workbook, read_dropdown_lists
 from wizard.tender.buyer_files.sheet import CELL_REFERENCE, column_number
 from wizard.tender.importer.answers import parse_choices
-from wizard.tender.rows import parse_requirement_row
+from wizard.tender.parsing.rows import parse_requirement_row
 
 _CROSS = "x"
 _RANGE_REFERENCE = re.compile(r"(?:'?(?P<sheet>[^!]+?)'?!)?(?P<area>\$?[A-Z]{1,3}\$?\d+(?::\$?[A-Z]{1,3}\$?\d+)?)")

@@ -13,8 +13,8 @@ from itertools import combinations
 from typing import Final
 
 from wizard.model.inputs.tender import AmountScope, StatedBound, StatedScope
-from wizard.tender.conditions import UPPER_LIMITS, RequirementCondition
-from wizard.tender.subjects import SUMMED_SUBJECTS
+from wizard.tender.parsing.conditions import UPPER_LIMITS, RequirementCondition
+from wizard.tender.parsing.subjects import SUMMED_SUBJECTS
 
 _REDUCED_BY_OVERHEAD: Final = frozenset((*SUMMED_SUBJECTS, "processor cores"))
 _REDUCED_BY_FAILURE: Final = frozenset((*SUMMED_SUBJECTS, "capacity", "raw"))

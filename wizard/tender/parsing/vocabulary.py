@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
-from wizard.tender.product_words import FILLER_WORDS, HARDWARE_WORDS, SOFTWARE_WORDS
+from wizard.tender.parsing.product_words import FILLER_WORDS, HARDWARE_WORDS, SOFTWARE_WORDS
 
 _SERVER = (
     r"(?:(?:virtualisierungs|cluster|server|virtuali[sz]ation|compute|hypervisor|hci|physical|physischen?)[- ]?)?"

@@ -8,7 +8,7 @@ from fractions import Fraction
 from typing import cast, get_args
 
 from wizard.model.inputs.tender import Amount, AmountScope, ComparisonOperator
-from wizard.tender.subjects import SUBJECT_RULES, SUMMED_SUBJECTS, SubjectRule
+from wizard.tender.parsing.subjects import SUBJECT_RULES, SUMMED_SUBJECTS, SubjectRule
 
 UPPER_LIMITS = ("at most", "less")
 _MAX_SERVER_UNITS = 4

@@ -15,11 +15,11 @@ from unicodedata import normalize
 
 from wizard.model.inputs.tender import Amount, ComparisonOperator
 from wizard.model.values.units import SECONDS_PER_DAY, SECONDS_PER_HOUR, SECONDS_PER_MINUTE, SIZE_UNITS
-from wizard.tender.conditions import Clause, RequirementCondition, build_conditions
-from wizard.tender.qualifiers import has_shared_parts
-from wizard.tender.rewrites import rewrite_phrases
-from wizard.tender.subjects import SOFTWARE_SUBJECTS, SUBJECT_RULES
-from wizard.tender.vocabulary import LEXICON, UNIT_PATTERNS, WORD_PATTERNS
+from wizard.tender.parsing.conditions import Clause, RequirementCondition, build_conditions
+from wizard.tender.parsing.qualifiers import has_shared_parts
+from wizard.tender.parsing.rewrites import rewrite_phrases
+from wizard.tender.parsing.subjects import SOFTWARE_SUBJECTS, SUBJECT_RULES
+from wizard.tender.parsing.vocabulary import LEXICON, UNIT_PATTERNS, WORD_PATTERNS
 
 _SECONDS_PER_UNIT = {
     "s": 1,

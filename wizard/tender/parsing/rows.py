@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
 from wizard.model.inputs.tender import Proof, Requirement, SectionMachine, StatedBound, StatedScope
-from wizard.tender.conditions import RequirementCondition
-from wizard.tender.machines import (
+from wizard.tender.parsing.conditions import RequirementCondition
+from wizard.tender.parsing.machines import (
     BACKUP_SERVER_CHAPTERS,
     MACHINE_TOPICS,
     backup_subject,
@@ -18,9 +18,9 @@ from wizard.tender.machines import (
     of_one_node,
     title_qualifiers,
 )
-from wizard.tender.parser import parse_sentence
-from wizard.tender.qualifiers import apply_qualifiers, with_bound, with_scope
-from wizard.tender.topics import (
+from wizard.tender.parsing.parser import parse_sentence
+from wizard.tender.parsing.qualifiers import apply_qualifiers, with_bound, with_scope
+from wizard.tender.parsing.topics import (
     is_per_server,
     names_backup_server,
     names_processor,

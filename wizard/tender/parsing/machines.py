@@ -9,8 +9,8 @@ from typing import Final
 
 from wizard.documents.proofs.backup_server import BACKUP_SERVER_PREFIX
 from wizard.model.inputs.tender import SectionMachine
-from wizard.tender.conditions import RequirementCondition
-from wizard.tender.subjects import SOFTWARE_SUBJECTS, SUMMED_SUBJECTS
+from wizard.tender.parsing.conditions import RequirementCondition
+from wizard.tender.parsing.subjects import SOFTWARE_SUBJECTS, SUMMED_SUBJECTS
 
 MACHINE_TOPICS: Final[Mapping[SectionMachine, str]] = {
     "node": "per node",

@@ -1,0 +1,1 @@
+"""Parse a buyer's sentences and rows into conditions that a design can be checked against."""
