@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from wizard.model.results.change_pricing import SizeFunction
     from wizard.model.sales.offer import Offer
     from wizard.model.values.text import Language
-    from wizard.tender.bundle import BidBundle
+    from wizard.tender.bid_files import BidBundle
 
 
 @dataclass(frozen=True, slots=True)
@@ -234,7 +234,7 @@ class TenderService:
     ) -> BidBundle:
         """Build the bid and its documents, branded like an offer; only the branding of ``order`` is used."""
         from wizard.flow.quoting import brand_of
-        from wizard.tender.bundle import build_bid_bundle
+        from wizard.tender.bid_files import build_bid_bundle
 
         return build_bid_bundle(
             project,
@@ -252,8 +252,8 @@ class TenderService:
     def write_bundle(
         self, bundle: BidBundle, folder: Path, language: Language, *, draft: bool, is_final: bool = True
     ) -> tuple[Path, ...]:
-        """Write the files of a bid; see :func:`wizard.tender.bundle.write_bid_bundle`."""
-        from wizard.tender.bundle import write_bid_bundle
+        """Write the files of a bid; see :func:`wizard.tender.bid_files.write_bid_bundle`."""
+        from wizard.tender.bid_files import write_bid_bundle
 
         return write_bid_bundle(bundle, folder, language, draft=draft, is_final=is_final)
 

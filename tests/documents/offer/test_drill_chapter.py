@@ -21,7 +21,7 @@ from wizard.model.inputs.answers import with_answer
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
-from wizard.tender.bundle import build_bid_bundle
+from wizard.tender.bid_files import build_bid_bundle
 
 NEW_CLUSTER_EXAMPLES = {path.stem: path for path in EXAMPLES if path.stem != "server-check"}
 

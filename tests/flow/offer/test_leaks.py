@@ -49,7 +49,7 @@ from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text, read_project, write_project
 from wizard.persistence.rulebook import bundled_rulebook
-from wizard.tender.bundle import build_bid_bundle
+from wizard.tender.bid_files import build_bid_bundle
 
 pytestmark = pytest.mark.slow
 

@@ -29,7 +29,7 @@ from wizard.flow.quoting import file_content
 from wizard.model.results.line_keys import line_keys
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text
-from wizard.tender.bundle import build_bid_bundle
+from wizard.tender.bid_files import build_bid_bundle
 
 D = Decimal
 GROUPS = ("nodes", "network", "quorum", "backup", "subscriptions")

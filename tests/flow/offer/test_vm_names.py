@@ -35,7 +35,7 @@ from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text, write_project
-from wizard.tender.bundle import build_bid_bundle
+from wizard.tender.bid_files import build_bid_bundle
 
 DAY = date(2026, 12, 1)
 NAME = "quokka"

@@ -160,7 +160,7 @@ class ExportController(QObject):
 
     def _start_sending(self, folder: Path, order: Order) -> None:
         from wizard.flow.export.preparing import with_additions_of
-        from wizard.tender.bundle import write_sent_bid
+        from wizard.tender.bid_files import write_sent_bid
 
         session = self._session
         services = self._session.services

@@ -15,7 +15,7 @@ from wizard.ui.widgets.base import clear_layout, create_label, not_none, suspend
 from wizard.ui.widgets.scroll import ScrollArea
 
 if TYPE_CHECKING:
-    from wizard.tender.bundle import BidBundle
+    from wizard.tender.bid_files import BidBundle
 
 
 _SECTION_SPACING = 12

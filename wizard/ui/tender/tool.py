@@ -36,7 +36,7 @@ from wizard.ui.widgets.busy import DeferredProgressBar
 from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
 
 if TYPE_CHECKING:
-    from wizard.tender.bundle import BidBundle
+    from wizard.tender.bid_files import BidBundle
 
 _REQUIREMENT_COLUMN: Final = 2
 _LONG_ANSWER_COLUMNS: Final = (5, 6)
